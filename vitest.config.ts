@@ -8,6 +8,7 @@ const source = (path: string) => fileURLToPath(new URL(path, import.meta.url))
  * `npm run test:long` runs just them.
  */
 const long = [
+  '{keeper,sdk,agent,test,examples}/**/*.long.test.ts',
   'test/docs/docs.test.ts',
   'examples/ci/ci.test.ts',
   'examples/go-service/go-service.test.ts',

@@ -1,5 +1,5 @@
 /** Writes docs/limits.md from keeper/src/base/limits.ts: the limits that have a comment behind them. */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { limits } from '../../keeper/src/base/limits.js'
 
@@ -39,8 +39,10 @@ export function valueText(name: string, value: number): string {
 
 export function limitsPage(): string {
   const sections: { title: string; rows: string[] }[] = []
-  const source = ['limits.ts', 'telemetry-limits.ts']
-    .map((name) => readFileSync(join(root, 'keeper/src/base', name), 'utf8'))
+  const folder = join(root, 'keeper/src/base/limits')
+  const source = readdirSync(folder)
+    .sort()
+    .map((name) => readFileSync(join(folder, name), 'utf8'))
     .join('')
   for (const line of source.split('\n')) {
     const [, title] = /^ {2}\/\/ (.+)$/.exec(line) ?? []

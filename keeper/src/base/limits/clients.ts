@@ -1,0 +1,204 @@
+/** The part of `limits` for sessions, publishing and the ports. */
+export const clientLimits = {
+  // sessions
+  messageBytesMax: 4 * 1024 * 1024, // a message on the gRPC port
+  /** Pieces of a large push are signs of life. This size lets them arrive in time on a slow link. */
+  pushChunkBytes: 64 * 1024,
+  /** Pieces to one session at a time. Sessions that need them in the same turn share them. */
+  pushChunksPerTurn: 16,
+  deltaValueBytesMin: 16 * 1024,
+  deltaBasesMax: 8,
+  /** Time of one slice of work on a difference, and the wait after which a process gets the whole value. */
+  deltaSliceMs: 8,
+  deltaPatienceMs: 2_000,
+  sessionsMax: 50_000, // processes connected to one keeper
+  subscriptionsPerSessionMax: 1_024, // configs that a process subscribes to
+  requestsInFlightPerSession: 1_024, // open requests of a process
+  sessionQueueBytesMax: 1024 * 1024,
+  /** Approximate size of a frame of replies. The next one is sent when the process has read it. */
+  replyFrameBytes: 512 * 1024,
+  /** Size of a single reply. The SDK accepts frames of 8 MiB. */
+  replyBytesMax: 8 * 1024 * 1024 - 64 * 1024,
+  /** Bytes of values that are read at a time for the requests of one frame. */
+  replyReadBytes: 4 * 1024 * 1024,
+  helloTimeoutMs: 5_000,
+  sessionTtlMs: 15_000, // silence after which a process counts as gone, if it asks for no other
+  sessionTtlMsMin: 1_000, // shortest that it may ask for
+  sessionTtlMsMax: 600_000, // longest that it may ask for
+  /** Mean of the first wait after a lost stream. It grows with the streams of a member, because they reconnect together. */
+  reconnectDelayMs: 50,
+  hellosPerSecond: 1_500, // processes that one keeper admits a second; others are told when to come back
+  /** Hellos that are admitted at once after a quiet time, and the longest wait of the others. */
+  hellosBurst: 250,
+  helloQueueMs: 400,
+  renewBatchMs: 100,
+  ledgerCoalesceMs: 20,
+  /** How long the member that had an ended session may take to write its final state. */
+  lastWordGraceMs: 3_000,
+  /** Questions to other members about their processes: timeout, size of an answer, and how long one waits for a change. */
+  ledgerAskMs: 1_000,
+  ledgerPageBytes: 1024 * 1024,
+  ledgerPollMs: 5_000,
+  ledgerPollPauseMs: 100,
+  pushCacheBytesMax: 32 * 1024 * 1024,
+  heartbeatIntervalMs: 5_000,
+  /** After this time without an answer to its heartbeat, a process with open calls changes to another member. */
+  heartbeatSilenceMs: 600,
+  drainRequestsMs: 1_000,
+  watchersMax: 10_000, // open watches at one keeper
+  /** Changed states of processes are collected for this time and written together. */
+  lifeBatchMs: 5,
+  lifeRetryMs: 100,
+  /** Before a slot is given again after a write that failed. */
+  slotRetryMs: 100,
+  /** Of a role file. */
+  slotsMax: 10_000,
+  /** Calls of one process to the keepers that are not answered. */
+  callsInFlightMax: 1_000,
+  /** For another member to say that it knows of a process that drains. */
+  hiddenAskMs: 500,
+  /** Commands: arguments and each result. */
+  commandBytesMax: 64 * 1024,
+  /** Processes that one command is for, and how many run it at a time at the most. */
+  commandTargetsMax: 10_000,
+  commandsAtOnceMax: 1_000,
+  /** For one process, without progress. */
+  commandTimeoutMs: 30_000,
+  /** For an answer to come through the keepers. */
+  commandGraceMs: 1_000,
+  /** Between two looks at processes that run a command. */
+  commandTickMs: 250,
+  /** Commands that ended are kept, with their answers; the oldest go, a few at a time. */
+  commandsKeptMax: 1_000,
+  commandTrimsMax: 100,
+  /** From one process; as many again may come at once. */
+  commandsPerSecond: 10,
+  /** Answers of a command are told together. */
+  answerBatchMs: 5,
+  answerRetryMs: 100,
+  /** Between two tellings of progress. */
+  progressEveryMs: 500,
+  /** For the schema of a command's arguments. */
+  argumentCheckMs: 5_000,
+  argumentCheckHeapMegabytes: 64,
+  /** A named strategy answers within this time. */
+  strategyMs: 2_000,
+  /** A process that did not is asked last for so long. */
+  strategyLateMs: 10_000,
+  /** Processes that one question goes to, when they are busy. */
+  strategyTurnsMax: 3,
+  strategyAsksMax: 10_000, // questions to named strategies that wait at one keeper
+  /** Strategies, events and schedules that one process serves. */
+  handlersPerProcessMax: 1_000,
+  /** Events that one role has at work, and that wait for it. */
+  eventsAtOnceMax: 100,
+  eventsWaitingMax: 10_000, // events that wait for the handlers of one role
+  /** Revisions are read, and events are written, in batches of about so many. */
+  eventsPerWriteMax: 500,
+  /** What a role handles is forgotten when none of its processes was there for so long. */
+  handlingKeptMs: 7 * 24 * 3_600_000,
+  /** A process names its handlers within this time: an event that it has none for then is dropped. */
+  handlersSettleMs: 60_000,
+  /** A handler that has not ended by then has failed. */
+  handlerMs: 600_000,
+  /** Waits before a handler that failed is called again. They double. */
+  handlerRetryFirstMs: 1_000,
+  handlerRetryMsMax: 300_000,
+  /** Events of one slot, instance or config that a role gets in a minute. The next ones wait: the handler may cause them. */
+  eventsPerMinuteMax: 10,
+  /** Between two looks at schedules and handlers, at least. */
+  handlerTickMs: 500,
+  /** Between two writes of how far events were read, when none was for a handler. */
+  handlerCursorMs: 60_000,
+  cronCharsMax: 128,
+  /** The users' module beside a keeper: waits before it is started again, which double, and go back after a calm time. */
+  runPauseFirstMs: 1_000,
+  runPauseMsMax: 60_000,
+  runCalmMs: 60_000,
+  runStopMs: 5_000,
+  runHeapMegabytes: 512,
+  /** Between two questions whether it lives. So many without an answer end it. */
+  runLookMs: 2_000,
+  runSilentLooksMax: 5,
+  /** Between two looks at a lock that another process holds. */
+  lockLookMs: 5_000,
+  /** Roles that one process follows. */
+  rolesFollowedMax: 256,
+  /** Instances in one frame of a list. */
+  presencePerFrame: 500,
+  /** Between two looks at the loads that other members know. */
+  loadsEveryMs: 1_000,
+  reasonBytesMax: 4_096, // reason in an ack
+  // publishing
+  deltaPathsMax: 100,
+  deltaValueChars: 1_024,
+  undoChangeSetsMax: 1_000, // newest change sets among which `undo` looks for the one to take back
+  explainValuesMax: 1_000, // values that one `explain` returns
+  /** Distinct steps from value to value that a plan lists of one config. */
+  planOutcomesMax: 64,
+  planInstancesMax: 1_000, // processes that a plan names
+  planTypeChangesMax: 20,
+  publishAttemptsMax: 8,
+  publishBackoffMs: 20,
+  sourceRetryMaxMs: 5_000,
+  historyTrimsPerPublish: 16,
+  changeSetsMax: 10_000, // change sets kept
+  /** Earlier trees of a source that are remembered to recognise a stale folder. */
+  sourceTreesMax: 64,
+  /** Revisions of a config that are compared to recognise a stale folder. */
+  staleRevisionsMax: 32,
+  /** About this time after the publisher of a source died, another member takes over. */
+  publisherLeaseTtlSeconds: 3,
+  publisherLeaseCheckMs: 500,
+  /** How long a member with a stale folder leaves the publisher lease to others. */
+  publisherLeasePassMs: 10_000,
+  pendingMax: 100, // parked change sets
+  pendingAgeMs: 7 * 24 * 3600 * 1000, // age at which a parked change set expires
+  pendingSweepMs: 60 * 1000,
+  watchAffectedShare: 0.25, // share of the live processes that a watched directory may change without approval
+  watchAffectedMin: 10, // a change for fewer processes needs no approval
+  requestsMax: 10_000, // answers kept of changes that the command line and other gRPC clients ask for, for repeated requests
+  requestAgeMs: 3600 * 1000, // age at which such an answer is deleted
+  // timeline
+  eventsMax: 10_000, // records of the timeline
+  eventAgeMs: 30 * 24 * 3600 * 1000, // age at which a record of the timeline is deleted
+  eventNamesMax: 20,
+  eventTextChars: 500,
+  eventTrimsPerWrite: 64,
+  eventBatchMs: 200,
+  eventCursorMs: 60 * 1000,
+  eventsPerPage: 500,
+  rejectionsPerSecond: 5,
+  blobCollectIntervalMs: 10 * 60 * 1000,
+  // client port
+  connectionsMax: 60_000, // connections to the gRPC port
+  descriptorsKept: 256, // of the files and sockets that a keeper may open (`ulimit -n`), those that clients never get
+  /** Connections that wait to be accepted. The kernel drops further ones, and TCP repeats them after 1 s or 3 s. */
+  acceptBacklog: 4_096,
+  streamsPerConnectionMax: 4_096, // open calls on one connection
+  tlsHandshakeTimeoutMs: 10_000,
+  keepalivePingIntervalMs: 30_000,
+  drainMs: 5_000,
+  drainReconnectMs: 1_000,
+  lingerMs: 5_000,
+  halfClosedLingerMs: 200,
+  appliesInFlightMax: 4, // `apply` and `plan` at one time
+  applyWaitDefaultMs: 30_000, // `apply --wait` without `--timeout`
+  applyWaitMaxMs: 3_600_000, // longest `--timeout`
+  spreadMsMax: 3_600_000, // longest `--spread`
+  followMissingMax: 1_000, // missing processes that `--wait` names
+  // HTTP
+  httpConnectionsMax: 20_000, // connections to the HTTP port
+  /** Connections above the limit that still get an answer with the reason. */
+  httpRefusalsMax: 1_000,
+  httpStallMs: 30_000, // time without reading the answer after which a connection is closed
+  httpHeadersTimeoutMs: 10_000,
+  httpWaitersMax: 10_000, // long polls that wait at one keeper
+  httpWaitMaxMs: 300_000, // longest `wait` of a long poll
+  /** How long a read waits for a quorum to confirm it. */
+  httpReadTimeoutMs: 5_000,
+  httpBodyBytesMax: 256 * 1024, // body of a request
+  httpReadersMax: 20_000, // programs in the ledger that read by HTTP
+  httpReaderSilentMs: 60_000, // silence after which such a program counts as away
+  httpReaderForgottenMs: 600_000, // silence after which the ledger forgets it
+} as const

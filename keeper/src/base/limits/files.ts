@@ -1,0 +1,45 @@
+/** The part of `limits` for config files, `keeper exec` and imports. */
+export const fileLimits = {
+  // names
+  nameBytesMax: 512, // name of a config
+  segmentBytesMax: 128, // one part of a name; name of a cluster, role, instance or namespace
+  labelsMax: 32, // labels of a process
+  labelBytesMax: 256, // name or value of a label
+  // files
+  fileBytesMax: 16 * 1024 * 1024, // a config file
+  treeBytesMax: 256 * 1024 * 1024, // all files of a config directory
+  treeFilesMax: 50_000, // files of a config directory
+  nestingDepthMax: 100, // objects and arrays inside each other
+  yamlAliasesMax: 100, // aliases in a YAML file
+  yamlAliasedValuesMax: 100_000, // values that YAML aliases repeat
+  mergeKeysMax: 256, // YAML merge keys in a file
+  valuesPerFileMax: 2_000_000, // values in a file
+  overlayCombinationsMax: 1_024, // combinations of overlays of one config
+  diagnosticsMax: 1_000, // errors that one check reports
+  /** Above this number of changed files, all files of a directory are grouped into configs again. */
+  groupsChangedMax: 2_000,
+  compileDeadlineMs: 10_000, // time to compile one file
+  compileDeadlineMsPerMegabyte: 4_000, // more time for each megabyte of the file
+  compileHeapMegabytes: 1_024, // memory of the compiler
+  /** Threads share files and values of this size or more; smaller ones are copied. */
+  largeValueBytesMin: 256 * 1024,
+  /** A compiler thread ends after a rest when few files hold this many bytes, because its caches cost more than they save. */
+  compileHeavyBytes: 1024 * 1024,
+  compileHeavyFilesMax: 20,
+  compileRestMs: 5_000,
+  settleOneMs: 30,
+  settleManyMs: 300,
+  // programs without the SDK
+  childKillAfterMs: 10_000,
+  childSettleMs: 500,
+  childLastWordMs: 500,
+  // imports
+  importPlainMax: 200_000, // plain values of one folder that an import writes
+  importPageBytes: 4 * 1024 * 1024,
+  importAnswerBytesMax: 256 * 1024 * 1024,
+  importFileBytesMax: 256 * 1024 * 1024, // an export file
+  importRequestsAtOnce: 64,
+  importTimeoutMs: 15_000,
+  importReconnectsMax: 10,
+  importCompileMs: 300_000,
+} as const

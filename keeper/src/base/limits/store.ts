@@ -1,0 +1,142 @@
+/** The part of `limits` for the store and its replication. */
+export const storeLimits = {
+  // secrets
+  secretBytesMax: 64 * 1024, // a secret
+  secretNameChars: 128, // name of a secret
+  secretsMax: 10_000, // secrets in a namespace
+  secretKeyFileBytesMax: 64 * 1024,
+  // store
+  storeBytesMax: 2 * 1024 * 1024 * 1024, // all data, without its history; then writes that need room fail
+  entryBytesMax: 1024 * 1024,
+  keyBytesMax: 64 * 1024, // a key of `keeper kv`
+  valueBytesMax: 1_536 * 1024, // a value of `keeper kv`
+  txnOperationsMax: 10_000, // operations in a transaction
+  txnDeletesMax: 10_000, // keys that a transaction deletes; a delete alone takes several steps for more
+  txnReplacedBytesMax: 32 * 1024 * 1024, // values that a transaction deletes or replaces
+  leaseKeysMax: 10_000, // keys with one lease
+  /** Large deletes that nobody went on with are forgotten beyond so many. */
+  deletesUnderWayMax: 1_000,
+  changeSetOperationsMax: 100_000, // record operations of a change set: two for each config, and some more
+  rangeLimitDefault: 10_000, // keys that a read returns if it names no limit
+  blobChunkBytes: 512 * 1024,
+  /** Blobs lie on disk. This cache keeps those read last, except large ones. */
+  blobCacheBytes: 8 * 1024 * 1024,
+  blobCachedBytesMax: 512 * 1024,
+  /** Bytes of blobs that one step deletes. Deleting reads them again. */
+  blobDeleteBytes: 16 * 1024 * 1024,
+  historyRevisionsPerConfig: 1_000, // revisions kept of a config
+  historyBytesPerConfig: 256 * 1024 * 1024, // values and files kept of one config’s revisions, about
+  historyAgeMs: 90 * 24 * 3600 * 1000, // age at which a revision is deleted
+  historySweepMs: 3600 * 1000,
+  /** Records are deleted for their age only after the leader's clock has agreed with the others for this time. */
+  clockAgreesMs: 3600 * 1000,
+  dedupResultsPerSession: 4_096, // results kept of a session’s requests, for repeated ones
+  dedupSessionsMax: 100_000,
+  dedupResultBytesMax: 1_024,
+  dedupBytesMax: 256 * 1024 * 1024,
+  txnDepthMax: 32, // transactions inside each other
+  blobBytesMax: 256 * 1024 * 1024, // a compiled value, or a change set
+  blobChunksMax: 4_096,
+  /** Mean, least and greatest size of the pieces of a large blob. Its content decides where it is cut. */
+  blobPieceBytes: 32 * 1024,
+  blobPieceBytesMin: 12 * 1024,
+  blobPieceBytesMax: 128 * 1024,
+  blobPiecesMax: 12_288,
+  leaseTtlSecondsMin: 1, // shortest lease
+  leaseTtlSecondsMax: 9_000_000_000, // longest lease
+  // raft and log
+  raftMessageBytesMax: 1024 * 1024,
+  raftInflightMessages: 256,
+  raftInflightBytesMax: 16 * 1024 * 1024,
+  raftUncommittedBytesMax: 64 * 1024 * 1024,
+  /** Far below 2^53, so that no sum with what a peer says leaves the safe integers. */
+  raftTermMax: 2 ** 48,
+  raftIndexMax: 2 ** 50,
+  raftLogBytesMax: 64 * 1024 * 1024,
+  /** Group commit: from this number of open proposals on, the leader collects them for one entry, at most for this time. */
+  groupCommitCommandsMin: 128,
+  groupCommitMsMax: 40,
+  proposalQueueMax: 65_536,
+  leaseExpiriesPerTickMax: 100,
+  /** From this number of noted renewals on, those of ended leases are dropped. */
+  leaseNotesSweepMin: 1_000,
+  logGroupBytesMax: 8 * 1024 * 1024,
+  /** Size of the first log segment. Each further one is twice as large, up to the maximum or to this share of a small disk. */
+  logSegmentBytesMin: 1024 * 1024,
+  logSegmentBytesMax: 16 * 1024 * 1024,
+  logSegmentShare: 1 / 64,
+  /** Old segments that are kept for new entries. Others are removed. */
+  logSegmentsReady: 2,
+  snapshotBatchBytes: 1024 * 1024,
+  /** The memory of a write batch of this size is kept for the next one, because flushes follow each other under load. */
+  batchKeptBytesMin: 4 * 1024 * 1024,
+  batchKeptBytesMax: 64 * 1024 * 1024,
+  batchKeptMs: 10_000,
+  /** How long a confirmed read waits until this member has applied its index. */
+  readApplyMs: 10_000,
+  // keeper to keeper
+  peerFrameBytesMax: 8 * 1024 * 1024,
+  peerQueueBytesMax: 64 * 1024 * 1024,
+  peerWaitingBytesMax: 1024 * 1024,
+  peerConnectionsMax: 256,
+  peerGreetingTimeoutMs: 5_000,
+  peerGreetingBytesMax: 64 * 1024,
+  peerGreetingsMax: 64,
+  /** Shortest wait for a TCP connection. The kernel of a live machine accepts within a round trip. */
+  peerConnectTimeoutMs: 500,
+  /** Bounds of the time for a connection with its greeting, which is two election timeouts. */
+  peerDialTimeoutMs: 2_000,
+  peerDialTimeoutMaxMs: 10_000,
+  peerRedialMinMs: 20,
+  peerRedialMaxMs: 250,
+  peerLingerMs: 500,
+  peerPulseMs: 500,
+  peerPulseBehindBytes: 64 * 1024,
+  peerSilenceMs: 2_500,
+  /** While a stream was heard within this time, no other process may connect as its member. */
+  peerAliveMs: 1_200,
+  /** A process ends when others have refused it for this time because another process is its member. */
+  displacedAfterMs: 4_000,
+  /** After this time without a leader, a member says which members it waits for. */
+  quorumPatienceMs: 2_000,
+  quorumCheckMs: 500,
+  peerAskTimeoutMs: 2_000,
+  membersPatienceMs: 15_000,
+  /** Time until `member list` says that there is no leader. */
+  membersListPatienceMs: 4_000,
+  joinPatienceMs: 10_000,
+  joinRetryMs: 200,
+  /** How long a leader that stops goes on while the others have no quorum without it. One of them may be restarting. */
+  handOverPatienceMs: 500,
+  /** A member counts for that quorum when it lacks at most this number of committed entries. */
+  handOverLagEntriesMax: 100,
+  /** How long a removed voter runs on for members that do not know of its removal yet. */
+  removalPatienceMs: 30_000,
+  membersRetryMs: 50,
+  membersIntervalMs: 500,
+  promoteLagEntriesMax: 1_000,
+  snapshotBlockBytesMax: 512 * 1024 * 1024,
+  peerAnswerBytesMax: 4 * 1024 * 1024,
+  snapshotChunkBytes: 256 * 1024,
+  snapshotWindowChunks: 16,
+  snapshotResumeMs: 30_000,
+  /** A snapshot is given up after this time without an acknowledgement. At its end, the receiver syncs and verifies all of it. */
+  snapshotStallMs: 120_000,
+  certificateCheckMs: 10_000, // time after which a renewed certificate is used
+  certificateWarnMs: 30 * 24 * 3600 * 1000, // time before the end of a keeper’s certificate from which it warns
+  /** How long the command line waits for each of several keepers to accept, before it tries all of them again. */
+  connectFirstMs: 1_000,
+  /** How long the command line examines whether TLS prevents a connection. */
+  tlsTroubleMs: 2_000,
+  // disk
+  diskLowBytes: 64 * 1024 * 1024, // free disk below which writes that need room fail
+  diskLowShare: 1 / 4, // the same as a share of a small disk
+  diskCheckIntervalMs: 1_000,
+  ballastBytes: 8 * 1024 * 1024,
+  ballastShare: 1 / 16,
+  /** The reserve for opening a full disk grows by these steps. It holds this multiple of the state's write-ahead logs. */
+  reserveStepBytes: 1024 * 1024,
+  reserveOverhead: 9 / 8,
+  /** Greatest size of the state's write-ahead logs: one is full and becomes a table, one is being written. */
+  stateLogBytesMax: 20 * 1024 * 1024,
+} as const
