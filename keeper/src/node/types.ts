@@ -59,6 +59,8 @@ export interface MemberEntry {
   readonly leads: boolean
   /** It is this one, or it was heard of within two election timeouts; on a follower that says little of other followers. */
   readonly active: boolean
+  /** Of an inactive member: how long ago this one last heard it; absent if it never did. */
+  readonly silentMs?: number
   /** How far its log agrees with the leader's, how many entries that is behind, and how it is sent more: the leader knows. */
   readonly match?: number
   readonly lag?: number

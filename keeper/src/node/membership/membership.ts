@@ -51,10 +51,17 @@ export class Membership {
       .sort((a, b) => a - b)
       .map((id) => {
         const known = id === own ? undefined : progress.get(id)
-        const entry = { id, voter: voters.has(id), leads: id === leader, active: id === own || this.isActive(id) }
+        const entry = { id, voter: voters.has(id), leads: id === leader, ...this.#liveness(id, own) }
         if (!known) return entry
         return { ...entry, match: known.match, lag: lastIndex - known.match, state: known.state }
       })
+  }
+
+  #liveness(id: MemberId, own: MemberId): Pick<MemberEntry, 'active' | 'silentMs'> {
+    const active = id === own || this.isActive(id)
+    const heardAt = this.#heardAt.get(id)
+    if (active || heardAt === undefined) return { active }
+    return { active, silentMs: Math.round(this.#parts.clock.monotonic() - heardAt) }
   }
 
   /** See Member.changeMembership. */
