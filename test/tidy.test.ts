@@ -80,7 +80,7 @@ const moduleOf = (path: string): string =>
 /** May a file of the keeper import another one? */
 function isAllowed(from: string, to: string): boolean {
   const [module, target] = [moduleOf(from), moduleOf(to)]
-  if (module === 'main.ts' || module === target) return true
+  if (module === 'main.ts' || module === 'types.ts' || module === target) return true
   if (target === 'main.ts') return module === 'cli'
   if (module === 'cli') return true
   if (module.startsWith('features/'))

@@ -5,17 +5,15 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type HostPort, hostPortOf, isAnyAddress } from './base/address.js'
+import { hostPortOf, isAnyAddress } from './base/address.js'
 import { type CertificateFiles, FileCertificates } from './base/certificate-files.js'
 import { type Clock, delay, systemClock } from './base/clock.js'
 import { KeeperError } from './base/errors.js'
 import { type Logger, silentLogger } from './base/logger.js'
 import { Parts } from './base/opened-parts.js'
 import { systemRandom } from './base/random.js'
-import type { SealingKeys } from './base/sealing.js'
 import { version } from './base/version.js'
 import { configFeature } from './features/config/feature.js'
-import type { Published, SourceOutcome } from './features/config/types.js'
 import { controlFeature } from './features/control/feature.js'
 import type { Feature, Platform } from './features/feature.js'
 import { kvFeature } from './features/kv/feature.js'
@@ -39,10 +37,13 @@ import { startMember } from './node/member/member.js'
 import type { Member } from './node/types.js'
 import { allowAll } from './session/grpc/authorize.js'
 import { requireSecure } from './session/grpc/listen-address.js'
+import { LocalCalls } from './session/grpc/local-calls.js'
 import { startApi } from './session/grpc/start-api.js'
 import { SessionHub } from './session/hub/hub.js'
+import { openGate } from './session/rights.js'
 import type { LedgerEntry } from './session/types.js'
 import type { MemberSettings } from './store/records/member-settings.js'
+import type { KeeperOptions, RunningKeeper } from './types.js'
 
 export { createLogger } from './base/json-logger.js'
 export {
@@ -52,73 +53,7 @@ export {
   restoreSnapshot,
 } from './features/members/snapshots/restore.js'
 
-export interface KeeperOptions {
-  /** This member's name; its data folder remembers it. */
-  readonly name: string
-  readonly dataDir: string
-  /** A directory to watch and publish. */
-  readonly configDir?: string
-  /** Labels that every process here has, e.g. `env`; the same on all members. cluster, role and instance are each process' own. */
-  readonly labels?: Readonly<Record<string, string>>
-  /** Names what the directory publishes; members that watch copies of one directory give the same. Default: its path. */
-  readonly configSource?: string
-  /** Publish although another source owns the prefixes, or the directory is older than what was published last. */
-  readonly configTakeover?: boolean
-  /** Share (0..1) of the live processes above which a change of the directory waits for approval. Default: 25 %, from 10 processes on. */
-  readonly maxAffected?: number
-  /** Members of a new cluster and where they listen for each other, this one among them. Default: this one alone. */
-  readonly initialCluster?: readonly { readonly name: string; readonly peer: string }[]
-  /** Peer address of any member of a cluster to which this one was added. */
-  readonly join?: string
-  /** How often a leader is heard of; 50 by default. */
-  readonly heartbeatIntervalMs?: number
-  /** Silence of a leader before another is elected, at least; 600 by default, at most twice as long. */
-  readonly electionTimeoutMs?: number
-  /** Port 0 takes a free one. */
-  readonly listenPeer: HostPort
-  readonly listenClient: HostPort
-  readonly listenHttp: HostPort
-  /** Where processes and the other members reach this one, if that is not where it listens. */
-  readonly advertiseClient?: string
-  readonly advertisePeer?: string
-  /** TLS for processes, the command line and HTTP. */
-  readonly tls?: CertificateFiles
-  /** TLS between keepers: both sides show a certificate that `ca` signed. */
-  readonly peerTls?: Omit<CertificateFiles, 'mutual'> & { readonly ca: string }
-  /** Allow addresses that are not loopback without TLS. */
-  readonly insecure?: boolean
-  /** Seal the secrets that configs name, and open them for the processes that may have them. */
-  readonly sealingKeys?: SealingKeys
-  readonly logger?: Logger
-  /** Called when this member cannot serve for want of others, with their names; with none once it goes on. */
-  readonly onWaiting?: (names: readonly string[]) => void
-  /** Ends the start while it waits for other members; `startKeeper` rejects E_STOPPED then. */
-  readonly signal?: AbortSignal
-}
-
-/** A running keeper. */
-export interface RunningKeeper {
-  readonly name: string
-  readonly configDir?: string
-  /** Where it listens, `host:port`. */
-  readonly addresses: { readonly client: string; readonly peer: string; readonly http: string }
-  readonly member: Member
-  ledger(name?: string): readonly LedgerEntry[]
-  onLedgerChange(listener: () => void): () => void
-  /** What became of each tree of the watched directory. */
-  onOutcome(listener: (outcome: SourceOutcome) => void): () => void
-  /** Each change set published through this member: by the directory, the command line, a rollback. */
-  onPublished(listener: (published: Published) => void): () => void
-  /** Resolves once there is a leader and requests are served. */
-  ready(): Promise<void>
-  /** Resolves once the watched directory was taken for the first time, published or refused; at once without one. */
-  published(): Promise<void>
-  /** Resolves when the keeper can go on no longer (its disk failed); see `failure`. */
-  readonly failed: Promise<void>
-  failure(): KeeperError | undefined
-  /** Sends the processes to come back later, finishes what is under way, flushes, closes. Calling it again waits for the same. */
-  close(): Promise<void>
-}
+export type { KeeperOptions, RunningKeeper }
 
 /** Starts a keeper; resolves when it serves. Rejects E_DATA_…, E_CORRUPT, E_LOST_TAIL, E_ADDRESS_IN_USE, E_INSECURE_LISTEN. */
 export async function startKeeper(options: KeeperOptions): Promise<RunningKeeper> {
@@ -152,6 +87,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const waiting = new WaitingFor(logger, options.onWaiting)
   // Monitoring is answered from the start, also while a new cluster waits for its other members.
   const web: { -readonly [Key in keyof HttpSources]: HttpSources[Key] } = {
+    hosts: options.httpHosts,
     notReady: () => waiting.reason,
     metrics: async () => ({ contentType: 'text/plain', text: '' }),
   }
@@ -189,6 +125,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     clock,
     random,
     logger: logger.child({ module: 'features' }),
+    access: openGate,
     authorize: allowAll,
     systemKeys: new SystemKeys(member),
     userEvents: new UserEvents(member),
@@ -208,6 +145,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
   })
   const clients: string[] = []
+  const localCalls = new LocalCalls()
   const features: readonly Feature[] = [
     config,
     kvFeature(platform),
@@ -246,7 +184,8 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     clock,
     logger,
     ready: isReady,
-    authorize: platform.authorize,
+    access: platform.access,
+    localCalls,
   })
   parts.onClose(() => api.close())
   parts.onClose(member.onLeadership(() => api.refreshHealth()))
@@ -258,6 +197,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   ])
   web.notReady = () => (isReady() ? reasonOf(agreement.notReady()) : notReady(member, waiting))
   web.metrics = async () => ({ contentType: registry.contentType, text: await registry.metrics() })
+  web.access = platform.access
   web.routes = features.flatMap(({ routes = [] }) => routes)
   // Before the features that its routes ask.
   parts.onClose(() => http.close())

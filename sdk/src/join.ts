@@ -52,7 +52,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
     const store = await openStore(options)
     const parts = await join(options, {
       runtime,
-      transport: grpcTransport(options.tls),
+      transport: grpcTransport(options.tls, options.token),
       store,
       takeUsage: usage.take,
       ...(profiling && capture && { captureCpu: capture }),
@@ -147,7 +147,13 @@ function teller(log: Logger): (connection: Connection) => void {
 }
 
 /** Errors that no other attempt will cure: the process itself is wrong. */
-const hopeless: ReadonlySet<string> = new Set(['E_BAD_NAME', 'E_INVALID_ARGUMENT', 'E_PERMISSION', 'E_FENCED'])
+const hopeless: ReadonlySet<string> = new Set([
+  'E_BAD_NAME',
+  'E_INVALID_ARGUMENT',
+  'E_PERMISSION',
+  'E_UNAUTHENTICATED',
+  'E_FENCED',
+])
 
 interface JoinedOptions {
   /** Infinity waits for ever. */

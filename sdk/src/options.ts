@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net'
-import { fileNameTrouble, type TlsFiles } from '@keeper/proto/wire'
+import { fileNameTrouble, type TlsFiles, type TokenSource } from '@keeper/proto/wire'
 import { checkFunction, checkObject, checkWait, shown, wrong } from './arguments.js'
 import { parseLastGoodKey } from './edge/last-good-seal.js'
 import { limits } from './limits.js'
@@ -43,6 +43,10 @@ export interface JoinOptions {
    * Node trusts); `cert` and `key` are shown where keepers ask for them. KEEPER_CACERT, KEEPER_CERT, KEEPER_KEY.
    */
   readonly tls?: TlsFiles
+  /** Proves who the process is; it is sent only over TLS or loopback. KEEPER_TOKEN. */
+  readonly token?: string | undefined
+  /** In place of `token`: a file that holds it, read again for each connection. KEEPER_TOKEN_FILE. */
+  readonly tokenFile?: string | undefined
   /** KEEPER_NAMESPACE; `default` by default. */
   readonly namespace?: string
   /** Where last good values are kept; false keeps none. KEEPER_STATE_DIR. */
@@ -79,6 +83,7 @@ export interface ResolvedOptions {
   readonly program: RunProgram | undefined
   readonly endpoints: readonly string[]
   readonly tls: TlsFiles | undefined
+  readonly token: TokenSource
   readonly namespace: string
   readonly stateDir: string | false | undefined
   readonly lastGoodKey: Uint8Array | undefined
@@ -106,6 +111,7 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     version: String(options.version ?? env.KEEPER_VERSION ?? ''),
     endpoints: endpointsOf(options.endpoints ?? env.KEEPER_ENDPOINTS),
     tls: tlsOf(options.tls ?? tlsFrom(env)),
+    token: tokenOf(options, env),
     namespace: textOf('namespace', options.namespace ?? env.KEEPER_NAMESPACE ?? ''),
     stateDir:
       options.stateDir === false ? false : fileOf('stateDir', options.stateDir ?? (env.KEEPER_STATE_DIR || undefined)),
@@ -118,6 +124,11 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     handleSignals: options.handleSignals ?? false,
   }
 }
+
+const tokenOf = ({ token, tokenFile }: JoinOptions, env: NodeJS.ProcessEnv): TokenSource =>
+  token === undefined && tokenFile === undefined
+    ? { token: env.KEEPER_TOKEN || undefined, tokenFile: env.KEEPER_TOKEN_FILE || undefined }
+    : { token, tokenFile }
 
 const tlsFrom = ({ KEEPER_CACERT: ca, KEEPER_CERT: cert, KEEPER_KEY: key }: NodeJS.ProcessEnv): TlsFiles | undefined =>
   ca || cert || key ? { ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) } : undefined

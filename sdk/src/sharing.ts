@@ -62,7 +62,7 @@ function keyOf(options: ResolvedOptions): string {
   const { labels, addresses, endpoints, tls, stateDir, lastGoodKey, lastGoodKeyFile, joinTimeoutMs, ttlMs } = options
   const sorted = [Object.entries(labels).sort(), Object.entries(addresses).sort(), [...endpoints].sort()]
   const seal = lastGoodKey ? Buffer.from(lastGoodKey).toString('base64') : lastGoodKeyFile
-  return JSON.stringify([nameOf(options), ...sorted, tls, stateDir, seal, `${joinTimeoutMs}`, ttlMs])
+  return JSON.stringify([nameOf(options), ...sorted, tls, options.token, stateDir, seal, `${joinTimeoutMs}`, ttlMs])
 }
 
 /** What `promise` gives, or the signal's reason if that comes first. */

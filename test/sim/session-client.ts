@@ -11,6 +11,7 @@ import {
 } from '@keeper/proto'
 import type { Random } from '../../keeper/src/base/random.js'
 import type { Attached } from '../../keeper/src/session/hub/hub.js'
+import { allRights } from '../../keeper/src/session/rights.js'
 import { sessionKey } from '../../keeper/src/session/stream/session-records.js'
 import { decodeRecord } from '../../keeper/src/store/records/records.js'
 import type { SessionChecker } from './checkers/sessions.js'
@@ -120,7 +121,7 @@ export class SessionClient {
       () => {
         if (this.#stream !== stream) return
         if (!process.hub) return this.#close(50 + random.below(200))
-        stream.attached = process.hub.attach(pipe, this.name)
+        stream.attached = process.hub.attach(pipe, { ...allRights, principal: this.name })
         this.#say({ hello: this.#hello() })
       },
       process.owner,

@@ -114,7 +114,10 @@ export const errorKinds = {
     exit: 'conflict',
   }),
   E_PERMISSION: kind('permissionDenied', 'Ask for the permission named in the message.'),
-  E_UNAUTHENTICATED: kind('unauthenticated', 'Send the secret that the keeper gave with the session.'),
+  E_UNAUTHENTICATED: kind(
+    'unauthenticated',
+    'Show a valid token (KEEPER_TOKEN, --token-file) or certificate. A session needs the secret that it was given.',
+  ),
   E_NOT_IN_AUDIENCE: kind(
     'permissionDenied',
     'The config is not meant for this process: check its cluster, role and labels.',

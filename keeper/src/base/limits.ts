@@ -1,3 +1,4 @@
+import { accessLimits } from './limits/access.js'
 import { clientLimits } from './limits/clients.js'
 import { fileLimits } from './limits/files.js'
 import { storeLimits } from './limits/store.js'
@@ -8,6 +9,7 @@ import { telemetryLimits } from './limits/telemetry.js'
  * names end. A limit with a comment behind it stands in docs/limits.md: write that comment for users.
  */
 export const limits = {
+  ...accessLimits,
   ...fileLimits,
   ...storeLimits,
   ...clientLimits,

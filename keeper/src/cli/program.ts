@@ -32,6 +32,11 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
       fromEnv('KEEPER_ENDPOINTS') ?? '127.0.0.1:7400',
     )
     .option(
+      '--token-file <file>',
+      'a file with the token to show (env KEEPER_TOKEN_FILE), or set KEEPER_TOKEN',
+      fromEnv('KEEPER_TOKEN_FILE'),
+    )
+    .option(
       '--cacert <file>',
       'TLS: the CA that signed the keepers’ certificates, PEM (env KEEPER_CACERT)',
       fromEnv('KEEPER_CACERT'),

@@ -9,6 +9,7 @@ import type { UserEvents } from '../node/events/user-events.js'
 import type { Member } from '../node/types.js'
 import type { SessionFeature } from '../session/feature.js'
 import type { Authorize, Service } from '../session/grpc/types.js'
+import type { Gate } from '../session/rights.js'
 
 /** What every feature may use of its keeper. */
 export interface Platform {
@@ -21,7 +22,8 @@ export interface Platform {
   /** Fit for secrets. */
   readonly random: Random
   readonly logger: Logger
-  /** Each handler asks it first. */
+  /** Tells who a client is. The gRPC and HTTP ports have asked for the permission before a handler runs. */
+  readonly access: Gate
   readonly authorize: Authorize
   /** Events of the system keyspace, by key. */
   readonly systemKeys: SystemKeys

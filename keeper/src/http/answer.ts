@@ -24,6 +24,8 @@ const statuses: Readonly<Record<number, number>> = {
   [GrpcStatus.deadlineExceeded]: 504,
 }
 
+export const challenge = { 'www-authenticate': 'Bearer realm="keeper"' }
+
 const jsonHeaders = { 'content-type': 'application/json; charset=utf-8', 'x-content-type-options': 'nosniff' }
 
 /** When a client should try again after a temporary error. */
@@ -36,7 +38,11 @@ export function errorAnswer(error: KeeperError): Answer {
   const details = detailsJson === '' ? {} : (JSON.parse(detailsJson) as object)
   const body = Buffer.from(`${JSON.stringify({ error: { ...details, code, message, fix: error.kind.fix } })}\n`)
   const retry = error.kind.retry || status === 404 ? { 'retry-after': String(retryAfterSeconds) } : {}
-  return { status, headers: { ...jsonHeaders, 'cache-control': 'no-store', ...retry }, body }
+  return {
+    status,
+    headers: { ...jsonHeaders, 'cache-control': 'no-store', ...retry, ...(status === 401 && challenge) },
+    body,
+  }
 }
 
 export const valueAnswer = (body: Buffer, headers: OutgoingHttpHeaders): Answer => ({
@@ -45,7 +51,10 @@ export const valueAnswer = (body: Buffer, headers: OutgoingHttpHeaders): Answer 
   body,
 })
 
-export const emptyAnswer = (status: number, headers: OutgoingHttpHeaders = {}): Answer => ({ status, headers })
+export const emptyAnswer = (status: number, headers: OutgoingHttpHeaders = {}): Answer => ({
+  status,
+  headers: { 'cache-control': 'no-cache', ...headers },
+})
 
 export function methodNotAllowed(allow: string): Answer {
   const answer = errorAnswer(new KeeperError('E_INVALID_ARGUMENT', `${allow} only`))
@@ -66,7 +75,7 @@ export function sendAnswer(
   { status, headers, body }: Answer,
   stallMs: number,
 ): void {
-  if (response.destroyed) return
+  if (response.destroyed || response.headersSent) return
   response.setTimeout(stallMs, () => response.destroy())
   // The rest of a refused request is not read.
   if (!request.complete) response.shouldKeepAlive = false

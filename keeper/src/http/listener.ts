@@ -1,11 +1,13 @@
 import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http'
 import { createServer as createSecureServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
-import type { TLSSocket } from 'node:tls'
 import { ownShares } from '../base/descriptors.js'
-import { KeeperError } from '../base/errors.js'
+import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
-import { type Certificates, notTaken, serverTls } from '../base/tls.js'
+import { type Certificates, serverTls } from '../base/tls.js'
+import { askWhileOpen, bearerToken, type Gate, openGate, type Rights } from '../session/rights.js'
+import { challenge, errorAnswer, sendAnswer } from './answer.js'
+import { foreignRequest } from './browsers.js'
 
 /** What the HTTP side answers from. */
 export interface HttpSources {
@@ -15,13 +17,17 @@ export interface HttpSources {
   metrics(): Promise<{ contentType: string; text: string }>
   /** Undefined while the keeper starts: other paths are answered with why it is not ready. */
   readonly routes?: readonly Route[]
+  /** Default: open to all. */
+  readonly access?: Gate
+  /** Further names that `Host` may have. */
+  readonly hosts?: readonly string[] | undefined
 }
 
 export interface Route {
-  /** As a client is told of them, e.g. `/v1/configs/NAME`. */
+  /** As clients and the table of permissions know them. A last part in capitals stands for any rest: `/v1/configs/NAME`. */
   readonly paths: readonly string[]
   /** Takes the request if it is one of its own, and answers it: with `refusal` where there is one. Never throws. */
-  handle(request: IncomingMessage, response: ServerResponse, refusal?: KeeperError): boolean
+  handle(request: IncomingMessage, response: ServerResponse, refusal: KeeperError | undefined, rights: Rights): boolean
   /** The port closes: answers requests that wait. */
   close(): void
 }
@@ -47,41 +53,16 @@ export async function listenHttp(
   tls?: Certificates,
   connectionsMax: number = Math.min(limits.httpConnectionsMax, Math.floor(ownShares.http * 0.9)),
 ): Promise<HttpListener> {
-  const own: Record<string, () => Promise<Answer> | Answer> = {
-    '/healthz': () => ({ status: 200, body: 'ok\n' }),
-    '/readyz': () => {
-      const reason = sources.notReady()
-      return reason === undefined ? { status: 200, body: 'ok\n' } : { status: 503, body: `${reason}\n` }
-    },
-    '/metrics': async () => {
-      const { contentType, text } = await sources.metrics()
-      return { status: 200, contentType, body: text }
-    },
-  }
-  const server = httpServer(tls, async (request, response) => {
-    const path = (request.url ?? '').split('?', 1)[0] ?? ''
-    const route = own[path]
-    const readable = request.method === 'GET' || request.method === 'HEAD'
-    const refused = tls?.mutual && !openPaths.has(path) && notTaken(request.socket as TLSSocket) !== undefined
-    const tooMany = openPaths.has(path) ? undefined : crowd.refusal(request.socket)
+  const server = httpServer(tls, (request, response) => {
+    const path = pathOf(request)
+    const foreign = foreignRequest(request, path, { listens: listen.host, names: sources.hosts ?? [], cert: tls?.cert })
+    if (foreign) return sendText(request, response, foreign)
+    if (openPaths.has(path)) return sendText(request, response, unreadable(request) ?? health(path, sources))
+    const tooMany = crowd.refusal(request.socket)
     if (tooMany) response.shouldKeepAlive = false
-    const { routes } = sources
-    if (!refused && routes?.some((one) => one.handle(request, response, tooMany))) return
-    const answer = refused
-      ? { status: 401, body: 'show a certificate that this keeper takes (E_TLS)\n' }
-      : tooMany
-        ? { status: 503, body: `${tooMany.message} (${tooMany.code})\n` }
-        : !route
-          ? noRoute(Object.keys(own), sources)
-          : !readable
-            ? { status: 405, body: 'GET only\n' }
-            : await Promise.resolve(route()).catch(() => ({ status: 500, body: 'failed; see the log\n' }))
-    response.writeHead(answer.status, {
-      'content-type': 'contentType' in answer ? (answer.contentType ?? 'text/plain') : 'text/plain; charset=utf-8',
-      'x-content-type-options': 'nosniff',
-      ...(answer.status === 503 && { 'retry-after': '1' }),
-    })
-    response.end(request.method === 'HEAD' ? undefined : answer.body)
+    serve({ request, response, path, tooMany, mutual: tls?.mutual ?? false }, sources).catch((thrown) =>
+      refuse(request, response, asKeeperError(thrown)),
+    )
   })
   const crowd = new Crowd(server, tls ? 'secureConnection' : 'connection', connectionsMax)
   server.headersTimeout = limits.httpHeadersTimeoutMs
@@ -101,6 +82,75 @@ export async function listenHttp(
       return closed
     },
   }
+}
+
+/** Also rewrites a request in absolute form, whose host replaces the header (RFC 9112, 3.2.2). */
+function pathOf(request: IncomingMessage): string {
+  const [, host, rest] = /^https?:\/\/([^/?]*)\/?(.*)$/is.exec(request.url ?? '') ?? []
+  if (host !== undefined) {
+    request.headers.host = host
+    request.url = `/${rest}`
+  }
+  return (request.url ?? '').split('?', 1)[0] ?? ''
+}
+
+interface Exchange {
+  readonly request: IncomingMessage
+  readonly response: ServerResponse
+  readonly path: string
+  readonly mutual: boolean
+  readonly tooMany: KeeperError | undefined
+}
+
+/** Asks for the permission of the path, then lets its route answer. */
+async function serve({ request, response, path, mutual, tooMany }: Exchange, sources: HttpSources): Promise<void> {
+  const { routes = [], access = openGate, metrics } = sources
+  const token = bearerToken(request.headers.authorization)
+  const rights = await access.identify({ socket: request.socket, mutual, token })
+  if (response.destroyed) return
+  const known = ['/metrics', ...routes.flatMap(({ paths }) => paths)].find((one) => fits(one, path))
+  if (known !== undefined) {
+    const end = (refusal: KeeperError): void => refuse(request, response, refusal)
+    response.once('close', askWhileOpen(rights, `http ${known}`, path, end))
+    if (routes.find(({ paths }) => paths.includes(known))?.handle(request, response, tooMany, rights)) return
+  }
+  if (tooMany) return sendText(request, response, { status: 503, body: `${tooMany.message} (${tooMany.code})\n` })
+  if (path !== '/metrics') return sendText(request, response, noRoute([...openPaths, '/metrics'], sources))
+  const { contentType, text } = await metrics()
+  sendText(request, response, unreadable(request) ?? { status: 200, contentType, body: text })
+}
+
+function fits(known: string, path: string): boolean {
+  const start = known.replace(/[A-Z]+$/, '')
+  return start === known ? path === known : path.startsWith(start)
+}
+
+function health(path: string, sources: HttpSources): Answer {
+  const reason = path === '/readyz' ? sources.notReady() : undefined
+  return reason === undefined ? { status: 200, body: 'ok\n' } : { status: 503, body: `${reason}\n` }
+}
+
+const unreadable = ({ method }: IncomingMessage): Answer | undefined =>
+  method === 'GET' || method === 'HEAD' ? undefined : { status: 405, body: 'GET only\n' }
+
+function refuse(request: IncomingMessage, response: ServerResponse, error: KeeperError): void {
+  if (response.headersSent) response.destroy()
+  else if (error.code === 'E_TLS')
+    sendText(request, response, { status: 401, body: 'show a certificate that this keeper takes (E_TLS)\n' })
+  else if (error.code === 'E_INTERNAL') sendText(request, response, { status: 500, body: 'failed\n' })
+  else sendAnswer(request, response, errorAnswer(error), limits.httpStallMs)
+}
+
+function sendText(request: IncomingMessage, response: ServerResponse, { status, contentType, body }: Answer): void {
+  if (response.headersSent) return
+  response.writeHead(status, {
+    'content-type': contentType ?? 'text/plain; charset=utf-8',
+    'x-content-type-options': 'nosniff',
+    ...(status === 401 && challenge),
+    ...(status === 405 && { allow: 'GET, HEAD' }),
+    ...(status === 503 && { 'retry-after': '1' }),
+  })
+  response.end(request.method === 'HEAD' ? undefined : body)
 }
 
 const noRoute = (own: readonly string[], { routes, notReady }: HttpSources): Answer =>

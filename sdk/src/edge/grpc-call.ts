@@ -57,7 +57,13 @@ export class GrpcCall {
   #ended = false
 
   /** Throws where `endpoint` is no host and port, or `tls` cannot be used. */
-  constructor(endpoint: string, path: string, tls: SecureClientSessionOptions | undefined, events: CallEvents) {
+  constructor(
+    endpoint: string,
+    path: string,
+    tls: SecureClientSessionOptions | undefined,
+    events: CallEvents,
+    headers: object = {},
+  ) {
     this.#events = events
     this.#session = connect(`${tls ? 'https' : 'http'}://${endpoint}`, { ...tls, settings: { enablePush: false } })
     this.#stream = this.#session.request({
@@ -65,6 +71,7 @@ export class GrpcCall {
       ':path': path,
       'content-type': 'application/grpc',
       te: 'trailers',
+      ...headers,
     })
     this.#keepalive = setInterval(() => this.#ping(), limits.keepaliveMs)
     this.#keepalive.unref()

@@ -2,10 +2,13 @@ import type { SecureClientSessionOptions } from 'node:http2'
 import {
   type ClientFrame,
   clientFrame,
+  readToken,
   type ServerFrame__Output,
   serverFrame,
   status as statusCodec,
   type TlsFiles,
+  type TokenSource,
+  tokenHeader,
 } from '@keeper/proto/wire'
 import { errorOfStatus, KeeperClientError, messageOf } from '../errors.js'
 import type { ClientStream, StreamEvents, Transport } from '../transport.js'
@@ -20,7 +23,8 @@ const errorTrailer = 'keeper-error-bin'
 const attach = '/keeper.v1.Sessions/Attach'
 
 /** Streams to keepers over gRPC, with TLS where there are files. Throws E_INVALID_ARGUMENT when they cannot be used. */
-export function grpcTransport(tls: TlsFiles | undefined): Transport {
+export function grpcTransport(tls: TlsFiles | undefined, source: TokenSource = {}): Transport {
+  const token = tokenReader(source)
   const security = new Security(tls)
   const troubles = new TlsTroubles(tls)
   const open = (endpoint: string, events: StreamEvents) => {
@@ -29,22 +33,43 @@ export function grpcTransport(tls: TlsFiles | undefined): Transport {
       events.onFrame(frame)
     }
     const onClosed = (error: KeeperClientError | undefined) => events.onClosed(troubles.explain(endpoint, error))
-    return new GrpcStream(endpoint, security.now(), { ...events, onFrame, onClosed })
+    return new GrpcStream(endpoint, security.now(), { ...events, onFrame, onClosed }, token())
   }
   return { open }
+}
+
+/** Gives the token as it is at each call. Throws E_INVALID_ARGUMENT when it cannot be read at first. */
+function tokenReader(source: TokenSource): () => string | undefined {
+  let last: string | undefined
+  const read = (): string | undefined => {
+    try {
+      last = readToken(source)
+    } catch (cause) {
+      // Later, the file is being written: the last token goes on.
+      if (last === undefined) throw new KeeperClientError('E_INVALID_ARGUMENT', `token: ${messageOf(cause)}`)
+    }
+    return last
+  }
+  read()
+  return read
 }
 
 class GrpcStream implements ClientStream {
   readonly #call: GrpcCall | undefined
 
-  constructor(endpoint: string, tls: SecureClientSessionOptions | undefined, events: StreamEvents) {
+  constructor(
+    endpoint: string,
+    tls: SecureClientSessionOptions | undefined,
+    events: StreamEvents,
+    token: string | undefined,
+  ) {
     const callEvents: CallEvents = {
       onReached: () => events.onReached?.(),
       onMessage: (message) => events.onFrame(frameOf(message)),
       onEnded: (outcome) => events.onClosed(errorOf(outcome)),
     }
     try {
-      this.#call = new GrpcCall(endpoint, attach, tls, callEvents)
+      this.#call = new GrpcCall(endpoint, attach, tls, callEvents, tokenHeader(token, endpoint, tls !== undefined))
     } catch (cause) {
       const error = new KeeperClientError('E_CONNECTION', `${endpoint}: ${messageOf(cause)}`, { endpoint }, { cause })
       setImmediate(() => events.onClosed(error))

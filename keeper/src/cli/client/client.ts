@@ -7,6 +7,7 @@ import {
   type TlsFiles,
   tlsTrouble,
 } from '@keeper/proto'
+import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
 import { GrpcStatus, isErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { newRequestId, untilAnswered } from './repeating.js'
@@ -24,11 +25,16 @@ export interface StreamCall<Request, Response> extends AsyncIterable<Response> {
   cancel(): void
 }
 
+export interface ClientOptions extends TokenSource {
+  readonly deadlineMs?: number
+  readonly tls?: TlsFiles | undefined
+}
+
 interface Ask {
   readonly service: ServiceName
   readonly method: string
   readonly request: object
-  readonly metadata: grpc.Metadata
+  readonly requestId: string
   readonly waitMs: number
 }
 
@@ -40,10 +46,12 @@ export class KeeperClient {
   /** Those that failed last stand at the end. */
   #endpoints: readonly string[]
   readonly #clients = new Map<string, grpc.Client>()
+  readonly #token: TokenSource
   readonly #deadlineMs: number
   readonly #tls: TlsFiles | undefined
 
-  constructor(endpoints: readonly string[], options: { deadlineMs?: number; tls?: TlsFiles | undefined } = {}) {
+  constructor(endpoints: readonly string[], options: ClientOptions = {}) {
+    this.#token = options
     this.#endpoints = endpoints
     this.#deadlineMs = options.deadlineMs ?? 10_000
     this.#tls = options.tls
@@ -59,8 +67,8 @@ export class KeeperClient {
     request: object,
     waitMs: number = this.#deadlineMs,
   ): Promise<Response> {
-    const metadata = identified(newRequestId())
-    return untilAnswered((reached) => this.#askEach({ service, method, request, metadata, waitMs }, reached))
+    const requestId = newRequestId()
+    return untilAnswered((reached) => this.#askEach({ service, method, request, requestId, waitMs }, reached))
   }
 
   async #askEach<Response>(ask: Ask, reached: () => void): Promise<Response> {
@@ -87,6 +95,7 @@ export class KeeperClient {
       definition.requestSerialize,
       definition.responseDeserialize,
       request,
+      this.#metadata(endpoint),
     )
     return readable<never, Response>(call, call, (error) => this.#failed(endpoint, error))
   }
@@ -102,7 +111,7 @@ export class KeeperClient {
       definition.path,
       definition.requestSerialize,
       definition.responseDeserialize,
-      identified(requestId),
+      this.#metadata(endpoint, requestId),
     )
     return readable<Request, Response>(call, call, (error) => this.#failed(endpoint, error))
   }
@@ -117,7 +126,7 @@ export class KeeperClient {
     for (const client of this.#clients.values()) client.close()
   }
 
-  #unary<Response>(endpoint: string, { service, method, request, metadata, waitMs }: Ask): Promise<Response> {
+  #unary<Response>(endpoint: string, { service, method, request, requestId, waitMs }: Ask): Promise<Response> {
     const definition = method_(service, method)
     return new Promise((resolve, reject) => {
       this.#client(endpoint).makeUnaryRequest(
@@ -125,7 +134,7 @@ export class KeeperClient {
         definition.requestSerialize,
         definition.responseDeserialize,
         request,
-        metadata,
+        this.#metadata(endpoint, requestId),
         { deadline: Date.now() + waitMs },
         (error, response) => (error ? reject(asTyped(error, endpoint)) : resolve(response as Response)),
       )
@@ -160,6 +169,15 @@ export class KeeperClient {
     return undefined
   }
 
+  #metadata(endpoint: string, requestId?: string): grpc.Metadata {
+    try {
+      const header = tokenHeader(readToken(this.#token), endpoint, this.#tls !== undefined)
+      return grpc.Metadata.fromHttp2Headers({ ...header, ...(requestId !== undefined && { [REQUEST_ID]: requestId }) })
+    } catch (cause) {
+      throw new KeeperError('E_INVALID_ARGUMENT', `--token-file, KEEPER_TOKEN: ${(cause as Error).message}`)
+    }
+  }
+
   #security(endpoint: string): ChannelSecurity {
     try {
       return channelSecurity(endpoint, this.#tls)
@@ -192,12 +210,6 @@ export class KeeperClient {
     this.#clients.set(endpoint, client)
     return client
   }
-}
-
-function identified(requestId: string | undefined): grpc.Metadata {
-  const metadata = new grpc.Metadata()
-  if (requestId !== undefined) metadata.set(REQUEST_ID, requestId)
-  return metadata
 }
 
 /** Does the channel connect before the deadline? False as soon as the first try fails. */

@@ -29,6 +29,7 @@ export interface GlobalOptions {
   cacert?: string
   cert?: string
   key?: string
+  tokenFile?: string
 }
 
 /** Runs a command's action with a context and closes what it opened. */
@@ -49,7 +50,11 @@ export function withContext<Options, Args extends unknown[]>(
     const unfollow = followShell(stop)
     if (!outlivesReader) process.stdout.once('error', stop)
     const endpoints = parseEndpoints(options.endpoints)
-    const client = new LateClient(endpoints, { tls: tlsFiles(globalsOf(command)) })
+    const client = new LateClient(endpoints, {
+      tls: tlsFiles(globalsOf(command)),
+      token: process.env.KEEPER_TOKEN || undefined,
+      tokenFile: globalsOf(command).tokenFile,
+    })
     try {
       const context: Context = {
         client,

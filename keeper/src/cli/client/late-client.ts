@@ -1,5 +1,4 @@
-import type { TlsFiles } from '@keeper/proto'
-import type { KeeperClient, ServiceName, StreamCall } from './client.js'
+import type { ClientOptions, KeeperClient, ServiceName, StreamCall } from './client.js'
 
 /** The client's interface for commands. */
 export type Client = Pick<KeeperClient, 'call' | 'watch' | 'stream'>
@@ -7,12 +6,12 @@ export type Client = Pick<KeeperClient, 'call' | 'watch' | 'stream'>
 /** Loads the client and gRPC at the first call, so that commands without a call start faster. */
 export class LateClient implements Client {
   readonly #endpoints: readonly string[]
-  readonly #tls: TlsFiles | undefined
+  readonly #options: ClientOptions
   #client: Promise<KeeperClient> | undefined
 
-  constructor(endpoints: readonly string[], { tls }: { tls?: TlsFiles | undefined } = {}) {
+  constructor(endpoints: readonly string[], options: ClientOptions = {}) {
     this.#endpoints = endpoints
-    this.#tls = tls
+    this.#options = options
   }
 
   async call<Response>(service: ServiceName, method: string, request: object, waitMs?: number): Promise<Response> {
@@ -37,9 +36,7 @@ export class LateClient implements Client {
   }
 
   #loaded(): Promise<KeeperClient> {
-    this.#client ??= import('./client.js').then(
-      ({ KeeperClient }) => new KeeperClient(this.#endpoints, { tls: this.#tls }),
-    )
+    this.#client ??= import('./client.js').then(({ KeeperClient }) => new KeeperClient(this.#endpoints, this.#options))
     return this.#client
   }
 }

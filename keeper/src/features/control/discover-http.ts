@@ -16,7 +16,6 @@ import type { Route } from '../../http/listener.js'
 import { LongPolls } from '../../http/long-polls.js'
 import { checkParameters, decodePath, invalid, readLabels, readWait } from '../../http/query.js'
 import { watchRecords } from '../../node/events/record-watch.js'
-import { ANONYMOUS } from '../../session/grpc/authorize.js'
 import { publicError } from '../../session/grpc/wire-status.js'
 import { readRecords } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
@@ -66,8 +65,7 @@ export class DiscoverHttp implements Route {
   async #read(request: IncomingMessage, response: ServerResponse, path: string, search: string): Promise<Answer> {
     if (request.method !== 'GET' && request.method !== 'HEAD') return methodNotAllowed('GET, HEAD')
     const question = readQuestion(path, new URLSearchParams(search))
-    const { authorize, member, clock } = this.#platform
-    authorize(ANONYMOUS, 'cluster.read', question.role)
+    const { member, clock } = this.#platform
     const signal = AbortSignal.timeout(limits.httpReadTimeoutMs)
     await member.linearizableRead({ signal }).catch((error) => {
       throw signal.aborted ? new KeeperError('E_UNAVAILABLE', 'no quorum confirms who is there') : error

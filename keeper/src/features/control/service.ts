@@ -3,7 +3,7 @@ import type { Instance } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { proposeBody } from '../../node/writes/propose.js'
-import type { Caller, Calls } from '../../session/grpc/calls.js'
+import type { Calls } from '../../session/grpc/calls.js'
 import { targetPath, targetsOf } from '../../session/targets.js'
 import type { AnswerEntry, CommandRecord, LifeStateName } from '../../store/records/control-records.js'
 import { readRecord, readRecords } from '../../store/records/read.js'
@@ -40,14 +40,13 @@ const namespace = DEFAULT_NAMESPACE
 
 /** keeper.v1.Operations: processes at work. */
 export function operationsService(context: OperationsContext, calls: Calls): OperationsHandlers {
-  const { authorize, member } = context
+  const { member } = context
   return {
     Processes: calls.unary(async ({ target }, caller) => {
-      await reading(context, caller, target)
+      await member.linearizableRead({ signal: caller.signal })
       return { processes: await processes(context, target), unreachableMembers: [] }
     }),
     Run: calls.serverStream(async (request, sink, { principal, signal }) => {
-      authorize(principal, 'cluster.change', request.target)
       const record = await beginCommand(context, {
         id: request.id,
         call: request.attempt,
@@ -75,7 +74,7 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
       }
     }),
     Commands: calls.unary(async ({ limit, target }, caller) => {
-      await reading(context, caller, target)
+      await member.linearizableRead({ signal: caller.signal })
       const newest = readRecords(member.store, namespace, 'command')
         .sort((a, b) => b.record.wallMs - a.record.wallMs)
         .slice(0, limit || limits.eventsPerPage)
@@ -88,7 +87,6 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
       return { commands, served: await context.servedCommands(target) }
     }),
     Cancel: calls.unary(async ({ id, author }, { principal, request }) => {
-      authorize(principal, 'cluster.change', id)
       const record = await cancelCommand(context, id, author || principal, request)
       const answers = newestAnswers(readAnswers(member, record.id), record)
       return viewOf(
@@ -97,20 +95,18 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
       )
     }),
     SetStopped: calls.unary(async (request, caller) => {
-      authorize(caller.principal, 'cluster.change', request.target)
       return await setStopped(context, { ...request, author: request.author || caller.principal }, caller.request)
     }),
     Automation: calls.unary(async (_request, caller) => {
-      await reading(context, caller, 'control')
+      await member.linearizableRead({ signal: caller.signal })
       return automationView(context)
     }),
     SetPaused: calls.unary(async (request, { principal }) => {
-      authorize(principal, 'cluster.change', 'control')
       await setPaused(context, { ...request, author: request.author || principal })
       return automationView(context)
     }),
     Discover: calls.unary(async ({ role, key, count, strategy, near, except }, caller) => {
-      await reading(context, caller, role)
+      await member.linearizableRead({ signal: caller.signal })
       const found = await context.discover({
         role,
         count,
@@ -123,11 +119,6 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
       return { processes: found.flatMap(({ name }) => all.get(name) ?? []), unreachableMembers: [] }
     }),
   }
-}
-
-async function reading({ authorize, member }: Platform, { principal, signal }: Caller, target: string): Promise<void> {
-  authorize(principal, 'cluster.read', target)
-  await member.linearizableRead({ signal })
 }
 
 async function processes(context: OperationsContext, target: string): Promise<ProcessView[]> {

@@ -8,14 +8,13 @@ export const kvFeature = (platform: Platform): Feature => ({
   services: [{ definition: services.kv, handlers: (calls) => kvService(platform, calls) }],
   sessions: {
     calls: {
-      'kv.watch': (session, body, stream) => {
+      'kv.watch': (_session, body, stream) => {
         const request = watchRequest(body)
-        platform.authorize(session.principal, 'kv.read', request.key.toString())
         const sink = {
           send: (message: KvWatchResponse) => stream.send(kvWatchResponse.encode(message)),
           writable: () => stream.writable(),
         }
-        return watchKeys(platform, request, sink, { principal: session.principal, signal: stream.signal })
+        return watchKeys(platform, request, sink, stream)
       },
     },
   },

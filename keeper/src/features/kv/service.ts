@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { KvHandlers, KvTxnRequest__Output } from '@keeper/proto'
 import { type Caller, type Calls, id64, uint } from '../../session/grpc/calls.js'
+import { ANONYMOUS } from '../../session/rights.js'
 import type { RequestId } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import { type Asker, KvRequests } from './requests.js'
@@ -9,38 +10,30 @@ import { watchKeys } from './watch.js'
 /** keeper.v1.Kv: the users' own keys, one request at a time. */
 export function kvService(context: Platform, calls: Calls): KvHandlers {
   const requests = new KvRequests(context.member)
-  const nameOf = (key: Uint8Array): string => Buffer.from(key).toString('utf8')
   return {
-    Range: calls.unary((request, { principal, signal }) => {
-      context.authorize(principal, 'kv.read', nameOf(request.key))
+    Range: calls.unary((request, { signal }) => {
       return requests.range(request, signal)
     }),
     Txn: calls.unary((request, caller) => {
-      context.authorize(caller.principal, 'kv.write', '')
       const { compares = [], success = [], failure = [] } = request.txn ?? {}
-      return requests.txn({ compares, success, failure }, { ...askerOf(caller), ...requestIdOf(request) })
+      return requests.txn({ compares, success, failure }, { ...askerOf(caller), ...requestIdOf(request, caller) })
     }),
     Watch: calls.serverStream((request, sink, caller) => {
-      context.authorize(caller.principal, 'kv.read', nameOf(request.key))
       return watchKeys(context, request, sink, caller)
     }),
     Compact: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'kv.write', '')
       await requests.compact(uint('revision', request.revision), askerOf(caller))
       return {}
     }),
     LeaseGrant: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'kv.write', '')
       const { id = '0', ttlSeconds = 0 } = await requests.leaseGrant(request, askerOf(caller))
       return { id, ttlSeconds }
     }),
     LeaseRevoke: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'kv.write', '')
       await requests.leaseRevoke(request.id, askerOf(caller))
       return {}
     }),
-    LeaseKeepAlive: calls.unary((request, { principal }) => {
-      context.authorize(principal, 'kv.write', '')
+    LeaseKeepAlive: calls.unary((request) => {
       return requests.leaseKeepAlive(request.id)
     }),
   }
@@ -50,11 +43,12 @@ export function kvService(context: Platform, calls: Calls): KvHandlers {
  * A unary caller proves no session: its ids are kept apart from those of sessions, or it could take the place of a
  * session's next request by guessing its number.
  */
-function requestIdOf(request: KvTxnRequest__Output): { requestId?: RequestId } {
+function requestIdOf(request: KvTxnRequest__Output, { principal }: Caller): { requestId?: RequestId } {
   const given = id64('session_id', request.sessionId)
   const sequence = uint('sequence', request.sequence)
   if (given === 0n || sequence === 0) return {}
-  return { requestId: { session: sessionOf(`unary ${given}`), sequence, lowWater: 0 } }
+  const owner = principal === ANONYMOUS ? '' : ` ${principal}`
+  return { requestId: { session: sessionOf(`unary ${given}${owner}`), sequence, lowWater: 0 } }
 }
 
 /** A request with an id of its own is the only one of its session. */

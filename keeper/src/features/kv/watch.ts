@@ -18,7 +18,7 @@ export async function watchKeys(
   context: Platform,
   request: KvWatchRequest__Output,
   sink: Sink<KvWatchResponse>,
-  { signal }: Caller,
+  { signal }: Pick<Caller, 'signal'>,
 ): Promise<void> {
   const { member, userEvents } = context
   const span: KeySpan = { key: request.key, ...(request.rangeEnd.length > 0 && { rangeEnd: request.rangeEnd }) }

@@ -23,12 +23,10 @@ export interface ClusterContext extends Platform {
 /** keeper.v1.Cluster: what this member is, and which processes there are. */
 export function clusterService(context: ClusterContext, calls: Calls): ClusterHandlers {
   return {
-    Status: calls.unary((request, { principal }) => {
-      context.authorize(principal, 'cluster.read', '')
+    Status: calls.unary((request) => {
       return status(context, request.namespace || DEFAULT_NAMESPACE)
     }),
-    Instances: calls.unary((request, { principal }) => {
-      context.authorize(principal, 'cluster.read', request.cluster)
+    Instances: calls.unary((request) => {
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const wanted = (entry: InstanceEntry) =>
         entry.namespace === namespace &&

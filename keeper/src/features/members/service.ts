@@ -8,40 +8,30 @@ import type { Members } from './members.js'
 import type { MembersAnswer, MemberView } from './types.js'
 
 /** keeper.v1.Members: who the keepers are, and how that changes. */
-export function membersService(
-  { authorize, member, quorum }: Platform,
-  members: Members,
-  calls: Calls,
-): MembersHandlers {
-  const changing = (principal: string, name: string) => authorize(principal, 'cluster.change', name)
+export function membersService({ member, quorum }: Platform, members: Members, calls: Calls): MembersHandlers {
   const response = (answer: MembersAnswer) => ({
     memberId: answer.id,
     members: answer.members.map(statusOf),
     clusterId: member.status().identity.clusterId,
   })
   return {
-    List: calls.unary(async ({ orOld }, { principal }) => {
-      authorize(principal, 'cluster.read', '')
+    List: calls.unary(async ({ orOld }) => {
       const oldSinceMs = orOld ? quorum.lostSince : 0
       if (oldSinceMs > 0) return { ...response({ id: 0, members: members.known() }), oldSinceMs }
       return response({ id: 0, members: await members.list(limits.membersListPatienceMs) })
     }),
-    Add: calls.unary(async ({ name, peer, learner }, { principal, request }) => {
-      changing(principal, name)
+    Add: calls.unary(async ({ name, peer, learner }, { request }) => {
       checkName(name)
       checkPeer(peer)
       return response(await members.add({ name, peer, learner }, request))
     }),
-    Promote: calls.unary(async ({ name }, { principal }) => {
-      changing(principal, name)
+    Promote: calls.unary(async ({ name }) => {
       return response(await members.promote(name))
     }),
-    Remove: calls.unary(async ({ name, force }, { principal, request }) => {
-      changing(principal, name)
+    Remove: calls.unary(async ({ name, force }, { request }) => {
       return response(await members.remove(name, force, request))
     }),
-    TransferLeadership: calls.unary(async ({ to }, { principal }) => {
-      changing(principal, to)
+    TransferLeadership: calls.unary(async ({ to }) => {
       return response(await members.transfer(to))
     }),
   }

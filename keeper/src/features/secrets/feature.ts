@@ -9,5 +9,5 @@ export function secretsFeature(
   options: Pick<SecretsOptions, 'keys' | 'requireOpenable'> = {},
 ): Feature {
   const secrets = new Secrets({ ...platform, ...options })
-  return { services: [{ definition: services.secrets, handlers: (calls) => secretsService(platform, secrets, calls) }] }
+  return { services: [{ definition: services.secrets, handlers: (calls) => secretsService(secrets, calls) }] }
 }

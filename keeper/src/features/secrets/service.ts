@@ -1,11 +1,10 @@
 import type { SecretSummary, SecretsHandlers } from '@keeper/proto'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
-import type { Platform } from '../feature.js'
 import type { Secrets, SecretView } from './secrets.js'
 
 /** keeper.v1.Secrets: their bytes go in, and never come out here. */
-export function secretsService({ authorize }: Platform, secrets: Secrets, calls: Calls): SecretsHandlers {
+export function secretsService(secrets: Secrets, calls: Calls): SecretsHandlers {
   const namespaceOf = (request: { namespace: string }) => request.namespace || DEFAULT_NAMESPACE
   const askingOf = (of: { namespace: string }, { principal, request }: Caller) => ({
     namespace: namespaceOf(of),
@@ -14,23 +13,19 @@ export function secretsService({ authorize }: Platform, secrets: Secrets, calls:
   })
   return {
     Put: calls.unary(async (request, caller) => {
-      authorize(caller.principal, 'secret.write', request.name)
       const { name, value, author, reason, mustExist } = request
       const by = { ...askingOf(request, caller), author, reason }
       const { revision, version, usedBy } = await secrets.put(name, value, by, mustExist)
       return { revision, version, usedBy: [...usedBy] }
     }),
-    List: calls.unary(async (request, { principal }) => {
-      authorize(principal, 'secret.read', '')
+    List: calls.unary(async (request) => {
       const views = await secrets.list(namespaceOf(request))
       return { secrets: views.map(summaryOf), sealsWith: secrets.sealsWith ?? '' }
     }),
     Remove: calls.unary(async (request, caller) => {
-      authorize(caller.principal, 'secret.write', request.name)
       return { revision: await secrets.remove(request.name, askingOf(request, caller)) }
     }),
     Reseal: calls.unary(async (request, caller) => {
-      authorize(caller.principal, 'secret.write', '')
       return await secrets.reseal(askingOf(request, caller))
     }),
   }

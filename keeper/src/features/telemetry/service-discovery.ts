@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { KeeperError } from '../../base/errors.js'
+import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Route } from '../../http/listener.js'
-import { ANONYMOUS } from '../../session/grpc/authorize.js'
+import { allRights, type Rights } from '../../session/rights.js'
 import type { ProcessIdentity } from '../../store/records/process-records.js'
 import { readNamespaces, readRecords } from '../../store/records/read.js'
 import type { StoreReader } from '../../store/types.js'
@@ -25,13 +25,19 @@ export class ServiceDiscovery implements Route {
     this.#processes = new KnownProcesses(platform.member.store)
   }
 
-  handle(request: IncomingMessage, response: ServerResponse, refusal?: KeeperError): boolean {
+  handle(
+    request: IncomingMessage,
+    response: ServerResponse,
+    refusal?: KeeperError,
+    rights: Rights = allRights,
+  ): boolean {
     if ((request.url ?? '').split('?', 1)[0] !== '/sd') return false
-    const { status, body } = this.#answer(request, refusal)
+    const { status, body } = this.#answer(request, refusal, rights)
     response.writeHead(status, {
       'content-type': status === 200 ? 'application/json' : 'text/plain; charset=utf-8',
       'cache-control': 'no-store',
       'x-content-type-options': 'nosniff',
+      ...(status === 405 && { allow: 'GET, HEAD' }),
       ...(status === 503 && { 'retry-after': '1' }),
     })
     response.end(request.method === 'HEAD' ? undefined : body)
@@ -40,19 +46,22 @@ export class ServiceDiscovery implements Route {
 
   close(): void {}
 
-  #answer({ method }: IncomingMessage, refusal: KeeperError | undefined): { status: number; body: string } {
-    const { authorize, clock, logger } = this.#platform
+  #answer(
+    { method }: IncomingMessage,
+    refusal: KeeperError | undefined,
+    rights: Rights,
+  ): { status: number; body: string } {
+    const { clock, logger } = this.#platform
     if (refusal) return { status: 503, body: `${refusal.message} (${refusal.code})\n` }
     if (method !== 'GET' && method !== 'HEAD') return { status: 405, body: 'GET only\n' }
     try {
-      authorize(ANONYMOUS, 'cluster.read', '')
       const known = this.#processes.read(clock.wall())
       // Prometheus keeps its last list after an error, and drops every process after an empty one.
       if (known.length === 0 && !this.#processes.hasKnown)
         return { status: 503, body: 'this keeper knows no process yet\n' }
-      return { status: 200, body: JSON.stringify(known.flatMap((identity) => targetOf(identity) ?? [])) }
+      const shown = known.filter(({ cluster, role }) => rights.may('read', `${cluster}/${role}`))
+      return { status: 200, body: JSON.stringify(shown.flatMap((identity) => targetOf(identity) ?? [])) }
     } catch (thrown) {
-      if (thrown instanceof KeeperError) return { status: 403, body: `${thrown.message} (${thrown.code})\n` }
       logger.error({ err: thrown }, '/sd failed')
       return { status: 500, body: 'failed; see the log\n' }
     }

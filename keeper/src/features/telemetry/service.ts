@@ -29,14 +29,12 @@ export interface TelemetryContext extends Platform {
 
 /** keeper.v1.Telemetry: what processes use. */
 export function telemetryService(context: TelemetryContext, calls: Calls): TelemetryHandlers {
-  const { authorize, member } = context
+  const { member } = context
   return {
-    Usage: calls.unary(async ({ target }, { principal }) => {
-      authorize(principal, 'cluster.read', target)
+    Usage: calls.unary(async () => {
       return { processes: [...(await context.usage())], unreachableMembers: [] }
     }),
-    Revisions: calls.unary(async ({ name, namespace }, { principal }) => {
-      authorize(principal, 'config.read', name)
+    Revisions: calls.unary(async ({ name, namespace }) => {
       const config = readRecord(member.store, namespace || DEFAULT_NAMESPACE, 'config', name)?.record
       const revisions = await context.revisionsOf(name)
       const [cluster = '', role = ''] = name.split('/')
@@ -44,8 +42,7 @@ export function telemetryService(context: TelemetryContext, calls: Calls): Telem
       const versions = isOfRole ? await context.revisionsOf(`${cluster}/${role}@version`) : []
       return { revisions: [...revisions].sort(byRevision), versions: [...versions], unreachableMembers: [] }
     }),
-    Profile: calls.serverStream(async ({ target, seconds, beforeRevision }, sink, { principal }) => {
-      authorize(principal, 'cluster.change', target)
+    Profile: calls.serverStream(async ({ target, seconds, beforeRevision }, sink) => {
       requireProfiling(context)
       const paths = targetsOf(member.store, DEFAULT_NAMESPACE, target).map(({ path }) => path)
       const cpu = new Map((await context.usage()).map((one) => [`${one.role}/${one.name}`, one.cpu ?? 0]))
@@ -63,7 +60,6 @@ export function telemetryService(context: TelemetryContext, calls: Calls): Telem
       sink.send({ profiles: await Promise.all(profiles), processes: paths.length, before })
     }),
     SetProfiling: calls.unary(async ({ off, author, reason }, { principal }) => {
-      authorize(principal, 'cluster.change', '')
       const by = author || principal
       const wallMs = context.clock.wall()
       const writes = new Writes()

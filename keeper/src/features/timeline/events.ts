@@ -44,7 +44,6 @@ export function eventsService(platform: Platform, calls: Calls): Pick<ControlHan
   const feed = new TimelineFeed(platform.member)
   return {
     Events: calls.serverStream(async (request, sink, caller) => {
-      platform.authorize(caller.principal, 'config.read', '')
       await tellEvents(platform, feed, request, sink, caller)
     }),
   }

@@ -16,13 +16,16 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import type { ClientRequest } from '../../store/records/request-records.js'
+import { ANONYMOUS, askWhileOpen, type Rights } from '../rights.js'
 import { checkNamespace } from '../wire/names.js'
-import { ANONYMOUS } from './authorize.js'
 import { ERROR_TRAILER, publicError, statusBytes, wireStatus } from './wire-status.js'
 
 /** The client of a call. */
 export interface Caller {
   readonly principal: string
+  readonly rights: Rights
+  /** The method that it calls, as the table of permissions names it: `Kv.Range`. */
+  readonly operation: string
   /** Aborts when the client is gone, and when the call is done. Watches and timers of the handler end with it. */
   readonly signal: AbortSignal
   /** Set when the client gave the request an id, so that it may send the request again. */
@@ -37,13 +40,25 @@ export interface Sink<Response> {
   writable(): Promise<void>
 }
 
-/** Makes grpc-js handlers of plain functions. Each listener has one, because it counts the open streams. */
+/** A method with one request, behind the check of its permission. */
+type Method<Request, Response> = (request: Request, sink: Sink<Response>, caller: Caller) => Promise<void>
+
+/** Metadata by which the listener tells whose call it is. It replaces whatever the client sent under this name. */
+export const CALL_NUMBER = 'keeper-call'
+
+/**
+ * Makes grpc-js handlers of plain functions. Each handler asks for its permission, signs the request's author, and shows
+ * only what the client may read. Each listener has one, because it counts the open streams.
+ */
 export class Calls {
   readonly #logger: Logger
   readonly #streamsMax: number
+  readonly #rightsOf: (call: string) => Rights | undefined
+  readonly #methods = new WeakMap<object, unknown>()
   #streams = 0
 
-  constructor(logger: Logger, streamsMax: number = limits.watchersMax) {
+  constructor(logger: Logger, rightsOf: (call: string) => Rights | undefined, streamsMax: number = limits.watchersMax) {
+    this.#rightsOf = rightsOf
     this.#logger = logger
     this.#streamsMax = streamsMax
   }
@@ -51,9 +66,14 @@ export class Calls {
   unary<Request, Response>(
     handle: (request: Request, caller: Caller) => Response | Promise<Response>,
   ): handleUnaryCall<Request, Response> {
-    return (call, respond) => {
+    const answer = async (request: Request, caller: Caller): Promise<Response> =>
+      caller.rights.show(caller.operation, await handle(checked(request, caller), caller))
+    const method: Method<Request, Response> = async (request, sink, caller) => {
+      sink.send(await answer(request, caller))
+    }
+    const handler: handleUnaryCall<Request, Response> = (call, respond) => {
       const gone = goneController(call)
-      const run = async () => handle(checked(call.request), callerOf(call, gone.signal))
+      const run = async () => answer(call.request, this.#callerOf(call, gone.signal))
       run()
         .then(
           (response) => respond(null, response),
@@ -61,13 +81,36 @@ export class Calls {
         )
         .finally(() => gone.abort())
     }
+    this.#methods.set(handler, method)
+    return handler
   }
 
-  /** The call ends when the promise resolves. */
+  /** The call ends when the promise resolves, or when the client loses its permission. */
   serverStream<Request, Response>(
     handle: (request: Request, sink: Sink<Response>, caller: Caller) => Promise<void>,
   ): handleServerStreamingCall<Request, Response> {
-    return (call) => this.#run(call, (caller) => handle(checked(call.request), sinkOf(call, caller.signal), caller))
+    const method: Method<Request, Response> = (request, sink, caller) => {
+      let stop = (): void => {}
+      return new Promise<void>((resolve, reject) => {
+        stop = askWhileOpen(caller.rights, caller.operation, request, reject)
+        handle(checked(request, caller), shown(sink, caller), caller).then(resolve, reject)
+      }).finally(() => stop())
+    }
+    const handler: handleServerStreamingCall<Request, Response> = (call) =>
+      this.#run(call, (caller) => method(call.request, sinkOf(call, caller.signal), caller))
+    this.#methods.set(handler, method)
+    return handler
+  }
+
+  /** What a handler of `unary` or `serverStream` runs, for calls without a connection. */
+  methodOf(handler: object): Method<object, unknown> | undefined {
+    return this.#methods.get(handler) as Method<object, unknown> | undefined
+  }
+
+  #callerOf(call: Pick<ServerUnaryCall<unknown, unknown>, 'metadata' | 'getPath'>, signal: AbortSignal): Caller {
+    const rights = this.#rightsOf(String(call.metadata.get(CALL_NUMBER)[0]))
+    if (!rights) throw new KeeperError('E_UNAVAILABLE', 'the client is gone')
+    return callerOf(rights, call.getPath(), call.metadata.get(REQUEST_ID)[0]?.toString(), signal)
   }
 
   /** A handler may stop reading `requests` before their end. */
@@ -76,7 +119,10 @@ export class Calls {
   ): handleBidiStreamingCall<Request, Response> {
     return (call) => {
       const requests = { [Symbol.asyncIterator]: () => call.iterator({ destroyOnReturn: false }) }
-      this.#run(call, (caller) => handle(eachChecked<Request>(requests), sinkOf(call, caller.signal), caller))
+      this.#run(call, (caller) => {
+        caller.rights.ask(caller.operation)
+        return handle(eachChecked<Request>(requests, caller), shown(sinkOf(call, caller.signal), caller), caller)
+      })
     }
   }
 
@@ -90,7 +136,7 @@ export class Calls {
       if (this.#streams > this.#streamsMax) {
         throw new KeeperError('E_TOO_MANY', `${this.#streamsMax} watches and other streams are open already`)
       }
-      await handle(callerOf(call, gone.signal))
+      await handle(this.#callerOf(call, gone.signal))
     }
     const gone = goneController(call)
     this.#streams++
@@ -119,28 +165,41 @@ export const REQUEST_ID = 'keeper-request-id'
 const requestIdPattern = /^[\w.:-]{8,128}$/
 
 /** Throws E_INVALID_ARGUMENT for an id that is none. */
-function callerOf(call: Pick<ServerUnaryCall<unknown, unknown>, 'metadata' | 'getPath'>, signal: AbortSignal): Caller {
-  const caller = { principal: ANONYMOUS, signal }
-  const [id] = call.metadata.get(REQUEST_ID)
+export function callerOf(rights: Rights, path: string, id: string | undefined, signal: AbortSignal): Caller {
+  const { principal } = rights
+  const caller = { principal, rights, operation: operationOf(path), signal }
   if (id === undefined) return caller
-  if (!requestIdPattern.test(String(id)))
+  if (!requestIdPattern.test(id))
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
       `${REQUEST_ID}: expected 8 to 128 letters, digits, "_", "-", "." or ":"`,
     )
-  return { ...caller, request: { id: String(id), method: call.getPath() } }
+  // A principal gets no answer of another one by guessing its id.
+  return { ...caller, request: { id: principal === ANONYMOUS ? id : `${id}@${principal}`, method: path } }
 }
 
-/** Gives the request back. Throws E_BAD_NAME for a bad namespace in it or in its header. */
-function checked<Request>(request: Request): Request {
+/** `Kv.Range` of `/keeper.v1.Kv/Range`. */
+export const operationOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1).replace('/', '.')
+
+const shown = <Response>(sink: Sink<Response>, { rights, operation }: Caller): Sink<Response> => ({
+  send: (message) => sink.send(rights.show(operation, message)),
+  writable: () => sink.writable(),
+})
+
+/** Gives the request back, with its author signed. Throws E_PERMISSION, and E_BAD_NAME for a bad namespace in it or in its header. */
+function checked<Request>(request: Request, { rights, operation }: Caller): Request {
+  rights.ask(operation, request)
+  const parts = request as Readonly<Record<string, { author?: unknown } | null>>
+  for (const part of [request as { author?: unknown }, parts.header, parts.undo, parts.rollback])
+    if (typeof part?.author === 'string') part.author = rights.sign(part.author)
   const { namespace, header } = request as { namespace?: unknown; header?: { namespace?: unknown } | null }
   for (const named of [namespace, header?.namespace])
     if (typeof named === 'string' && named !== '') checkNamespace(named, limits)
   return request
 }
 
-async function* eachChecked<Request>(requests: AsyncIterable<Request>): AsyncGenerator<Request> {
-  for await (const request of requests) yield checked(request)
+async function* eachChecked<Request>(requests: AsyncIterable<Request>, caller: Caller): AsyncGenerator<Request> {
+  for await (const request of requests) yield checked(request, caller)
 }
 
 interface Cancellable {

@@ -6,7 +6,6 @@ import http2, {
   type ServerHttp2Stream,
 } from 'node:http2'
 import type { AddressInfo } from 'node:net'
-import type { TLSSocket } from 'node:tls'
 import type { Server } from '@grpc/grpc-js'
 import type { HostPort } from '../../base/address.js'
 import type { CancelTimer, Clock } from '../../base/clock.js'
@@ -14,9 +13,10 @@ import { ownShares } from '../../base/descriptors.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
-import { type Certificates, notTaken, serverTls } from '../../base/tls.js'
+import { type Certificates, serverTls } from '../../base/tls.js'
+import { bearerToken, type Gate, openGate, type Rights } from '../rights.js'
 import type { Connection } from '../types.js'
-import { ANONYMOUS } from './authorize.js'
+import { CALL_NUMBER } from './calls.js'
 import { innerServer } from './grpc-js-inner.js'
 import { requireSecure } from './listen-address.js'
 import { SessionStream, type StreamHost } from './session-stream.js'
@@ -30,7 +30,9 @@ export interface GrpcListenerOptions {
   readonly insecure: boolean
   /** Serves every path but the session stream. */
   readonly server: Server
-  readonly accept: (connection: Connection, principal: string) => StreamHandler
+  readonly accept: (connection: Connection, rights: Rights) => StreamHandler
+  /** Default: open to all. */
+  readonly access?: Gate | undefined
   readonly clock: Clock
   readonly logger: Logger
   /** Default: limits.sessionsMax, or fewer if this process may not open so many sockets. */
@@ -51,6 +53,9 @@ export class GrpcListener implements StreamHost {
   readonly #connections = new Map<ServerHttp2Session, { waiting: boolean }>()
   readonly #streams = new Set<SessionStream>()
   readonly #lingering = new Map<SessionStream, number>()
+  /** The clients of the calls that grpc-js serves, by CALL_NUMBER. */
+  readonly #callers = new Map<string, Rights>()
+  #calls = 0
   #lingerTimer: CancelTimer | undefined
   #pingTimer: CancelTimer | undefined
   #draining = false
@@ -63,7 +68,7 @@ export class GrpcListener implements StreamHost {
     this.#server = createServer(options.tls)
     this.#server.setTimeout(0)
     this.#server.on('session', (session: ServerHttp2Session) => this.#connected(session))
-    this.#server.on('stream', (stream, headers, flags, raw?: unknown) => this.#stream(stream, headers, flags, raw))
+    this.#server.on('stream', (stream, headers, flags, raw?: unknown) => void this.#stream(stream, headers, flags, raw))
     this.#server.maxConnections = ownShares.grpc
     this.#server.on('sessionError', (error) => options.logger.debug({ err: error }, 'a connection broke'))
   }
@@ -105,6 +110,11 @@ export class GrpcListener implements StreamHost {
     this.#draining = true
   }
 
+  /** Undefined when the call is over. */
+  rightsOf(call: string): Rights | undefined {
+    return this.#callers.get(call)
+  }
+
   publicError(thrown: unknown): KeeperError {
     return publicError(thrown, this.#options.logger)
   }
@@ -128,24 +138,31 @@ export class GrpcListener implements StreamHost {
     })
   }
 
-  #stream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, flags: number, raw: unknown): void {
+  async #stream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, flags: number, raw: unknown): Promise<void> {
     stream.on('error', ignore)
+    const { tls, access = openGate } = this.#options
+    const socket = stream.session?.socket
+    if (!socket) return
+    const rights = await access
+      .identify({ socket, mutual: tls?.mutual ?? false, token: bearerToken(headers.authorization) })
+      .catch((thrown) => this.publicError(thrown))
     // The client has reset it already, so an answer would throw.
     if (stream.destroyed || stream.closed) return
+    if (rights instanceof KeeperError) return refuse(stream, rights)
     const attaches = headers[':path'] === ATTACH_PATH
-    const refusal = this.#certificateRefusal(stream) ?? this.#refusal(attaches)
+    const refusal = this.#refusal(attaches)
     if (refusal) refuse(stream, refusal)
-    else if (!attaches) this.#inner.emit('stream', stream, headers, flags, raw)
+    else if (!attaches)
+      this.#inner.emit('stream', stream, { ...headers, [CALL_NUMBER]: this.#number(stream, rights) }, flags, raw)
     else if (!isGrpc(headers['content-type'])) stream.respond({ ':status': 415 }, { endStream: true })
-    else this.#attach(stream)
+    else this.#attach(stream, rights)
   }
 
-  /** The refusal of a client that must show a certificate and showed none, or a bad one. */
-  #certificateRefusal({ session }: ServerHttp2Stream): KeeperError | undefined {
-    if (!this.#options.tls?.mutual || !session) return undefined
-    const reason = notTaken(session.socket as TLSSocket)
-    if (reason === undefined) return undefined
-    return new KeeperError('E_TLS', `this keeper does not take the client’s certificate: ${reason}`)
+  #number(stream: ServerHttp2Stream, rights: Rights): string {
+    const call = String(++this.#calls)
+    this.#callers.set(call, rights)
+    stream.once('close', () => this.#callers.delete(call))
+    return call
   }
 
   #refusal(attaches: boolean): KeeperError | undefined {
@@ -156,10 +173,10 @@ export class GrpcListener implements StreamHost {
     return new KeeperError('E_TOO_MANY', `${sessionsMax} sessions are attached already${why}`)
   }
 
-  #attach(stream: ServerHttp2Stream): void {
+  #attach(stream: ServerHttp2Stream, rights: Rights): void {
     const session = new SessionStream(stream, this)
     this.#streams.add(session)
-    session.open((connection) => this.#options.accept(connection, ANONYMOUS))
+    session.open((connection) => this.#options.accept(connection, rights))
   }
 
   #sweepLater(): CancelTimer {

@@ -1,9 +1,6 @@
-import { isIPv4 } from 'node:net'
+import { isLoopback } from '@keeper/proto/wire'
 import type { HostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
-
-export const isLoopback = (host: string): boolean =>
-  host === 'localhost' || host === '::1' || (isIPv4(host) && host.startsWith('127.'))
 
 /** Throws E_INSECURE_LISTEN, because any client that reaches the port may change every config. */
 export function requireSecure({ host }: HostPort, secured: { tls: boolean; insecure: boolean }): void {

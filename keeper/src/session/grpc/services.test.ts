@@ -12,6 +12,7 @@ import type {
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { allRights } from '../rights.js'
 import { ManualClock } from '../testing/manual-clock.js'
 import { type ApiFixture, openApi } from './testing/api-fixture.js'
 
@@ -285,17 +286,16 @@ describe('errors', () => {
   })
 
   test('a caller without permission is told so', async () => {
-    const refusing = await openApi({
-      authorize: (principal, action) => {
-        if (action === 'kv.write') throw new KeeperError('E_PERMISSION', `${principal} may not ${action}`)
-      },
-    })
+    const ask = (operation: string) => {
+      throw new KeeperError('E_PERMISSION', `anonymous may not ${operation}`)
+    }
+    const refusing = await openApi({ access: { isEnforced: true, identify: async () => ({ ...allRights, ask }) } })
     try {
       const denied = refusing.call('kv', 'Txn', { txn: {} })
       await expect(denied).rejects.toMatchObject({
         code: 'E_PERMISSION',
         grpc: 7,
-        message: 'anonymous may not kv.write',
+        message: 'anonymous may not Kv.Txn',
       })
     } finally {
       await refusing.close()

@@ -6,10 +6,12 @@ import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import type { SessionHub } from '../hub/hub.js'
+import type { Gate } from '../rights.js'
 import { Calls } from './calls.js'
 import { GrpcListener, type GrpcListenerOptions } from './grpc-listener.js'
 import { Health } from './health-service.js'
-import type { Authorize, Service } from './types.js'
+import type { LocalCalls } from './local-calls.js'
+import type { Service } from './types.js'
 
 export interface ApiOptions {
   readonly hub: Pick<SessionHub, 'attach' | 'drain'>
@@ -23,7 +25,10 @@ export interface ApiOptions {
   readonly logger: Logger
   /** May requests be served? What health says. */
   readonly ready: () => boolean
-  readonly authorize: Authorize
+  /** Default: open to all. */
+  readonly access?: Gate
+  /** Gets the handlers, too. */
+  readonly localCalls?: LocalCalls
   /** Those of base/limits.ts when absent. */
   readonly sessionsMax?: number
   readonly watchersMax?: number
@@ -49,16 +54,15 @@ export async function startApi(options: ApiOptions): Promise<Api> {
   const { hub, clock, logger, address, tls, insecure = false } = options
   let closing = false
   const health = new Health(() => !closing && options.ready())
-  const server = makeServer(options, health)
-  const listener = new GrpcListener({
+  const calls = new Calls(logger, (call) => listener.rightsOf(call), options.watchersMax)
+  const server = makeServer(options, calls, health)
+  const listener: GrpcListener = new GrpcListener({
     address,
     ...(tls && { tls }),
     insecure,
     server,
-    accept: (connection, principal) => {
-      options.authorize(principal, 'session.attach', '')
-      return hub.attach(connection, principal)
-    },
+    access: options.access,
+    accept: (connection, rights) => hub.attach(connection, rights),
     clock,
     logger,
     ...(options.sessionsMax !== undefined && { sessionsMax: options.sessionsMax }),
@@ -79,17 +83,18 @@ export async function startApi(options: ApiOptions): Promise<Api> {
   }
 }
 
-function makeServer({ logger, watchersMax, services: ours }: ApiOptions, health: Health): Server {
+function makeServer({ localCalls, services: ours }: ApiOptions, calls: Calls, health: Health): Server {
   const server = new Server({
     'grpc.enable_channelz': 0,
     'grpc.max_receive_message_length': limits.messageBytesMax,
     'grpc.max_send_message_length': limits.treeBytesMax,
   })
-  const calls = new Calls(logger, watchersMax)
   const definitions = new Set(ours.map((service) => service.definition))
   for (const one of definitions) {
     const parts = ours.filter((service) => service.definition === one).map(({ handlers }) => handlers(calls))
-    server.addService(one, Object.assign({}, ...parts) as UntypedServiceImplementation)
+    const handlers: UntypedServiceImplementation = Object.assign({}, ...parts)
+    server.addService(one, handlers)
+    localCalls?.serve(one, calls, handlers)
   }
   server.addService(services.health, health.service(calls))
   new ReflectionService(definition).addToServer(server)

@@ -8,7 +8,7 @@ import type { Member } from '../../node/types.js'
 import { type ClientStream, garbageNumber } from '../stream/client-stream.js'
 import { Session } from '../stream/session.js'
 import type { Opened, SessionLog } from '../stream/session-records.js'
-import type { Authorize, SessionLimits } from '../wire/options.js'
+import type { SessionLimits } from '../wire/options.js'
 import type { AdmissionRate } from './admission-rate.js'
 import { type CheckedHello, checkHello } from './hello.js'
 
@@ -19,7 +19,6 @@ export interface AdmissionOptions {
   readonly gate: AdmissionRate
   readonly limits: SessionLimits
   readonly logger: Logger
-  readonly authorize: Authorize
   readonly namespaces: (namespace: string) => boolean
   /** The log has the session: welcome its process. Throws when a newer stream took over meanwhile. */
   install(stream: ClientStream, session: Session, hello: CheckedHello, opened: Opened): void
@@ -65,15 +64,11 @@ export class Admission {
   }
 
   #check(stream: ClientStream, frame: Hello__Output): CheckedHello {
-    const { limits, authorize, namespaces, member } = this.#options
+    const { limits, namespaces, member } = this.#options
     const hello = checkHello(frame, limits)
     const { namespace, identity, resume, clusterId } = hello
     if (!namespaces(namespace)) throw new KeeperError('E_NOT_FOUND', `no namespace ${namespace} here`)
-    authorize(
-      stream.principal,
-      'session.attach',
-      `${namespace}/${identity.cluster}/${identity.role}/${identity.instance}`,
-    )
+    stream.joinsAs(identity)
     const own = member.status().identity.clusterId
     // A session of another cluster, or of this one before a restore, is unknown here. Its process may open a new one.
     if (resume && clusterId !== '' && clusterId !== own)
@@ -91,7 +86,7 @@ export class Admission {
   }
 
   #open(stream: ClientStream, { namespace, identity, resume, attempt, ttlSeconds }: CheckedHello): Promise<Opened> {
-    const joining = { namespace, identity, attempt, principal: stream.principal, isWaiting: () => !stream.ended }
+    const joining = { namespace, identity, attempt, principal: stream.rights.principal, isWaiting: () => !stream.ended }
     if (resume) return this.#options.log.attach(joining, resume.id, resume.secret)
     return this.#options.log.open(joining, ttlSeconds)
   }
@@ -101,7 +96,7 @@ export class Admission {
     return new Session({
       id,
       namespace: hello.namespace,
-      principal: stream.principal,
+      rights: stream.rights,
       identity: hello.identity,
       attachment: record.attachment,
       member: record.member,

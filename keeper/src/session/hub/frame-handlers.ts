@@ -43,8 +43,10 @@ export class FrameHandlers {
     session.heardAt = parts.clock.monotonic()
     const own = frame.kind && this.#own[frame.kind]
     const handler = own ?? (frame.kind && parts.features.handlerOf(frame.kind))
-    if (handler) handler(session, frame)
-    else {
+    if (handler) {
+      session.rights.ask(`frame ${frame.kind}`, frame)
+      handler(session, frame)
+    } else {
       const what = frame.kind ?? 'unknown'
       const message = `this keeper does not serve ${what} frames`
       requests.refuse(stream, new KeeperError('E_UNSUPPORTED', message, { frame: what }))

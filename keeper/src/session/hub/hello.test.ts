@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { allRights } from '../rights.js'
 import { room, settled, TestClient } from '../testing/test-client.js'
 import { makeHubAndLog } from '../testing/test-hub.js'
 
@@ -175,24 +176,26 @@ describe('a hello that asks for what is not', () => {
     expect(greedy.goodbye).toBe('E_TOO_MANY')
   })
 
-  test('what authorize forbids, for the principal of the transport', async () => {
-    const asked: string[] = []
-    const { hub, log } = makeHubAndLog({
-      authorize: (principal, action, resource) => {
-        asked.push(`${principal} ${action} ${resource}`)
-        if (resource.endsWith('secret')) throw new KeeperError('E_PERMISSION', 'not yours')
+  test('the permission to join, also later', async () => {
+    const { hub } = makeHubAndLog()
+    let isAllowed = true
+    let changed = () => {}
+    const client = new TestClient(hub, {
+      ...allRights,
+      ask() {
+        if (!isAllowed) throw new KeeperError('E_PERMISSION', 'not yours')
+      },
+      onChange(listener) {
+        changed = listener
+        return () => {}
       },
     })
-    log.publish({ 'push/room': { value: 1 } })
-    const client = new TestClient(hub, 'svc-room')
-    client.hello({ identity: room('room-1'), subscriptions: ['push/room', 'push/secret'] })
+    client.hello({ identity: room('room-1') })
     await settled()
-    expect(client.welcome?.refused).toMatchObject([{ name: 'push/secret', status: { code: 'E_PERMISSION' } }])
-    expect(asked).toEqual([
-      'svc-room session.attach default/push/room/room-1',
-      'svc-room config.subscribe default/push/room',
-      'svc-room config.subscribe default/push/secret',
-    ])
+    expect(client.welcome).toBeDefined()
+    isAllowed = false
+    changed()
+    expect(client.got('goodbye')).toMatchObject([{ status: { code: 'E_PERMISSION' } }])
   })
 
   test('a place in a full fixture', async () => {

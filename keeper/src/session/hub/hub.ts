@@ -5,6 +5,7 @@ import { KeeperError } from '../../base/errors.js'
 import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
 import type { SessionFeature } from '../feature.js'
 import { Renewals } from '../liveness/lease-renewals.js'
+import { allRights, type Rights } from '../rights.js'
 import { SessionCalls } from '../stream/calls.js'
 import { ClientStream, type ClientStreamHost } from '../stream/client-stream.js'
 import { Requests } from '../stream/requests.js'
@@ -56,7 +57,7 @@ export class SessionHub {
 
   constructor(options: SessionHubOptions) {
     const parts = makeParts(options, () => this.#streams.size)
-    const { member, clock, logger, limits, authorize, executeRequests } = parts
+    const { member, clock, logger, limits, executeRequests } = parts
     this.#parts = parts
     this.#table = new SessionTable(parts)
     this.#watch = new LogWatch(parts, this.#table)
@@ -76,7 +77,7 @@ export class SessionHub {
       queueMs: limits.helloQueueMs,
     })
     this.#admission = new Admission({ ...parts, gate, install: (...opened) => this.#install(...opened) })
-    this.#requests = new Requests({ limits, authorize, execute: executeRequests })
+    this.#requests = new Requests({ limits, execute: executeRequests })
     const calls = new SessionCalls((method) => parts.features.callOf(method), logger)
     this.add(calls)
     this.#handlers = new FrameHandlers({
@@ -104,9 +105,9 @@ export class SessionHub {
     }
   }
 
-  /** Takes over a stream. `principal` is the client as the transport identified it. */
-  attach(connection: Connection, principal = 'anonymous'): Attached {
-    const stream = new ClientStream(this.#host, connection, principal)
+  /** Takes over a stream. `rights` are those of the client that the transport identified. */
+  attach(connection: Connection, rights: Rights = allRights): Attached {
+    const stream = new ClientStream(this.#host, connection, rights)
     if (this.#draining) stream.goodbye(this.#stopped())
     else if (this.#streams.size >= this.#parts.limits.sessionsMax)
       stream.goodbye(new KeeperError('E_TOO_MANY', `a member serves at most ${this.#parts.limits.sessionsMax} streams`))

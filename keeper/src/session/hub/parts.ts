@@ -23,7 +23,6 @@ export function makeParts(options: SessionHubOptions, streams: () => number): Pa
   const { member, clock, random } = options
   const limits = { ...defaultLimits, ...options.limits }
   return {
-    authorize: () => {},
     namespaces: (namespace) => namespace === DEFAULT_NAMESPACE,
     ...options,
     limits,

@@ -5,6 +5,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import { publicError } from '../grpc/wire-status.js'
+import { askWhileOpen } from '../rights.js'
 import { statusOf } from '../wire/frames.js'
 import type { Session } from './session.js'
 
@@ -65,6 +66,7 @@ export class SessionCalls {
     this.#open.set(session, open)
     const controller = new AbortController()
     const tell = (result: Result) => session.stream?.control({ results: { results: [{ id, ...result }] } })
+    let stopAsking = (): void => {}
     try {
       if (open.calls.size >= limits.callsInFlightMax)
         throw new KeeperError('E_TOO_MANY', `a process has at most ${limits.callsInFlightMax} calls under way`)
@@ -72,7 +74,12 @@ export class SessionCalls {
       const handler = this.#handlerOf(method)
       if (!handler) throw new KeeperError('E_UNSUPPORTED', `this keeper does not serve ${method}`)
       const { signal } = controller
-      const value = await handler(session, bodyOf(body), {
+      const request = bodyOf(body)
+      stopAsking = askWhileOpen(session.rights, `call ${method}`, request, (refusal) => {
+        if (!signal.aborted) tell({ error: statusOf(refusal) })
+        controller.abort(refusal)
+      })
+      const value = await handler(session, request, {
         signal,
         send(part) {
           if (!signal.aborted) tell({ value: Buffer.from(part), more: true })
@@ -88,6 +95,7 @@ export class SessionCalls {
     } catch (thrown) {
       if (!controller.signal.aborted) tell({ error: statusOf(publicError(thrown, this.#logger)) })
     } finally {
+      stopAsking()
       open.calls.delete(id)
     }
   }

@@ -4,6 +4,8 @@ import { type ClientFrame__Output, clientFrame, type Hello__Output, type ServerF
 import type { CancelTimer, Clock } from '../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import type { Logger } from '../../base/logger.js'
+import type { ProcessIdentity } from '../../store/records/process-records.js'
+import { askWhileOpen, type Rights } from '../rights.js'
 import type { Connection, EncodedFrame } from '../types.js'
 import { encodeFrame, goodbyeFrame } from '../wire/frames.js'
 import type { SessionLimits } from '../wire/options.js'
@@ -37,19 +39,20 @@ const polite = new Set(['E_FENCED', 'E_SESSION_UNKNOWN', 'E_STOPPED', 'E_UNAVAIL
 
 export class ClientStream {
   readonly connection: Connection
-  readonly principal: string
+  readonly rights: Rights
   session: Session | undefined
   readonly #host: ClientStreamHost
   #phase: 'hello' | 'opening' | 'open' | 'ended' = 'hello'
   #backlog: readonly Uint8Array[] = none
   #cancelHelloTimer: CancelTimer = settled
+  #stopAsking: () => void = settled
   /** A process may take its time to read one large answer. */
   #largestBytes = 0
 
-  constructor(host: ClientStreamHost, connection: Connection, principal: string) {
+  constructor(host: ClientStreamHost, connection: Connection, rights: Rights) {
     this.#host = host
     this.connection = connection
-    this.principal = principal
+    this.rights = rights
     const { helloTimeoutMs } = host.limits
     this.#cancelHelloTimer = host.clock.setTimer(helloTimeoutMs, () =>
       this.goodbye(new KeeperError('E_TIMEOUT', `no hello within ${helloTimeoutMs} ms`)),
@@ -71,6 +74,11 @@ export class ClientStream {
     if (this.#phase === 'ended') return
     this.#close()
     this.#host.closed(this)
+  }
+
+  /** Throws unless the client may join as this process. The stream ends when the client loses that permission. */
+  joinsAs(identity: ProcessIdentity): void {
+    this.#stopAsking = askWhileOpen(this.rights, 'frame hello', identity, (refusal) => this.goodbye(refusal))
   }
 
   /** The log has the session: `greet` sends the welcome, then the frames that came meanwhile are read. */
@@ -127,6 +135,7 @@ export class ClientStream {
 
   #close(): void {
     this.#phase = 'ended'
+    this.#stopAsking()
     this.#stopHelloTimer()
     this.#backlog = none
   }

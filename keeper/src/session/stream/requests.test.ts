@@ -1,6 +1,7 @@
 import type { Reply, RequestBatch__Output } from '@keeper/proto'
 import { describe, expect, test } from 'vitest'
 import { KeeperError } from '../../base/errors.js'
+import { allRights } from '../rights.js'
 import { settled, TestClient } from '../testing/test-client.js'
 import { makeHubAndLog } from '../testing/test-hub.js'
 import type { SessionView } from '../wire/options.js'
@@ -116,13 +117,16 @@ describe('requests of a session', () => {
     expect([old.got('replies'), next.got('replies')]).toEqual([[], []])
   })
 
-  test('are forbidden by authorize one by one, without ending the stream', async () => {
-    const { hub } = makeHubAndLog({
-      authorize: (_principal, action) => {
-        if (action === 'kv.request') throw new KeeperError('E_PERMISSION', 'no')
+  test('are forbidden one by one, without ending the stream', async () => {
+    const { hub } = makeHubAndLog()
+    const client = new TestClient(hub, {
+      ...allRights,
+      ask(operation) {
+        if (operation === 'request') throw new KeeperError('E_PERMISSION', 'no')
       },
     })
-    const client = await TestClient.join(hub, 'room-1')
+    client.hello({ identity: { cluster: 'push', role: 'room', instance: 'room-1' } })
+    await settled()
     ask(client, 1)
     await settled()
     expect(client.got('replies')[0]?.replies).toMatchObject([{ sequence: '1', error: { code: 'E_PERMISSION' } }])

@@ -4,12 +4,11 @@ import { type Reply, type Request__Output, type RequestBatch__Output, roughSize 
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { statusOf } from '../wire/frames.js'
-import type { Authorize, SessionLimits, SessionView } from '../wire/options.js'
+import type { SessionLimits, SessionView } from '../wire/options.js'
 import type { ClientStream } from './client-stream.js'
 
 export interface RequestsOptions {
   readonly limits: SessionLimits
-  readonly authorize: Authorize
   /**
    * May leave out replies: when there is much to send, or a request takes several steps. What has none is executed again, after
    * the others were sent.
@@ -55,7 +54,19 @@ export class Requests {
     }
     const free = requestsInFlightPerSession - pending.inFlight
     const taken = batch.requests.length <= free ? batch : this.#refuseRest(stream, pending, batch, Math.max(free, 0))
-    for (const part of apart(taken)) void this.#execute(stream, pending, session, part)
+    const requests = taken.requests.filter((request) => this.#isAllowed(stream, pending, request))
+    for (const part of apart({ ...taken, requests })) void this.#execute(stream, pending, session, part)
+  }
+
+  /** Answers a request that is not. */
+  #isAllowed(stream: ClientStream, pending: Pending, request: Request__Output): boolean {
+    try {
+      stream.rights.ask('request', request)
+      return true
+    } catch (thrown) {
+      this.#reply(stream, pending, refused(request.sequence, asKeeperError(thrown)))
+      return false
+    }
   }
 
   /** The stream takes more: the replies that wait go on. */
@@ -96,7 +107,6 @@ export class Requests {
 
   async #outcome(session: SessionView, batch: RequestBatch__Output): Promise<readonly Reply[]> {
     try {
-      this.#options.authorize(session.principal, 'kv.request', session.namespace)
       return await this.#options.execute(session, batch)
     } catch (thrown) {
       const error = asKeeperError(thrown)

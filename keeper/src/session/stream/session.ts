@@ -2,13 +2,14 @@
 
 import type { MonotonicMs } from '../../base/clock.js'
 import { labelsOf, type ProcessIdentity } from '../../store/records/process-records.js'
+import type { Rights } from '../rights.js'
 import type { EncodedFrame } from '../types.js'
 import type { ClientStream } from './client-stream.js'
 
 export interface SessionInit {
   readonly id: bigint
   readonly namespace: string
-  readonly principal: string
+  readonly rights: Rights
   readonly identity: ProcessIdentity
   /** Which stream of the session this is, counted over all members. */
   readonly attachment: number
@@ -23,6 +24,7 @@ export class Session {
   readonly id: bigint
   readonly namespace: string
   readonly principal: string
+  readonly rights: Rights
   readonly identity: ProcessIdentity
   readonly labels: Readonly<Record<string, string>>
   readonly attachment: number
@@ -47,7 +49,8 @@ export class Session {
   constructor(init: SessionInit) {
     this.id = init.id
     this.namespace = init.namespace
-    this.principal = init.principal
+    this.principal = init.rights.principal
+    this.rights = init.rights
     this.identity = init.identity
     this.labels = labelsOf(init.identity)
     this.attachment = init.attachment

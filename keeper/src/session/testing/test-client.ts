@@ -12,6 +12,7 @@ import type {
 import { clientFrame, serverFrame } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import type { SessionHub } from '../hub/hub.js'
+import { allRights, type Rights } from '../rights.js'
 import type { Connection, EncodedFrame } from '../types.js'
 
 /** All of a frame, in one buffer. */
@@ -69,8 +70,8 @@ export class TestClient {
   readonly connection = new TestConnection()
   readonly #stream: ReturnType<SessionHub['attach']>
 
-  constructor(hub: SessionHub, principal?: string) {
-    this.#stream = hub.attach(this.connection, principal)
+  constructor(hub: SessionHub, rights: Rights = allRights) {
+    this.#stream = hub.attach(this.connection, rights)
   }
 
   /** Attaches and says hello; resolves when the keeper answered. */

@@ -7,6 +7,7 @@ import type { Logger } from '../../base/logger.js'
 import type { Random } from '../../base/random.js'
 import type { Member } from '../../node/types.js'
 import type { ProcessIdentity } from '../../store/records/process-records.js'
+import type { Rights } from '../rights.js'
 
 /** The entries of base/limits.ts that bound sessions. */
 export type SessionLimits = { readonly [K in keyof typeof defaults]: number }
@@ -23,6 +24,7 @@ export interface SessionView {
   readonly id: bigint
   readonly namespace: string
   readonly principal: string
+  readonly rights: Rights
   readonly identity: ProcessIdentity
 }
 
@@ -35,8 +37,6 @@ export interface SessionHubOptions {
   readonly logger: Logger
   /** Executes requests that all wait for the same thing. Resolves with one reply for each, in any order. */
   readonly executeRequests: (session: SessionView, batch: RequestBatch__Output) => Promise<readonly Reply[]>
-  /** Allow-all when absent. */
-  readonly authorize?: Authorize
   /** Which namespaces are served here; `default` alone when absent. */
   readonly namespaces?: (namespace: string) => boolean
   readonly limits?: Partial<SessionLimits>

@@ -6,6 +6,7 @@
 import { decodeText, encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import type { StoreReader } from '../types.js'
+import type { CredentialRecord, TokenRecord } from './access-records.js'
 import type {
   ChangeSetRecord,
   ConfigRecord,
@@ -38,7 +39,7 @@ export const DEFAULT_NAMESPACE = 'default'
 /** What a timeline tells of: change sets, names and sources, secrets, processes, keepers; a gap in it. */
 export const timelineKinds = [
   ...(['published', 'refused', 'parked', 'rejected', 'superseded', 'expired'] as const),
-  ...(['held', 'released', 'takeover', 'source', 'secret'] as const),
+  ...(['held', 'released', 'takeover', 'source', 'secret', 'token'] as const),
   ...(['joined', 'left', 'process-rejected', 'process-failed'] as const),
   ...(['member', 'leader', 'gap'] as const),
   ...(['active', 'draining', 'lost', 'slot', 'stopped', 'started', 'slow'] as const),
@@ -55,6 +56,8 @@ export interface TimelineEntry {
   readonly source?: string
   /** Configs, instances or members that it is about: the first of them. */
   readonly names?: readonly string[]
+  /** The role or config that a client must be allowed to read to see the entry. Absent: all of `names`. */
+  readonly about?: string
   readonly changeSet?: string
   readonly code?: string
 }
@@ -107,6 +110,8 @@ export interface RecordTypes {
   lastword: LastWordRecord
   member: MemberRecord
   secret: SecretRecord
+  token: TokenRecord
+  credential: CredentialRecord
   life: LifeRecord
   slot: SlotRecord
   stopped: StoppedRecord

@@ -1,6 +1,7 @@
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { invalid } from '../../../http/query.js'
+import type { Rights } from '../../../session/rights.js'
 import { inAudience } from '../../../store/records/audience.js'
 import { readRecord } from '../../../store/records/read.js'
 import type { ConfigContext } from '../context.js'
@@ -18,10 +19,10 @@ interface HttpAck {
  * `{"name", "revision", "as": "cluster=…,role=…,instance=…", "state": "applied", "reason"}`, or an array of them. All are
  * looked at before the first counts. Throws E_INVALID_ARGUMENT, E_NOT_FOUND, E_NOT_IN_AUDIENCE, E_FUTURE_REVISION, E_TOO_MANY.
  */
-export function takeAcks(context: ConfigContext, principal: string, body: unknown): void {
+export function takeAcks(context: ConfigContext, rights: Rights, body: unknown): void {
   const acks = (Array.isArray(body) ? body : [body]).map(readAck)
   for (const ack of acks) {
-    context.authorize(principal, 'config.read', ack.reader.name)
+    rights.ask('http ack', ack.reader)
     check(context, ack)
   }
   for (const { reader, word } of acks) context.push.readers.reports(reader, word)

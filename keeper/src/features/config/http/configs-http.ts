@@ -13,8 +13,8 @@ import {
 import type { Route } from '../../../http/listener.js'
 import { LongPolls } from '../../../http/long-polls.js'
 import { invalid } from '../../../http/query.js'
-import { ANONYMOUS } from '../../../session/grpc/authorize.js'
 import { publicError } from '../../../session/grpc/wire-status.js'
+import { allRights, askWhileOpen, type Rights } from '../../../session/rights.js'
 import { recordKey } from '../../../store/records/records.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
@@ -69,14 +69,22 @@ export class ConfigsHttp implements Route {
   }
 
   /** Handles requests of its own paths, and returns false for others. Answers with `refusal` if there is one. Never throws. */
-  handle(request: IncomingMessage, response: ServerResponse, refusal?: KeeperError): boolean {
+  handle(
+    request: IncomingMessage,
+    response: ServerResponse,
+    refusal?: KeeperError,
+    rights: Rights = allRights,
+  ): boolean {
     const [path = '', search = ''] = (request.url ?? '').split(/\?(.*)/s, 2)
     if (path !== acks && !path.startsWith(configs)) return false
     if (refusal) {
       this.#send(request, response, errorAnswer(refusal))
       return true
     }
-    const run = path === acks ? this.#ack(request) : this.#read(request, response, path.slice(configs.length), search)
+    const run =
+      path === acks
+        ? this.#ack(request, rights)
+        : this.#read(request, response, path.slice(configs.length), search, rights)
     run
       .catch((thrown) => errorAnswer(publicError(thrown, this.#context.logger)))
       .then((answer) => this.#send(request, response, answer))
@@ -89,17 +97,26 @@ export class ConfigsHttp implements Route {
     this.#polls.close({ error, answer: errorAnswer(error) })
   }
 
-  async #ack(request: IncomingMessage): Promise<Answer> {
+  async #ack(request: IncomingMessage, rights: Rights): Promise<Answer> {
     if (request.method !== 'POST') return methodNotAllowed('POST')
-    takeAcks(this.#context, ANONYMOUS, await readJson(request))
+    takeAcks(this.#context, rights, await readJson(request))
     return emptyAnswer(204)
   }
 
-  async #read(request: IncomingMessage, response: ServerResponse, path: string, search: string): Promise<Answer> {
+  async #read(
+    request: IncomingMessage,
+    response: ServerResponse,
+    path: string,
+    search: string,
+    rights: Rights,
+  ): Promise<Answer> {
     if (request.method !== 'GET' && request.method !== 'HEAD') return methodNotAllowed('GET, HEAD')
     const question = readQuestion(path, new URLSearchParams(search))
-    const { authorize, member, push } = this.#context
-    authorize(ANONYMOUS, 'config.read', question.name)
+    const { member, push } = this.#context
+    response.once(
+      'close',
+      askWhileOpen(rights, 'http config', question, (refusal) => this.#send(request, response, errorAnswer(refusal))),
+    )
     const signal = AbortSignal.timeout(limits.httpReadTimeoutMs)
     await member.linearizableRead({ signal }).catch((error) => {
       throw signal.aborted ? new KeeperError('E_UNAVAILABLE', 'no quorum confirms what is newest') : error

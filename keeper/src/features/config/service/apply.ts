@@ -64,7 +64,6 @@ async function gatheredAndPublished(
     throw new KeeperError('E_INVALID_ARGUMENT', `wait_share is a share between 0 and 1, not ${header.waitShare}`)
   }
   const namespace = header.namespace || DEFAULT_NAMESPACE
-  context.authorize(caller.principal, 'config.publish', namespace)
   // Read before the compile, because a takeover is from the source that owned the prefix when the client asked.
   const seen = header.takeover ? await context.publisher.owners(namespace) : undefined
   const output = await context.compiler.compile(tree)

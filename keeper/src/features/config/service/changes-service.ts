@@ -21,15 +21,12 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
   return {
     Plan: calls.bidi((requests, sink, caller) => oneOfFew(() => plan(context, requests, sink, caller))),
     Follow: calls.serverStream((request, sink, caller) => {
-      context.authorize(caller.principal, 'config.read', request.namespace)
       return followChange(context, request, sink, caller)
     }),
     Undo: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.publish', request.changeSet)
       return wireResult(await context.publisher.undo(undoFromWire(request, caller)))
     }),
     FindChangeSet: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', request.changeSet)
       await context.member.linearizableRead({ signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const view = viewOf(context.member.store, namespace)
@@ -38,36 +35,29 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       return { set, afterUndo: newest?.record.undoes !== undefined }
     }),
     PlanUndo: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', request.changeSet)
       return wireResult(await context.publisher.undo({ ...undoFromWire(request, caller), dryRun: true }))
     }),
     PlanRollback: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', request.name)
       return wireResult(await context.publisher.rollback({ ...rollbackFromWire(request, caller), dryRun: true }))
     }),
     GuardedUndo: calls.unary(async ({ undo, maxAffected, dryRun }, caller) => {
       const request = given('undo', undo)
-      context.authorize(caller.principal, dryRun ? 'config.read' : 'config.publish', request.changeSet)
       const affected = affectedLimit(maxAffected)
       return wireResult(await context.publisher.undo({ ...undoFromWire(request, caller), affected, dryRun }))
     }),
     GuardedRollback: calls.unary(async ({ rollback, maxAffected, dryRun }, caller) => {
       const request = given('rollback', rollback)
-      context.authorize(caller.principal, dryRun ? 'config.read' : 'config.publish', request.name)
       const affected = affectedLimit(maxAffected)
       return wireResult(await context.publisher.rollback({ ...rollbackFromWire(request, caller), affected, dryRun }))
     }),
     Diff: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', request.name)
       await context.member.linearizableRead({ signal: caller.signal })
       return diff(context, request)
     }),
     Files: calls.serverStream((request, sink, caller) => {
-      context.authorize(caller.principal, 'config.read', request.namespace)
       return sendFiles(context, request, sink, caller)
     }),
     Explain: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', request.name)
       await context.member.linearizableRead({ signal: caller.signal })
       return explain(context, request)
     }),

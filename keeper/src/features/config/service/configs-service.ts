@@ -43,39 +43,31 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
       }
     }),
     Get: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', request.name)
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return { ...get(context, request), oldSinceMs }
     }),
     List: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', request.prefix)
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return { configs: await list(context, request.namespace || DEFAULT_NAMESPACE, request.prefix) }
     }),
     Watch: calls.serverStream((request, sink, caller) => {
-      context.authorize(caller.principal, 'config.read', request.name)
       return watchConfig(context, request, sink, caller)
     }),
     History: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', request.name)
       await member.linearizableRead({ signal: caller.signal })
       return history(context, request, caller.signal)
     }),
     Rollback: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.publish', request.name)
       return wireResult(await context.publisher.rollback(rollbackFromWire(request, caller)))
     }),
     Release: calls.unary(async ({ name, namespace, author }, caller) => {
-      context.authorize(caller.principal, 'config.publish', name)
       return { released: await context.publisher.release({ name, namespace, author, ...askedBy(caller) }) }
     }),
     Ledger: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', request.name)
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return { ...(await ledger(context, request)), oldSinceMs }
     }),
     WatchLedger: calls.serverStream(async (request, sink, caller) => {
-      context.authorize(caller.principal, 'config.read', request.name)
       await watchLedger(context, request, sink, caller)
     }),
   }

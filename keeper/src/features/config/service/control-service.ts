@@ -24,21 +24,17 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
   const { member, publisher } = context
   return {
     Pending: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', '')
       await member.linearizableRead({ signal: caller.signal })
       return { sets: pending(context, request) }
     }),
     Approve: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.approve', request.id)
       return wireResult(await publisher.approve(verdictOf(request, caller)))
     }),
     Reject: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.approve', request.id)
       const record = await publisher.reject(verdictOf(request, caller))
       return pendingSet(viewOf(member.store, request.namespace || DEFAULT_NAMESPACE), record)
     }),
     ChangeSets: calls.unary(async (request, caller) => {
-      context.authorize(caller.principal, 'config.read', '')
       await member.linearizableRead({ signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const sets = changeSets(member.store, namespace, Math.min(request.limit || 20, limits.rangeLimitDefault))

@@ -71,7 +71,6 @@ export async function edit(
   caller: Caller,
 ): Promise<void> {
   const { header, files } = await gatherEdit(requests)
-  context.authorize(caller.principal, 'config.publish', header.name)
   let output: CompileOutput | undefined
   const compile = async (tree: SourceTree) => {
     output = await context.compiler.compile(tree)

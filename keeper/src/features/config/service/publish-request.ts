@@ -7,10 +7,14 @@ import type { CompileOutput } from '../compile/types.js'
 import type { AffectedLimit, PlannedName, PublishRequest } from '../types.js'
 
 /** Who asks, and by which request. */
-export type Asker = Pick<Caller, 'principal' | 'request'>
+export type Asker = Pick<Caller, 'principal' | 'request' | 'rights'>
 
 /** Without the signal of the call. */
-export const askedBy = ({ principal, request }: Asker): Asker => ({ principal, ...(request && { request }) })
+export const askedBy = ({ principal, request, rights }: Asker): Asker => ({
+  principal,
+  rights,
+  ...(request && { request }),
+})
 
 /** The publish request for an apply's header. Throws E_INVALID_ARGUMENT. */
 export function publishRequest(header: ApplyHeader__Output, output: CompileOutput, caller: Asker): PublishRequest {

@@ -28,6 +28,7 @@ import { timelineFeature } from '../../../features/timeline/feature.js'
 import { QuorumWatch } from '../../../node/events/quorum-watch.js'
 import { SystemKeys } from '../../../node/events/system-keys.js'
 import { UserEvents } from '../../../node/events/user-events.js'
+import { openGate } from '../../rights.js'
 import { type LogMember, SharedLog } from '../../testing/shared-log.js'
 import { TestHub } from '../../testing/test-hub.js'
 import { allowAll } from '../authorize.js'
@@ -60,7 +61,7 @@ export interface ApiFixtureOptions extends Partial<ApiOptions> {
 }
 
 export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixture> {
-  const { logger = silentLogger, authorize = allowAll, bounds, keys, seen, ...rest } = options
+  const { logger = silentLogger, access = openGate, bounds, keys, seen, ...rest } = options
   const log = new SharedLog(systemClock, ['n1'])
   const [member] = log.members
   if (!member) throw new Error('a fixture needs a member')
@@ -72,7 +73,8 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     clock: systemClock,
     random: systemRandom,
     logger,
-    authorize,
+    access,
+    authorize: allowAll,
     systemKeys: new SystemKeys(member),
     quorum: new QuorumWatch(member, systemClock),
     userEvents: new UserEvents(member),
@@ -124,7 +126,7 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
   const api = await startApi({
     hub,
     logger,
-    authorize,
+    access,
     clock: systemClock,
     address: { host: '127.0.0.1', port: 0 },
     ready: () => member.status().condition === 'clean',

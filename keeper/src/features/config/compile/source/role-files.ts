@@ -2,6 +2,8 @@
 
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
+import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
+import { accessSchema } from './access-file.js'
 import type { GroupFile } from './group.js'
 
 export const rolesFolder = '_keeper/roles/'
@@ -39,11 +41,13 @@ const schema = {
   },
 }
 
-const schemaFile: GroupFile = {
-  file: { path: `${rolesFolder}role.schema.json`, bytes: encodeText(JSON.stringify(schema)) },
+const schemaFile = (path: string, content: object): GroupFile => ({
+  file: { path, bytes: encodeText(JSON.stringify(content)) },
   format: 'json',
-}
+})
+const ofRoles = schemaFile(`${rolesFolder}role.schema.json`, schema)
+const ofAccess = schemaFile(`${ACCESS_CONFIG}.schema.json`, accessSchema)
 
 /** The schema of a config that comes with the keeper; undefined for the users' own. */
 export const builtInSchema = (name: string): GroupFile | undefined =>
-  name.startsWith(rolesFolder) ? schemaFile : undefined
+  name.startsWith(rolesFolder) ? ofRoles : name === ACCESS_CONFIG ? ofAccess : undefined

@@ -1,0 +1,20 @@
+/** The part of `limits` for principals and their permissions. */
+export const accessLimits = {
+  // Access
+  accessLinesMax: 10_000, // lines of the access file
+  tokensMax: 10_000, // tokens that are valid
+  tokenTtlMs: 90 * 86_400_000, // time for which a token is valid, unless `--ttl` says another
+  tokenTtlMsMax: 3_650 * 86_400_000, // time for which a token is valid, at most
+  initTokenTtlMs: 86_400_000, // time for which the token of `keeper access init` is valid
+  endedTokenKeptMs: 30 * 86_400_000, // time for which a token is listed after its end
+  wrongTokensPerSecond: 20, // wrong tokens a second from one address; valid ones always pass
+  revocationListBytesMax: 16 * 1024 * 1024, // the file of `--client-crl-file`
+  /** How often a keeper looks at the ends of tokens, the revocation lists and the file of `keeper access init`. */
+  accessLookMs: 500,
+  /** How long a client waits while its keeper asks for the newest tokens and access file. */
+  accessCatchUpMs: 2_000,
+  /** How long `keeper access init` waits for the keeper. */
+  accessInitWaitMs: 10_000,
+  /** Principals whose permissions stay computed. */
+  principalsCachedMax: 50_000,
+} as const

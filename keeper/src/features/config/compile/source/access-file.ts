@@ -1,0 +1,33 @@
+/** The schema of the access file, `_keeper/access.yaml`. */
+
+import { limits } from '../../../../base/limits.js'
+import { permissions } from '../../../../store/records/access-records.js'
+
+const text = (pattern: string, description: string): object => ({
+  type: 'string',
+  maxLength: limits.nameBytesMax,
+  pattern,
+  description,
+})
+
+export const accessSchema: object = {
+  type: 'array',
+  maxItems: limits.accessLinesMax,
+  items: {
+    type: 'object',
+    additionalProperties: false,
+    required: ['who', 'may'],
+    properties: {
+      who: text('^(token|cert|role):\\S', 'token:NAME, cert:NAME or role:CLUSTER/ROLE; * stands for any text.'),
+      may: { type: 'array', items: { enum: permissions }, description: 'An empty list shuts the principal out.' },
+      on: {
+        type: 'array',
+        minItems: 1,
+        items: text('^[^*]+$', 'A name with all names below it, without *: push/, push/room, kv:jobs/, zk:/app.'),
+      },
+      as: text('^[^/*]+/[^/*]+$', 'The role that `join` is for: push/room.'),
+    },
+    if: { required: ['may'], properties: { may: { type: 'array', not: { contains: { const: 'join' } } } } },
+    else: { required: ['as'] },
+  },
+}

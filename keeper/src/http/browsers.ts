@@ -1,0 +1,46 @@
+/** Keeps the pages of other sites from using a keeper through their visitors' browsers. */
+
+import { X509Certificate } from 'node:crypto'
+import type { IncomingMessage } from 'node:http'
+import { isIP } from 'node:net'
+import { hostname } from 'node:os'
+import { isLoopback } from '@keeper/proto/wire'
+
+/** The names by which this port may be asked. */
+export interface KnownHosts {
+  /** The address that it listens on. */
+  readonly listens: string
+  /** Of `--http-host`. */
+  readonly names: readonly string[]
+  /** This keeper's certificate, PEM. */
+  readonly cert: string | undefined
+}
+
+/** Programs reach these by DNS names that a keeper does not know. */
+const forPrograms = /^\/(?:v1\/(?:configs\/|discover\/|acks$)|(?:sd|healthz|readyz|metrics)$)/
+
+/** Status and reason for a request that a foreign page may have sent; undefined for all others. */
+export function foreignRequest(
+  { headers, method }: IncomingMessage,
+  path: string,
+  known: KnownHosts,
+): { status: number; body: string } | undefined {
+  const { host, origin, 'sec-fetch-site': site = 'none' } = headers
+  const takesAnyHost = !isLoopback(known.listens) && forPrograms.test(path) && origin === undefined
+  // Only HTTP/1.0 has no Host, and no browser speaks it.
+  if (host !== undefined && !takesAnyHost && !isKnown(host, known))
+    return { status: 421, body: 'this keeper does not know itself by that Host: start it with --http-host NAME\n' }
+  if (method === 'GET' || method === 'HEAD') return undefined
+  const isOwn = origin === undefined || origin.toLowerCase().replace(/^https?:\/\//, '') === host?.toLowerCase()
+  if (isOwn && (site === 'none' || site === 'same-origin')) return undefined
+  return { status: 403, body: 'a page of another site may not write here (E_PERMISSION)\n' }
+}
+
+/** `keeper.example` of `Keeper.Example.:7480`, `::1` of `[::1]:7480`. */
+const nameOf = (host: string): string => host.toLowerCase().replace(/^\[|[\].]?(?::\d*)?$/g, '')
+
+function isKnown(host: string, { listens, names, cert }: KnownHosts): boolean {
+  const name = nameOf(host)
+  if (isIP(name) !== 0 || ['localhost', listens, hostname(), ...names].some((one) => nameOf(one) === name)) return true
+  return cert !== undefined && /^\w[\w.-]*$/.test(name) && new X509Certificate(cert).checkHost(name) !== undefined
+}

@@ -1,0 +1,67 @@
+import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
+import { KeeperError } from '../../base/errors.js'
+import type { Rights } from '../rights.js'
+import { type Caller, type Calls, callerOf } from './calls.js'
+
+/** For whom a call is made. */
+export interface LocalCaller {
+  readonly rights: Rights
+  /** Ends the call. */
+  readonly signal: AbortSignal
+  /** Makes it safe to repeat the request. */
+  readonly requestId?: string | undefined
+}
+
+/**
+ * Calls this keeper's gRPC methods without a connection, with the permissions of a client. Requests and answers pass
+ * through their codecs, so they have all their fields. Calls reject with the handler's KeeperError.
+ */
+export class LocalCalls {
+  readonly #served = new Map<ServiceDefinition, { calls: Calls; handlers: Readonly<Record<string, object>> }>()
+
+  /** The gRPC port tells what it serves. */
+  serve(service: ServiceDefinition, calls: Calls, handlers: Readonly<Record<string, object>>): void {
+    this.#served.set(service, { calls, handlers })
+  }
+
+  async unary<Response>(
+    by: LocalCaller,
+    service: ServiceDefinition,
+    method: string,
+    request: object,
+  ): Promise<Response> {
+    const answers: Response[] = []
+    await this.stream<Response>(by, service, method, request, (answer) => answers.push(answer))
+    return answers[0] as Response
+  }
+
+  /** Hands each answer to `take`. Resolves when the stream ends. */
+  async stream<Response>(
+    by: LocalCaller,
+    service: ServiceDefinition,
+    method: string,
+    request: object,
+    take: (answer: Response) => void,
+  ): Promise<void> {
+    const served = this.#served.get(service)
+    const codec: MethodDefinition<object, unknown> | undefined = service[method]
+    const run = served?.calls.methodOf(served.handlers[method] ?? {})
+    if (!run || !codec) throw new KeeperError('E_UNSUPPORTED', `this keeper does not serve ${method}`)
+    by.signal.throwIfAborted()
+    const done = new AbortController()
+    const abort = (): void => done.abort(by.signal.reason)
+    by.signal.addEventListener('abort', abort)
+    const send = (answer: unknown): boolean => {
+      if (!done.signal.aborted) take(codec.responseDeserialize(codec.responseSerialize(answer)) as Response)
+      return !done.signal.aborted
+    }
+    try {
+      const caller: Caller = callerOf(by.rights, codec.path, by.requestId, done.signal)
+      const sink = { send, writable: async () => done.signal.throwIfAborted() }
+      await run(codec.requestDeserialize(codec.requestSerialize(request)), sink, caller)
+    } finally {
+      by.signal.removeEventListener('abort', abort)
+      done.abort()
+    }
+  }
+}

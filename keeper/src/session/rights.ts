@@ -1,0 +1,90 @@
+/** What the ports ask about a client. The feature `access` answers; without it every client may do everything. */
+
+import type { Socket } from 'node:net'
+import type { TLSSocket } from 'node:tls'
+import { KeeperError } from '../base/errors.js'
+import { notTaken } from '../base/tls.js'
+import type { Permission } from '../store/records/access-records.js'
+
+/** The principal of a client that proved nothing. */
+export const ANONYMOUS = 'anonymous'
+
+/** What one client may do. Each answer follows the access file and the tokens as they are at that moment. */
+export interface Rights {
+  /** `token:NAME`, `cert:NAME`, `role:CLUSTER/ROLE` or `anonymous`. */
+  readonly principal: string
+  /** `name` is a config, a role, `cluster/role/instance`, `kv:KEY` or `zk:/PATH`; '' stands for all names. */
+  may(permission: Permission, name: string): boolean
+  /** As `may`. Throws E_PERMISSION, E_UNAUTHENTICATED. */
+  require(permission: Permission, name: string): void
+  /**
+   * Asks for what the table of operations demands: `Kv.Range`, `frame hello`, `call kv.watch`, `http /metrics`. Without
+   * `request` the permission on any name is enough. Throws as `require`.
+   */
+  ask(operation: string, request?: unknown): void
+  /** An answer of the operation without what the client may not read. */
+  show<Response>(operation: string, response: Response): Response
+  /** The author that the client states, with the proven principal beside it. */
+  sign(author: string): string
+  /** Calls back when the client may have lost a right. Returns how to stop it. */
+  onChange(listener: () => void): () => void
+}
+
+/** What a client shows. */
+export interface Proof {
+  readonly socket: Socket
+  /** The port asks for client certificates. */
+  readonly mutual: boolean
+  readonly token?: string | undefined
+}
+
+export interface Gate {
+  /** There is an access file, or the keeper was started with `--closed`. */
+  readonly isEnforced: boolean
+  /** Rejects E_TLS, E_UNAUTHENTICATED, E_TOO_MANY. */
+  identify(proof: Proof): Promise<Rights>
+}
+
+export const allRights: Rights = {
+  principal: ANONYMOUS,
+  may: () => true,
+  require() {},
+  ask() {},
+  show: (_operation, response) => response,
+  sign: (author) => author,
+  onChange: () => () => {},
+}
+
+/** Lets in every client that the port's TLS takes. */
+export const openGate: Gate = {
+  isEnforced: false,
+  async identify({ socket, mutual }) {
+    const reason = mutual ? notTaken(socket as TLSSocket) : undefined
+    if (reason !== undefined) throw certificateRefusal(reason)
+    return allRights
+  },
+}
+
+export const certificateRefusal = (reason: string): KeeperError =>
+  new KeeperError('E_TLS', `this keeper does not take the client’s certificate: ${reason}`)
+
+/** The token of an `Authorization` header. */
+export const bearerToken = (header: string | undefined): string | undefined =>
+  /^Bearer +(\S+) *$/i.exec(header ?? '')?.[1]
+
+/** Asks at once, which may throw, and again at each change of rights, which may call `end`. Returns how to stop it. */
+export function askWhileOpen(
+  rights: Rights,
+  operation: string,
+  request: unknown,
+  end: (refusal: KeeperError) => void,
+): () => void {
+  rights.ask(operation, request)
+  return rights.onChange(() => {
+    try {
+      rights.ask(operation, request)
+    } catch (refusal) {
+      end(refusal as KeeperError)
+    }
+  })
+}

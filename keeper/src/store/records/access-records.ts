@@ -1,0 +1,50 @@
+/** The access file, and the records by which clients prove who they are. All lie in the default namespace. */
+
+import { createHash } from 'node:crypto'
+
+/** The config that `_keeper/access.yaml` becomes. */
+export const ACCESS_CONFIG = '_keeper/access'
+
+export const permissions = [
+  ...(['read', 'publish', 'undo', 'approve', 'write'] as const),
+  ...(['command', 'deploy', 'join', 'agent', 'all'] as const),
+]
+export type Permission = (typeof permissions)[number]
+
+/** One line of the access file. */
+export interface AccessLine {
+  /** A principal; `*` stands for any text. */
+  readonly who: string
+  /** Empty: the principal is shut out, whatever other lines say. */
+  readonly may: readonly Permission[]
+  /** Names, each with all names below it. Absent: all names. */
+  readonly on?: readonly string[]
+  /** The role that `join` is for. */
+  readonly as?: string
+}
+
+/** `/default/token/<hash>`: a token of a person or a program. Its principal is `token:<name>`. */
+export interface TokenRecord {
+  readonly v: 1
+  readonly name: string
+  readonly author: string
+  readonly wallMs: number
+  readonly endsMs: number
+  readonly revokedMs?: number
+  /** Made by `keeper access init`: it may do all, whatever the access file says. */
+  readonly init?: true
+}
+
+/** `/default/credential/<hash>`: the token of one process. Its principal is `role:<cluster>/<role>`. It ends with the record. */
+export interface CredentialRecord {
+  readonly v: 1
+  /** `cluster/role/instance`: it may join as this process, and as no other. */
+  readonly process: string
+}
+
+/** The store has only this of a token: SHA-256, hex. A token is random, so a slow hash would add nothing. */
+export const tokenHash = (token: string): string => createHash('sha256').update(token).digest('hex')
+
+/** The proven principal in an author as `Rights.sign` wrote it: `token:ci` of `alice (token:ci)`. Empty when it has none. */
+export const principalOf = (author: string): string =>
+  /(?:^| \()((?:token|cert|role):[^()]+)\)?$/.exec(author)?.[1] ?? ''

@@ -1,0 +1,84 @@
+/** How a keeper is started, and what a running one offers. */
+
+import type { HostPort } from './base/address.js'
+import type { CertificateFiles } from './base/certificate-files.js'
+import type { KeeperError } from './base/errors.js'
+import type { Logger } from './base/logger.js'
+import type { SealingKeys } from './base/sealing.js'
+import type { Published, SourceOutcome } from './features/config/types.js'
+import type { Member } from './node/types.js'
+import type { LedgerEntry } from './session/types.js'
+
+export interface KeeperOptions {
+  /** This member's name; its data folder remembers it. */
+  readonly name: string
+  readonly dataDir: string
+  /** A directory to watch and publish. */
+  readonly configDir?: string
+  /** Labels that every process here has, e.g. `env`; the same on all members. cluster, role and instance are each process' own. */
+  readonly labels?: Readonly<Record<string, string>>
+  /** Names what the directory publishes; members that watch copies of one directory give the same. Default: its path. */
+  readonly configSource?: string
+  /** Publish although another source owns the prefixes, or the directory is older than what was published last. */
+  readonly configTakeover?: boolean
+  /** Share (0..1) of the live processes above which a change of the directory waits for approval. Default: 25 %, from 10 processes on. */
+  readonly maxAffected?: number
+  /** Members of a new cluster and where they listen for each other, this one among them. Default: this one alone. */
+  readonly initialCluster?: readonly { readonly name: string; readonly peer: string }[]
+  /** Peer address of any member of a cluster to which this one was added. */
+  readonly join?: string
+  /** How often a leader is heard of; 50 by default. */
+  readonly heartbeatIntervalMs?: number
+  /** Silence of a leader before another is elected, at least; 600 by default, at most twice as long. */
+  readonly electionTimeoutMs?: number
+  /** Port 0 takes a free one. */
+  readonly listenPeer: HostPort
+  readonly listenClient: HostPort
+  readonly listenHttp: HostPort
+  /** Where processes and the other members reach this one, if that is not where it listens. */
+  readonly advertiseClient?: string
+  readonly advertisePeer?: string
+  /** TLS for processes, the command line and HTTP. */
+  readonly tls?: CertificateFiles
+  /** TLS between keepers: both sides show a certificate that `ca` signed. */
+  readonly peerTls?: Omit<CertificateFiles, 'mutual'> & { readonly ca: string }
+  /** Further names by which browsers reach the HTTP port. */
+  readonly httpHosts?: readonly string[] | undefined
+  /** Lets nobody in until there is an access file. */
+  readonly closed?: boolean | undefined
+  /** File with the revocation lists of the clients' certificates. */
+  readonly clientCrlFile?: string | undefined
+  /** Allow addresses that are not loopback without TLS. */
+  readonly insecure?: boolean
+  /** Seal the secrets that configs name, and open them for the processes that may have them. */
+  readonly sealingKeys?: SealingKeys
+  readonly logger?: Logger
+  /** Called when this member cannot serve for want of others, with their names; with none once it goes on. */
+  readonly onWaiting?: (names: readonly string[]) => void
+  /** Ends the start while it waits for other members; `startKeeper` rejects E_STOPPED then. */
+  readonly signal?: AbortSignal
+}
+
+/** A running keeper. */
+export interface RunningKeeper {
+  readonly name: string
+  readonly configDir?: string
+  /** Where it listens, `host:port`. */
+  readonly addresses: { readonly client: string; readonly peer: string; readonly http: string }
+  readonly member: Member
+  ledger(name?: string): readonly LedgerEntry[]
+  onLedgerChange(listener: () => void): () => void
+  /** What became of each tree of the watched directory. */
+  onOutcome(listener: (outcome: SourceOutcome) => void): () => void
+  /** Each change set published through this member: by the directory, the command line, a rollback. */
+  onPublished(listener: (published: Published) => void): () => void
+  /** Resolves once there is a leader and requests are served. */
+  ready(): Promise<void>
+  /** Resolves once the watched directory was taken for the first time, published or refused; at once without one. */
+  published(): Promise<void>
+  /** Resolves when the keeper can go on no longer (its disk failed); see `failure`. */
+  readonly failed: Promise<void>
+  failure(): KeeperError | undefined
+  /** Sends the processes to come back later, finishes what is under way, flushes, closes. Calling it again waits for the same. */
+  close(): Promise<void>
+}

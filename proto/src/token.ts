@@ -1,0 +1,31 @@
+/** How a client shows its token. */
+
+import { readFileSync } from 'node:fs'
+import { placeOf } from './tls.js'
+
+/** A token, or the file that holds one. The file is read for each connection. */
+export interface TokenSource {
+  readonly token?: string | undefined
+  readonly tokenFile?: string | undefined
+}
+
+/** Every token that `keeper token create` makes begins so, which lets scanners find one that leaked. */
+export const TOKEN_PREFIX = 'kpr_'
+
+/** Undefined without a token. Throws for a file that cannot be read and for text that is no token, without showing it. */
+export function readToken({ token, tokenFile }: TokenSource): string | undefined {
+  if (tokenFile?.trim().startsWith(TOKEN_PREFIX)) throw new Error('expected the name of a file, got a token itself')
+  const text = tokenFile === undefined ? token : textOf(readFileSync(tokenFile))
+  if (text === undefined) return undefined
+  if (typeof text === 'string' && /^[\x21-\x7e]{1,512}$/.test(text.trim())) return text.trim()
+  throw new Error(`${tokenFile ?? 'it'} holds no token: expected one word, as \`keeper token create\` prints it`)
+}
+
+/** PowerShell's `>` writes UTF-16. */
+const textOf = (bytes: Buffer): string => bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8')
+
+export const isLoopback = (host: string): boolean => /^(?:localhost|::1|(?:::ffff:)?127(?:\.\d{1,3}){3})$/i.test(host)
+
+/** The `authorization` header. A token is left out where others could read it: without TLS beyond loopback. */
+export const tokenHeader = (token: string | undefined, endpoint: string, isTls: boolean): { authorization?: string } =>
+  token !== undefined && (isTls || isLoopback(placeOf(endpoint).host)) ? { authorization: `Bearer ${token}` } : {}
