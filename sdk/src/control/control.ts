@@ -1,7 +1,7 @@
-import type { ClientFrame, Command__Output, Result__Output, ServerFrame__Output } from '@keeper/proto/wire'
+import type { ClientFrame, Result__Output, ServerFrame__Output } from '@keeper/proto/wire'
 import { toSafe } from '@keeper/proto/wire'
 import { checkObject, wrong } from '../arguments.js'
-import { errorOfStatus, KeeperClientError, messageOf } from '../errors.js'
+import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
@@ -154,6 +154,7 @@ export class Control {
   away(): void {
     this.#live = false
     this.discovery.away()
+    this.#profiler.stop()
     this.#sampler.stop()
   }
 
@@ -163,7 +164,7 @@ export class Control {
       this.#deps.holdingChanged()
     }
     for (const command of frame.commands?.commands ?? [])
-      if (command.kind === 'keeper:profile') void this.#profile(command)
+      if (command.kind === 'keeper:profile') void this.#profiler.receive(command)
       else this.commands.receive(command)
     for (const result of frame.results?.results ?? []) this.#result(result)
     if (frame.presence) this.discovery.receive(frame.presence)
@@ -246,16 +247,6 @@ export class Control {
     this.#live = false
     this.sessionEnded('this process left its keepers')
     for (const id of [...this.#calls.keys()]) this.#settle(id)?.reject(error)
-  }
-
-  async #profile({ id, payload }: Command__Output): Promise<void> {
-    try {
-      const { seconds } = JSON.parse(payload.toString()) as { seconds: number }
-      await this.#profiler.profile(id, seconds)
-    } catch (error) {
-      // The keeper may have given up: then nobody wants to know.
-      await this.call('profile.part', { id, error: messageOf(error) }).catch(() => {})
-    }
   }
 
   #lookAtLoad(): void {

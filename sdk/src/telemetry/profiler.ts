@@ -1,12 +1,13 @@
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import { KeeperClientError } from '../errors.js'
+import type { Command__Output } from '@keeper/proto/wire'
+import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 
 /** Where the main thread spent its time; JSON. */
 export interface CpuProfile {
   /** Name, file and line of each function. */
-  readonly frames: (readonly [name: string, file: string, line: number])[]
+  readonly frames: readonly (readonly [name: string, file: string, line: number])[]
   /** Frames from the innermost outwards, and microseconds. */
   readonly stacks: readonly (readonly [readonly number[], number])[]
   /** In which the process was busy. */
@@ -14,50 +15,84 @@ export interface CpuProfile {
   readonly durationMs: number
   /** The longest time for which profiling held the process. */
   readonly pauseMs: number
+  /** The stacks have bytes in use in place of microseconds. */
+  readonly heap?: true
 }
 
-export type CaptureCpu = (seconds: number, signal: AbortSignal) => Promise<CpuProfile>
+/** Asks for a heap profile in place of a CPU profile. */
+export interface HeapRequest {
+  readonly allowLongPause: boolean
+}
+
+export type CaptureCpu = (seconds: number, signal: AbortSignal, heap?: HeapRequest) => Promise<CpuProfile>
 
 export interface ProfilerDeps {
   /** Absent where profiles are forbidden, or there is nothing to profile. */
   readonly capture: CaptureCpu | undefined
-  /** Hands a part of a profile to the keepers; resolves when they have it. */
-  readonly sendPart: (part: { readonly id: string; readonly data: string; readonly last: boolean }) => Promise<unknown>
+  /** Hands a part of a profile, or an error, to the keepers; resolves when they have it. */
+  readonly sendPart: (part: object) => Promise<unknown>
 }
 
-/** Takes profiles of this process when the keepers ask. One at a time: a second asker gets the same one. */
+interface Request {
+  readonly seconds: number
+  readonly heap?: HeapRequest
+}
+
+/** Takes profiles of this process when the keepers ask. One at a time: a second request gets the same one. */
 export class Profiler {
   readonly #deps: ProfilerDeps
-  #running: Promise<Buffer> | undefined
-  #controller = new AbortController()
+  #running:
+    | { readonly packed: Promise<Buffer>; readonly isHeap: boolean; readonly controller: AbortController }
+    | undefined
 
   constructor(deps: ProfilerDeps) {
     this.#deps = deps
   }
 
-  /** Resolves when the keepers have the profile. Rejects E_REJECTED where profiles are forbidden. */
-  async profile(id: string, seconds: number): Promise<void> {
-    const { capture, sendPart } = this.#deps
-    if (!capture) throw new KeeperClientError('E_REJECTED', 'this process forbids profiles')
-    this.#running ??= this.#capture(capture, seconds).finally(() => {
-      this.#running = undefined
-    })
-    const bytes = await this.#running
-    // One part at a time: heartbeats never wait behind a profile.
-    for (let at = 0; at < bytes.length; at += limits.profilePartBytes) {
-      const data = bytes.subarray(at, at + limits.profilePartBytes).toString('base64')
-      await sendPart({ id, data, last: at + limits.profilePartBytes >= bytes.length })
+  /** Answers the command `keeper:profile` with a profile or an error. Never rejects. */
+  async receive({ id, payload, cancel }: Command__Output): Promise<void> {
+    if (cancel) return this.stop()
+    const { sendPart } = this.#deps
+    try {
+      const bytes = await this.#shared(JSON.parse(payload.toString()) as Request)
+      // One part at a time: heartbeats never wait behind a profile.
+      for (let at = 0; at < bytes.length; at += limits.profilePartBytes) {
+        const data = bytes.subarray(at, at + limits.profilePartBytes).toString('base64')
+        await sendPart({ id, data, last: at + limits.profilePartBytes >= bytes.length })
+      }
+    } catch (error) {
+      const longPause = error instanceof KeeperClientError && error.details.longPause
+      // The keeper may have given up already.
+      await sendPart({ id, error: messageOf(error), longPause }).catch(() => {})
     }
   }
 
   /** Ends a capture that is under way. */
   stop(): void {
-    this.#controller.abort()
-    this.#controller = new AbortController()
+    this.#running?.controller.abort(new KeeperClientError('E_STOPPED', 'the capture was cancelled'))
   }
 
-  async #capture(capture: CaptureCpu, seconds: number): Promise<Buffer> {
-    const length = Math.min(limits.profileSecondsMax, Math.max(1, seconds))
-    return await promisify(gzip)(JSON.stringify(await capture(length, this.#controller.signal)))
+  #shared(request: Request): Promise<Buffer> {
+    const isHeap = request.heap !== undefined
+    if (!this.#running) {
+      const controller = new AbortController()
+      const packed = this.#capture(request, controller.signal).finally(() => {
+        this.#running = undefined
+      })
+      this.#running = { packed, isHeap, controller }
+    }
+    if (this.#running.isHeap !== isHeap) throw refusal(`a ${isHeap ? 'CPU' : 'heap'} profile is running: try again`)
+    return this.#running.packed
+  }
+
+  async #capture({ seconds, heap }: Request, signal: AbortSignal): Promise<Buffer> {
+    const { capture } = this.#deps
+    if (!capture) throw refusal('this process forbids profiles, or its program has no pprof address')
+    const profile = await capture(Math.min(limits.profileSecondsMax, Math.max(1, seconds)), signal, heap)
+    signal.throwIfAborted()
+    if (heap && !profile.heap) throw refusal('this program gives no heap profiles')
+    return await promisify(gzip)(JSON.stringify(profile))
   }
 }
+
+const refusal = (message: string) => new KeeperClientError('E_REJECTED', message)

@@ -14,7 +14,10 @@ export const telemetryLimits = {
   revisionSumsMax: 50,
   revisionProcessesMax: 1_000,
   revisionSumsSaveMs: 60_000,
-  profileBytesMax: 16 * 1024 * 1024,
+  revisionMetricsMax: 256, // metrics of all processes that run one revision
+  profileBytesMax: 2 * 1024 * 1024, // a profile, gzipped
+  profileUnpackedBytesMax: 16 * 1024 * 1024,
+  listedProfilesMax: 100,
   profileSecondsMax: 60,
   profileGraceMs: 15_000,
   profileTurnMs: 300_000,

@@ -1,22 +1,31 @@
 import { writeFile } from 'node:fs/promises'
-import { gunzipSync } from 'node:zlib'
 import type { ProcessProfile__Output, ProfileResponse__Output } from '@keeper/proto'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { pprofOf } from '../../base/profile/pprof.js'
+import {
+  type AddedProfile,
+  addProfiles,
+  type CpuProfile,
+  changesOf,
+  functionsOf,
+  unpackProfile,
+} from '../../base/profile/profile.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseRevision } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
+import { confirmed } from '../input/confirm.js'
 import { table } from '../output/output.js'
 import { flameGraph } from '../profile/flame-graph.js'
-import { pprofOf } from '../profile/pprof.js'
-import { type AddedProfile, addProfiles, type CpuProfile, changesOf, functionsOf } from '../profile/profile.js'
 import { targetHelp } from './ps.js'
 
 interface Options {
   seconds: string
   before?: string
   out?: string
+  heap?: boolean
+  yes?: boolean
 }
 
 /** `keeper profile`: in which functions processes spend their time. */
@@ -26,18 +35,22 @@ export function profileCommand(): Command {
     .argument('<target>', targetHelp)
     .option('--seconds <number>', 'how long to look', '10')
     .option('--before <rev>', 'compare with profiles that keepers took before this revision, e.g. r43')
+    .addOption(new Option('--heap', 'which functions allocate memory that stays in use').conflicts('before'))
+    .option('--yes', 'take a heap profile even if it pauses a process for more than 100 ms')
     .option('-o, --out <file>', 'write pprof, or a flame graph where the name ends in .html')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper profile push/room\n  keeper profile push/room --before r43     what got dearer since\n  keeper profile room-7 --seconds 30 -o room.html\n  keeper profile push/room -o room.pb.gz && go tool pprof -top room.pb.gz\n  keeper profile off --reason "load test"\n  keeper profile on',
+      '\nExamples:\n  keeper profile push/room\n  keeper profile push/room --before r43     what got dearer since\n  keeper profile push/room --heap           what leaks\n  keeper profile room-7 --seconds 30 -o room.html\n  keeper profile push/room -o room.pb.gz && go tool pprof -top room.pb.gz\n  keeper profile off --reason "load test"\n  keeper profile on',
     )
     .action(withContext<Options, [string]>(run))
     .addCommand(switchCommand('off', 'forbid profiles everywhere, until `keeper profile on`'))
     .addCommand(switchCommand('on', 'allow profiles again'))
 }
 
-async function run(context: Context, [target]: [string], { seconds, before, out }: Options): Promise<number> {
+/** Profiles the target, and asks before a long pause. Throws E_INVALID_ARGUMENT. */
+async function take(context: Context, target: string, options: Options): Promise<ProfileResponse__Output | undefined> {
   const { client, namespace, output } = context
+  const { seconds, before, heap = false, yes = false } = options
   if (!/^[1-9]\d?$/.test(seconds) || Number(seconds) > limits.profileSecondsMax)
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
@@ -47,9 +60,19 @@ async function run(context: Context, [target]: [string], { seconds, before, out 
   if (before !== undefined && beforeRevision === 0)
     throw new KeeperError('E_INVALID_ARGUMENT', `--before: expected a revision such as r43, got "${before}"`)
   output.progress(`profiling ${target} for ${seconds} s`)
-  const request = { namespace, target, seconds: Number(seconds), beforeRevision }
+  const request = { namespace, target, seconds: Number(seconds), beforeRevision, heap, allowLongPause: yes }
   let answer: ProfileResponse__Output | undefined
   for await (const one of await client.watch<ProfileResponse__Output>('telemetry', 'Profile', request)) answer = one
+  const large = answer?.profiles.find(({ longPause }) => longPause)
+  if (large && !yes && (await confirmed(`${large.instance}: ${large.error}. Take it?`, false)))
+    return await take(context, target, { ...options, yes: true })
+  return answer
+}
+
+async function run(context: Context, [target]: [string], options: Options): Promise<number> {
+  const { output } = context
+  const { before, out } = options
+  const answer = await take(context, target, options)
   if (!answer || answer.processes === 0) {
     output.error(`nobody is ${target}: \`keeper ps\` lists processes`)
     return ExitCode.failed
@@ -58,25 +81,26 @@ async function run(context: Context, [target]: [string], { seconds, before, out 
   const profiles = profilesOf(answer.profiles)
   if (profiles.length === 0) return ExitCode.failed
   const all = addProfiles(profiles)
-  if (out !== undefined) {
-    await writeFile(out, out.endsWith('.html') ? flameGraph(all, target) : pprofOf(all))
-    output.line(`wrote ${out} · ${summary(target, profiles.length, all)}`)
-    return ExitCode.done
-  }
   const past = profilesOf(answer.before)
-  if (past.length > 0) printChange(context, { target, before: `r${beforeRevision}` }, all, addProfiles(past))
-  else {
-    if (before !== undefined)
-      output.error(
-        `no profile from before r${beforeRevision} is kept: keepers profile a process of each role every 5 minutes`,
-      )
-    print(context, target, profiles.length, all)
-  }
+  const revision = `r${parseRevision(before).revision}`
+  if (before !== undefined && past.length === 0)
+    output.error(`no profile from before ${revision} is kept: keepers profile a process of each role every 5 minutes`)
+  if (past.length > 0) printChange(context, { target, before: revision }, all, addProfiles(past))
+  else if (all.heap) printHeap(context, target, profiles.length, all)
+  else print(context, target, profiles.length, all)
+  if (out !== undefined) await write(context, out, /\.html?$/i.test(out) ? flameGraph(all, target) : pprofOf(all))
   return ExitCode.done
 }
 
+async function write({ output }: Context, file: string, content: string | Buffer): Promise<void> {
+  await writeFile(file, content).catch((error: Error) => {
+    throw new KeeperError('E_INVALID_ARGUMENT', `--out: ${error.message}`)
+  })
+  if (!output.json) output.line(`wrote ${file}`)
+}
+
 const profilesOf = (all: readonly ProcessProfile__Output[]): CpuProfile[] =>
-  all.filter(({ error }) => error === '').map(({ profile }) => JSON.parse(gunzipSync(profile).toString()) as CpuProfile)
+  all.filter(({ error }) => error === '').map(({ profile }) => unpackProfile(profile))
 
 const percent = (share: number): string => `${(share * 100).toFixed(1)} %`
 
@@ -86,26 +110,37 @@ const SAMPLES_ENOUGH = 200
 /** Of a core. */
 const BUSY_LITTLE = 0.05
 
-function summary(
-  target: string,
-  processes: number,
-  { samples, busyMs, durationMs, pauseMs }: ReturnType<typeof addProfiles>,
-) {
-  const few = samples < SAMPLES_ENOUGH ? ' · too few samples to trust small shares' : ''
-  const busy = percent(busyMs / Math.max(1, durationMs))
-  return `${target}  ${processes} processes, ${samples} samples, busy ${busy} · held for ${pauseMs.toFixed(0)} ms at most${few}`
-}
+const busyOf = ({ busyMs, durationMs }: AddedProfile): number => busyMs / Math.max(1, durationMs)
+const busyWords = (one: AddedProfile): string => `${one.samples} samples, busy ${percent(busyOf(one))}`
+const pauseWords = ({ pauseMs }: AddedProfile): string => `paused for ${pauseMs.toFixed(0)} ms at most`
+const fewWords = (samples: number): string =>
+  samples < SAMPLES_ENOUGH ? ' · too few samples to trust small shares' : ''
+const countWords = (processes: number): string => (processes === 1 ? '1 process' : `${processes} processes`)
 
-function print({ output }: Context, target: string, processes: number, all: ReturnType<typeof addProfiles>): void {
+function print({ output }: Context, target: string, processes: number, all: AddedProfile): void {
   const functions = functionsOf(all).slice(0, 20)
   if (output.json) {
-    output.value({ target, processes, samples: all.samples, busy: all.busyMs / Math.max(1, all.durationMs), functions })
+    output.value({ target, processes, samples: all.samples, busy: busyOf(all), pauseMs: all.pauseMs, functions })
     return
   }
-  output.line(summary(target, processes, all))
-  if (all.busyMs / Math.max(1, all.durationMs) < BUSY_LITTLE) output.line('the time is not spent in these processes')
+  output.line(`${target}  ${countWords(processes)}, ${busyWords(all)} · ${pauseWords(all)}${fewWords(all.samples)}`)
+  if (busyOf(all) < BUSY_LITTLE)
+    output.line(`the time is not spent in ${processes === 1 ? 'this process' : 'these processes'}`)
   const rows = functions.map((one) => [percent(one.self), percent(one.total), one.name, placeOf(one)])
   output.line(table(['SELF', 'WITH CALLS', 'FUNCTION', 'WHERE'], rows))
+}
+
+function printHeap({ output }: Context, target: string, processes: number, all: AddedProfile): void {
+  const functions = functionsOf(all).slice(0, 20)
+  const bytes = all.stacks.reduce((sum, [, more]) => sum + more, 0)
+  if (output.json) {
+    output.value({ target, processes, bytes, pauseMs: all.pauseMs, functions })
+    return
+  }
+  const size = (count: number) => `${(count / 1e6).toFixed(1)} MB`
+  output.line(`${target}  ${countWords(processes)}, ${size(bytes)} allocated and still in use · ${pauseWords(all)}`)
+  const rows = functions.map((one) => [size(one.self), size(one.total), one.name, placeOf(one)])
+  output.line(table(['SELF', 'WITH CALLS', 'FUNCTION', 'WHERE'], rows, 'the heap did not grow'))
 }
 
 /** What got dearer comes first. */
@@ -116,15 +151,13 @@ function printChange(
   past: AddedProfile,
 ): void {
   const functions = changesOf(past, now).slice(0, 20)
-  const busyOf = ({ busyMs, durationMs }: AddedProfile) => busyMs / Math.max(1, durationMs)
   if (output.json) {
     const sum = (one: AddedProfile) => ({ samples: one.samples, busy: busyOf(one) })
     output.value({ target, now: sum(now), before: { revision: before, ...sum(past) }, functions })
     return
   }
-  const words = (one: AddedProfile) => `${one.samples} samples, busy ${percent(busyOf(one))}`
-  const few = Math.min(now.samples, past.samples) < SAMPLES_ENOUGH ? ' · too few samples to trust small shares' : ''
-  output.line(`${target}  now: ${words(now)} · before ${before}: ${words(past)}${few}`)
+  const few = fewWords(Math.min(now.samples, past.samples))
+  output.line(`${target}  now: ${busyWords(now)} · before ${before}: ${busyWords(past)} · ${pauseWords(now)}${few}`)
   if (busyOf(now) < BUSY_LITTLE) output.line('the time is not spent in these processes')
   const rows = functions.map((one) => [percent(one.before), percent(one.now), one.name, placeOf(one)])
   output.line(table(['BEFORE', 'NOW', 'FUNCTION', 'WHERE'], rows))

@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { gzipSync } from 'node:zlib'
 import { afterEach, expect, test } from 'vitest'
-import { pprofOf } from '../profile/pprof.js'
-import { addProfiles } from '../profile/profile.js'
+import { pprofOf } from '../../base/profile/pprof.js'
+import { addProfiles } from '../../base/profile/profile.js'
 import { goProfile, parsePprof } from './go-profile.js'
 
 let server

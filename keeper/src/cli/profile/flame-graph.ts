@@ -1,4 +1,4 @@
-import type { AddedProfile } from './profile.js'
+import type { AddedProfile } from '../../base/profile/profile.js'
 
 interface Node {
   readonly name: string
@@ -23,7 +23,7 @@ export function flameGraph({ frames, stacks }: AddedProfile, title: string): str
   }
   // Names come from other people's programs: they are data, never markup.
   const data = JSON.stringify(plain(root)).replaceAll('<', '\\u003c')
-  return page.replace('TITLE', () => escaped(title)).replace('DATA', () => data)
+  return page.replace(/TITLE|DATA/g, (word) => (word === 'DATA' ? data : escaped(title)))
 }
 
 const plain = ({ name, where, us, children }: Node): object => ({
@@ -45,7 +45,7 @@ body { font: 13px system-ui, sans-serif; margin: 1rem }
 #graph div { position: absolute; height: 19px; line-height: 19px; overflow: hidden; white-space: nowrap; cursor: pointer;
   border-radius: 2px; padding: 0 3px; box-sizing: border-box; border: 1px solid #fff; color: #222 }
 </style>
-<p id="told">Click a function to look into it; click the lowest bar to go back.</p>
+<p id="told">Click a function to look into it; click the top bar to go back.</p>
 <div id="graph"></div>
 <script>
 const root = DATA

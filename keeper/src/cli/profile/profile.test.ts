@@ -1,9 +1,9 @@
 import { gunzipSync } from 'node:zlib'
 import { Profile } from 'pprof-format'
 import { expect, test } from 'vitest'
+import { pprofOf } from '../../base/profile/pprof.js'
+import { addProfiles, functionsOf } from '../../base/profile/profile.js'
 import { flameGraph } from './flame-graph.js'
-import { pprofOf } from './pprof.js'
-import { addProfiles, functionsOf } from './profile.js'
 
 const one = {
   frames: [

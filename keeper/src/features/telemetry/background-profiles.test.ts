@@ -1,82 +1,70 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { gzipSync } from 'node:zlib'
-import { afterEach, expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
-import { silentLogger } from '../../base/logger.js'
 import { makeShop } from '../config/testing/shop.js'
-import { BackgroundProfiles, inTurn } from './background-profiles.js'
+import { BackgroundProfiles } from './background-profiles.js'
 import { KeptProfiles } from './kept-profiles.js'
-import { PastProfiles } from './past-profiles.js'
 
-let folder = ''
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
-const open = async () => {
-  folder = mkdtempSync(join(tmpdir(), 'keeper-profiles-'))
-  const kept = new KeptProfiles(folder)
-  await kept.open()
-  return kept
+function newFolder() {
+  const folder = mkdtempSync(join(tmpdir(), 'keeper-profiles-'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  return folder
 }
-const profile = (pauseMs) => gzipSync(JSON.stringify({ frames: [], stacks: [], samples: 1, durationMs: 1, pauseMs }))
 
-test('every process of a role has its turn, and none twice within an hour', () => {
-  for (const [processes, share] of [
-    [3, undefined],
-    [40, undefined],
-    [40, 0.05],
-    [7, 1],
-  ]) {
-    const paths = Array.from({ length: processes }, (_, at) => `room-${at}`)
-    const taken = Array.from({ length: 240 }, (_, turn) => inTurn(paths, turn, share))
-    expect(new Set(taken.flat()).size).toBe(processes)
-    for (const path of paths) {
-      const turns = taken.flatMap((some, turn) => (some.includes(path) ? [turn] : []))
-      for (const [at, turn] of turns.slice(1).entries()) expect(turn - turns[at]).toBeGreaterThanOrEqual(12)
-    }
-  }
-  expect(inTurn(['room-1'], 0, 0)).toEqual([])
-})
+const add = (kept, text, day = 0) =>
+  kept.add({ instance: 'push/room/a', revision: 1, wallMs: day * 86_400_000 }, Buffer.from(text))
+const texts = async (kept) => Promise.all((await kept.list()).map(async (one) => String(await kept.read(one))))
 
-test('profiles are kept across restarts, up to a size and an age, and found by the revision before which they were taken', async () => {
-  const kept = await open()
-  const day = 86_400_000
-  await kept.add('push/room/a', Buffer.from('old'), { revision: 3, wallMs: 0 })
-  await kept.add('push/room/a', Buffer.from('one'), { revision: 5, wallMs: 6 * day })
-  await kept.add('push/room/b', Buffer.from('two'), { revision: 9, wallMs: 8 * day })
-  const again = new KeptProfiles(folder)
-  await again.open()
-  const found = async (revision) => (await again.before(revision, () => true)).map((one) => String(one.profile))
-  expect([await found(10), await found(9), await found(5)]).toEqual([['two', 'one'], ['one'], []])
+test('profiles are kept across restarts for seven days, also when several come at once', async () => {
+  const folder = newFolder()
+  const kept = new KeptProfiles(folder)
+  await Promise.all([add(kept, 'old', 0), add(kept, 'one', 6), add(kept, 'two', 8)])
+  expect(await texts(new KeptProfiles(folder))).toEqual(['two', 'one'])
   expect(readdirSync(folder)).toHaveLength(3)
-  rmSync(folder, { recursive: true })
-  await expect(again.add('push/room/b', Buffer.from('three'), { revision: 10, wallMs: 8 * day })).rejects.toThrow()
 })
 
-test('a process that the last capture held for too long has no further turn', async () => {
+test('profiles are kept again after a damaged index and after a write that failed', async () => {
+  const folder = newFolder()
+  writeFileSync(join(folder, 'index.json'), '[{"id"')
+  const kept = new KeptProfiles(folder)
+  expect(await kept.list()).toEqual([])
+  rmSync(folder, { recursive: true })
+  writeFileSync(folder, '')
+  await expect(add(kept, 'lost')).rejects.toThrow()
+  rmSync(folder)
+  await add(kept, 'new')
+  expect(await texts(kept)).toEqual(['new'])
+})
+
+/** For each process of a role, the turns from 7 to 30 in which it is profiled. */
+async function turnsOf(pausesMs) {
   const shop = makeShop()
-  for (let at = 10; at < 22; at++) shop.enter('push', 'room', `room-${at}`)
-  const kept = await open()
-  const captured = []
-  let wallMs = 0
+  const turns = pausesMs.map(() => [])
+  for (const at of turns.keys()) shop.enter('push', 'room', String(at))
+  let turn = 7
   const background = new BackgroundProfiles({
     member: shop.member,
-    clock: { ...systemClock, wall: () => wallMs },
-    logger: silentLogger,
-    kept,
+    clock: { ...systemClock, wall: () => turn * 300_000 },
     isHere: () => true,
     async capture(path) {
-      captured.push(path)
-      return profile(path.endsWith('10') ? 150 : 2)
+      turns[path.at(-1)].push(turn)
+      return { pauseMs: pausesMs[path.at(-1)] }
     },
   })
-  for (let turn = 0; turn < 24; turn++) {
-    wallMs = turn * 300_000
-    await background.round()
-    await background.round()
-  }
-  expect(captured.filter((path) => path === 'push/room/room-10')).toHaveLength(1)
-  expect(captured.filter((path) => path === 'push/room/room-11')).toHaveLength(2)
-  const past = await new PastProfiles(shop.member, kept).before('push/room', Number.MAX_SAFE_INTEGER)
-  expect(past).toHaveLength(12)
+  for (; turn <= 30; turn++) await Promise.all([background.round(), background.round()])
+  return turns
+}
+
+test('a new role is profiled in the next turn, and each of its processes once an hour', async () => {
+  expect(await turnsOf([2, 2, 2])).toEqual([
+    [9, 21],
+    [7, 19],
+    [8, 20],
+  ])
+})
+
+test('a process that a capture paused for too long has no further turn', async () => {
+  expect(await turnsOf([150, 2])).toEqual([[8], [7, 19]])
 })

@@ -1,4 +1,3 @@
-import { gunzipSync } from 'node:zlib'
 import type { CancelTimer } from '../../base/clock.js'
 import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
@@ -6,13 +5,12 @@ import { readRecord, readRecords } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import type { KeptProfiles } from './kept-profiles.js'
 
-export interface BackgroundProfilesOptions extends Pick<Platform, 'member' | 'clock' | 'logger'> {
-  readonly kept: KeptProfiles
+export interface BackgroundProfilesOptions extends Pick<Platform, 'member' | 'clock'> {
   /** Whether a process has its stream here. */
   readonly isHere: (path: string) => boolean
-  readonly capture: (path: string, seconds: number) => Promise<Buffer>
+  /** Takes a profile and keeps it. Never rejects. */
+  readonly capture: (path: string) => Promise<{ readonly pauseMs?: number }>
 }
 
 /**
@@ -21,8 +19,8 @@ export interface BackgroundProfilesOptions extends Pick<Platform, 'member' | 'cl
  */
 export class BackgroundProfiles {
   readonly #options: BackgroundProfilesOptions
-  /** Processes that the last capture held for too long. */
-  readonly #held = new Set<string>()
+  /** Process id → the first turn in which the process may be profiled again. */
+  readonly #restsUntil = new Map<string, number>()
   #cancel: CancelTimer = () => {}
   #isStopped = false
   #turn = -1
@@ -32,11 +30,7 @@ export class BackgroundProfiles {
   }
 
   start(): void {
-    const { logger, kept } = this.#options
-    kept.open().then(
-      () => this.#later(),
-      (err: unknown) => logger.warn({ err }, 'no profiles are kept'),
-    )
+    this.#later()
   }
 
   stop(): void {
@@ -44,7 +38,7 @@ export class BackgroundProfiles {
     this.#cancel()
   }
 
-  /** Profiles those whose turn it is and that have their stream here. */
+  /** Profiles the processes whose turn it is and that have their stream here. */
   async round(): Promise<void> {
     const { member, clock, isHere } = this.#options
     const { store } = member
@@ -53,34 +47,17 @@ export class BackgroundProfiles {
     // A timer may end a moment early.
     if (turn === this.#turn) return
     this.#turn = turn
-    const due = [...rolesOf(store)]
-      .flatMap(([role, paths]) => inTurn(paths, turn, shareOf(store, role)))
-      .filter((path) => isHere(path) && !this.#held.has(path))
-    const taken = await Promise.all(due.slice(0, limits.backgroundProfilesMax).map((path) => this.#take(path)))
-    for (const [at, profile] of taken.entries())
-      if (profile && !this.#isStopped) await this.#keep(due[at] ?? '', profile)
-  }
-
-  async #take(path: string): Promise<Buffer | undefined> {
-    const { logger, capture } = this.#options
-    try {
-      const profile = await capture(path, limits.backgroundProfileSeconds)
-      const { pauseMs } = JSON.parse(gunzipSync(profile).toString()) as { pauseMs: number }
-      if (pauseMs > limits.profilePauseMsMax) this.#held.add(path)
-      return profile
-    } catch (err) {
-      logger.debug({ err, path }, 'no profile was taken')
-      return undefined
-    }
-  }
-
-  async #keep(path: string, profile: Buffer): Promise<void> {
-    const { member, clock, logger, kept } = this.#options
-    try {
-      await kept.add(path, profile, { revision: member.store.revision('system'), wallMs: clock.wall() })
-    } catch (err) {
-      logger.warn({ err }, 'a profile is not kept')
-    }
+    const roles = rolesOf(store)
+    const alive = new Set([...roles.values()].flat().map(({ id }) => id))
+    for (const [id, until] of this.#restsUntil) if (until <= turn || !alive.has(id)) this.#restsUntil.delete(id)
+    const due = [...roles]
+      .flatMap(([role, processes]) => inTurn(processes, turn, shareOf(store, role)))
+      .filter(({ path, id }) => isHere(path) && !this.#restsUntil.has(id))
+    const taken = due.slice(0, limits.backgroundProfilesMax).map(async ({ path, id }) => {
+      const { pauseMs = 0 } = await this.#options.capture(path)
+      this.#restsUntil.set(id, pauseMs > limits.profilePauseMsMax ? Infinity : turn + TURNS_MIN)
+    })
+    await Promise.all(taken)
   }
 
   #later(): void {
@@ -91,12 +68,20 @@ export class BackgroundProfiles {
   }
 }
 
+interface Process {
+  readonly path: string
+  /** A restarted process has another. */
+  readonly id: string
+}
+
 /** Role → its processes, in the order of their names. */
-function rolesOf(store: StoreReader): Map<string, string[]> {
-  const roles = new Map<string, string[]>()
-  for (const { path } of readRecords(store, DEFAULT_NAMESPACE, 'instance')) {
+function rolesOf(store: StoreReader): Map<string, Process[]> {
+  const roles = new Map<string, Process[]>()
+  for (const { path, record } of readRecords(store, DEFAULT_NAMESPACE, 'instance')) {
     const role = path.split('/', 2).join('/')
-    roles.set(role, [...(roles.get(role) ?? []), path])
+    const processes = roles.get(role) ?? []
+    processes.push({ path, id: `${path} ${record.identity.incarnation}` })
+    roles.set(role, processes)
   }
   return roles
 }
@@ -104,13 +89,12 @@ function rolesOf(store: StoreReader): Map<string, string[]> {
 /** Turns after which a process is due again, at the earliest. */
 const TURNS_MIN = Math.ceil(3_600_000 / limits.profileTurnMs)
 
-/** Whose turn it is: one process of a role, or a share of it, and each at most once an hour. */
-export function inTurn(paths: readonly string[], turn: number, share: number | undefined): string[] {
-  const count = share === undefined ? 1 : Math.ceil(paths.length * share)
+/** Whose turn it is: one process of a role, or a share of it. */
+function inTurn(processes: readonly Process[], turn: number, share: number | undefined): Process[] {
+  const count = share === undefined ? 1 : Math.ceil(processes.length * share)
   if (count === 0) return []
-  const turns = Math.max(TURNS_MIN, Math.ceil(paths.length / count))
-  const first = (turn % turns) * count
-  return paths.slice(first, first + count)
+  const first = (turn % Math.ceil(processes.length / count)) * count
+  return processes.slice(first, first + count)
 }
 
 /** `profile` of the role file: `off`, or `5%`. */

@@ -1,79 +1,70 @@
-import { createHash } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { limits } from '../../base/limits.js'
 
 /** One profile on disk. */
 export interface KeptProfile {
-  readonly file: string
+  readonly id: string
   /** `cluster/role/instance` */
-  readonly path: string
+  readonly instance: string
   /** Of the system keyspace when the capture ended: it tells what came before a change, whatever clocks say. */
   readonly revision: number
   readonly wallMs: number
   readonly bytes: number
 }
 
-/** The profiles that this member took in the background, in a folder: kept for some days and up to some bytes. */
+const INDEX = 'index.json'
+const fileOf = (id: string): string => `${id}.pb.gz`
+
+/** The CPU profiles that this member took, as files in a folder. The oldest go when they exceed an age or a total size. */
 export class KeptProfiles {
   readonly #folder: string
-  /** Oldest first. */
-  #all: readonly KeptProfile[] = []
+  /** Oldest first. Each change waits for the one before it, because all changes write the index. */
+  #all: Promise<readonly KeptProfile[]>
 
   constructor(folder: string) {
     this.#folder = folder
+    // Without a sound index the list starts empty, and the next `add` removes the files.
+    this.#all = readFile(join(folder, INDEX), 'utf8')
+      .then((text) => (JSON.parse(text) as KeptProfile[]).filter(({ id }) => typeof id === 'string'))
+      .catch(() => [])
   }
 
-  /** Rejects when the folder cannot be used. */
-  async open(): Promise<void> {
-    await mkdir(this.#folder, { recursive: true })
-    this.#all = await readFile(this.#index, 'utf8').then(
-      (text) => JSON.parse(text) as KeptProfile[],
-      () => [],
-    )
-    const known = new Set(this.#all.map(({ file }) => file))
-    const files = await readdir(this.#folder)
-    const strange = files.filter((name) => name.endsWith('.json.gz') && !known.has(name))
-    await Promise.all(strange.map((name) => rm(join(this.#folder, name), { force: true })))
+  /** Newest first. */
+  async list(): Promise<KeptProfile[]> {
+    return (await this.#all).toReversed()
   }
 
-  /** Rejects when the disk takes nothing; what was kept before stays. */
-  async add(path: string, profile: Buffer, at: { readonly revision: number; readonly wallMs: number }): Promise<void> {
-    const file = `${createHash('sha256').update(`${path} ${at.wallMs}`).digest('hex').slice(0, 32)}.json.gz`
-    const all = [...this.#all, { file, path, ...at, bytes: profile.length }]
+  /** Rejects when the file is gone. */
+  read({ id }: KeptProfile): Promise<Buffer> {
+    return readFile(join(this.#folder, fileOf(id)))
+  }
+
+  /** Resolves with the new id. Rejects when the disk fails; earlier profiles stay then. */
+  async add(about: Omit<KeptProfile, 'id' | 'bytes'>, pprof: Buffer): Promise<string> {
+    const added = { ...about, id: randomBytes(8).toString('hex'), bytes: pprof.length }
+    const before = this.#all
+    const written = before.then((all) => this.#write(all, added, pprof))
+    this.#all = written.catch(() => before)
+    await written
+    return added.id
+  }
+
+  async #write(all: readonly KeptProfile[], added: KeptProfile, pprof: Buffer): Promise<KeptProfile[]> {
+    const path = (name: string) => join(this.#folder, name)
     let bytes = 0
-    const kept = all
-      .reverse()
-      .filter((one) => {
-        bytes += one.bytes
-        return bytes <= limits.keptProfilesBytesMax && at.wallMs - one.wallMs < limits.keptProfilesAgeMs
-      })
-      .reverse()
-    try {
-      await writeFile(join(this.#folder, file), profile)
-      await writeFile(`${this.#index}.new`, JSON.stringify(kept))
-      await rename(`${this.#index}.new`, this.#index)
-    } catch (error) {
-      await rm(join(this.#folder, file), { force: true })
-      throw error
-    }
-    const gone = this.#all.filter((one) => !kept.includes(one))
-    this.#all = kept
-    await Promise.all(gone.map((one) => rm(join(this.#folder, one.file), { force: true })))
-  }
-
-  /** The newest from before a revision, newest first. */
-  async before(revision: number, matches: (path: string) => boolean) {
-    const found = this.#all.filter((one) => one.revision < revision && matches(one.path)).slice(-limits.pastProfilesMax)
-    const read = found.reverse().map(async (one) => ({
-      path: one.path,
-      revision: one.revision,
-      profile: await readFile(join(this.#folder, one.file)).catch(() => undefined),
-    }))
-    return (await Promise.all(read)).flatMap(({ profile, ...one }) => (profile ? [{ ...one, profile }] : []))
-  }
-
-  get #index(): string {
-    return join(this.#folder, 'index.json')
+    const kept = [added, ...all.toReversed()].filter((one) => {
+      bytes += one.bytes
+      return bytes <= limits.keptProfilesBytesMax && added.wallMs - one.wallMs < limits.keptProfilesAgeMs
+    })
+    kept.reverse()
+    await mkdir(this.#folder, { recursive: true })
+    const wanted = new Set([INDEX, ...kept.map(({ id }) => fileOf(id))])
+    for (const name of await readdir(this.#folder)) if (!wanted.has(name)) await rm(path(name), { force: true })
+    await writeFile(path(fileOf(added.id)), pprof)
+    await writeFile(path(`${INDEX}.new`), JSON.stringify(kept))
+    await rename(path(`${INDEX}.new`), path(INDEX))
+    return kept
   }
 }

@@ -1,62 +1,129 @@
-import { randomUUID } from 'node:crypto'
-import type { CancelTimer, Clock } from '../../base/clock.js'
-import { KeeperError } from '../../base/errors.js'
+import type { KeptProfileResponse, ProcessProfile } from '@keeper/proto'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { CallHandler } from '../../session/stream/calls.js'
-import type { Session } from '../../session/stream/session.js'
+import { pprofOf, readPprof } from '../../base/profile/pprof.js'
+import { packProfile, unpackProfile } from '../../base/profile/profile.js'
+import { targetsOf } from '../../session/targets.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { Platform } from '../feature.js'
+import type { CaptureRequest, Captures } from './captures.js'
+import type { KeptProfile, KeptProfiles } from './kept-profiles.js'
+import { MemberQuestion } from './member-question.js'
 
-/** The command that the SDK answers itself. */
-const COMMAND = 'keeper:profile'
+/** `ProcessProfile` as JSON: the profile is in base64. */
+type Taken = Omit<ProcessProfile, 'profile'> & { readonly profile?: string; readonly pauseMs?: number }
 
-interface Capture {
-  readonly session: Session
-  readonly parts: Buffer[]
-  bytes: number
-  readonly resolve: (profile: Buffer) => void
-  readonly reject: (error: KeeperError) => void
-  readonly cancel: CancelTimer
+interface Search {
+  /** Empty: all processes. */
+  readonly target: string
+  readonly beforeRevision: number
 }
 
-/** Profiles of processes with a stream here, as they are taken. */
+/** Takes profiles and finds kept ones, at whichever member has the process or the file. */
 export class Profiles {
-  readonly #clock: Clock
-  readonly #captures = new Map<string, Capture>()
+  readonly #platform: Platform
+  readonly #captures: Captures
+  readonly #kept: KeptProfiles
+  readonly #take: MemberQuestion<CaptureRequest, Taken>
+  readonly #list: MemberQuestion<Search, KeptProfile[]>
+  readonly #read: MemberQuestion<readonly string[], (KeptProfile & Taken)[]>
 
-  constructor(clock: Clock) {
-    this.#clock = clock
+  constructor(platform: Platform, captures: Captures, kept: KeptProfiles) {
+    const { member } = platform
+    this.#platform = platform
+    this.#captures = captures
+    this.#kept = kept
+    this.#take = new MemberQuestion(member, 'telemetry.profile', (request) => this.takeHere(request))
+    this.#list = new MemberQuestion(member, 'telemetry.kept', (search) => this.#listHere(search))
+    this.#read = new MemberQuestion(member, 'telemetry.read', (ids) => this.#readHere(ids))
   }
 
-  /** Gzipped JSON, `CpuProfile` of the SDK. Rejects E_TIMEOUT, E_REJECTED, E_CONNECTION when the process is gone. */
-  capture(session: Session, seconds: number): Promise<Buffer> {
-    const id = randomUUID()
-    return new Promise<Buffer>((resolve, reject) => {
-      const patienceMs = seconds * 1_000 + limits.profileGraceMs
-      const late = () => reject(new KeeperError('E_TIMEOUT', `no profile within ${Math.round(patienceMs / 1_000)} s`))
-      const cancel = this.#clock.setTimer(patienceMs, late)
-      this.#captures.set(id, { session, parts: [], bytes: 0, resolve, reject, cancel })
-      const payload = Buffer.from(JSON.stringify({ seconds }))
-      session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, payload, timeoutMs: patienceMs }] } })
-    }).finally(() => {
-      this.#captures.get(id)?.cancel()
-      this.#captures.delete(id)
-    })
+  stop(): void {
+    for (const question of [this.#take, this.#list, this.#read]) question.close()
   }
 
-  /** A part of a profile, in order; an `error` in place of it. */
-  readonly take: CallHandler = (session, { id, data, last, error }) => {
-    const capture = this.#captures.get(String(id))
-    if (capture?.session !== session) throw new KeeperError('E_NOT_FOUND', 'nobody waits for this profile')
-    if (typeof error === 'string') return capture.reject(new KeeperError('E_REJECTED', error))
-    const part = Buffer.from(String(data), 'base64')
-    capture.bytes += part.length
-    if (capture.bytes > limits.profileBytesMax)
-      return capture.reject(new KeeperError('E_TOO_LARGE', `the profile has more than ${limits.profileBytesMax} bytes`))
-    capture.parts.push(part)
-    if (last === true) capture.resolve(Buffer.concat(capture.parts))
+  /** Never rejects: `error` says why there is no profile. */
+  take(request: CaptureRequest): Promise<ProcessProfile> {
+    const { instance, seconds } = request
+    return this.#take
+      .askMemberOf(instance, request, seconds * 1_000 + limits.profileGraceMs)
+      .then(viewOf, (thrown) => ({ instance, error: `its keeper does not answer: ${asKeeperError(thrown).message}` }))
   }
 
-  detached(session: Session): void {
-    for (const capture of this.#captures.values())
-      if (capture.session === session) capture.reject(new KeeperError('E_CONNECTION', 'the process is gone'))
+  /** Profiles a process with a stream here, and keeps a CPU profile. Never rejects. */
+  async takeHere(request: CaptureRequest): Promise<Taken> {
+    const { instance } = request
+    try {
+      const packed = await this.#captures.take(request)
+      const profile = unpackProfile(packed)
+      const id = request.heap ? '' : await this.#keep(instance, pprofOf(profile))
+      return { instance, id, profile: packed.toString('base64'), pauseMs: profile.pauseMs }
+    } catch (thrown) {
+      const { message, details } = asKeeperError(thrown)
+      return { instance, error: message, longPause: details?.longPause === true }
+    }
+  }
+
+  /** The kept profiles of a target at the members that answer, newest first. */
+  async list(target: string, beforeRevision = Number.MAX_SAFE_INTEGER): Promise<KeptProfile[]> {
+    const { answers } = await this.#list.askAll({ target, beforeRevision })
+    const newest = answers.flat().sort((a, b) => b.revision - a.revision || b.wallMs - a.wallMs)
+    return newest.slice(0, limits.listedProfilesMax)
+  }
+
+  /** The newest profiles of a target from before a revision; none for revision 0. */
+  async before(target: string, revision: number): Promise<ProcessProfile[]> {
+    if (revision === 0) return []
+    const ids = (await this.list(target, revision)).slice(0, limits.pastProfilesMax).map(({ id }) => id)
+    return (await this.#read.askAll(ids)).answers.flat().map(viewOf)
+  }
+
+  /** A kept profile, with those of its role from before a revision. Rejects E_NOT_FOUND. */
+  async get(id: string, beforeRevision: number): Promise<KeptProfileResponse> {
+    const { answers, unreachableMembers } = await this.#read.askAll([id])
+    const [found] = answers.flat()
+    const silent = unreachableMembers.length > 0 ? `; ${unreachableMembers.join(', ')} did not answer` : ''
+    if (!found) throw new KeeperError('E_NOT_FOUND', `no keeper has this profile${silent}`)
+    const { profile = '', ...info } = found
+    const before = await this.before(found.instance.split('/', 2).join('/'), beforeRevision)
+    return { info, profile: Buffer.from(profile, 'base64'), before }
+  }
+
+  /** The id; empty when the disk has no room. */
+  async #keep(instance: string, pprof: Buffer): Promise<string> {
+    const { member, clock, logger } = this.#platform
+    if (member.status().alarms.length > 0) return ''
+    try {
+      return await this.#kept.add({ instance, revision: member.store.revision('system'), wallMs: clock.wall() }, pprof)
+    } catch (err) {
+      logger.warn({ err }, 'a profile is not kept')
+      return ''
+    }
+  }
+
+  async #listHere({ target, beforeRevision }: Search): Promise<KeptProfile[]> {
+    const { store } = this.#platform.member
+    const live = new Set(target === '' ? [] : targetsOf(store, DEFAULT_NAMESPACE, target).map(({ path }) => path))
+    // A role's earlier processes count, too.
+    const matches = (path: string) => target === '' || live.has(path) || `${path}/`.startsWith(`${target}/`)
+    const found = (await this.#kept.list()).filter((one) => one.revision < beforeRevision && matches(one.instance))
+    return found.slice(0, limits.listedProfilesMax)
+  }
+
+  /** Leaves out files that are gone or damaged. */
+  async #readHere(ids: readonly string[]): Promise<(KeptProfile & Taken)[]> {
+    const found = (await this.#kept.list()).filter(({ id }) => ids.includes(id))
+    const read = found.map((one) =>
+      this.#kept
+        .read(one)
+        .then((pprof) => [{ ...one, profile: packProfile(readPprof(pprof)).toString('base64') }])
+        .catch(() => []),
+    )
+    return (await Promise.all(read)).flat()
   }
 }
+
+const viewOf = ({ profile = '', ...rest }: Taken): ProcessProfile => ({
+  ...rest,
+  profile: Buffer.from(profile, 'base64'),
+})

@@ -13,7 +13,8 @@ export function readReadings(bytes: Uint8Array): Readings {
   if (typeof value !== 'object' || value === null) return {}
   const sound = Object.entries(value).flatMap(([name, reading]): [string, Reading][] => {
     const read = readOne(reading)
-    return read && name.length <= 128 ? [[name, read]] : []
+    // Sums are plain objects, in which a name such as `constructor` is taken.
+    return read && name.length <= 128 && !(name in Object.prototype) ? [[name, read]] : []
   })
   return Object.fromEntries(sound.slice(0, limits.metricsMax))
 }
@@ -42,6 +43,7 @@ export interface MetricSum {
 }
 
 export function addReading(sums: Record<string, MetricSum>, name: string, reading: Reading): void {
+  if (!sums[name] && Object.keys(sums).length >= limits.revisionMetricsMax) return
   const sum = sums[name] ?? { count: 0, sum: 0, buckets: {} }
   sums[name] = sum
   sum.count++
@@ -50,7 +52,8 @@ export function addReading(sums: Record<string, MetricSum>, name: string, readin
   else
     for (const [bound, count] of reading.buckets) {
       const key = bound === null ? '' : String(bound)
-      sum.buckets[key] = (sum.buckets[key] ?? 0) + count
+      if (key in sum.buckets || Object.keys(sum.buckets).length < limits.bucketsMax)
+        sum.buckets[key] = (sum.buckets[key] ?? 0) + count
     }
 }
 
@@ -64,11 +67,20 @@ export function mergeSums(into: Record<string, MetricSum>, from: Readonly<Record
   }
 }
 
+export const isHistogram = ({ buckets }: MetricSum): boolean => Object.keys(buckets).length > 0
+
+/** `shownMetrics` of one sample. */
+export function shownReadings(readings: Readings): Record<string, number> {
+  const sums: Record<string, MetricSum> = {}
+  for (const [name, reading] of Object.entries(readings)) addReading(sums, name, reading)
+  return shownMetrics(sums)
+}
+
 /** Each metric as one number for people: the mean of its values, or the upper bound of the bucket with its p99. */
 export function shownMetrics(sums: Readonly<Record<string, MetricSum>>): Record<string, number> {
   const shown: Record<string, number> = {}
-  for (const [name, { count, sum, buckets }] of Object.entries(sums)) {
-    const bound = Object.keys(buckets).length > 0 ? p99(buckets) : sum / Math.max(1, count)
+  for (const [name, one] of Object.entries(sums)) {
+    const bound = isHistogram(one) ? p99(one.buckets) : one.sum / Math.max(1, one.count)
     if (bound !== undefined) shown[name] = bound
   }
   return shown

@@ -1,68 +1,90 @@
+import { readFile, rename, writeFile } from 'node:fs/promises'
 import { limits } from '../../base/limits.js'
 import { addReading, type MetricSum, mergeSums } from './readings.js'
 import type { Sample } from './types.js'
 
-/** What the processes with one revision, or one version, used; JSON. */
-export interface Sum {
+/** What the processes with one revision, or one version, used. */
+interface Sum<Processes> {
   samples: number
   cpu: number
   rssBytes: number
   lagUs: number
   /** `cluster/role/instance` of the first processes. */
-  processes: string[]
+  readonly processes: Processes
   readonly metrics: Record<string, MetricSum>
 }
 
-/** Config or role → revision or version → sum. */
-export type Sums = Record<string, Record<string, Sum>>
+/** Revision or version → its sum, oldest first. */
+type Sums = Map<string, Sum<Set<string>>>
 
-const newSum = (): Sum => ({ samples: 0, cpu: 0, rssBytes: 0, lagUs: 0, processes: [], metrics: {} })
+/** `Sums` as JSON. */
+export type SumList = readonly (readonly [string, Sum<readonly string[]>])[]
 
 /** Sums of samples by config revision and by program version: what a change did to its processes. */
 export class RevisionSums {
-  #sums: Sums
+  /** By config, or by `cluster/role@version`. */
+  readonly #all = new Map<string, Sums>()
+  #isSaved = true
 
-  constructor(sums: Sums = {}) {
-    this.#sums = sums
-  }
-
-  add(of: string, key: string, path: string, sample: Sample): void {
-    const all = this.#sums[of] ?? {}
-    this.#sums[of] = all
-    const sum = all[key] ?? newSum()
-    all[key] = sum
+  add(name: string, key: string, path: string, sample: Sample): void {
+    const sums = this.#sumsOf(name)
+    const sum = sumOf(sums, key)
     sum.samples++
     sum.cpu += sample.cpu
     sum.rssBytes += sample.rssBytes
     sum.lagUs += sample.lagUs
-    if (sum.processes.length < limits.revisionProcessesMax && !sum.processes.includes(path)) sum.processes.push(path)
-    for (const [name, reading] of Object.entries(sample.metrics)) addReading(sum.metrics, name, reading)
-    const keys = Object.keys(all)
-    if (keys.length > limits.revisionSumsMax) delete all[keys[0] as string]
+    if (sum.processes.size < limits.revisionProcessesMax) sum.processes.add(path)
+    for (const [metric, reading] of Object.entries(sample.metrics)) addReading(sum.metrics, metric, reading)
+    const [oldest = ''] = sums.keys()
+    if (sums.size > limits.revisionSumsMax) sums.delete(oldest)
+    this.#isSaved = false
   }
 
-  of(name: string): Readonly<Record<string, Sum>> {
-    return this.#sums[name] ?? {}
+  of(name: string): SumList {
+    return listOf(this.#all.get(name) ?? new Map())
   }
 
-  toJSON(): Sums {
-    return this.#sums
+  /** Adds the sums of a file. Rejects when it is missing or damaged. */
+  async load(file: string): Promise<void> {
+    const lists = JSON.parse(await readFile(file, 'utf8')) as readonly (readonly [string, SumList])[]
+    for (const [name, list] of lists) addList(this.#sumsOf(name), list)
+  }
+
+  /** Writes the sums if they changed. Rejects when the disk fails; the old file stays then. */
+  async save(file: string): Promise<void> {
+    if (this.#isSaved) return
+    this.#isSaved = true
+    await writeFile(`${file}.new`, JSON.stringify([...this.#all].map(([name, sums]) => [name, listOf(sums)])))
+    await rename(`${file}.new`, file)
+  }
+
+  #sumsOf(name: string): Sums {
+    const sums = this.#all.get(name) ?? new Map()
+    this.#all.set(name, sums)
+    return sums
   }
 }
 
 /** The sums of several members as one. */
-export function mergeRevisions(all: readonly Readonly<Record<string, Sum>>[]): Record<string, Sum> {
-  const merged: Record<string, Sum> = {}
-  for (const sums of all)
-    for (const [key, sum] of Object.entries(sums)) {
-      const known = merged[key] ?? newSum()
-      merged[key] = known
-      known.samples += sum.samples
-      known.cpu += sum.cpu
-      known.rssBytes += sum.rssBytes
-      known.lagUs += sum.lagUs
-      known.processes = [...new Set([...known.processes, ...sum.processes])]
-      mergeSums(known.metrics, sum.metrics)
-    }
-  return merged
+export function mergeRevisions(lists: readonly SumList[]): SumList {
+  const merged: Sums = new Map()
+  for (const list of lists) addList(merged, list)
+  return listOf(merged)
+}
+
+const listOf = (sums: Sums): SumList => [...sums].map(([key, sum]) => [key, { ...sum, processes: [...sum.processes] }])
+
+function sumOf(sums: Sums, key: string): Sum<Set<string>> {
+  const sum = sums.get(key) ?? { samples: 0, cpu: 0, rssBytes: 0, lagUs: 0, processes: new Set(), metrics: {} }
+  sums.set(key, sum)
+  return sum
+}
+
+function addList(sums: Sums, list: SumList): void {
+  for (const [key, more] of list) {
+    const sum = sumOf(sums, key)
+    for (const field of ['samples', 'cpu', 'rssBytes', 'lagUs'] as const) sum[field] += more[field]
+    for (const path of more.processes) sum.processes.add(path)
+    mergeSums(sum.metrics, more.metrics)
+  }
 }

@@ -17,9 +17,10 @@ test('an hour of a process is kept: five minutes as it came, the rest by minutes
   expect(all.slice(-30).map(({ cpu }) => cpu)).toEqual(Array.from({ length: 30 }, (_, at) => 330 + at))
   const minutes = all.slice(0, -30)
   expect(minutes).toHaveLength(55)
-  expect(minutes[0]).toMatchObject({ cpu: 2.5, seconds: 60 })
+  expect(minutes[0]).toMatchObject({ cpu: 2.5, at: 25_000 })
   expect(minutes.at(-1)).toMatchObject({ cpu: 326.5 })
-  expect(all.reduce((sum, { seconds }) => sum + seconds, 0)).toBe(3_600)
+  for (let at = 360; at < 720; at++) series.add(sample(at), at * 10_000)
+  expect(series.all().map(({ cpu }) => cpu)).toEqual(all.map(({ cpu }) => cpu + 360))
 })
 
 test('sums of a revision are those of all members, with the p99 of their buckets', () => {
@@ -35,8 +36,7 @@ test('sums of a revision are those of all members, with the p99 of their buckets
   })
   one.add('push/room', '12', 'push/room/room-1', sample(100, { open: { value: 4 }, ...buckets(99, 0) }))
   other.add('push/room', '12', 'push/room/room-2', sample(300, { open: { value: 8 }, ...buckets(0, 2) }))
-  const copy = new RevisionSums(JSON.parse(JSON.stringify(other)))
-  const merged = mergeRevisions([one.of('push/room'), copy.of('push/room')])['12']
+  const [[, merged]] = mergeRevisions([one.of('push/room'), JSON.parse(JSON.stringify(other.of('push/room')))])
   expect(merged).toMatchObject({ samples: 2, cpu: 400, processes: ['push/room/room-1', 'push/room/room-2'] })
   expect(shownMetrics(merged.metrics)).toEqual({ open: 6, seconds: 1 })
 })
@@ -44,6 +44,7 @@ test('sums of a revision are those of all members, with the p99 of their buckets
 test('of what a process sends only sound metrics are taken', () => {
   const read = (value) => readReadings(Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)))
   expect(read('no json')).toEqual({})
+  expect(Object.keys(read('{"__proto__": {"value": 1}, "constructor": {"value": 1}}'))).toEqual([])
   expect(read([1])).toEqual({})
   expect(
     read({

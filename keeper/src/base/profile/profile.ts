@@ -1,3 +1,7 @@
+import { gunzipSync, gzipSync } from 'node:zlib'
+import { KeeperError } from '../errors.js'
+import { limits } from '../limits.js'
+
 /** A profile as the SDK sends it: see ProcessProfile in telemetry.proto. */
 export interface CpuProfile {
   readonly frames: readonly (readonly [name: string, file: string, line: number])[]
@@ -6,7 +10,31 @@ export interface CpuProfile {
   readonly samples: number
   readonly durationMs: number
   readonly pauseMs: number
+  /** The stacks have bytes in use in place of microseconds. */
+  readonly heap?: true
 }
+
+/** A profile as it travels: gzipped JSON. */
+export const packProfile = (profile: CpuProfile): Buffer => gzipSync(JSON.stringify(profile))
+
+/** Throws E_INVALID_ARGUMENT for anything but a packed profile within the limits. */
+export function unpackProfile(packed: Uint8Array): CpuProfile {
+  try {
+    const json = gunzipSync(packed, { maxOutputLength: limits.profileUnpackedBytesMax })
+    const profile = JSON.parse(json.toString()) as CpuProfile
+    if (isSound(profile)) return profile
+  } catch {
+    // Every cause has the same remedy.
+  }
+  throw new KeeperError('E_INVALID_ARGUMENT', 'the profile is malformed or too large')
+}
+
+const isAmount = (value: number): boolean => Number.isFinite(value) && value >= 0
+
+const isSound = ({ frames, stacks, samples, durationMs, pauseMs }: CpuProfile): boolean =>
+  [samples, durationMs, pauseMs].every(isAmount) &&
+  frames.every(([name, file, line]) => typeof name === 'string' && typeof file === 'string' && isAmount(line)) &&
+  stacks.every(([stack, value]) => isAmount(value) && stack.every((at) => Number.isInteger(at) && at in frames))
 
 /** Profiles of several processes as one. */
 export interface AddedProfile extends CpuProfile {
@@ -34,6 +62,7 @@ export function addProfiles(profiles: readonly CpuProfile[]): AddedProfile {
     samples: sum(({ samples }) => samples),
     durationMs: sum(({ durationMs }) => durationMs),
     pauseMs: Math.max(...profiles.map(({ pauseMs }) => pauseMs)),
+    ...(profiles[0]?.heap && { heap: true }),
     busyMs: stacks.reduce((all, [, us]) => all + us, 0) / 1_000,
   }
 }
@@ -42,22 +71,28 @@ export interface FunctionShare {
   readonly name: string
   readonly file: string
   readonly line: number
-  /** Of a core: in the function itself, and with all that it calls. */
+  /** Shares of a core, or bytes of a heap: in the function itself, and with all that it calls. */
   readonly self: number
   readonly total: number
 }
 
 /** The dearest first. */
-export function functionsOf({ frames, stacks, durationMs }: AddedProfile): FunctionShare[] {
+export function functionsOf({ frames, stacks, durationMs, heap }: AddedProfile): FunctionShare[] {
   const self = new Float64Array(frames.length)
   const total = new Float64Array(frames.length)
   for (const [stack, us] of stacks) {
     self[stack[0] ?? 0] = (self[stack[0] ?? 0] ?? 0) + us
     for (const frame of new Set(stack)) total[frame] = (total[frame] ?? 0) + us
   }
-  const us = Math.max(1, durationMs * 1_000)
+  const unit = heap ? 1 : Math.max(1, durationMs * 1_000)
   return frames
-    .map(([name, file, line], at) => ({ name, file, line, self: (self[at] ?? 0) / us, total: (total[at] ?? 0) / us }))
+    .map(([name, file, line], at) => ({
+      name,
+      file,
+      line,
+      self: (self[at] ?? 0) / unit,
+      total: (total[at] ?? 0) / unit,
+    }))
     .filter((one) => one.self > 0)
     .sort((a, b) => b.self - a.self)
 }

@@ -1,0 +1,117 @@
+import type { RevisionsResponse__Output, RevisionUsage__Output as Usage } from '@keeper/proto'
+import { asKeeperError } from '../../base/errors.js'
+import type { Context } from '../client/context.js'
+import { lagOf, megabytesOf, percentOf } from '../commands/ps.js'
+import { table } from '../output/output.js'
+
+/** At most so many metrics have a column. */
+const METRICS_SHOWN = 3
+
+/** The part of `keeper history` that shows what each revision and version did to its processes. */
+export class RevisionUsage {
+  readonly #answer: RevisionsResponse__Output
+  readonly #byRevision: ReadonlyMap<string, Usage>
+  readonly #histograms: ReadonlySet<string>
+  /** The metrics that differ most between the rows. */
+  readonly #metrics: readonly string[]
+
+  constructor(answer: RevisionsResponse__Output) {
+    const all = [...answer.revisions, ...answer.versions]
+    const metrics = all.map(metricsOf)
+    const spread = (name: string): number => {
+      const values = metrics.flatMap((one) => one[name] ?? []).map(Math.abs)
+      return 1 - Math.min(...values) / Math.max(...values) || 0
+    }
+    this.#answer = answer
+    this.#byRevision = new Map(answer.revisions.map((one) => [one.revision, one]))
+    this.#histograms = new Set(all.flatMap(({ histograms }) => histograms))
+    this.#metrics = [...new Set(metrics.flatMap(Object.keys))]
+      .sort((a, b) => spread(b) - spread(a))
+      .slice(0, METRICS_SHOWN)
+  }
+
+  /** Empty where the keeper is too old to know. Warns of members that did not answer. */
+  static async of({ client, namespace, output }: Context, name: string): Promise<RevisionUsage> {
+    try {
+      const answer = await client.call<RevisionsResponse__Output>('telemetry', 'Revisions', { name, namespace })
+      for (const member of answer.unreachableMembers)
+        output.error(`${member} did not answer: what its processes used is unknown`)
+      return new RevisionUsage(answer)
+    } catch (thrown) {
+      if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
+      return new RevisionUsage({ revisions: [], versions: [], unreachableMembers: [] })
+    }
+  }
+
+  /** No columns when no revision has samples. */
+  get head(): string[] {
+    return this.#byRevision.size === 0 ? [] : this.#titles()
+  }
+
+  cells(revision: string): string[] {
+    const used = this.#byRevision.get(revision)
+    return used ? this.#cells(used) : this.head.map(() => '-')
+  }
+
+  /** The keys that a revision gains in JSON. The newest revision also has the versions. */
+  json(revision: string, isNewest: boolean): object {
+    const used = this.#byRevision.get(revision)
+    const versions = this.#answer.versions.map((one) => ({ version: one.version, ...jsonOf(one) }))
+    return { ...(used && { usage: jsonOf(used) }), ...(isNewest && versions.length > 0 && { versions }) }
+  }
+
+  /** The versions, and the command that goes back. `revisions`: newest first. */
+  linesBelow(name: string, revisions: readonly string[]): string[] {
+    const rows = this.#answer.versions.map((one) => [one.version, String(one.processes), ...this.#cells(one)])
+    const lines = rows.length === 0 ? [] : ['', table(['VERSION', 'PROCESSES', ...this.#titles()], rows)]
+    const [newest, ...older] = revisions.flatMap((revision) => this.#byRevision.get(revision) ?? [])
+    const back = newest && (older.find((one) => isClearlyWorse(newest, one))?.revision ?? revisions[1])
+    return back ? [...lines, `  back to r${back}: keeper rollback ${name} --to r${back} --reason "…"`] : lines
+  }
+
+  #titles(): string[] {
+    return [
+      'BUSY',
+      'LAG',
+      'MEMORY',
+      ...this.#metrics.map((name) => (this.#histograms.has(name) ? `${name} p99` : name)),
+    ]
+  }
+
+  #cells(used: Usage): string[] {
+    const metrics = metricsOf(used)
+    const shown = this.#metrics.map((name) => {
+      const value = metrics[name]
+      if (value === undefined) return '-'
+      const text = name.endsWith('_seconds') && value < 1 ? `${rounded(value * 1_000)} ms` : String(rounded(value))
+      return this.#histograms.has(name) ? `≤ ${text}` : text
+    })
+    return [percentOf(used.cpu), lagOf(used.lagUs), megabytesOf(used.rssBytes), ...shown]
+  }
+}
+
+const rounded = (value: number): number => Number(value.toPrecision(3))
+
+const metricsOf = ({ metricsJson }: Usage): Record<string, number> => JSON.parse(metricsJson || '{}')
+
+const jsonOf = (used: Usage): object => ({
+  processes: used.processes,
+  samples: used.samples,
+  cpu: used.cpu / 1_000,
+  rssBytes: Number(used.rssBytes),
+  lagMs: used.lagUs / 1_000,
+  metrics: metricsOf(used),
+})
+
+/** Half as much again, and more than noise. Other metrics do not count, because more of them may be better. */
+function isClearlyWorse(now: Usage, before: Usage): boolean {
+  const [metrics, earlier] = [metricsOf(now), metricsOf(before)]
+  const grew = (value = 0, old = Infinity, noise = 0) => value > old * 1.5 + noise
+  return (
+    grew(now.cpu, before.cpu, 20) ||
+    grew(now.lagUs, before.lagUs, 20_000) ||
+    grew(Number(now.rssBytes), Number(before.rssBytes), 20e6) ||
+    grew(metrics.errors, earlier.errors, 0.01) ||
+    now.histograms.some((name) => grew(metrics[name], earlier[name]))
+  )
+}

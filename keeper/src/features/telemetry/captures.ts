@@ -1,0 +1,123 @@
+import { randomUUID } from 'node:crypto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { watchRecords } from '../../node/events/record-watch.js'
+import type { CallHandler } from '../../session/stream/calls.js'
+import type { Session } from '../../session/stream/session.js'
+import { readRecord } from '../../store/records/read.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Platform } from '../feature.js'
+import { pathOf } from './samples.js'
+
+/** The command that the SDK answers itself. */
+const COMMAND = 'keeper:profile'
+
+interface Capture {
+  readonly session: Session
+  readonly parts: Buffer[]
+  bytes: number
+  readonly resolve: (profile: Buffer) => void
+  readonly reject: (error: KeeperError) => void
+}
+
+export interface CaptureRequest {
+  /** `cluster/role/instance` */
+  readonly instance: string
+  readonly seconds: number
+  /** Absent: a CPU profile. */
+  readonly heap?: { readonly allowLongPause: boolean }
+}
+
+/** The error for a capture while `keeper profile off` is in force. */
+export function switchedOff(store: StoreReader): KeeperError | undefined {
+  const off = readRecord(store, DEFAULT_NAMESPACE, 'profiling', 'off')?.record
+  if (!off) return undefined
+  const why = off.reason === '' ? '' : `: ${off.reason}`
+  return new KeeperError(
+    'E_SWITCHED_OFF',
+    `profiles are off, by ${off.author}${why}; \`keeper profile on\` allows them`,
+  )
+}
+
+/** Asks the processes with a stream here for profiles, and collects the parts that they send. */
+export class Captures {
+  readonly #platform: Platform
+  /** By path. */
+  readonly #sessions = new Map<string, Session>()
+  readonly #captures = new Map<string, Capture>()
+  readonly #unwatch: () => void
+
+  constructor(platform: Platform) {
+    this.#platform = platform
+    this.#unwatch = watchRecords(platform.member, DEFAULT_NAMESPACE, ['profiling'], () => {
+      const error = switchedOff(platform.member.store)
+      if (error) this.#cancelAll(error)
+    })
+  }
+
+  stop(): void {
+    this.#unwatch()
+    this.#cancelAll(new KeeperError('E_STOPPED', 'its keeper stops'))
+  }
+
+  opened(session: Session): void {
+    if (session.namespace === DEFAULT_NAMESPACE) this.#sessions.set(pathOf(session), session)
+  }
+
+  closed(session: Session): void {
+    if (this.#sessions.get(pathOf(session)) === session) this.#sessions.delete(pathOf(session))
+    for (const capture of this.#captures.values())
+      if (capture.session === session) capture.reject(new KeeperError('E_CONNECTION', 'the process is gone'))
+  }
+
+  isHere(path: string): boolean {
+    return this.#sessions.has(path)
+  }
+
+  /** A packed profile. Rejects E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
+  async take({ instance, ...wanted }: CaptureRequest): Promise<Buffer> {
+    const { member, clock } = this.#platform
+    const off = switchedOff(member.store)
+    if (off) throw off
+    const session = this.#sessions.get(instance)
+    if (!session) throw new KeeperError('E_CONNECTION', 'the process is not connected')
+    const id = randomUUID()
+    const timeoutMs = wanted.seconds * 1_000 + limits.profileGraceMs
+    const late = `no profile within ${timeoutMs / 1_000} s: its event loop is blocked, or its SDK is too old`
+    const cancel = clock.setTimer(timeoutMs, () => this.#captures.get(id)?.reject(new KeeperError('E_TIMEOUT', late)))
+    try {
+      return await new Promise<Buffer>((resolve, reject) => {
+        this.#captures.set(id, { session, parts: [], bytes: 0, resolve, reject })
+        const payload = Buffer.from(JSON.stringify(wanted))
+        session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, payload, timeoutMs }] } })
+      })
+    } finally {
+      cancel()
+      this.#captures.delete(id)
+    }
+  }
+
+  /** `profile.part`: the next part of a profile, or an `error` in place of it. */
+  readonly receive: CallHandler = (session, { id, data, last, error, longPause }) => {
+    const capture = this.#captures.get(String(id))
+    if (capture?.session !== session) throw new KeeperError('E_NOT_FOUND', 'nobody waits for this profile')
+    if (typeof error === 'string')
+      return capture.reject(
+        new KeeperError('E_REJECTED', error.slice(0, limits.reasonBytesMax), { longPause: longPause === true }),
+      )
+    const part = Buffer.from(String(data), 'base64')
+    capture.bytes += part.length
+    if (capture.bytes > limits.profileBytesMax)
+      return capture.reject(new KeeperError('E_TOO_LARGE', `the profile has more than ${limits.profileBytesMax} bytes`))
+    capture.parts.push(part)
+    if (last === true) capture.resolve(Buffer.concat(capture.parts))
+  }
+
+  #cancelAll(error: KeeperError): void {
+    for (const [id, { session, reject }] of this.#captures) {
+      session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, cancel: true }] } })
+      reject(error)
+    }
+  }
+}

@@ -1,0 +1,161 @@
+import type { ProcessUsage, RevisionsResponse, RevisionUsage, SeriesResponse, UsageResponse } from '@keeper/proto'
+import { limits } from '../../base/limits.js'
+import type { Session } from '../../session/stream/session.js'
+import { targetsOf } from '../../session/targets.js'
+import type { LedgerEntry } from '../../session/types.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { Platform } from '../feature.js'
+import { MemberQuestion } from './member-question.js'
+import { isHistogram, shownMetrics, shownReadings } from './readings.js'
+import { mergeRevisions, type RevisionSums, type SumList } from './revisions.js'
+import { Series } from './series.js'
+import { isSlow, SlowNotes } from './slow.js'
+import type { Sample } from './types.js'
+
+interface Process {
+  readonly session: Session
+  readonly series: Series
+  /** Config → the revision that the process ran at its last sample. */
+  revisions: ReadonlyMap<string, number>
+}
+
+/** `cluster/role/instance` */
+export const pathOf = ({ identity }: Session): string => `${identity.cluster}/${identity.role}/${identity.instance}`
+
+/** Takes the samples of the processes at this member, and answers for the processes of all members. */
+export class Samples {
+  readonly #platform: Platform
+  readonly #sums: RevisionSums
+  readonly #slow: SlowNotes
+  /** By path. */
+  readonly #processes = new Map<string, Process>()
+  readonly #usage: MemberQuestion<string, ProcessUsage[]>
+  readonly #series: MemberQuestion<string, SeriesResponse>
+  readonly #revisions: MemberQuestion<string, { revisions: SumList; versions: SumList }>
+
+  constructor(platform: Platform, sums: RevisionSums) {
+    const { member } = platform
+    this.#platform = platform
+    this.#sums = sums
+    this.#slow = new SlowNotes(platform)
+    this.#usage = new MemberQuestion(member, 'telemetry.usage', (target) => this.#usageHere(target))
+    this.#series = new MemberQuestion(member, 'telemetry.series', (path) => this.#seriesHere(path))
+    this.#revisions = new MemberQuestion(member, 'telemetry.revisions', (name) => ({
+      revisions: sums.of(name),
+      versions: sums.of(
+        `${name
+          .replace(/^_keeper\/roles\//, '')
+          .split('/', 2)
+          .join('/')}@version`,
+      ),
+    }))
+  }
+
+  stop(): void {
+    this.#slow.stop()
+    for (const question of [this.#usage, this.#series, this.#revisions]) question.close()
+  }
+
+  /** `configs`: the configs that the process runs with. */
+  take(session: Session, sample: Sample, configs: readonly LedgerEntry[]): void {
+    const { clock } = this.#platform
+    const path = pathOf(session)
+    const revisions = new Map(configs.map(({ name, revision }) => [name, revision]))
+    const known = this.#processes.get(path)
+    if (!known) {
+      this.#processes.set(path, { session, series: new Series(sample, clock.monotonic()), revisions })
+      return
+    }
+    const before = known.revisions
+    known.revisions = revisions
+    known.series.add(sample, clock.monotonic())
+    // Starting costs CPU whatever the configs say. The session may have opened by the clock of another member.
+    if (Math.abs(clock.wall() - session.openedWallMs) < limits.warmUpMs) return
+    const { cluster, role, instance, version } = session.identity
+    this.#slow.note({ role: `${cluster}/${role}`, instance, lagUs: sample.lagUs })
+    // A sample that spans two revisions would charge each with the cost of the other.
+    for (const [name, revision] of revisions)
+      if (revision > 0 && before.get(name) === revision) this.#sums.add(name, String(revision), path, sample)
+    if (version) this.#sums.add(`${cluster}/${role}@version`, version, path, sample)
+  }
+
+  ended(session: Session): void {
+    if (this.#processes.get(pathOf(session))?.session === session) this.#processes.delete(pathOf(session))
+  }
+
+  /** The newest sample of each process of a target; of all processes when it is empty. */
+  async usage(target: string): Promise<UsageResponse & { processes: ProcessUsage[] }> {
+    const { answers, unreachableMembers } = await this.#usage.askAll(target)
+    return { processes: answers.flat(), unreachableMembers }
+  }
+
+  /** The last hour of a process; no points when it has sent no sample. */
+  series(path: string): Promise<SeriesResponse> {
+    return this.#series.askMemberOf(path, path)
+  }
+
+  /** The sums of a config by revision, and of the role of that name by version; newest first. */
+  async revisions(name: string): Promise<RevisionsResponse> {
+    const { answers, unreachableMembers } = await this.#revisions.askAll(name)
+    const revisions = viewsOf(
+      'revision',
+      answers.map((one) => one.revisions),
+    )
+    return {
+      revisions: revisions.sort((a, b) => Number(b.revision) - Number(a.revision)),
+      versions: viewsOf(
+        'version',
+        answers.map((one) => one.versions),
+      ).reverse(),
+      unreachableMembers,
+    }
+  }
+
+  #usageHere(target: string): ProcessUsage[] {
+    const { member, clock } = this.#platform
+    const found =
+      target === ''
+        ? [...this.#processes.values()]
+        : targetsOf(member.store, DEFAULT_NAMESPACE, target).flatMap(({ path }) => this.#processes.get(path) ?? [])
+    return found.map(({ session: { identity }, series }) => {
+      const { cpu, rssBytes, lagUs, metrics } = series.newest
+      return {
+        role: `${identity.cluster}/${identity.role}`,
+        name: identity.instance,
+        version: identity.version ?? '',
+        cpu,
+        rssBytes,
+        lagUs,
+        ageMs: Math.round(clock.monotonic() - series.at),
+        metricsJson: JSON.stringify(shownReadings(metrics)),
+        slow: isSlow(lagUs),
+      }
+    })
+  }
+
+  #seriesHere(path: string): SeriesResponse {
+    const { clock } = this.#platform
+    const series = this.#processes.get(path)?.series
+    const wallOffset = clock.wall() - clock.monotonic()
+    const points = (series?.all() ?? []).map(({ at, cpu, rssBytes, lagUs, metric }) => ({
+      wallMs: Math.round(at + wallOffset),
+      cpu: Math.round(cpu),
+      rssBytes: Math.round(rssBytes),
+      lagUs: Math.round(lagUs),
+      metric,
+    }))
+    return { points, metric: series?.metric ?? '' }
+  }
+}
+
+const viewsOf = (by: 'revision' | 'version', lists: readonly SumList[]): RevisionUsage[] =>
+  mergeRevisions(lists).map(([key, sum]) => ({
+    [by]: key,
+    processes: sum.processes.length,
+    samples: sum.samples,
+    cpu: Math.round(sum.cpu / sum.samples),
+    rssBytes: Math.round(sum.rssBytes / sum.samples),
+    lagUs: Math.round(sum.lagUs / sum.samples),
+    metricsJson: JSON.stringify(shownMetrics(sum.metrics)),
+    histograms: Object.entries(sum.metrics).flatMap(([name, one]) => (isHistogram(one) ? [name] : [])),
+  }))
