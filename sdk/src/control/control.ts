@@ -14,6 +14,7 @@ import { Handlers } from './handlers.js'
 import { Lifecycle } from './lifecycle.js'
 import { Locks } from './lock.js'
 import type { RememberedPeers } from './peer-list.js'
+import { Shares } from './shares.js'
 import type { Answer, CommandCallOptions, Labels } from './types.js'
 
 /** Bit of `Welcome.serves`: the keeper knows the frames of this file. */
@@ -61,6 +62,7 @@ export class Control {
   readonly commands: Commands
   readonly locks: Locks
   readonly metrics: Metrics
+  readonly shares: Shares
   readonly #sampler: Sampler
   readonly #profiler: Profiler
   readonly handlers: Handlers
@@ -70,9 +72,6 @@ export class Control {
   #ids = 0
   #serves = false
   #live = false
-  #load: (() => number) | undefined
-  #toldLoad = 0
-  #cancelLoad: CancelTimer = () => {}
   #telling = false
   #toldCommands = ''
 
@@ -80,9 +79,10 @@ export class Control {
     this.#deps = deps
     const { runtime, log } = deps
     this.metrics = new Metrics(runtime, log)
+    this.shares = new Shares(runtime, () => this.#tellLifeSoon())
     this.#sampler = new Sampler({
       runtime,
-      metrics: this.metrics,
+      metrics: { read: async () => ({ ...(await this.metrics.read()), ...this.shares.readings }) },
       takeUsage: deps.takeUsage,
       send: (frame) => deps.send(frame),
     })
@@ -232,28 +232,14 @@ export class Control {
     this.locks.loseAll(reason)
   }
 
-  /** Reads `share` once a second from now on. */
-  measureLoad(share: () => number): void {
-    this.#load = share
-    this.#cancelLoad()
-    this.#lookAtLoad()
-  }
-
   close(error: KeeperClientError): void {
-    this.#cancelLoad()
+    this.shares.stop()
     this.discovery.close()
     this.#sampler.stop()
     this.#profiler.stop()
     this.#live = false
     this.sessionEnded('this process left its keepers')
     for (const id of [...this.#calls.keys()]) this.#settle(id)?.reject(error)
-  }
-
-  #lookAtLoad(): void {
-    const before = this.#toldLoad
-    this.#toldLoad = loadStep(this.#load)
-    if (this.#toldLoad !== before) this.#tellLife()
-    this.#cancelLoad = this.#deps.runtime.setTimer(limits.loadEveryMs, () => this.#lookAtLoad())
   }
 
   #tellLifeSoon(): void {
@@ -278,7 +264,8 @@ export class Control {
         epoch,
         needsSlot,
         reason,
-        load: this.#toldLoad,
+        load: this.shares.stepOf('load'),
+        errors: this.shares.stepOf('errors'),
         ...(sameCommands ? { sameCommands } : { commands: served }),
       },
     })
@@ -321,13 +308,3 @@ export class Control {
 const newId = (runtime: Runtime): string => Buffer.from(runtime.randomBytes(12)).toString('hex')
 
 const tooOld = () => new KeeperClientError('E_UNSUPPORTED', 'this keeper is older than the SDK: upgrade the keepers')
-
-/** 1 + the load in steps of 5 %; 0 when there is none to tell. */
-function loadStep(load: (() => number) | undefined): number {
-  try {
-    const share = Number(load?.())
-    return Number.isNaN(share) ? 0 : 1 + Math.round(Math.min(1, Math.max(0, share)) * 20)
-  } catch {
-    return 0
-  }
-}

@@ -10,6 +10,7 @@ import type { Ask, Event, Firing, Instance, Strategy } from './types.js'
 const kinds = [
   ...['instance.active', 'instance.draining', 'instance.left', 'instance.lost'],
   ...['slot.taken', 'slot.free', 'config.published', 'config.refused'],
+  ...['rollout.done', 'rollout.reverted', 'host.lost'],
 ]
 
 /** An event as it comes: those of a schedule have no more than a time. */
@@ -83,7 +84,7 @@ export class Handlers {
     if (!kinds.includes(kind)) throw wrong(`kind ${shown(kind)}: expected one of ${kinds.join(', ')}`)
     if (role !== undefined && (typeof role !== 'string' || !/^[^/]+\/[^/]+$/.test(role)))
       throw wrong(`role ${shown(role)}: expected CLUSTER/ROLE, e.g. push/room`)
-    if (role !== undefined && kind.startsWith('config.')) throw wrong(`${kind} is of no role: leave it out`)
+    if (role !== undefined && /^(config|host)\./.test(kind)) throw wrong(`${kind} is of no role: leave it out`)
     return this.#add({ events: { kind, ...(role !== undefined && { role }) }, run: handler })
   }
 

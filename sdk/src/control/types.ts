@@ -127,9 +127,11 @@ export interface Event {
   readonly kind: string
   readonly role?: string
   readonly instance?: string
-  /** Of `config.*`. */
+  /** Of `config.*` and `rollout.*`. */
   readonly configs?: readonly string[]
   readonly revision?: number
+  /** Of `host.*`. */
+  readonly host?: string
   readonly labels: Labels
   readonly slot?: { readonly number: number; readonly epoch: number }
 }

@@ -14,7 +14,7 @@ export interface Usage {
 
 export interface SamplerDeps {
   readonly runtime: Runtime
-  readonly metrics: Metrics
+  readonly metrics: Pick<Metrics, 'read'>
   /** Absent: there is nothing to measure, as in a simulation. */
   readonly takeUsage: (() => Usage | undefined) | undefined
   send(frame: ClientFrame): void

@@ -2,24 +2,24 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { openHouse } from './testing/house.js'
+import { startTestServer } from './testing/test-server.js'
 
 const eventually = { timeout: 15_000 }
-let house
+let server
 beforeAll(async () => {
-  house = await openHouse()
+  server = await startTestServer()
   for (const [name, zone] of [
     ['room-1', 'bj'],
     ['room-2', 'sh'],
   ]) {
-    const room = await house.join('room', name, { labels: { zone }, addresses: { tcp: `${name}:7100` } })
+    const room = await server.join('room', name, { labels: { zone }, addresses: { tcp: `${name}:7100` } })
     room.run()
   }
   await vi.waitFor(async () => expect(await names('push/room')).toHaveLength(2), eventually)
 })
-afterAll(() => house?.close())
+afterAll(() => server?.close())
 
-const get = (path, headers = {}) => fetch(`${house.http}/v1/discover/${path}`, { headers })
+const get = (path, headers = {}) => fetch(`${server.http}/v1/discover/${path}`, { headers })
 const names = async (path) => (await (await get(path)).json()).map(({ name }) => name)
 
 test('a role’s instances come as JSON; with a key always the same one', async () => {
@@ -43,7 +43,7 @@ test('a long poll is answered by a change of the role, and by 304 without one', 
   const etag = (await get('push/room')).headers.get('etag')
   expect((await get('push/room?wait=200ms', { 'if-none-match': etag })).status).toBe(304)
   const poll = get('push/room?wait=30s', { 'if-none-match': etag })
-  const third = await house.join('room', 'room-3')
+  const third = await server.join('room', 'room-3')
   third.run()
   const answer = await poll
   expect([answer.status, (await answer.json()).length]).toEqual([200, 3])
@@ -65,7 +65,7 @@ test.each([
 })
 
 test('with every keeper down, a process finds those that it knew last', async () => {
-  const own = await openHouse()
+  const own = await startTestServer()
   const stateDir = mkdtempSync(join(tmpdir(), 'keeper-lists-'))
   try {
     const room = await own.join('room', 'room-9')

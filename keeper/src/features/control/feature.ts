@@ -1,6 +1,7 @@
 import { type ServedCommand, services } from '@keeper/proto'
 import { decodeText, encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
+import type { Session } from '../../session/stream/session.js'
 import { targetsOf } from '../../session/targets.js'
 import type { Feature, Platform } from '../feature.js'
 import { ArgumentCheck } from './commands/argument-check.js'
@@ -26,8 +27,13 @@ const SERVES_CONTROL = 1
 const SEEN = 'control.seen'
 const SERVED = 'control.served'
 
+export interface ControlFeature extends Feature {
+  /** The newest figure of `keeper.errors`, 0 to 1, of a process with a stream here. */
+  errorsOf(session: Session): number | undefined
+}
+
 /** What processes do for their roles: lifecycle, slots, discovery and commands. */
-export function controlFeature(platform: Platform): Feature {
+export function controlFeature(platform: Platform): ControlFeature {
   const { member, clock } = platform
   const roles = new Roles(member.store)
   const lives = new Lives({ ...platform, roles })
@@ -58,6 +64,7 @@ export function controlFeature(platform: Platform): Feature {
   }
   let stops: (() => void)[] = []
   return {
+    errorsOf: (session) => lives.errorsOf(session),
     routes: [new DiscoverHttp(platform, find)],
     services: [{ definition: services.operations, handlers: (all) => operationsService(context, all) }],
     metrics: [

@@ -19,9 +19,15 @@ export class EndedHolders {
   /** What is held → when its replaced holder is surely over, by the monotonic clock. */
   readonly #until = new Map<string, number>()
 
-  /** When the next replaced holder is over; undefined when there is none. */
-  get nextMs(): number | undefined {
-    return this.#until.size === 0 ? undefined : Math.min(...this.#until.values())
+  /** Milliseconds until the next replaced holder is over; undefined when there is none. */
+  waitMs(nowMs: number): number | undefined {
+    const coming = [...this.#until.values()].filter((until) => until > nowMs)
+    return coming.length === 0 ? undefined : Math.min(...coming) - nowMs
+  }
+
+  /** What `key` names has a new holder. */
+  forget(key: string): void {
+    this.#until.delete(key)
   }
 
   clear(): void {
@@ -31,13 +37,13 @@ export class EndedHolders {
   /** `key` names what is held, and since when. */
   hasEnded(store: StoreReader, key: string, holder: Holder, nowMs: number): boolean {
     if (readRecord(store, DEFAULT_NAMESPACE, 'session', holder.session)) return false
-    const successor = readRecord(store, DEFAULT_NAMESPACE, 'instance', ...holder.path.split('/'))?.record
-    if (successor && successor.identity.incarnation !== holder.incarnation) {
-      const until = this.#until.get(key) ?? nowMs + holder.ttlMs
-      this.#until.set(key, until)
-      if (nowMs < until) return false
-    }
-    this.#until.delete(key)
-    return true
+    const last = readRecord(store, DEFAULT_NAMESPACE, 'lastword', holder.path)?.record
+    const why = last?.identity.incarnation === holder.incarnation ? last.why : undefined
+    if (why === 'left' || why === 'expired') return true
+    const successor = readRecord(store, DEFAULT_NAMESPACE, 'instance', holder.path)?.record
+    const isReplaced =
+      why === 'replaced' || (successor !== undefined && successor.identity.incarnation !== holder.incarnation)
+    if (isReplaced && !this.#until.has(key)) this.#until.set(key, nowMs + holder.ttlMs)
+    return nowMs >= (this.#until.get(key) ?? nowMs)
   }
 }

@@ -91,6 +91,11 @@ export class Lives {
     return this.#paths.get(path)
   }
 
+  errorsOf(session: Session): number | undefined {
+    const step = this.#local.get(session.id)?.life.errors
+    return step ? Math.min(1, (step - 1) / 10_000) : undefined
+  }
+
   /** A process says what it does. */
   told(session: Session, life: Life__Output): void {
     const known = this.#local.get(session.id)

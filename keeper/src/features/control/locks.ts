@@ -47,8 +47,7 @@ export class Locks {
         })
         const epoch = await this.#try(session, name)
         if (epoch !== undefined) return { epoch }
-        const { nextMs } = this.#ended
-        const delayMs = nextMs === undefined ? limits.lockLookMs : Math.max(1, nextMs - clock.monotonic())
+        const delayMs = this.#ended.waitMs(clock.monotonic()) ?? limits.lockLookMs
         const cancel = clock.setTimer(Math.min(delayMs, limits.lockLookMs), () => wake())
         await changed
         cancel()
@@ -82,7 +81,9 @@ export class Locks {
       ttlMs: session.ttlMs,
       sinceWallMs: clock.wall(),
     }
-    return (await this.#write(session, name, before, record)) ? record.epoch : undefined
+    const isTaken = await this.#write(session, name, before, record)
+    this.#ended.forget(`${name} ${before?.modRevision}`)
+    return isTaken ? record.epoch : undefined
   }
 
   #isFree(name: string, { record, modRevision }: Stored<LockRecord>): boolean {

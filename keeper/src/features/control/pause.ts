@@ -14,13 +14,16 @@ export async function setPaused(
   { paused, author, reason }: { readonly paused: boolean; readonly author: string; readonly reason: string },
 ): Promise<void> {
   await member.linearizableRead()
-  const before = readRecord(member.store, namespace, 'paused', 'control')
-  if (paused === (before !== undefined)) return
+  // Resuming also releases the brake that stops deployments.
+  const before = readRecords(member.store, namespace, 'paused').filter(
+    ({ path }) => path === 'control' || (path === 'brake' && !paused),
+  )
+  if (paused === before.length > 0) return
   const key = recordKey(namespace, 'paused', 'control')
   const wallMs = clock.wall()
   const writes = new Writes()
   if (paused) writes.put(key, 'paused', { v: 1, author, reason, wallMs })
-  else writes.delete(key)
+  else for (const { kv } of before) writes.delete(kv.key)
   writes.tell(namespace, wallMs, {
     kind: paused ? 'stopped' : 'started',
     text: `${author} ${paused ? 'paused' : 'resumed'} control`,

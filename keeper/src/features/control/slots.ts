@@ -120,9 +120,11 @@ export class Slots {
 
   async #round(term: number): Promise<void> {
     if (readRecord(this.#options.member.store, namespace, 'paused', 'control')) return
+    const { clock } = this.#options
+    const began = clock.monotonic()
     for (const role of this.#rolesWithSlots()) await this.#fill(term, role)
-    const nextMs = this.#ended.nextMs
-    if (nextMs !== undefined) this.#later(nextMs - this.#options.clock.monotonic())
+    const waitMs = this.#ended.waitMs(began)
+    if (waitMs !== undefined) this.#later(began + waitMs - clock.monotonic())
   }
 
   #rolesWithSlots(): string[] {
@@ -221,6 +223,7 @@ export class Slots {
     const { compares, puts } = writes
     const txn = { compares: [{ target: 'term', term } as const, ...compares], success: puts, failure: [] }
     const { succeeded } = await proposeBody(member, 'system', { kind: 'txn', keyspace: 'system', txn })
-    if (!succeeded) this.#due = true
+    if (succeeded) this.#ended.forget(`${role}/${number} ${before?.modRevision}`)
+    else this.#due = true
   }
 }

@@ -1,32 +1,32 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { openHouse } from './testing/house.js'
+import { startTestServer } from './testing/test-server.js'
 
 /** Strategies and handlers as users write them, over a real keeper. */
 
-let house
+let server
 const eventually = { timeout: 15_000 }
 beforeAll(async () => {
-  house = await openHouse()
+  server = await startTestServer()
   for (const [name, carrier] of [
     ['room-1', 'cmcc'],
     ['room-2', 'telecom'],
     ['room-3', 'cmcc'],
   ]) {
-    const room = await house.join('room', name, { labels: { carrier } })
+    const room = await server.join('room', name, { labels: { carrier } })
     room.run()
   }
   await vi.waitFor(async () => expect((await ask('push/room')).body).toHaveLength(3), eventually)
 })
-afterAll(() => house?.close())
+afterAll(() => server?.close())
 
 async function ask(path) {
-  const response = await fetch(`${house.http}/v1/discover/${path}`)
+  const response = await fetch(`${server.http}/v1/discover/${path}`)
   return { status: response.status, body: await response.json() }
 }
 
 describe('a named strategy', () => {
   beforeAll(async () => {
-    const keeper = await house.join('strategies', 's-1')
+    const keeper = await server.join('strategies', 's-1')
     keeper.strategy('by-carrier', (rooms, { key }) => rooms.filter(({ labels }) => labels.carrier === key))
     keeper.strategy('stranger', () => [{ name: 'nobody' }])
     keeper.strategy('promise', async () => [])
@@ -40,7 +40,7 @@ describe('a named strategy', () => {
   test('chooses for HTTP and for other processes', async () => {
     const { body } = await ask('push/room?strategy=by-carrier&key=cmcc&count=9')
     expect(body.map(({ name }) => name)).toEqual(['room-1', 'room-3'])
-    const gate = await house.join('gate', 'gate-1')
+    const gate = await server.join('gate', 'gate-1')
     const rooms = await gate.discover('push/room', { strategy: 'by-carrier' })
     expect((await rooms.pick('telecom'))?.name).toBe('room-2')
     expect(await rooms.pick('nobody')).toBeUndefined()
@@ -65,7 +65,7 @@ describe('a handler', () => {
   test('gets an event once, is called again after it threw, and the next process finishes what one began', async () => {
     const seen = []
     const serve = async (instance, handle) => {
-      const keeper = await house.join('watchers', instance)
+      const keeper = await server.join('watchers', instance)
       keeper.onEvent({ kind: 'instance.left', role: 'push/guest' }, (event) => {
         seen.push(`${instance} ${event.instance}`)
         return handle(event, keeper)
@@ -84,7 +84,7 @@ describe('a handler', () => {
     await serve('w-2', ({ id }) => ids.push(id))
     // The cursor of the role begins with its first handler.
     await new Promise((resolve) => setTimeout(resolve, 300))
-    for (const name of ['guest-1', 'guest-2']) await (await house.join('guest', name)).leave()
+    for (const name of ['guest-1', 'guest-2']) await (await server.join('guest', name)).leave()
     await expect.poll(() => seen, eventually).toHaveLength(3)
     expect([...seen].sort()).toEqual(['w-1 guest-1', 'w-1 guest-1', 'w-1 guest-2'])
     await first.leave()
@@ -94,9 +94,9 @@ describe('a handler', () => {
 
   test('that causes its own event is called ten times a minute at most, and waits then', async () => {
     const seen = []
-    const serve = await house.join('storm', 'storm-1')
+    const serve = await server.join('storm', 'storm-1')
     const again = async () => {
-      const echo = await house.join('echo', 'echo-1')
+      const echo = await server.join('echo', 'echo-1')
       await echo.leave()
     }
     serve.onEvent({ kind: 'instance.left', role: 'push/echo' }, async ({ id }) => {
@@ -112,7 +112,7 @@ describe('a handler', () => {
   }, 60_000)
 
   test('of an unknown kind, a wrong schedule or time zone is refused at the call', async () => {
-    const keeper = await house.join('watchers', 'w-3')
+    const keeper = await server.join('watchers', 'w-3')
     const refusal = (call) => {
       try {
         call()
@@ -121,7 +121,7 @@ describe('a handler', () => {
       }
     }
     const run = () => {}
-    expect(refusal(() => keeper.onEvent({ kind: 'rollout.done' }, run))).toMatch(/^E_INVALID.*instance\.active, /)
+    expect(refusal(() => keeper.onEvent({ kind: 'rollout.begun' }, run))).toMatch(/^E_INVALID.*instance\.active, /)
     expect(refusal(() => keeper.onSchedule('* * * *', {}, run))).toMatch(/^E_INVALID.*got 4/)
     expect(refusal(() => keeper.onSchedule('61 * * * *', {}, run))).toMatch(/no minute/)
     expect(refusal(() => keeper.onSchedule('0 0 30 2 *', {}, run))).toMatch(/never comes/)

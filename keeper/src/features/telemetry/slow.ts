@@ -32,7 +32,11 @@ export class SlowNotes {
     const { clock } = this.#platform
     if (!isSlow(process.lagUs)) return
     const now = clock.monotonic()
-    for (const [path, at] of this.#toldAt) if (now - at >= limits.slowRepeatMs) this.#toldAt.delete(path)
+    // The map is in the order of time.
+    for (const [path, at] of this.#toldAt) {
+      if (now - at < limits.slowRepeatMs) break
+      this.#toldAt.delete(path)
+    }
     const path = `${process.role}/${process.instance}`
     if (this.#toldAt.has(path)) return
     this.#toldAt.set(path, now)

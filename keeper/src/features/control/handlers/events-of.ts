@@ -71,21 +71,26 @@ function freed(
     })
 }
 
-/** What the timeline was told. */
+type Details = Omit<HandlerEvent, 'id' | 'labels'>
+
+/** Kind of a timeline entry → its event, if it has one. */
+const ofEntry: Readonly<Record<string, (names: readonly string[], code?: string) => Details | undefined>> = {
+  published: (configs) => ({ kind: 'config.published', configs }),
+  'process-rejected': ([config = '', instance = '']) => ({ kind: 'config.refused', configs: [config], instance }),
+  rollout: ([role = '', ...configs], code) =>
+    code === 'done' || code === 'reverted' ? { kind: `rollout.${code}`, role, configs } : undefined,
+  host: ([host = ''], code) => (code === 'lost' ? { kind: 'host.lost', host } : undefined),
+}
+
+/** Events that follow from entries of the timeline. */
 function told({ kv }: Event): Found[] {
-  const { entries } = decodeRecord('event', kv.value)
-  return entries.flatMap(({ kind, names = [] }, at): Found[] => {
-    const isRefusal = kind === 'process-rejected'
-    if ((kind !== 'published' && !isRefusal) || names.length === 0) return []
-    const id = `config.${isRefusal ? 'refused' : 'published'}`
-    const event = { id: `${id}:${kv.modRevision}:${at}`, kind: id, revision: kv.modRevision, labels: {} }
-    const [config = '', instance = ''] = names
-    return [
-      {
-        subject: `config/${kv.modRevision}-${at}`,
-        event: isRefusal ? { ...event, configs: [config], instance } : { ...event, configs: names },
-      },
-    ]
+  const revision = kv.modRevision
+  return decodeRecord('event', kv.value).entries.flatMap(({ kind, names = [], code }, at): Found[] => {
+    const details = names.length > 0 ? ofEntry[kind]?.(names, code) : undefined
+    if (!details) return []
+    const { host } = details
+    const event = { ...details, id: `${details.kind}:${revision}:${at}`, revision, labels: {} }
+    return [{ subject: host === undefined ? `config/${revision}-${at}` : `host/${host}`, event }]
   })
 }
 

@@ -5,7 +5,7 @@ import { Keeper } from '@keeper/sdk'
 import { startKeeper } from '../../../main.js'
 
 /** A real keeper on free ports, and processes that join it by the SDK. */
-export interface House {
+export interface TestServer {
   readonly http: string
   readonly client: string
   /** `role` is of the cluster `push`, unless it names another. */
@@ -15,7 +15,7 @@ export interface House {
   close(): Promise<void>
 }
 
-export async function openHouse(files: Readonly<Record<string, string>> = {}): Promise<House> {
+export async function startTestServer(files: Readonly<Record<string, string>> = {}): Promise<TestServer> {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-control-'))
   const loopback = { host: '127.0.0.1', port: 0 }
   const write = (path: string, text: string) => {

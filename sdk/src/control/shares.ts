@@ -1,0 +1,62 @@
+import { limits } from '../limits.js'
+import type { CancelTimer, Runtime } from '../runtime.js'
+import type { Reading } from '../telemetry/metrics.js'
+
+/** Steps from 0 to 1 in which each share travels. */
+const steps = { load: 20, errors: 10_000 } as const
+
+export type ShareName = keyof typeof steps
+
+/** `keeper.load` and `keeper.errors`: two numbers from 0 to 1 that are read once a second. */
+export class Shares {
+  readonly #runtime: Runtime
+  readonly #changed: () => void
+  readonly #readers = new Map<ShareName, () => number>()
+  readonly #values = new Map<ShareName, number>()
+  #cancel: CancelTimer = () => {}
+
+  constructor(runtime: Runtime, changed: () => void) {
+    this.#runtime = runtime
+    this.#changed = changed
+  }
+
+  /** The last values as metrics. The readers are not called again, because one may reset its counters. */
+  get readings(): Record<string, Reading> {
+    return Object.fromEntries([...this.#values].map(([name, value]) => [name, { value }]))
+  }
+
+  /** 1 + the share in its steps; 0 when there is no figure. */
+  stepOf(name: ShareName): number {
+    const value = this.#values.get(name)
+    return value === undefined ? 0 : 1 + Math.round(value * steps[name])
+  }
+
+  measure(name: ShareName, read: () => number): void {
+    this.#readers.set(name, read)
+    this.stop()
+    this.#readAll()
+  }
+
+  stop(): void {
+    this.#cancel()
+  }
+
+  #readAll(): void {
+    for (const [name, read] of this.#readers) {
+      const before = this.stepOf(name)
+      const value = shareOf(read)
+      if (Number.isNaN(value)) this.#values.delete(name)
+      else this.#values.set(name, value)
+      if (this.stepOf(name) !== before) this.#changed()
+    }
+    this.#cancel = this.#runtime.setTimer(limits.loadEveryMs, () => this.#readAll())
+  }
+}
+
+function shareOf(read: () => number): number {
+  try {
+    return Math.min(1, Math.max(0, Number(read())))
+  } catch {
+    return Number.NaN
+  }
+}
