@@ -165,13 +165,14 @@ export class Keeper {
   load(share: () => number): void {
     checkFunction('share', share)
     this.#use.check()
-    this.#parts.client.control.measureLoad(share)
+    this.#parts.client.control.shares.measure('load', share)
   }
 
-  /** Which share of this process' work fails, 0 to 1. */
+  /** Which share of this process' work fails, 0 to 1. `share` is read once a second; NaN means no figure. */
   errors(share: () => number): void {
     checkFunction('share', share)
-    this.metric('errors', share)
+    this.#use.check()
+    this.#parts.client.control.shares.measure('errors', share)
   }
 
   /**
@@ -270,8 +271,8 @@ export class Keeper {
 
   /**
    * Handles what happens: `instance.active`, `.draining`, `.left` and `.lost`, `slot.taken` and `.free`, `config.published` and
-   * `.refused`. One process of this role gets the events at a time. A handler that throws is called again, later each time.
-   * Returns how to stop it.
+   * `.refused`, `rollout.done` and `.reverted`, `host.lost`. One process of this role gets the events at a time. A handler that
+   * throws is called again, later each time. Returns how to stop it.
    */
   onEvent(which: { readonly kind: string; readonly role?: string }, handler: (event: Event) => unknown): () => void {
     this.#use.check()

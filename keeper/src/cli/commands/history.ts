@@ -3,12 +3,10 @@ import type {
   GuardedRollbackRequest,
   HistoryResponse__Output,
   PublishResult__Output,
-  RevisionsResponse__Output,
-  RevisionUsage__Output,
   RollbackRequest,
 } from '@keeper/proto'
 import { Command } from 'commander'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseSpread, parseWait, type WaitOptions, waitForProcesses, waitOptions } from '../client/waiting.js'
 import { parseRevision } from '../input/arguments.js'
@@ -17,7 +15,7 @@ import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.
 import { table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { pathChange, printPublished } from '../output/published.js'
-import { lagOf, megabytesOf, percentOf } from './ps.js'
+import { RevisionUsage } from '../profile/revision-usage.js'
 
 /** `keeper history`, `rollback` and `release`. */
 export const historyCommands = (): Command[] => [historyCommand(), rollbackCommand(), releaseCommand()]
@@ -54,76 +52,32 @@ function historyCommand(): Command {
     )
 }
 
-async function listRevisions({ client, output }: Context, request: object & { name: string; diff: boolean }) {
+async function listRevisions(context: Context, request: object & { name: string; diff: boolean }) {
+  const { client, output } = context
   const { entries } = await client.call<HistoryResponse__Output>('configs', 'History', request)
-  const { revisions, versions } = await usageOf(client, request)
-  const used = new Map(revisions.map((one) => [one.revision, one]))
+  const used = await RevisionUsage.of(context, request.name)
   if (output.json) {
     for (const entry of entries) {
-      const usage = usageJson(used.get(entry.revision))
+      const usage = used.json(entry.revision, entry === entries[0])
       output.value({ ...entry, revision: Number(entry.revision), wallMs: Number(entry.wallMs), ...usage })
     }
     return
   }
-  const names = metricNames([...revisions, ...versions])
   const rows = entries.map((entry) => [
     `r${entry.revision}`,
     new Date(Number(entry.wallMs)).toISOString(),
-    ...(used.size > 0 ? usedCells(used.get(entry.revision), names) : []),
     entry.removed ? 'removed' : entry.action,
     entry.author,
     entry.source,
     entry.changeSet,
     approvedWords(entry.reason, entry.approvedBy),
+    ...used.cells(entry.revision),
   ])
-  const usage = used.size > 0 ? ['BUSY', 'LAG', 'MEMORY', ...names] : []
-  const head = ['REVISION', 'TIME', ...usage, 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON']
+  const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON', ...used.head]
   const below = request.diff ? entries.map(({ paths }) => paths.map((path) => `    ${pathChange(path)}`)) : []
   for (const line of withBelow(table(head, rows, `${request.name} has no history`), below)) output.line(line)
-  const [newest, before] = entries
-  if (used.size > 0 && newest && before)
-    output.line(`  back to r${before.revision}: keeper rollback ${request.name} --to r${before.revision} --reason "…"`)
-  if (versions.length < 2) return
-  const versionRows = versions.map((one) => [one.version, String(one.processes), ...usedCells(one, names)])
-  output.line(`\n${table(['VERSION', 'PROCESSES', ...usage], versionRows)}`)
-}
-
-/** What its processes used while they ran a revision; nothing where the keeper is too old to know. */
-async function usageOf(client: Context['client'], request: object): Promise<RevisionsResponse__Output> {
-  const { name, namespace = '' } = request as { name: string; namespace?: string }
-  try {
-    return await client.call<RevisionsResponse__Output>('telemetry', 'Revisions', { name, namespace })
-  } catch (thrown) {
-    if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
-    return { revisions: [], versions: [], unreachableMembers: [] }
-  }
-}
-
-const metricsOf = ({ metricsJson }: RevisionUsage__Output) => JSON.parse(metricsJson || '{}') as Record<string, number>
-
-const usageJson = (used: RevisionUsage__Output | undefined) =>
-  used && {
-    usage: {
-      processes: used.processes,
-      samples: used.samples,
-      cpu: used.cpu / 1_000,
-      rssBytes: Number(used.rssBytes),
-      lagMs: used.lagUs / 1_000,
-      metrics: metricsOf(used),
-    },
-  }
-
-/** At most so many have a column. */
-const METRICS_SHOWN = 3
-
-const metricNames = (all: readonly RevisionUsage__Output[]): string[] =>
-  [...new Set(all.flatMap((one) => Object.keys(metricsOf(one))))].slice(0, METRICS_SHOWN)
-
-function usedCells(used: RevisionUsage__Output | undefined, names: readonly string[]): string[] {
-  if (!used) return ['-', '-', '-', ...names.map(() => '-')]
-  const metrics = metricsOf(used)
-  const shown = names.map((name) => (metrics[name] === undefined ? '-' : String(Number(metrics[name].toPrecision(3)))))
-  return [percentOf(used.cpu), lagOf(used.lagUs), megabytesOf(used.rssBytes), ...shown]
+  const revisions = entries.map(({ revision }) => revision)
+  for (const line of used.linesBelow(request.name, revisions)) output.line(line)
 }
 
 async function listChangeSets({ client, output }: Context, request: object & { diff: boolean }): Promise<void> {

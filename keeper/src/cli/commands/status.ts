@@ -2,10 +2,10 @@ import type {
   AutomationView__Output,
   HeldName__Output,
   ListConfigsResponse__Output,
-  ProcessUsage__Output,
   SourceStatus__Output,
   Status__Output,
   StatusResponse__Output,
+  UsageResponse__Output,
 } from '@keeper/proto'
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
@@ -14,7 +14,6 @@ import { withContext } from '../client/context.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { cut } from '../output/published.js'
-import { usageOf } from './ps.js'
 
 /** `keeper status`: what a keeper is and holds, and how far its processes are. */
 export function statusCommand(): Command {
@@ -25,7 +24,7 @@ export function statusCommand(): Command {
       withContext<object, []>(async ({ client, output, namespace }) => {
         const status = await client.call<StatusResponse__Output>('cluster', 'Status', { namespace })
         const isLost = status.noLeaderSinceMs !== '0'
-        const [listed, automation, usage] = await Promise.all([
+        const [listed, control, usage] = await Promise.all([
           client
             .call<ListConfigsResponse__Output>('configs', 'List', { namespace, orOld: true })
             .catch((thrown: unknown) => asKeeperError(thrown)),
@@ -33,10 +32,13 @@ export function statusCommand(): Command {
           isLost
             ? undefined
             : client.call<AutomationView__Output>('operations', 'Automation', { namespace }).catch(() => undefined),
-          isLost ? new Map<string, ProcessUsage__Output>() : usageOf({ client, namespace }, ''),
+          isLost
+            ? undefined
+            : client.call<UsageResponse__Output>('telemetry', 'Usage', { namespace }).catch(() => undefined),
         ])
         if (listed instanceof KeeperError) return tellAlone(output, status, listed)
-        const slow = [...usage].filter(([, used]) => used.slow).map(([path]) => path)
+        const slow = (usage?.processes ?? []).filter((one) => one.slow).map(({ role, name }) => `${role}/${name}`)
+        const automation = control && { ...control, profilingOff: usage?.profilingOff }
         if (output.json)
           output.value(plain({ ...status, configs: listed.configs, slow, ...(automation && { automation }) }))
         else printStatus(output, status, listed.configs, { automation, slow })
@@ -44,6 +46,8 @@ export function statusCommand(): Command {
       }),
     )
 }
+
+type Automation = AutomationView__Output & { readonly profilingOff?: UsageResponse__Output['profilingOff'] | undefined }
 
 /** Handlers in trouble. */
 function handlerLines(output: Output, automation: AutomationView__Output | undefined): string[] {
@@ -134,7 +138,7 @@ function troubles(output: Output, status: StatusResponse__Output): string[] {
 function standstills(
   output: Output,
   { stopped, held, parked }: StatusResponse__Output,
-  automation: AutomationView__Output | undefined,
+  automation: Automation | undefined,
 ): string[] {
   const now = Date.now()
   const row = (
@@ -149,10 +153,11 @@ function standstills(
   ]
   // `push/room/room-7` is started by its own name
   const targetOf = ({ name }: HeldName__Output) => name.split('/')[2] ?? name
-  const { pausedBy = '', pausedMs = '0', reason = '' } = automation ?? {}
+  const { pausedBy = '', pausedMs = '0', reason = '', profilingOff } = automation ?? {}
   const pause = { author: pausedBy, wallMs: pausedMs, reason }
   const rows = [
     ...(pausedBy === '' ? [] : [row('paused', pause, 'control', 'keeper control resume')]),
+    ...(profilingOff ? [row('switched off', profilingOff, 'profiles', 'keeper profile on')] : []),
     ...stopped.map((one) => row('stopped', one, targetOf(one), `keeper start ${targetOf(one)}`)),
     ...held.map((one) => row(`held by ${one.action || 'rollback'}`, one, one.name, `keeper release ${one.name}`)),
     ...parked.map((one) => row(`parked ${one.action}`, one, one.name, `keeper approve ${one.name}`)),

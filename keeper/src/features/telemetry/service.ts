@@ -1,65 +1,62 @@
-import {
-  type ProcessProfile,
-  type ProcessUsage,
-  type RevisionUsage,
-  type TelemetryHandlers,
-  toSafe,
-} from '@keeper/proto'
-import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { type TelemetryHandlers, toSafe } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { proposeBody } from '../../node/writes/propose.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { targetsOf } from '../../session/targets.js'
-import { inAudience } from '../../store/records/audience.js'
 import { readRecord } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../store/records/records.js'
 import { Writes } from '../../store/records/writes.js'
 import type { Platform } from '../feature.js'
-import type { PastProfiles } from './past-profiles.js'
+import { switchedOff } from './captures.js'
+import type { Profiles } from './profiles.js'
+import type { Samples } from './samples.js'
 
 export interface TelemetryContext extends Platform {
-  /** Of the processes of all members. */
-  readonly usage: () => Promise<readonly ProcessUsage[]>
-  /** Sums of a config by revision, or of `cluster/role@version` by version. */
-  readonly revisionsOf: (name: string) => Promise<readonly RevisionUsage[]>
-  /** Gzipped JSON of a process, `cluster/role/instance`. */
-  readonly profile: (path: string, seconds: number) => Promise<Buffer>
-  readonly past: Pick<PastProfiles, 'before'>
+  readonly samples: Samples
+  readonly profiles: Profiles
 }
 
 /** keeper.v1.Telemetry: what processes use. */
 export function telemetryService(context: TelemetryContext, calls: Calls): TelemetryHandlers {
-  const { member } = context
+  const { member, samples, profiles } = context
   return {
-    Usage: calls.unary(async () => {
-      return { processes: [...(await context.usage())], unreachableMembers: [] }
+    Usage: calls.unary(async ({ target }) => {
+      const off = readRecord(member.store, DEFAULT_NAMESPACE, 'profiling', 'off')?.record
+      return { ...(await samples.usage(target)), profilingOff: off ?? null }
     }),
-    Revisions: calls.unary(async ({ name, namespace }) => {
-      const config = readRecord(member.store, namespace || DEFAULT_NAMESPACE, 'config', name)?.record
-      const revisions = await context.revisionsOf(name)
-      const [cluster = '', role = ''] = name.split('/')
-      const isOfRole = config !== undefined && inAudience(config.audience, { cluster, role })
-      const versions = isOfRole ? await context.revisionsOf(`${cluster}/${role}@version`) : []
-      return { revisions: [...revisions].sort(byRevision), versions: [...versions], unreachableMembers: [] }
+    Series: calls.unary(async ({ instance }) => {
+      return await samples.series(instance)
     }),
-    Profile: calls.serverStream(async ({ target, seconds, beforeRevision }, sink) => {
-      requireProfiling(context)
+    Revisions: calls.unary(async ({ name }) => {
+      return await samples.revisions(name)
+    }),
+    Profile: calls.serverStream(async ({ target, seconds, beforeRevision, heap, allowLongPause }, sink) => {
+      const off = switchedOff(member.store)
+      if (off) throw off
       const paths = targetsOf(member.store, DEFAULT_NAMESPACE, target).map(({ path }) => path)
-      const cpu = new Map((await context.usage()).map((one) => [`${one.role}/${one.name}`, one.cpu ?? 0]))
+      const cpu = new Map(
+        (await samples.usage(target)).processes.map((one) => [`${one.role}/${one.name}`, one.cpu ?? 0]),
+      )
       const busiest = [...paths].sort((a, b) => (cpu.get(b) ?? -1) - (cpu.get(a) ?? -1))
       const length = Math.min(seconds || DEFAULT_SECONDS, limits.profileSecondsMax)
-      const profiles = busiest.slice(0, limits.profileProcessesMax).map((path) =>
-        context.profile(path, length).then(
-          (profile): ProcessProfile => ({ instance: path, profile }),
-          (thrown): ProcessProfile => ({ instance: path, error: asKeeperError(thrown).message }),
-        ),
-      )
-      const revision = toSafe(beforeRevision)
-      const past = revision > 0 ? await context.past.before(target, revision) : []
-      const before = past.map(({ path, profile }) => ({ instance: path, profile: Buffer.from(profile, 'base64') }))
-      sink.send({ profiles: await Promise.all(profiles), processes: paths.length, before })
+      const taken = busiest
+        .slice(0, limits.profileProcessesMax)
+        .map((instance) => profiles.take({ instance, seconds: length, ...(heap && { heap: { allowLongPause } }) }))
+      const before = await profiles.before(target, toSafe(beforeRevision))
+      sink.send({ profiles: await Promise.all(taken), processes: paths.length, before })
+    }),
+    KeptProfiles: calls.unary(async ({ target }) => {
+      const offBy = readRecord(member.store, DEFAULT_NAMESPACE, 'profiling', 'off')?.record.author ?? ''
+      return { profiles: await profiles.list(target), offBy }
+    }),
+    KeptProfile: calls.unary(async ({ id, beforeRevision }, { rights }) => {
+      const found = await profiles.get(id, toSafe(beforeRevision))
+      rights.require('read', found.info?.instance ?? '')
+      return found
     }),
     SetProfiling: calls.unary(async ({ off, author, reason }, { principal }) => {
+      await member.linearizableRead()
+      if (off === (switchedOff(member.store) !== undefined)) return { revision: member.store.revision('system') }
       const by = author || principal
       const wallMs = context.clock.wall()
       const writes = new Writes()
@@ -76,12 +73,3 @@ export function telemetryService(context: TelemetryContext, calls: Calls): Telem
 
 const DEFAULT_SECONDS = 10
 const OFF_KEY = recordKey(DEFAULT_NAMESPACE, 'profiling', 'off')
-
-function requireProfiling({ member }: Platform): void {
-  const off = readRecord(member.store, DEFAULT_NAMESPACE, 'profiling', 'off')?.record
-  if (!off) return
-  const why = off.reason === '' ? '' : `: ${off.reason}`
-  throw new KeeperError('E_SWITCHED_OFF', `profiles are off, by ${off.author}${why}; \`keeper profile on\` allows them`)
-}
-
-const byRevision = (a: RevisionUsage, b: RevisionUsage): number => Number(b.revision) - Number(a.revision)

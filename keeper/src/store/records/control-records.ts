@@ -135,6 +135,7 @@ export interface HandlerEvent {
   readonly instance?: string
   readonly configs?: readonly string[]
   readonly revision?: number
+  readonly host?: string
   readonly labels: Readonly<Record<string, string>>
   readonly slot?: { readonly number: number; readonly epoch: number }
   /** Of a firing. */
