@@ -1,0 +1,14 @@
+/** The part of `limits` for rollouts. */
+export const rolloutLimits = {
+  // Rollouts
+  rolloutStepsMax: 100, // entries of `steps` in a role file
+  rolloutWatchMaxMs: 7 * 86_400_000, // `watch` in a role file
+  endedRolloutsMax: 20, // ended rollouts that `keeper rollout --all` shows
+  /** The leader looks at a small rollout this often, and at a large one less often, down to once a second. */
+  rolloutLookMs: 200,
+  rolloutLookMaxMs: 1_000,
+  rolloutLookPerProcessMs: 0.3,
+  /** Processes read their error rate once a second, each at its own time. A shorter difference means nothing. */
+  rolloutErrorsMs: 3_000,
+  rolloutRetryMs: 1_000,
+} as const

@@ -1,0 +1,176 @@
+/** Records of rollouts, and which revision of a config each process is meant to have. */
+
+import { decodeText } from '../../base/codec.js'
+import type { KeyValue, StoreReader } from '../types.js'
+import type { ConfigRecord, Verdict } from './config-records.js'
+import { everything, readRecord, type Stored } from './read.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange, revisionSuffix } from './records.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** Older members would send a change to everybody at once. */
+export const rolloutsSince = 5
+
+/** An agent gives each process this label: the revision of the role file that it starts the process from. */
+export const DEPLOYED_LABEL = 'deployed'
+
+/** The way of a change set through one role. */
+export interface RoleRollout {
+  /** `cluster/role` */
+  readonly role: string
+  /** The configs of the change set that are meant for the role, and its role file if that changes. */
+  readonly names: readonly string[]
+  /** The instances of each step. The last step is also for all that are not named. Emptied when the rollout ends. */
+  readonly turns: readonly (readonly string[])[]
+  /** How many instances `turns` named. */
+  readonly processes: number
+  /** How many steps have begun. */
+  readonly step: number
+  readonly watchMs: number
+  /** A process that takes longer to apply its configs is late. */
+  readonly startMs: number
+  /** Set if the program changes: how many processes restart, how many at a time, and how long each may drain. */
+  readonly restarts?: { readonly count: number; readonly atOnce: number; readonly drainMs: number }
+  readonly paused?: Verdict
+  /** How often an operator resumed it. Each time the brake forgets the processes that are silent then. */
+  readonly resumes?: number
+}
+
+/** `/<ns>/rollout/<change set>`: written with its change set. The newest few stay after their end. */
+export interface RolloutRecord {
+  readonly v: 1
+  /** Of the change set. */
+  readonly id: string
+  readonly source: string
+  readonly author: string
+  readonly reason: string
+  readonly wallMs: number
+  readonly roles: readonly RoleRollout[]
+  readonly ended?: Verdict & { readonly as: 'done' | 'reverted' }
+}
+
+/** A rollout as stored, with an index of its turns. */
+export class Rollout implements Stored<RolloutRecord> {
+  readonly record: RolloutRecord
+  readonly modRevision: number
+  /** Of its change set. */
+  readonly revision: number
+  readonly #roles: ReadonlyMap<string, { readonly part: RoleRollout; readonly reached: ReadonlySet<string> }>
+
+  constructor({ value, modRevision, createRevision }: KeyValue) {
+    this.record = decodeRecord('rollout', value)
+    this.modRevision = modRevision
+    this.revision = createRevision
+    this.#roles = new Map(
+      this.record.roles.map((part) => [part.role, { part, reached: new Set(part.turns.slice(0, part.step).flat()) }]),
+    )
+  }
+
+  part(role: string): RoleRollout | undefined {
+    return this.#roles.get(role)?.part
+  }
+
+  /** Has the turn of this name come? A role without steps has the change at once. */
+  hasTurn(role: string, instance: string): boolean {
+    const found = this.#roles.get(role)
+    return !found || isAtLastStep(found.part) || found.reached.has(instance)
+  }
+
+  /**
+   * Is a process meant to have the change? Where the program changes, the configs follow the program that the process
+   * runs, also after the end. A reader that names no role gets the config `name` with the last step.
+   */
+  reaches(labels: Labels, name = ''): boolean {
+    if (labels.cluster === undefined || labels.role === undefined)
+      return this.record.roles.every((part) => isAtLastStep(part) || !part.names.includes(name))
+    const role = `${labels.cluster}/${labels.role}`
+    const runsOldProgram = this.part(role)?.restarts !== undefined && Number(labels[DEPLOYED_LABEL]) < this.revision
+    return !runsOldProgram && this.hasTurn(role, labels.instance ?? '')
+  }
+}
+
+export const isAtLastStep = ({ step, turns }: RoleRollout): boolean => step >= turns.length
+
+/** The rollouts that were decoded last, by key, because a record names thousands of processes and each of them asks. */
+const decoded = new WeakMap<StoreReader, Map<string, Rollout>>()
+const DECODED_MAX = 256
+
+function rolloutOf(store: StoreReader, kv: KeyValue): Rollout {
+  const known = decoded.get(store) ?? new Map<string, Rollout>()
+  decoded.set(store, known)
+  const key = decodeText(kv.key)
+  const before = known.get(key)
+  if (before?.modRevision === kv.modRevision) return before
+  if (known.size >= DECODED_MAX) known.clear()
+  const rollout = new Rollout(kv)
+  known.set(key, rollout)
+  return rollout
+}
+
+export function readRollout(store: StoreReader, namespace: string, id: string): Rollout | undefined {
+  const kv = store.get('system', recordKey(namespace, 'rollout', id))
+  return kv && rolloutOf(store, kv)
+}
+
+/** Newest first, ended ones too. */
+export const readRollouts = (store: StoreReader, namespace: string): Rollout[] =>
+  store
+    .range('system', { ...everything, ...recordRange(namespace, 'rollout') })
+    .kvs.map((kv) => rolloutOf(store, kv))
+    .sort((a, b) => b.revision - a.revision)
+
+/** The rollout that brings a config, and the config before it; `before` is undefined for a new config. */
+export interface Staged {
+  readonly rollout: Rollout
+  readonly before: Stored<ConfigRecord> | undefined
+}
+
+/** Undefined for a config that reached everybody at once. */
+export function stagedOf(store: StoreReader, namespace: string, newest: ConfigRecord | undefined): Staged | undefined {
+  if (newest?.stagedFrom === undefined) return undefined
+  const rollout = readRollout(store, namespace, newest.changeSet)
+  // The history always keeps the revision before the newest.
+  const history = readRecord(store, namespace, 'history', newest.name, revisionSuffix(newest.stagedFrom))
+  return rollout && { rollout, before: history && { record: history.record.config, modRevision: newest.stagedFrom } }
+}
+
+/** Reads a config once. The result gives the revision that a process with some labels is meant to have. */
+export function meantConfig(
+  store: StoreReader,
+  namespace: string,
+  name: string,
+): (labels?: Labels) => Stored<ConfigRecord> | undefined {
+  const newest = readRecord(store, namespace, 'config', name)
+  const staged = stagedOf(store, namespace, newest?.record)
+  return (labels = {}) => (!staged || staged.rollout.reaches(labels, name) ? newest : staged.before)
+}
+
+export const roleFileName = (role: string): string => `_keeper/roles/${role}`
+
+/** The revisions of a role file that are in use. They change with records of the kinds `config` and `rollout`. */
+export interface RoleFiles {
+  readonly newest: Stored<ConfigRecord> | undefined
+  /** The revision that comes back if the rollout fails; undefined without a rollout under way. */
+  readonly before: Stored<ConfigRecord> | undefined
+  /** An operator paused the rollout: no further process stops for the new program. */
+  readonly paused: boolean
+  /** The revision whose program an instance is meant to run. */
+  meantFor(instance: string): Stored<ConfigRecord> | undefined
+}
+
+export function readRoleFiles(store: StoreReader, role: string): RoleFiles {
+  const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', roleFileName(role))
+  const staged = stagedOf(store, DEFAULT_NAMESPACE, newest?.record)
+  const part = staged?.rollout.part(role)
+  if (!staged || !part?.restarts || staged.rollout.record.ended)
+    return { newest, before: undefined, paused: false, meantFor: () => newest }
+  const { rollout, before } = staged
+  const paused = part.paused !== undefined
+  return { newest, before, paused, meantFor: (instance) => (rollout.hasTurn(role, instance) ? newest : before) }
+}
+
+/** The part of `deploy` whose change restarts processes, as text. */
+export const programOf = (deploy: object): string =>
+  JSON.stringify(Object.entries(deploy).filter(([key]) => restartingKeys.has(key)))
+
+const restartingKeys: ReadonlySet<string> = new Set(['command', 'artefact', 'env', 'ports', 'user', 'limits'])
