@@ -11,6 +11,7 @@ const files = [
   'keeper/v1/session.proto',
   'keeper/v1/admin.proto',
   'keeper/v1/changes.proto',
+  'keeper/v1/rollout.proto',
   'keeper/v1/secrets.proto',
   'keeper/v1/control.proto',
   'keeper/v1/operations.proto',

@@ -66,6 +66,11 @@ export const errorKinds = {
     'A rollback, undo or edit holds the name: `keeper release NAME`, or `keeper apply --release NAME`, lets its source change it again.',
     { exit: 'conflict' },
   ),
+  E_ROLLING_OUT: kind(
+    'failedPrecondition',
+    'A rollout is under way: `keeper rollout` shows it. Wait for its end, or take it back with `keeper undo`.',
+    { exit: 'conflict' },
+  ),
   E_MOVED: kind(
     'failedPrecondition',
     'Live has moved since you looked at it: plan, edit or undo again, on what is live now.',

@@ -1,6 +1,7 @@
 import { accessLimits } from './limits/access.js'
 import { clientLimits } from './limits/clients.js'
 import { fileLimits } from './limits/files.js'
+import { rolloutLimits } from './limits/rollouts.js'
 import { storeLimits } from './limits/store.js'
 import { telemetryLimits } from './limits/telemetry.js'
 
@@ -13,5 +14,6 @@ export const limits = {
   ...fileLimits,
   ...storeLimits,
   ...clientLimits,
+  ...rolloutLimits,
   ...telemetryLimits,
 } as const

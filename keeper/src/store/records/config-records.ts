@@ -58,6 +58,8 @@ export interface ConfigRecord {
   readonly removed?: true
   /** Processes take it up within so many milliseconds, each at a moment of its own. */
   readonly spreadMs?: number
+  /** Set if a rollout brings it: the revision that processes have before their turn; 0 for a new config. */
+  readonly stagedFrom?: number
   readonly changeSet: string
 }
 
@@ -137,9 +139,11 @@ export interface HoldRecord {
   readonly action?: string
 }
 
-/** Why a change set waits for a person. */
+/** Why a change set waits: for a person, or for the end of a `rollout` or a `hold`. */
 export interface Guard {
-  readonly kind: 'removes' | 'empties' | 'affects'
+  readonly kind: 'removes' | 'empties' | 'affects' | 'rollout' | 'hold'
+  /** The id of the rollout, or the held name. */
+  readonly behind?: string
   readonly message: string
 }
 

@@ -32,14 +32,15 @@ import type {
 import type { MemberSettings } from './member-settings.js'
 import type { InstanceRecord, LastWordRecord, SessionRecord } from './process-records.js'
 import type { RequestRecord } from './request-records.js'
+import type { RolloutRecord } from './rollout-records.js'
 import type { SecretRecord } from './secret-records.js'
 
 export const DEFAULT_NAMESPACE = 'default'
 
 /** What a timeline tells of: change sets, names and sources, secrets, processes, keepers; a gap in it. */
 export const timelineKinds = [
-  ...(['published', 'refused', 'parked', 'rejected', 'superseded', 'expired'] as const),
   ...(['held', 'released', 'takeover', 'source', 'secret', 'token'] as const),
+  ...(['published', 'refused', 'parked', 'rejected', 'superseded', 'expired', 'rollout'] as const),
   ...(['joined', 'left', 'process-rejected', 'process-failed'] as const),
   ...(['member', 'leader', 'gap'] as const),
   ...(['active', 'draining', 'lost', 'slot', 'stopped', 'started', 'slow'] as const),
@@ -103,6 +104,7 @@ export interface RecordTypes {
   seat: PublisherLeaseRecord
   hold: HoldRecord
   pending: PendingRecord
+  rollout: RolloutRecord
   event: EventRecord
   request: RequestRecord
   session: SessionRecord
