@@ -7,6 +7,8 @@ import { mutates } from './commands/txn-check.js'
 import { TxnRoom } from './commands/txn-room.js'
 import type { Change } from './keys/keyspace.js'
 import type { State } from './state.js'
+import { endTreeSession, executeTree } from './tree/actions.js'
+import type { TreeResult } from './tree/types.js'
 import type { CommandBody, Keyspace } from './types.js'
 
 /** What the entry around a command says. */
@@ -20,7 +22,7 @@ export interface EntryContext {
 }
 
 /** `refused`: an outcome that changed something and still is a failure. */
-export type Outcome = TxnOutcome & { readonly refused?: KeeperError }
+export type Outcome = TxnOutcome & { readonly refused?: KeeperError; readonly tree?: TreeResult }
 
 type Kind = Exclude<CommandBody['kind'], 'blobExecute'>
 type Executors = {
@@ -70,6 +72,7 @@ const executors: Executors = {
     for (const hash of hashes) state.blobs.delete(hash)
     return done
   },
+  tree: ({ action }, state, change) => executeTree(action, state, change),
   clusterVersion: ({ version }, state) => {
     if (version < state.clusterVersion)
       throw new KeeperError('E_INVALID_ARGUMENT', `cluster version ${version} is below ${state.clusterVersion}`)
@@ -91,7 +94,9 @@ export function execute(
     c: Change,
     e: EntryContext,
   ) => Outcome
-  return executor(body, state, change, entry)
+  const outcome = executor(body, state, change, entry)
+  if (keyspaceOf(body) === 'system') for (const id of change.revoked) endTreeSession(id, state.tree, change)
+  return outcome
 }
 
 /** The keyspace whose revision a command's result gives. */

@@ -26,6 +26,7 @@ import {
   tablesFlushed,
   takeTables,
 } from './tables.js'
+import { Tree } from './tree/tree.js'
 import type { Keyspace, StatePut, StateReader } from './types.js'
 
 /** A cluster writes format 1 until its version allows the smaller state, see `smallStateSince`. */
@@ -70,6 +71,7 @@ export class State {
   readonly blobs: Blobs
   readonly dedup: Dedup
   readonly deletes: DeletesUnderWay
+  readonly tree: Tree
   readonly user: Side
   readonly system: Side
   clusterVersion: number
@@ -83,6 +85,7 @@ export class State {
     this.blobs = new Blobs(this.#tables)
     this.dedup = new Dedup(this.#tables)
     this.deletes = new DeletesUnderWay(this.#tables.deletesUnderWay)
+    this.tree = new Tree(tables)
     const t = this.#tables
     const user = { kv: t.userKv, leases: t.userLeases, leaseKeys: t.userLeaseKeys }
     const system = { kv: t.systemKv, leases: t.systemLeases, leaseKeys: t.systemLeaseKeys }

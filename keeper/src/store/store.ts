@@ -12,6 +12,7 @@ import { keyRange } from './keys/key-range.js'
 import type { Change } from './keys/keyspace.js'
 import { rollback } from './pages/journal.js'
 import { type Side, State } from './state.js'
+import type { TreeEvent, TreeReader } from './tree/types.js'
 import type {
   AppliedEntry,
   BlobPiece,
@@ -58,6 +59,8 @@ class MvccStore implements Store {
   #halted: KeeperError | undefined
   /** The disk has another state than memory. */
   #loading = false
+  /** Of the entry that is being applied. */
+  #treeEvents: TreeEvent[] = []
 
   constructor({ reader }: StoreOptions) {
     this.#reader = reader
@@ -68,12 +71,17 @@ class MvccStore implements Store {
     return this.#appliedIndex
   }
 
+  get tree(): TreeReader {
+    return this.#state.tree
+  }
+
   apply(entry: { index: number; term: number; data: Uint8Array }): AppliedEntry {
     if (this.#halted) throw this.#halted
     const { index, term } = entry
     const batch = this.#decode(entry)
     const context = { index, term, wallMs: batch.wallMs, nextId: idsFrom(batch.seed) }
     const events: Event[] = []
+    this.#treeEvents = []
     const results = this.#orHalt(() => {
       const each = batch.commands.map((command) => this.#run(command, context, events))
       this.#state.dedup.finishEntry()
@@ -82,7 +90,7 @@ class MvccStore implements Store {
     })
     this.#appliedIndex = index
     this.#appliedTerm = term
-    return { index, term, wallMs: batch.wallMs, results, events }
+    return { index, term, wallMs: batch.wallMs, results, events, treeEvents: this.#treeEvents }
   }
 
   takeFlush(): StateFlush {
@@ -274,7 +282,7 @@ class MvccStore implements Store {
   }
 
   #change(body: CommandBody, { wallMs, nextId }: EntryContext): Change {
-    return { revision: this.revision(keyspaceOf(body)) + 1, wallMs, events: [], nextId }
+    return { revision: this.revision(keyspaceOf(body)) + 1, wallMs, events: [], treeEvents: [], revoked: [], nextId }
   }
 
   #commit(body: CommandBody, change: Change, outcome: Outcome, events: Event[]): CommandResult {
@@ -284,9 +292,12 @@ class MvccStore implements Store {
       meter.add(change.revision, history.append(change.events))
       for (const event of change.events) events.push(event)
     }
+    for (const event of change.treeEvents) this.#treeEvents.push(event)
     this.#state.journal.length = 0
     if (outcome.refused) return this.#failed(body, outcome.refused)
-    return { ok: true, revision: keyspace.revision, succeeded: outcome.succeeded, results: outcome.results }
+    const { succeeded, results, tree } = outcome
+    const { revision } = keyspace
+    return tree ? { ok: true, revision, succeeded, results, tree } : { ok: true, revision, succeeded, results }
   }
 
   #failed(body: CommandBody, error: KeeperError): CommandResult {

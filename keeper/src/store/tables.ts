@@ -24,6 +24,11 @@ const numbers = {
   blobChunks: 11,
   historyMarks: 12,
   deletesUnderWay: 13,
+  treeNodes: 14,
+  treeData: 15,
+  treeOwners: 16,
+  treeSessions: 17,
+  treeCounters: 18,
 } as const
 
 export type TableName = keyof typeof numbers

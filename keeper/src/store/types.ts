@@ -3,6 +3,8 @@
  * Revisions, versions and indexes are safe integers; lease and session ids are 64-bit and bigint.
  */
 
+import type { TreeAction, TreeEvent, TreeReader, TreeResult } from './tree/types.js'
+
 /** `user` is etcd's model, for users; `system` holds our own records (see records.ts). Each has its own revisions and leases. */
 export type Keyspace = 'user' | 'system'
 
@@ -61,6 +63,8 @@ export type CommandBody =
   | { readonly kind: 'blobExecute'; readonly hash: string }
   /** Gates new commands: the least version of all members. Only grows. */
   | { readonly kind: 'clusterVersion'; readonly version: number }
+  /** Changes ZooKeeper's tree or its sessions. It takes no request id, because its result is not remembered. */
+  | { readonly kind: 'tree'; readonly action: TreeAction }
 
 /** etcd's transaction, with three additions for the system keyspace: blob and term compares, lease operations, revision-suffixed keys. */
 export interface Txn {
@@ -177,6 +181,7 @@ export type CommandResult =
       readonly results: readonly OperationResult[]
       /** The request was carried out before. Of a large result the key-values are not kept. */
       readonly repeated?: true
+      readonly tree?: TreeResult
     }
   | {
       readonly ok: false
@@ -200,6 +205,8 @@ export interface AppliedEntry {
   readonly wallMs: number
   readonly results: readonly CommandResult[]
   readonly events: readonly Event[]
+  /** What happened to ZooKeeper's tree, in order. */
+  readonly treeEvents?: readonly TreeEvent[]
 }
 
 export interface Lease {
@@ -253,6 +260,8 @@ export interface BlobPiece {
 /** The reading side of the store, for every room that only looks. */
 export interface StoreReader {
   readonly appliedIndex: number
+  /** ZooKeeper's tree. A snapshot replaces it, so do not keep it across turns. */
+  readonly tree: TreeReader
   revision(keyspace: Keyspace): number
   compactedRevision(keyspace: Keyspace): number
   /** The newest version of a key. */

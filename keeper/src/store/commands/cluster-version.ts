@@ -29,6 +29,7 @@ const since: Readonly<Record<CommandBody['kind'], number>> = {
   blobDelete: 0,
   blobExecute: 0,
   clusterVersion: 0,
+  tree: 5,
 }
 
 /** The least cluster version in which every member understands the command. */

@@ -5,6 +5,7 @@
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
+import { readTreeAction, writeTreeAction } from '../tree/codec.js'
 import type { Command, CommandBatch, CommandBody, Keyspace, RequestId } from '../types.js'
 import { CLUSTER_VERSION } from './cluster-version.js'
 import { natural, readCode, readList, unknown } from './codec-words.js'
@@ -88,6 +89,10 @@ const bodies: { readonly [K in Kind]: BodyCodec<K> } = {
     write: (to, body) => to.uint(body.version),
     read: (from) => ({ kind: 'clusterVersion', version: readVersion(from) }),
   },
+  tree: {
+    write: (to, body) => writeTreeAction(to, body.action),
+    read: (from) => ({ kind: 'tree', action: readTreeAction(from) }),
+  },
 }
 
 /** Codes on disk and wire: append only. Code 7 is reserved: nothing writes it. */
@@ -102,6 +107,7 @@ const kinds: readonly Kind[] = [
   'clusterVersion',
   'clusterVersion',
   'blobCompose',
+  'tree',
 ]
 
 function writeCommand<K extends Kind>(to: ByteWriter, command: Command, body: Body<K>): void {

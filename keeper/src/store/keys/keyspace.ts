@@ -8,6 +8,7 @@ import { limits } from '../../base/limits.js'
 import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
 import { type Portion, takeRecords } from '../pages/take-records.js'
+import type { TreeEvent } from '../tree/types.js'
 import type { Event, Keyspace, KeyValue, Lease, RangeRequest, RangeResult } from '../types.js'
 import { compareBytes, finishRange, isSingle, type KeyRange, keyRange, Page, readLimit } from './key-range.js'
 import { decodeKv, decodeLease, encodeKv, encodeLease, idBytes, type LeaseRow, prefixEnd, readId } from './kv-codec.js'
@@ -26,6 +27,9 @@ export interface Change {
   readonly revision: number
   readonly wallMs: number
   readonly events: Event[]
+  readonly treeEvents: TreeEvent[]
+  /** Leases that the command has ended. */
+  readonly revoked: bigint[]
   /** Candidates for ids that the store must choose. */
   readonly nextId: () => bigint
 }
@@ -142,6 +146,7 @@ export class KeyspaceState {
       this.#deleted(kv, change)
     }
     this.tables.leases.delete(prefix)
+    change.revoked.push(id)
   }
 
   lease(id: bigint): Lease | undefined {

@@ -1,0 +1,26 @@
+/** The part of `limits` for ZooKeeper's protocol. */
+export const zookeeperLimits = {
+  // ZooKeeper’s clients
+  zkFrameBytesMax: 1024 * 1024, // a request must be smaller, or its connection is closed
+  zkPathChars: 16_384, // path of a node
+  zkAclChars: 65_536, // all entries of an ACL
+  zkIdentitiesChars: 2_048, // all identities that a connection adds
+  zkConnectionsMax: 50_000, // connections to one keeper
+  zkSessionsMax: 200_000, // sessions of the cluster
+  zkEphemeralsMax: 100_000, // ephemeral nodes of a session
+  zkTimeoutMsMin: 4_000, // shortest session timeout
+  zkTimeoutMsMax: 40_000, // longest session timeout, without `--zookeeper-max-timeout`
+  zkConnectMs: 10_000, // time from a connection to its session
+  zkWatchBytesMax: 512 * 1024 * 1024, // watches at one keeper; each counts as 300 bytes and its path
+  zkConnectionWatchBytesMax: 128 * 1024 * 1024, // watches of one connection
+  zkUnreadBytesMax: 64 * 1024 * 1024, // events that a client has not read; then its connection is closed
+  zkReapMs: 10_000, // time between searches for empty containers and expired TTL nodes
+  zkConnectBytesMax: 1_024,
+  /** How long a closed connection is still read, so that the client gets the last answer and no reset. */
+  zkLingerMs: 2_000,
+  /** What one connection gets done before the others have their turn. */
+  zkTurnRequests: 500,
+  zkTurnBytes: 256 * 1024,
+  /** Nodes that one command imports, clears or reaps. */
+  zkStepNodes: 1_000,
+} as const

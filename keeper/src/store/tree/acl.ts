@@ -1,0 +1,32 @@
+/** Whether an ACL permits something. Apply depends on it, so a change of these rules needs a new cluster version. */
+
+import { type Acl, type Identity, Permission } from './types.js'
+
+/** `world:anyone:cdrwa` */
+export const openAcl: Acl = [{ scheme: 'world', id: 'anyone', permissions: Permission.all }]
+
+/** Does the ACL give any of the `permissions` to any of the identities? */
+export const permits = (acl: Acl, permissions: number, identities: readonly Identity[]): boolean =>
+  acl.some((entry) => (entry.permissions & permissions) !== 0 && covers(entry, identities)) ||
+  identities.some(({ scheme }) => scheme === 'super')
+
+const covers = (entry: Identity, identities: readonly Identity[]): boolean =>
+  entry.scheme === 'world' ||
+  identities.some(
+    ({ scheme, id }) => scheme === entry.scheme && (scheme === 'ip' ? isInNetwork(id, entry.id) : id === entry.id),
+  )
+
+function isInNetwork(address: string, network: string): boolean {
+  const [host, range] = [parseNetwork(address), parseNetwork(network)]
+  if (!host || !range) return false
+  return range.bits === 0 || (host.address ^ range.address) >>> (32 - range.bits) === 0
+}
+
+/** `10.0.0.1` or `10.0.0.0/8`; undefined for anything else. */
+export function parseNetwork(text: string): { readonly address: number; readonly bits: number } | undefined {
+  const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})(?:\/(\d{1,2}))?$/.exec(text)
+  if (!match) return undefined
+  const [bytes, bits] = [match.slice(1, 5).map(Number), Number(match[5] ?? 32)]
+  if (bits > 32 || bytes.some((byte) => byte > 255)) return undefined
+  return { address: bytes.reduce((sum, byte) => (sum << 8) | byte), bits }
+}

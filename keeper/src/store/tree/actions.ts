@@ -1,0 +1,172 @@
+/** Executes the command `tree`. */
+
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import type { Outcome } from '../execute.js'
+import type { Change } from '../keys/keyspace.js'
+import { rollback } from '../pages/journal.js'
+import type { State } from '../state.js'
+import { openAcl } from './acl.js'
+import { addChild, applyOperation, deleteLeaf, isExpired, newZnode, type Step, type Writer } from './operations.js'
+import { parentOf, type Tree } from './tree.js'
+import {
+  type Attached,
+  Code,
+  EventType,
+  type ImportedZnode,
+  Permission,
+  type RequestOutcome,
+  type TreeAction,
+  type TreeOperation,
+  type TreeSession,
+  type Written,
+} from './types.js'
+
+/** The upper half of a zxid is its epoch. */
+const ZXIDS_PER_EPOCH = 2 ** 32
+/** The epoch of a store may jump by trillions, and a zxid must stay a safe integer. */
+const EPOCH_STEP_MAX = 1_000
+
+/** Throws E_SESSION_UNKNOWN, E_FENCED (the session has a newer connection), and E_CONFLICT for an import. */
+export function executeTree(action: TreeAction, state: State, change: Change): Outcome {
+  const { tree } = state
+  switch (action.kind) {
+    case 'open': {
+      const { id, ttlSeconds } = state.system.keyspace.grant(0n, action.ttlSeconds, change)
+      tree.putSession(id, { attachment: 1, timeoutMs: action.timeoutMs, passwordHash: action.passwordHash })
+      const attached = { session: id, attachment: 1 }
+      return { succeeded: true, results: [{ kind: 'leaseGrant', id, ttlSeconds }], tree: { attached } }
+    }
+    case 'attach': {
+      const { session } = action
+      const before = sessionOf(tree, session)
+      const attachment = before.attachment + 1
+      tree.putSession(session, { ...before, attachment })
+      change.treeEvents.push({ type: 'detached', session })
+      return { succeeded: true, results: [], tree: { attached: { session, attachment } } }
+    }
+    case 'write': {
+      expectAttached(tree, action)
+      const outcomes = action.requests.map((operations) => applyRequest(operations, action, state, change))
+      tree.saveCounters()
+      return { succeeded: true, results: [], tree: { outcomes } }
+    }
+    case 'close':
+      expectAttached(tree, action)
+      state.system.keyspace.revoke(action.session, change)
+      break
+    case 'begin':
+      begin(action.storeEpoch, state, change)
+      break
+    case 'reap':
+      inOneStep(tree, change, (step) => {
+        for (const path of action.paths) if (isExpired(tree.node(path), step.wallMs)) deleteLeaf(path, step)
+      })
+      break
+    case 'clear':
+      inOneStep(tree, change, (step) => clear(action.paths, step))
+      break
+    case 'import':
+      inOneStep(tree, change, (step) => importNodes(action.nodes, action.root, step), action.zxid)
+  }
+  return { succeeded: true, results: [] }
+}
+
+/** Ends the session that has this lease, if there is one, and deletes its ephemeral nodes. Never fails. */
+export function endTreeSession(session: bigint, tree: Tree, change: Change): void {
+  if (!tree.deleteSession(session)) return
+  change.treeEvents.push({ type: 'detached', session })
+  inOneStep(tree, change, (step) => {
+    for (const path of tree.ephemerals(session)) deleteLeaf(path, step)
+  })
+}
+
+/** May the action make the store larger? Sessions do not count, because a client needs one to delete nodes. */
+export const growsTree = (action: TreeAction): boolean =>
+  action.kind === 'import' ||
+  (action.kind === 'write' && action.requests.flat().some((operation) => 'data' in operation || 'acl' in operation))
+
+function sessionOf(tree: Tree, id: bigint): TreeSession {
+  const session = tree.session(id)
+  if (!session) throw new KeeperError('E_SESSION_UNKNOWN', `ZooKeeper session 0x${id.toString(16)} has ended`)
+  return session
+}
+
+function expectAttached(tree: Tree, { session, attachment }: Attached): void {
+  if (sessionOf(tree, session).attachment !== attachment)
+    throw new KeeperError('E_FENCED', `ZooKeeper session 0x${session.toString(16)} has a newer connection`)
+}
+
+function inOneStep(tree: Tree, { wallMs, treeEvents }: Change, act: (step: Step) => void, leastZxid = 0): void {
+  const zxid = Math.max(tree.zxid + 1, leastZxid)
+  act({ tree, zxid, wallMs, events: treeEvents })
+  tree.zxid = zxid
+  tree.saveCounters()
+}
+
+function applyRequest(
+  operations: readonly TreeOperation[],
+  writer: Writer,
+  { tree, journal }: State,
+  { wallMs, treeEvents: events }: Change,
+): RequestOutcome {
+  const step = { tree, zxid: tree.zxid + 1, wallMs, events }
+  const eventsBefore = events.length
+  const written: Written[] = []
+  for (const operation of operations) {
+    const result = applyOperation(operation, writer, step)
+    if (typeof result === 'number') {
+      rollback(journal)
+      events.length = eventsBefore
+      return { zxid: tree.zxid, code: result, written }
+    }
+    written.push(result)
+  }
+  // A later request of this command rolls back to here.
+  journal.length = 0
+  tree.zxid = step.zxid
+  return { zxid: step.zxid, code: Code.ok, written }
+}
+
+function begin(storeEpoch: number, { tree, system }: State, change: Change): void {
+  if (tree.zxid === 0) {
+    const empty = newZnode(0, 0, openAcl)
+    const readOnly = [{ scheme: 'world', id: 'anyone', permissions: Permission.read }]
+    const none = new Uint8Array()
+    tree.add('/', { ...empty, children: 1 }, none)
+    tree.add('/zookeeper', { ...empty, children: 2 }, none)
+    tree.add('/zookeeper/config', { ...empty, aversion: -1, acl: readOnly }, none)
+    tree.add('/zookeeper/quota', empty, none)
+    tree.zxid = 1
+  } else if (storeEpoch > tree.storeEpoch) {
+    // Clients have seen changes that the restored tree lacks.
+    for (const id of tree.sessionIds()) system.keyspace.revoke(id, change)
+    tree.zxid += Math.min(storeEpoch - tree.storeEpoch, EPOCH_STEP_MAX) * ZXIDS_PER_EPOCH
+  }
+  tree.storeEpoch = storeEpoch
+  tree.saveCounters()
+}
+
+function clear(paths: readonly string[], step: Step): void {
+  let left: number = limits.zkStepNodes
+  for (const path of paths) for (; left > 0 && step.tree.node(path); left--) deleteLeaf(step.tree.leafOf(path), step)
+}
+
+/** A node that exists is overwritten, so that a repeated request does no harm. */
+function importNodes(nodes: readonly ImportedZnode[], root: string, step: Step): void {
+  const { tree } = step
+  for (const { path, node, data } of nodes) {
+    const [old, parent] = [tree.node(path), tree.node(parentOf(path))]
+    if (!parent || parent.lifetime === 'ephemeral' || old?.lifetime === 'ephemeral')
+      throw new KeeperError('E_CONFLICT', `cannot import ${path}: its parent is missing, or a session owns the place`)
+    if (!old) {
+      // An imported parent has counted this child already.
+      if (path.length <= root.length) Object.assign(parent, { creates: parent.creates + 1, pzxid: step.zxid })
+      addChild(parent, path, node, data, step)
+    } else if (path.length >= root.length) {
+      tree.delete(path, old)
+      tree.add(path, { ...node, children: old.children }, data)
+      step.events.push({ type: EventType.dataChanged, path, acl: node.acl })
+    }
+  }
+}

@@ -1,0 +1,150 @@
+/** The tables of ZooKeeper's tree. They are empty until the tree is used, and then add nothing to the state hash. */
+
+import { ByteReader, ByteWriter } from '../../base/codec.js'
+import { idBytes, prefixEnd, readId } from '../keys/kv-codec.js'
+import { keyView } from '../pages/page.js'
+import type { Tables } from '../tables.js'
+import { readZnode, writeZnode } from './codec.js'
+import type { TreeReader, TreeSession, Znode } from './types.js'
+
+const EMPTY = Buffer.alloc(0)
+const COUNTERS = Buffer.of(0)
+const ID_BYTES = 8
+
+export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/'
+
+/** How the paths below a node begin. */
+export const folderOf = (path: string): string => (path === '/' ? path : `${path}/`)
+
+/** `/a/b` lies under `/a/\0b`. So the children of a node are one range of keys, and so is its subtree. */
+function keyOf(path: string): Buffer {
+  const name = path.lastIndexOf('/') + 1
+  return Buffer.from(path === '/' ? path : `${path.slice(0, name)}\0${path.slice(name)}`)
+}
+
+/** Containers and TTL nodes are listed under the owner 0. */
+const ownerKey = (owner: bigint, path: string): Buffer => Buffer.concat([idBytes(owner), Buffer.from(path)])
+
+const ownerRange = (session: bigint | undefined): [low: Buffer, high: Buffer | undefined] =>
+  session === undefined ? [idBytes(1n), undefined] : [idBytes(session), idBytes(session + 1n)]
+
+export class Tree implements TreeReader {
+  /** No rollback restores these two: change them when nothing can fail any more, then call `saveCounters`. */
+  zxid = 0
+  storeEpoch = 0
+  readonly #tables: Tables
+  /** A table copies what it is given, so one buffer serves all records. */
+  readonly #scratch = new ByteWriter()
+
+  constructor(tables: Tables) {
+    this.#tables = tables
+    const counters = tables.treeCounters.get(COUNTERS)
+    if (!counters) return
+    const from = new ByteReader(counters)
+    this.zxid = from.uint()
+    this.storeEpoch = from.uint()
+  }
+
+  saveCounters(): void {
+    this.#tables.treeCounters.put(COUNTERS, this.#scratch.truncate(0).uint(this.zxid).uint(this.storeEpoch).finish())
+  }
+
+  node(path: string): Znode | undefined {
+    const record = this.#tables.treeNodes.get(keyOf(path))
+    return record && readZnode(new ByteReader(record))
+  }
+
+  data(path: string, { dataLength }: Znode): Uint8Array | null {
+    return dataLength < 0 ? null : (this.#tables.treeData.get(keyOf(path)) ?? EMPTY)
+  }
+
+  /** Writes a node that is not there. Its parent is the caller's to change. */
+  add(path: string, node: Znode, data: Uint8Array | null): void {
+    this.putWithData(path, node, data)
+    if (node.lifetime !== 'persistent') this.#tables.treeOwners.put(ownerKey(node.owner, path), EMPTY)
+  }
+
+  put(path: string, node: Znode): void {
+    this.#tables.treeNodes.put(keyOf(path), writeZnode(this.#scratch.truncate(0), node).finish())
+  }
+
+  /** Sets the `dataLength` of `node`, too. */
+  putWithData(path: string, node: Znode, data: Uint8Array | null): void {
+    if (data?.length) this.#tables.treeData.put(keyOf(path), data)
+    else if (node.dataLength > 0) this.#tables.treeData.delete(keyOf(path))
+    node.dataLength = data?.length ?? -1
+    this.put(path, node)
+  }
+
+  /** Its parent is the caller's to change. */
+  delete(path: string, node: Znode): void {
+    const key = keyOf(path)
+    this.#tables.treeNodes.delete(key)
+    this.#tables.treeData.delete(key)
+    if (node.lifetime !== 'persistent') this.#tables.treeOwners.delete(ownerKey(node.owner, path))
+  }
+
+  eachChild(path: string, visit: (name: Buffer) => void): void {
+    const prefix = Buffer.from(`${folderOf(path)}\0`)
+    this.#tables.treeNodes.scan(prefix, prefixEnd(prefix), (page, slot) => {
+      visit(keyView(page, slot).subarray(prefix.length))
+      return true
+    })
+  }
+
+  descendants(path: string): number {
+    const folder = folderOf(path)
+    return this.#tables.treeNodes.count(Buffer.from(`${folder}\0`), prefixEnd(Buffer.from(folder)))
+  }
+
+  /** A node without children below `path`, or `path` itself if it has none. */
+  leafOf(path: string): string {
+    const folder = folderOf(path)
+    const last = this.#tables.treeNodes.floor(prefixEnd(Buffer.from(folder)) as Buffer)?.key.toString()
+    return last?.startsWith(folder) ? last.replace('\0', '') : path
+  }
+
+  ephemerals(session?: bigint): string[] {
+    return this.#tables.treeOwners.keys(...ownerRange(session)).map((key) => key.toString('utf8', ID_BYTES))
+  }
+
+  ephemeralCount(session?: bigint): number {
+    return this.#tables.treeOwners.count(...ownerRange(session))
+  }
+
+  expirable(after: string, limit: number): string[] {
+    const paths: string[] = []
+    this.#tables.treeOwners.scan(
+      ownerKey(0n, `${after}\0`),
+      idBytes(1n),
+      (page, slot) => paths.push(keyView(page, slot).toString('utf8', ID_BYTES)) < limit,
+    )
+    return paths
+  }
+
+  session(id: bigint): TreeSession | undefined {
+    const record = this.#tables.treeSessions.get(idBytes(id))
+    if (!record) return undefined
+    const from = new ByteReader(record)
+    return { attachment: from.uint(), timeoutMs: from.uint(), passwordHash: from.bytes() }
+  }
+
+  sessionIds(): bigint[] {
+    return this.#tables.treeSessions.keys(EMPTY, undefined).map(readId)
+  }
+
+  putSession(id: bigint, { attachment, timeoutMs, passwordHash }: TreeSession): void {
+    const record = this.#scratch.truncate(0).uint(attachment).uint(timeoutMs).bytes(passwordHash)
+    this.#tables.treeSessions.put(idBytes(id), record.finish())
+  }
+
+  /** Was it there? */
+  deleteSession(id: bigint): boolean {
+    return this.#tables.treeSessions.delete(idBytes(id))
+  }
+
+  size(): ReturnType<TreeReader['size']> {
+    const { treeSessions, treeNodes, treeData } = this.#tables
+    return { sessions: treeSessions.size, nodes: treeNodes.size, bytes: treeNodes.bytes + treeData.bytes }
+  }
+}

@@ -1,0 +1,173 @@
+/** ZooKeeper's tree as the store holds it. Names and numbers are ZooKeeper's own. */
+
+/** Error codes of `KeeperException.Code`. */
+export const Code = {
+  ok: 0,
+  runtimeInconsistency: -2,
+  marshalling: -5,
+  unimplemented: -6,
+  badArguments: -8,
+  noNode: -101,
+  noAuth: -102,
+  badVersion: -103,
+  noChildrenForEphemerals: -108,
+  nodeExists: -110,
+  notEmpty: -111,
+  invalidAcl: -114,
+  authFailed: -115,
+  noWatcher: -121,
+} as const
+
+export const Permission = { read: 1, write: 2, create: 4, delete: 8, admin: 16, all: 31 } as const
+
+export const EventType = { created: 1, deleted: 2, dataChanged: 3, childrenChanged: 4 } as const
+
+/** What a connection has proved, such as `digest` with `user:hash`. The scheme `super` passes every ACL. */
+export interface Identity {
+  readonly scheme: string
+  readonly id: string
+}
+
+export interface AclEntry extends Identity {
+  readonly permissions: number
+}
+
+export type Acl = readonly AclEntry[]
+
+/** Their places are on disk: append only. */
+export const lifetimes = ['persistent', 'ephemeral', 'container', 'ttl'] as const
+export type Lifetime = (typeof lifetimes)[number]
+
+/** A node without its data. Each read gives a copy. */
+export interface Znode {
+  czxid: number
+  mzxid: number
+  pzxid: number
+  ctime: number
+  mtime: number
+  version: number
+  aversion: number
+  /** Children that were ever created: the next sequence number. */
+  creates: number
+  children: number
+  /** −1 for null, which clients tell from empty data. */
+  dataLength: number
+  lifetime: Lifetime
+  /** The session of an ephemeral node, otherwise 0n. */
+  owner: bigint
+  /** Of a TTL node, otherwise 0. */
+  ttlMs: number
+  acl: Acl
+}
+
+export interface CreateOperation {
+  readonly kind: 'create'
+  readonly path: string
+  readonly data: Uint8Array | null
+  readonly acl: Acl
+  readonly lifetime: Lifetime
+  readonly ttlMs: number
+  readonly sequential: boolean
+  /** The proposer found the path invalid. ZooKeeper reports a missing parent first, which only apply knows. */
+  readonly badPath: boolean
+}
+
+/** A `version` of −1 matches any. */
+export type TreeOperation =
+  | CreateOperation
+  | { readonly kind: 'delete' | 'check'; readonly path: string; readonly version: number }
+  | { readonly kind: 'setData'; readonly path: string; readonly version: number; readonly data: Uint8Array | null }
+  | { readonly kind: 'setAcl'; readonly path: string; readonly version: number; readonly acl: Acl }
+  /** The proposer refused it. An earlier operation of the same multi may still fail first. */
+  | { readonly kind: 'refused'; readonly code: number }
+
+/** One connection of a session. Each new connection has a higher `attachment`, which fences the older ones. */
+export interface Attached {
+  readonly session: bigint
+  readonly attachment: number
+}
+
+export interface ImportedZnode {
+  readonly path: string
+  readonly node: Znode
+  readonly data: Uint8Array | null
+}
+
+/** What the command `tree` does. */
+export type TreeAction =
+  /** Makes the first nodes. In a restored cluster, it ends all sessions and raises the zxid. */
+  | { readonly kind: 'begin'; readonly storeEpoch: number }
+  | {
+      readonly kind: 'open'
+      readonly timeoutMs: number
+      readonly ttlSeconds: number
+      readonly passwordHash: Uint8Array
+    }
+  | { readonly kind: 'attach'; readonly session: bigint }
+  | ({ readonly kind: 'close' } & Attached)
+  /** Pipelined requests of one connection. The operations of each succeed or fail together. */
+  | ({
+      readonly kind: 'write'
+      readonly identities: readonly Identity[]
+      readonly requests: readonly (readonly TreeOperation[])[]
+    } & Attached)
+  /** `reap` deletes those that have expired. `clear` deletes the subtrees, or as much of them as one step may. */
+  | { readonly kind: 'reap' | 'clear'; readonly paths: readonly string[] }
+  /** Writes nodes of the subtree `root` and its missing ancestors, parents first, and raises the zxid to `zxid`. */
+  | { readonly kind: 'import'; readonly root: string; readonly zxid: number; readonly nodes: readonly ImportedZnode[] }
+
+/** A node as an operation left it. */
+export interface Written {
+  readonly path: string
+  readonly node: Znode
+}
+
+export interface RequestOutcome {
+  readonly zxid: number
+  readonly code: number
+  /** One for each operation. After a failure, those before the failed one, which were rolled back. */
+  readonly written: readonly Written[]
+}
+
+export interface TreeResult {
+  /** Of `open` and `attach`. */
+  readonly attached?: Attached
+  /** Of `write`, one for each request. */
+  readonly outcomes?: readonly RequestOutcome[]
+}
+
+export interface NodeEvent {
+  readonly type: (typeof EventType)[keyof typeof EventType]
+  readonly path: string
+  readonly acl: Acl
+}
+
+/** `detached`: the session ended, or has a new connection. */
+export type TreeEvent = NodeEvent | { readonly type: 'detached'; readonly session: bigint }
+
+/** Its id is that of its lease in the system keyspace. */
+export interface TreeSession {
+  readonly attachment: number
+  readonly timeoutMs: number
+  readonly passwordHash: Uint8Array
+}
+
+export interface TreeReader {
+  /** Of the last change; 0 until the tree has begun. */
+  readonly zxid: number
+  /** The epoch of the cluster at the last `begin`. */
+  readonly storeEpoch: number
+  node(path: string): Znode | undefined
+  data(path: string, node: Znode): Uint8Array | null
+  /** Calls `visit` with each name as UTF-8, in order. The bytes are valid during the call only. */
+  eachChild(path: string, visit: (name: Buffer) => void): void
+  /** How many nodes lie below a node, at any depth. */
+  descendants(path: string): number
+  /** Paths of the ephemeral nodes of a session, or of all sessions. */
+  ephemerals(session?: bigint): string[]
+  ephemeralCount(session?: bigint): number
+  /** Paths of containers and TTL nodes behind `after`, in order. */
+  expirable(after: string, limit: number): string[]
+  session(id: bigint): TreeSession | undefined
+  size(): { readonly sessions: number; readonly nodes: number; readonly bytes: number }
+}
