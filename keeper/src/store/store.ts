@@ -42,8 +42,6 @@ export interface Store extends StateMachine {
   heldBlobBytes(): number
   /** `hash()` from scratch. */
   recomputeHash(): string
-  /** Keys bound to a lease, in order. */
-  leaseKeys(keyspace: Keyspace, id: bigint): readonly Uint8Array[]
   /** Resolves when no read for the removal of compacted history is under way; the next flush holds what it found. */
   settled(): Promise<void>
 }

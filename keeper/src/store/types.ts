@@ -292,6 +292,8 @@ export interface StoreReader {
   blobHashes(): Iterable<string>
   lease(keyspace: Keyspace, id: bigint): Lease | undefined
   leases(keyspace: Keyspace): Iterable<Lease>
+  /** Keys bound to a lease, in order. */
+  leaseKeys(keyspace: Keyspace, id: bigint): readonly Uint8Array[]
   clusterVersion(): number
   /** Incremental hash over all state at the applied index, 16 hex digits; equal on every member at the same index. */
   hash(): string

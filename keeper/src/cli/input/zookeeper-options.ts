@@ -1,0 +1,33 @@
+/** The options of `keeper serve` for ZooKeeper's clients. */
+
+import { parseHostPort } from '../../base/address.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import type { ZooKeeperOptions } from '../../features/zookeeper/types.js'
+import { parseDuration } from './arguments.js'
+
+export interface ZooKeeperFlags {
+  listenZookeeper?: string
+  zookeeperMaxTimeout?: string
+  zookeeperSuperDigest?: string
+}
+
+const DAY_MS = 24 * 3600 * 1000
+
+const usage = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+
+/** Undefined when the port is off. Throws E_INVALID_ARGUMENT. */
+export function zooKeeperOptions(flags: ZooKeeperFlags): ZooKeeperOptions | undefined {
+  const { listenZookeeper: listen, zookeeperMaxTimeout: timeout, zookeeperSuperDigest: superDigest } = flags
+  if (listen === undefined) {
+    if ((timeout ?? superDigest) !== undefined) throw usage('the options --zookeeper-… need --listen-zookeeper')
+    return undefined
+  }
+  const timeoutMsMax =
+    timeout === undefined ? limits.zkTimeoutMsMax : Math.round(parseDuration('--zookeeper-max-timeout', timeout))
+  if (timeoutMsMax < limits.zkTimeoutMsMin || timeoutMsMax > DAY_MS)
+    throw usage(`--zookeeper-max-timeout: expected ${limits.zkTimeoutMsMin / 1000}s to 24h, got ${timeout}`)
+  if (superDigest !== undefined && !/^[^:]+:[A-Za-z0-9+/]{27}=$/.test(superDigest))
+    throw usage('--zookeeper-super-digest: expected USER:HASH, where HASH is the SHA-1 of USER:PASSWORD in base64')
+  return { listen: parseHostPort(listen), timeoutMsMax, superDigest }
+}

@@ -1,0 +1,288 @@
+/** One client's socket. Its requests are served in order: while one waits for the cluster, the others wait behind it. */
+
+import type { Socket } from 'node:net'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { permits } from '../../store/tree/acl.js'
+import { type Attached, Code, type NodeEvent, Permission, type RequestOutcome } from '../../store/tree/types.js'
+import { Credentials, type CredentialsOptions } from './credentials.js'
+import { wordOf } from './four-letters.js'
+import { type ConnectRequest, grantSession, type HandshakeContext, readConnect, writeConnected } from './handshake.js'
+import { isOverdue, type Lease, mayAnswer, type Renewals } from './liveness.js'
+import { proposeTree } from './propose.js'
+import { answerRead } from './reads.js'
+import type { Watcher, Watches } from './watches.js'
+import { Frames, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
+import { knownCode, readWrite, type WriteRequest, writeAnswer, writeTypes } from './writes.js'
+
+/** What the connections of a port share. */
+export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
+  /** The port asks for client certificates. */
+  readonly mutual: boolean
+  readonly watches: Watches
+  readonly renewals: Renewals
+  readonly bySession: Map<bigint, Connection>
+  /** Frames since the start. */
+  readonly counts: { received: number; sent: number }
+  /** Resolves when another session may be opened or resumed. Rejects E_TOO_MANY. */
+  admit(): Promise<void>
+  answerWord(word: string, client: Credentials): string
+  /** A connection ends for a reason that the protocol cannot tell its client. */
+  report(error: KeeperError, socket: Socket): void
+}
+
+type Session = Attached & Lease
+
+/** A request begins with its length, xid and type. */
+const HEADER_BYTES = 8
+const TYPE_OFFSET = 8
+const TURN_MS = 8
+
+export class Connection implements Watcher {
+  readonly socket: Socket
+  readonly #host: ConnectionHost
+  readonly #client: Credentials
+  readonly #input = new Frames()
+  readonly #output = new JuteWriter()
+  readonly #openedAt: number
+  #session: Session | undefined
+  /** A request waits for the cluster, or the connection for its next turn. */
+  #isWaiting = false
+  /** `closeSession` is under way. */
+  #isLeaving = false
+  #isClosed = false
+
+  constructor(socket: Socket, host: ConnectionHost) {
+    this.socket = socket
+    this.#host = host
+    this.#openedAt = host.clock.monotonic()
+    this.#client = new Credentials(host, { socket, mutual: host.mutual }, () => this.#checkRights())
+    socket.on('data', (chunk: Buffer) => this.#receive(chunk))
+    socket.on('drain', () => this.#serve())
+    socket.on('end', () => this.#serve())
+    socket.on('error', () => this.close())
+    socket.on('close', () => this.close())
+  }
+
+  maySee({ path, acl }: NodeEvent): boolean {
+    return this.#client.may('read', path) && permits(acl, Permission.read, this.#client.identities)
+  }
+
+  notify(frame: Buffer): void {
+    if (this.#isClosed) return
+    if (this.#output.length === 0) setImmediate(() => this.#flush())
+    this.#output.raw(frame)
+    this.#host.counts.sent++
+    if (this.socket.writableLength + this.#output.length > limits.zkUnreadBytesMax)
+      this.#fail(new KeeperError('E_TOO_LARGE', `the client has ${limits.zkUnreadBytesMax} bytes unread`))
+  }
+
+  /** The session has ended, or has a newer connection. */
+  detach(): void {
+    if (!this.#isLeaving) this.close()
+  }
+
+  closeIfOverdue(now: number): void {
+    if (this.#session ? isOverdue(this.#session, now) : now - this.#openedAt > limits.zkConnectMs) this.close()
+  }
+
+  /** Sends what is written and ends the connection. The session lives on. */
+  close(): void {
+    if (this.#isClosed) return
+    const { watches, renewals, bySession, clock } = this.#host
+    this.#flush()
+    this.#isClosed = true
+    this.#client.close()
+    watches.forget(this)
+    if (this.#session) {
+      renewals.forget(this.#session)
+      if (bySession.get(this.#session.session) === this) bySession.delete(this.#session.session)
+    }
+    // Unread bytes would turn the end into a reset, which discards the last answer at the client.
+    this.socket.resume().end()
+    clock.setTimer(limits.zkLingerMs, () => this.socket.destroy())
+  }
+
+  #fail(thrown: unknown): void {
+    if (this.#isClosed) return
+    const isGarbage = thrown instanceof Malformed
+    const error = isGarbage ? new KeeperError('E_FRAME_GARBAGE', thrown.message) : asKeeperError(thrown)
+    this.#host.report(error, this.socket)
+    this.close()
+  }
+
+  #checkRights(): void {
+    const paths = this.#host.watches.pathsOf(this)
+    if (paths.some((path) => !this.#client.may('read', path))) this.close()
+    else this.#client.identify().catch((thrown: unknown) => this.#fail(thrown))
+  }
+
+  #receive(chunk: Buffer): void {
+    if (this.#isClosed) return
+    this.#input.push(chunk)
+    if (this.#input.bytes > limits.zkFrameBytesMax + 4) this.socket.pause()
+    this.#serve()
+  }
+
+  #flush(): void {
+    if (this.#output.length > 0 && this.socket.writable) this.socket.write(this.#output.take())
+  }
+
+  /** Serves nothing else until `work` is done. A failure closes the connection: no error code says "perhaps". */
+  #waitFor(work: Promise<void>): void {
+    this.#isWaiting = true
+    work.then(
+      () => {
+        this.#isWaiting = false
+        this.#serve()
+      },
+      (thrown: unknown) => this.#fail(thrown),
+    )
+  }
+
+  #serve(): void {
+    if (this.#isClosed) return
+    try {
+      if (this.#session) this.#serveRequests(this.#session)
+      else if (!this.#isWaiting) this.#greet()
+      this.#flush()
+      if (this.socket.isPaused() && this.#input.bytes <= limits.zkFrameBytesMax + 4) this.socket.resume()
+      if (this.socket.readableEnded && !this.#isWaiting && !this.#hasRequest()) this.close()
+    } catch (thrown) {
+      this.#fail(thrown)
+    }
+  }
+
+  #greet(): void {
+    const word = wordOf(this.#input.peekInt(0) ?? 0)
+    if (word !== undefined) this.#waitFor(this.#answerWord(word))
+    else if (this.#input.hasFrame(HEADER_BYTES, limits.zkConnectBytesMax))
+      this.#waitFor(this.#connect(readConnect(this.#input.take())))
+  }
+
+  async #answerWord(word: string): Promise<void> {
+    await this.#client.identify()
+    this.#output.raw(Buffer.from(this.#host.answerWord(word, this.#client)))
+    this.close()
+  }
+
+  async #connect(request: ConnectRequest): Promise<void> {
+    const host = this.#host
+    await this.#client.identify()
+    await host.admit()
+    // A client that has given up may have resumed its session elsewhere.
+    if (this.#isClosed || this.socket.readableEnded) return this.close()
+    const granted = await grantSession(host, request)
+    if (this.#isClosed) return
+    if (!granted) {
+      writeConnected(this.#output, request, undefined)
+      return this.close()
+    }
+    const { session, attachment, timeoutMs, renewedAt } = granted
+    if (host.member.store.tree.session(session)?.attachment !== attachment) return this.close()
+    this.#session = { session, attachment, timeoutMs, renewedAt, dueSince: undefined, onRenewed: () => this.#serve() }
+    host.bySession.set(session, this)
+    host.renewals.touch(this.#session, host.clock.monotonic())
+    writeConnected(this.#output, request, granted)
+  }
+
+  #hasRequest(): boolean {
+    return !this.#isClosed && this.#input.hasFrame(HEADER_BYTES, limits.zkFrameBytesMax)
+  }
+
+  #takeRequest(): JuteReader {
+    this.#host.counts.received++
+    this.#host.counts.sent++
+    return this.#input.take()
+  }
+
+  #serveRequests(session: Session): void {
+    if (this.#input.bytes === 0) return
+    const { clock, renewals } = this.#host
+    const now = clock.monotonic()
+    renewals.touch(session, now)
+    if (!mayAnswer(session, now)) {
+      const isOnlyPing = this.#input.bytes === 4 + HEADER_BYTES && this.#input.peekInt(TYPE_OFFSET) === Op.ping
+      if (!isOnlyPing) renewals.hurry(session)
+      return
+    }
+    while (!this.#isWaiting && !this.socket.writableNeedDrain && this.#hasRequest()) {
+      if (this.#output.length >= limits.zkTurnBytes || clock.monotonic() - now > TURN_MS) this.#waitFor(nextTurn())
+      else if (this.#isWriteNext()) this.#waitFor(this.#write(session, this.#takeWrites()))
+      else this.#answer(session, this.#takeRequest())
+    }
+  }
+
+  #answer(attached: Attached, from: JuteReader): void {
+    const { member, watches } = this.#host
+    const xid = from.int()
+    const type = from.int()
+    try {
+      if (type === Op.sync) this.#waitFor(this.#sync(xid, from.text()))
+      else if (type === Op.closeSession) this.#waitFor(this.#leave(xid, attached))
+      else if (type === Op.auth) {
+        const [, scheme, secret] = [from.int(), from.text(), from.buffer()]
+        this.#waitFor(this.#authenticate(xid, scheme, secret ?? Buffer.alloc(0)))
+      } else {
+        const { session } = attached
+        const context = { tree: member.store.tree, session, client: this.#client, watches, watcher: this }
+        answerRead(xid, type, from, this.#output, context)
+      }
+    } catch (thrown) {
+      if (!(thrown instanceof Malformed)) throw thrown
+      this.#reply(xid, Code.marshalling).end()
+    }
+  }
+
+  #reply(xid: number, code: number): JuteWriter {
+    return this.#output.reply(xid, this.#host.member.store.tree.zxid, code)
+  }
+
+  #isWriteNext(): boolean {
+    return this.#hasRequest() && writeTypes.has(this.#input.peekInt(TYPE_OFFSET))
+  }
+
+  #takeWrites(): WriteRequest[] {
+    const writes: WriteRequest[] = []
+    const enough = this.#input.bytes - limits.zkTurnBytes
+    while (writes.length < limits.zkTurnRequests && this.#input.bytes > enough && this.#isWriteNext())
+      writes.push(readWrite(this.#takeRequest(), this.#client))
+    return writes
+  }
+
+  /** One command at a time holds the waiting writes, so that no change of leader keeps a later write alone. */
+  async #write({ session, attachment }: Attached, writes: readonly WriteRequest[]): Promise<void> {
+    if (writes.every((write) => knownCode(write) !== undefined)) {
+      const { zxid } = this.#host.member.store.tree
+      for (const write of writes)
+        writeAnswer(this.#output, write, { zxid, code: knownCode(write) as number, written: [] })
+      return nextTurn()
+    }
+    const { principal, identities } = this.#client
+    const requests = writes.map(({ operations }) => operations)
+    const action = { kind: 'write', session, attachment, identities, requests } as const
+    const { outcomes = [] } = await proposeTree(this.#host, principal, action)
+    for (const [at, write] of writes.entries()) writeAnswer(this.#output, write, outcomes[at] as RequestOutcome)
+  }
+
+  async #sync(xid: number, path: string): Promise<void> {
+    await this.#host.member.linearizableRead()
+    this.#reply(xid, Code.ok).text(path).end()
+  }
+
+  async #authenticate(xid: number, scheme: string, secret: Buffer): Promise<void> {
+    const isAccepted = await this.#client.add(scheme, secret)
+    this.#output.reply(xid, 0, isAccepted ? Code.ok : Code.authFailed).end()
+    if (isAccepted) await nextTurn()
+    else this.close()
+  }
+
+  async #leave(xid: number, { session, attachment }: Attached): Promise<void> {
+    this.#isLeaving = true
+    await proposeTree(this.#host, this.#client.principal, { kind: 'close', session, attachment })
+    this.#reply(xid, Code.ok).end()
+    this.close()
+  }
+}
+
+const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))

@@ -1,0 +1,74 @@
+import { services } from '@keeper/proto'
+import { hostPortOf } from '../../base/address.js'
+import { delay } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
+import type { Reading } from '../../http/metrics.js'
+import { isExpired } from '../../store/tree/operations.js'
+import type { Feature, Platform } from '../feature.js'
+import { importService } from './import-service.js'
+import { type PortOptions, ZooKeeperPort } from './port.js'
+import { proposeTree } from './propose.js'
+
+export interface ZooKeeperFeature extends Feature {
+  /** Opens the port, if there is one, and gives its `host:port`. Rejects E_ADDRESS_IN_USE. */
+  listen(): Promise<string | undefined>
+}
+
+/** ZooKeeper's protocol. A member without the port still takes imports, and reaps nodes while it leads. */
+export function zooKeeperFeature(platform: Platform, options: PortOptions | undefined): ZooKeeperFeature {
+  const port = options && new ZooKeeperPort(platform, options)
+  const stopping = new AbortController()
+  return {
+    services: [{ definition: services.zookeeper, handlers: (calls) => importService(platform, calls) }],
+    metrics: port ? readings(platform, port) : [],
+    async listen() {
+      await port?.open()
+      return port && hostPortOf(port.address.host, port.address.port)
+    },
+    start: () => void keepReaping(platform, stopping.signal),
+    async stop() {
+      stopping.abort()
+      await port?.close()
+    },
+  }
+}
+
+async function keepReaping(platform: Platform, signal: AbortSignal): Promise<void> {
+  while (!signal.aborted) {
+    try {
+      await delay(platform.clock, limits.zkReapMs, signal)
+      if (platform.member.status().role === 'leader') await reap(platform, signal)
+    } catch (err) {
+      platform.logger.debug({ err }, 'containers and TTL nodes were not reaped this time')
+    }
+  }
+}
+
+/** Deletes empty containers and expired TTL nodes. Apply checks each again, because a client may be faster. */
+async function reap(platform: Platform, signal: AbortSignal): Promise<void> {
+  const { member, clock } = platform
+  for (let after: string | undefined = ''; after !== undefined; await delay(clock, 0, signal)) {
+    const { tree } = member.store
+    const page = tree.expirable(after, limits.zkStepNodes)
+    const paths = page.filter((path) => isExpired(tree.node(path), clock.wall()))
+    if (paths.length > 0) await proposeTree(platform, 'system', { kind: 'reap', paths })
+    after = page.at(-1)
+  }
+}
+
+function readings({ member: { store } }: Platform, port: ZooKeeperPort): Reading[] {
+  const rows: [name: string, help: string, read: () => number][] = [
+    ['sessions', 'ZooKeeper sessions of the cluster', () => store.tree.size().sessions],
+    ['nodes', 'Nodes of the ZooKeeper tree', () => store.tree.size().nodes],
+    ['bytes', 'Bytes of the ZooKeeper tree', () => store.tree.size().bytes],
+    ['connections', 'ZooKeeper connections to this keeper', () => port.stats().connections],
+    ['watches', 'ZooKeeper watches at this keeper', () => port.stats().watches],
+    ['requests_total', 'ZooKeeper requests to this keeper', () => port.stats().requests],
+  ]
+  return rows.map(([name, help, read]) => ({
+    name: `keeper_zookeeper_${name}`,
+    help,
+    type: name.endsWith('_total') ? 'counter' : 'gauge',
+    read,
+  }))
+}

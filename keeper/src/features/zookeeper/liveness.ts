@@ -1,0 +1,88 @@
+/**
+ * Keeps the leases of sessions alive, and says how long a member may speak for them. A client trusts its session for
+ * two thirds of the timeout after each answer. So a member answers only while the lease is certain to last longer.
+ */
+
+import type { CancelTimer } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
+import type { Platform } from '../feature.js'
+
+/** A lease lasts this much longer than the timeout, so that not every request needs a renewal. */
+const SLACK_MS = 1_000
+/** An election takes less. */
+const PATIENCE_MS_MIN = 2_000
+
+export const leaseSecondsOf = (timeoutMs: number): number => Math.ceil((timeoutMs + SLACK_MS) / 1000)
+
+/** What a connection knows of its session's lease. Times are monotonic. */
+export interface Lease {
+  readonly session: bigint
+  readonly timeoutMs: number
+  /** When the last confirmed renewal was sent. */
+  renewedAt: number
+  /** Since when a renewal is due and not confirmed. */
+  dueSince: number | undefined
+  onRenewed(): void
+}
+
+export const mayAnswer = ({ renewedAt, timeoutMs }: Lease, now: number): boolean =>
+  now - renewedAt < timeoutMs / 4 + SLACK_MS
+
+/** Must the connection end? The lease is almost over, or the client should use its time at another member. */
+export function isOverdue({ renewedAt, dueSince, timeoutMs }: Lease, now: number): boolean {
+  if (now - renewedAt > 0.9 * (timeoutMs + SLACK_MS)) return true
+  return dueSince !== undefined && now - dueSince > Math.max(timeoutMs / 3, PATIENCE_MS_MIN)
+}
+
+/** Sends renewals to the leader in batches, and repeats those that fail. */
+export class Renewals {
+  readonly #platform: Pick<Platform, 'member' | 'clock'>
+  readonly #due = new Set<Lease>()
+  #cancel: CancelTimer | undefined
+
+  constructor(platform: Pick<Platform, 'member' | 'clock'>) {
+    this.#platform = platform
+  }
+
+  /** The client has shown that it lives. */
+  touch(lease: Lease, now: number): void {
+    if (lease.dueSince !== undefined || now - lease.renewedAt < SLACK_MS) return
+    lease.dueSince = now
+    this.#add(lease)
+  }
+
+  /** A request waits for this renewal. */
+  hurry(lease: Lease): void {
+    if (this.#due.has(lease)) void this.#send()
+  }
+
+  forget(lease: Lease): void {
+    lease.dueSince = undefined
+    this.#due.delete(lease)
+  }
+
+  #add(lease: Lease): void {
+    this.#due.add(lease)
+    this.#cancel ??= this.#platform.clock.setTimer(limits.renewBatchMs, () => void this.#send())
+  }
+
+  async #send(): Promise<void> {
+    const { member, clock } = this.#platform
+    const leases = [...this.#due]
+    this.#due.clear()
+    this.#cancel?.()
+    this.#cancel = undefined
+    const sentAt = clock.monotonic()
+    const sessions = leases.map(({ session }) => session)
+    const failed = new Set(await member.renewLeases('system', sessions).catch(() => sessions))
+    for (const lease of leases) {
+      if (lease.dueSince === undefined) continue
+      if (failed.has(lease.session)) this.#add(lease)
+      else {
+        lease.renewedAt = sentAt
+        lease.dueSince = undefined
+        lease.onRenewed()
+      }
+    }
+  }
+}

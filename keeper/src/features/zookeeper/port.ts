@@ -1,0 +1,163 @@
+/** The port for ZooKeeper's clients: it accepts connections and hands them the events of the store. */
+
+import { once } from 'node:events'
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
+import { createServer as createTlsServer } from 'node:tls'
+import { type HostPort, hostPortOf } from '../../base/address.js'
+import type { CancelTimer } from '../../base/clock.js'
+import { ownShares } from '../../base/descriptors.js'
+import { type ErrorCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { type Certificates, serverTls } from '../../base/tls.js'
+import { AdmissionRate } from '../../session/hub/admission-rate.js'
+import type { TreeEvent } from '../../store/tree/types.js'
+import type { Platform } from '../feature.js'
+import { Connection, type ConnectionHost } from './connection.js'
+import { answerWord } from './four-letters.js'
+import { Renewals } from './liveness.js'
+import type { ZooKeeperOptions } from './types.js'
+import { Watches } from './watches.js'
+
+export interface PortOptions extends ZooKeeperOptions {
+  readonly tls: Certificates | undefined
+  /** Streams of the SDK at this keeper. They use the same share of file descriptors. */
+  readonly streams: () => number
+}
+
+const SWEEP_MS = 200
+/** Clients reconnect in a loop, so each kind of failure is logged once in this time. */
+const REPORT_MS = 10_000
+
+export class ZooKeeperPort {
+  readonly #platform: Platform
+  readonly #options: PortOptions
+  readonly #server: Server
+  readonly #host: ConnectionHost
+  readonly #connections = new Set<Connection>()
+  /** With TLS, these include the sockets in their handshake. */
+  readonly #sockets = new Set<Socket>()
+  readonly #reportedAt = new Map<ErrorCode, number>()
+  readonly #stops: (() => void)[] = []
+  #cancelSweep: CancelTimer = () => {}
+
+  constructor(platform: Platform, options: PortOptions) {
+    this.#platform = platform
+    this.#options = options
+    this.#server = newServer(options.tls, (socket) => this.#accept(socket))
+    this.#server.prependListener('connection', (socket: Socket) => this.#count(socket))
+    this.#host = {
+      ...platform,
+      mutual: options.tls?.mutual ?? false,
+      superDigest: options.superDigest,
+      timeoutMsMax: options.timeoutMsMax ?? limits.zkTimeoutMsMax,
+      watches: new Watches(),
+      renewals: new Renewals(platform),
+      bySession: new Map(),
+      counts: { received: 0, sent: 0 },
+      admit: admission(platform),
+      answerWord: (word, client) => {
+        const context = { ...platform, ...this.#host, port: this.address.port, sockets: [...this.#sockets] }
+        return answerWord(word, context, client.may('read', '/'))
+      },
+      report: (error, socket) => this.#report(error, socket),
+    }
+  }
+
+  get address(): HostPort {
+    return { host: this.#options.listen.host, port: (this.#server.address() as AddressInfo).port }
+  }
+
+  stats(): { readonly connections: number; readonly watches: number; readonly requests: number } {
+    const { watches, counts } = this.#host
+    return { connections: this.#connections.size, watches: watches.count(), requests: counts.received }
+  }
+
+  /** Rejects E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
+  async open(): Promise<void> {
+    const { member, logger } = this.#platform
+    const { host, port } = this.#options.listen
+    this.#server.listen({ host, port, backlog: limits.acceptBacklog })
+    await once(this.#server, 'listening').catch((cause: NodeJS.ErrnoException) => {
+      const code = cause.code === 'EADDRINUSE' ? 'E_ADDRESS_IN_USE' : 'E_INVALID_ARGUMENT'
+      throw new KeeperError(code, `--listen-zookeeper: ${cause.message}`, { host, port }, { cause })
+    })
+    this.#server.on('error', (err) => logger.warn({ err }, 'a ZooKeeper connection could not be accepted'))
+    this.#stops.push(
+      member.onApplied(({ treeEvents = [] }) => this.#deliver(treeEvents)),
+      // A snapshot brings no events. The clients reconnect, and `setWatches` finds what they missed.
+      member.onReplaced(() => this.#closeConnections()),
+    )
+    this.#sweep()
+  }
+
+  /** The sessions live on, so that their clients can resume them at another member. */
+  async close(): Promise<void> {
+    this.#cancelSweep()
+    for (const stop of this.#stops) stop()
+    this.#closeConnections()
+    for (const socket of this.#sockets) socket.destroy()
+    await new Promise((resolve) => this.#server.close(resolve))
+  }
+
+  #count(socket: Socket): void {
+    const most = Math.min(limits.zkConnectionsMax, ownShares.sessions - this.#options.streams())
+    if (this.#sockets.size >= most) {
+      this.#report(new KeeperError('E_TOO_MANY', `this keeper has room for ${most} connections: see ulimit -n`), socket)
+      socket.destroy()
+      return
+    }
+    this.#sockets.add(socket)
+    socket.once('close', () => this.#sockets.delete(socket))
+  }
+
+  #accept(socket: Socket): void {
+    if (socket.destroyed) return
+    // A client may end its side behind its last request, as `echo ruok | nc` does.
+    socket.allowHalfOpen = true
+    const connection = new Connection(socket, this.#host)
+    this.#connections.add(connection)
+    socket.once('close', () => this.#connections.delete(connection))
+  }
+
+  #deliver(events: readonly TreeEvent[]): void {
+    for (const event of events) {
+      if (event.type === 'detached') this.#host.bySession.get(event.session)?.detach()
+      else this.#host.watches.fire(event)
+    }
+  }
+
+  #closeConnections(): void {
+    for (const connection of this.#connections) connection.close()
+  }
+
+  #sweep(): void {
+    const { clock } = this.#platform
+    const now = clock.monotonic()
+    for (const connection of this.#connections) connection.closeIfOverdue(now)
+    this.#cancelSweep = clock.setTimer(SWEEP_MS, () => this.#sweep())
+  }
+
+  #report({ code, message }: KeeperError, { remoteAddress = '', remotePort = 0 }: Socket): void {
+    const { clock, logger } = this.#platform
+    if (clock.monotonic() - (this.#reportedAt.get(code) ?? -REPORT_MS) < REPORT_MS) return
+    this.#reportedAt.set(code, clock.monotonic())
+    logger.warn({ code, client: hostPortOf(remoteAddress, remotePort) }, `closed a ZooKeeper connection: ${message}`)
+  }
+}
+
+function newServer(tls: Certificates | undefined, accept: (socket: Socket) => void): Server {
+  if (!tls) return createServer({ noDelay: true }, accept)
+  const server = createTlsServer({ ...serverTls(tls), noDelay: true, handshakeTimeout: limits.zkConnectMs }, accept)
+  const stop = tls.onRenewed(() => server.setSecureContext(serverTls(tls)))
+  return server.on('tlsClientError', (_error, socket) => socket.destroy()).on('close', stop)
+}
+
+/** Each session costs a write. The protocol cannot tell a client when to come back, so connections queue for long. */
+function admission({ clock }: Platform): () => Promise<void> {
+  const { hellosPerSecond: perSecond, hellosBurst: burst, zkConnectMs } = limits
+  const rate = new AdmissionRate({ clock, perSecond, burst, queueMs: 0.8 * zkConnectMs })
+  return () =>
+    new Promise((resolve, reject) => {
+      if (rate.pass(resolve) > 0) reject(new KeeperError('E_TOO_MANY', `over ${perSecond} clients connect a second`))
+    })
+}

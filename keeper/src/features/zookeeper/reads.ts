@@ -1,0 +1,167 @@
+/** Requests that this member answers at once, from its own store. */
+
+import { permits } from '../../store/tree/acl.js'
+import { Code, EventType, Permission, type TreeReader, type Znode } from '../../store/tree/types.js'
+import type { Credentials } from './credentials.js'
+import { isValidPath } from './paths.js'
+import { Watch, type Watcher, type Watches } from './watches.js'
+import { eventFrame, type JuteReader, type JuteWriter, Malformed, Op } from './wire.js'
+
+export interface ReadContext {
+  readonly tree: TreeReader
+  readonly session: bigint
+  readonly client: Credentials
+  readonly watches: Watches
+  readonly watcher: Watcher
+}
+
+/** A code without a body, or what writes the body of a success. */
+type Answer = number | ((to: JuteWriter) => void)
+type Read = (from: JuteReader, context: ReadContext) => Answer
+
+const reads = new Map<number, Read>([
+  [Op.ping, () => Code.ok],
+  [Op.exists, exists],
+  [Op.getData, getData],
+  [Op.getChildren, (from, context) => getChildren(from, context, false)],
+  [Op.getChildren2, (from, context) => getChildren(from, context, true)],
+  [Op.getAcl, getAcl],
+  [Op.getAllChildrenNumber, getAllChildrenNumber],
+  [Op.getEphemerals, getEphemerals],
+  [Op.whoAmI, whoAmI],
+  [Op.addWatch, addWatch],
+  [Op.checkWatches, (from, context) => findWatches(from, context, false)],
+  [Op.removeWatches, (from, context) => findWatches(from, context, true)],
+  [Op.setWatches, (from, context) => setWatches(from, context, oneShotLists)],
+  [Op.setWatches2, (from, context) => setWatches(from, context, [...oneShotLists, ...lastingLists])],
+])
+
+/** Answers any type. Throws Malformed before it has written anything. */
+export function answerRead(xid: number, type: number, from: JuteReader, to: JuteWriter, context: ReadContext): void {
+  const answer = reads.get(type)?.(from, context) ?? Code.unimplemented
+  if (typeof answer === 'number') to.reply(xid, context.tree.zxid, answer)
+  else answer(to.reply(xid, context.tree.zxid, Code.ok))
+  to.end()
+}
+
+/** The node, or why the client does not get it. Sets a watch of the kind `watch`, unless that is 0. */
+function find(path: string, context: ReadContext, watch: number, needed: number = Permission.read): Znode | number {
+  const { tree, client, watches, watcher } = context
+  if (!client.may('read', path)) return Code.noAuth
+  const node = tree.node(path)
+  if (!node) return Code.noNode
+  if (!permits(node.acl, needed, client.identities)) return Code.noAuth
+  return watch === 0 || watches.add(watcher, path, watch) ? node : Code.badArguments
+}
+
+/** Asks no ACL, as in ZooKeeper 3.8.0, and also watches a node that is missing. */
+function exists(from: JuteReader, { tree, client, watches, watcher }: ReadContext): Answer {
+  const [path, isWatched] = [from.text(), from.boolean()]
+  if (path.includes('\0')) return Code.badArguments
+  if (!client.may('read', path)) return Code.noAuth
+  if (isWatched && !watches.add(watcher, path, Watch.data)) return Code.badArguments
+  const node = tree.node(path)
+  return node ? (to) => to.stat(node) : Code.noNode
+}
+
+function getData(from: JuteReader, context: ReadContext): Answer {
+  const path = from.text()
+  const node = find(path, context, from.boolean() ? Watch.data : 0)
+  return typeof node === 'number' ? node : (to) => to.buffer(context.tree.data(path, node)).stat(node)
+}
+
+function getChildren(from: JuteReader, context: ReadContext, withStat: boolean): Answer {
+  const path = from.text()
+  const node = find(path, context, from.boolean() ? Watch.children : 0)
+  if (typeof node === 'number') return node
+  return (to) => {
+    to.int(node.children)
+    context.tree.eachChild(path, (name) => to.buffer(name))
+    if (withStat) to.stat(node)
+  }
+}
+
+const userOf = (digest: string): string => digest.slice(0, digest.indexOf(':'))
+
+/** Only an admin of the node sees the hashes of passwords. */
+function getAcl(from: JuteReader, context: ReadContext): Answer {
+  const node = find(from.text(), context, 0, Permission.read | Permission.admin)
+  if (typeof node === 'number') return node
+  const shown = permits(node.acl, Permission.admin, context.client.identities)
+    ? node.acl
+    : node.acl.map((entry) => (entry.scheme === 'digest' ? { ...entry, id: `${userOf(entry.id)}:x` } : entry))
+  return (to) => to.acl(shown).stat(node)
+}
+
+function getAllChildrenNumber(from: JuteReader, context: ReadContext): Answer {
+  const path = from.text()
+  const node = find(path, context, 0)
+  return typeof node === 'number' ? node : (to) => to.int(context.tree.descendants(path))
+}
+
+function getEphemerals(from: JuteReader, { tree, session, client }: ReadContext): Answer {
+  const prefix = from.text()
+  const paths = tree.ephemerals(session).filter((path) => path.startsWith(prefix) && client.may('read', path))
+  return (to) => to.list(paths, (path) => to.text(path))
+}
+
+function whoAmI(_from: JuteReader, { client }: ReadContext): Answer {
+  return (to) =>
+    to.list(client.identities, ({ scheme, id }) => to.text(scheme).text(scheme === 'digest' ? userOf(id) : id))
+}
+
+function addWatch(from: JuteReader, { client, watches, watcher }: ReadContext): Answer {
+  const path = from.text()
+  const kind = [Watch.persistent, Watch.recursive][from.int()]
+  if (kind === undefined || !isValidPath(path)) return Code.badArguments
+  if (!client.may('read', path)) return Code.noAuth
+  return watches.add(watcher, path, kind) ? (to) => to.int(Code.ok) : Code.badArguments
+}
+
+/** By ZooKeeper's `WatcherType`. */
+const watcherTypes = [undefined, Watch.children, Watch.data, Watch.any, Watch.persistent, Watch.recursive]
+
+function findWatches(from: JuteReader, { watches, watcher }: ReadContext, removes: boolean): Answer {
+  const path = from.text()
+  const kinds = watcherTypes[from.int()]
+  if (kinds === undefined) throw new Malformed('an unknown type of watcher')
+  if ((watches.kindsOf(watcher, path) & kinds) === 0) return Code.noWatcher
+  if (removes) watches.remove(watcher, path, kinds)
+  return Code.ok
+}
+
+/** One list of paths in `setWatches`. */
+interface WatchList {
+  readonly kind: number
+  /** The event that the client has missed since it saw the zxid `seen`. */
+  missed?(node: Znode | undefined, seen: number): number | undefined
+}
+
+const changedSince =
+  (field: 'mzxid' | 'pzxid', type: number) =>
+  (node: Znode | undefined, seen: number): number | undefined => {
+    if (!node) return EventType.deleted
+    return node[field] > seen ? type : undefined
+  }
+
+const oneShotLists: readonly WatchList[] = [
+  { kind: Watch.data, missed: changedSince('mzxid', EventType.dataChanged) },
+  { kind: Watch.data, missed: (node) => node && EventType.created },
+  { kind: Watch.children, missed: changedSince('pzxid', EventType.childrenChanged) },
+]
+const lastingLists: readonly WatchList[] = [{ kind: Watch.persistent }, { kind: Watch.recursive }]
+
+/** Restores the watches of a client's last connection. Events that it has missed come before the answer. */
+function setWatches(from: JuteReader, context: ReadContext, lists: readonly WatchList[]): Answer {
+  const { tree, client, watches, watcher } = context
+  const seen = from.long()
+  const wanted = lists.flatMap((list) => from.list(() => ({ list, path: from.text() })))
+  let code: number = Code.ok
+  for (const { list, path } of wanted) {
+    const missed = list.missed?.(tree.node(path), seen)
+    if (!client.may('read', path)) code = Code.noAuth
+    else if (missed !== undefined) watcher.notify(eventFrame(missed, path))
+    else if (!watches.add(watcher, path, list.kind)) code = Code.badArguments
+  }
+  return code
+}

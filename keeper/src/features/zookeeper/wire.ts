@@ -1,0 +1,258 @@
+/** ZooKeeper's encoding, Jute: big-endian integers; strings, buffers and lists behind their length, which is −1 for null. */
+
+import type { Acl, Znode } from '../../store/tree/types.js'
+
+/** Types of requests. */
+export const Op = {
+  create: 1,
+  delete: 2,
+  exists: 3,
+  getData: 4,
+  setData: 5,
+  getAcl: 6,
+  setAcl: 7,
+  getChildren: 8,
+  sync: 9,
+  ping: 11,
+  getChildren2: 12,
+  check: 13,
+  multi: 14,
+  create2: 15,
+  checkWatches: 17,
+  removeWatches: 18,
+  createContainer: 19,
+  createTtl: 21,
+  auth: 100,
+  setWatches: 101,
+  getEphemerals: 103,
+  getAllChildrenNumber: 104,
+  setWatches2: 105,
+  addWatch: 106,
+  whoAmI: 107,
+  closeSession: -11,
+} as const
+
+const EMPTY = Buffer.alloc(0)
+const HIGH = 2 ** 32
+const SYNC_CONNECTED = 3
+
+/** The bytes are not what the protocol has in this place. */
+export class Malformed extends Error {}
+
+/** Collects the bytes of a socket and cuts them into frames. */
+export class Frames {
+  #head: Buffer = EMPTY
+  #at = 0
+  /** Joined with the head only when a frame is whole, so that a large frame is copied once. */
+  #tail: Buffer[] = []
+  #bytes = 0
+
+  /** Bytes that wait. */
+  get bytes(): number {
+    return this.#bytes
+  }
+
+  push(chunk: Buffer): void {
+    if (this.#bytes === 0) this.#head = chunk
+    else this.#tail.push(chunk)
+    this.#bytes += chunk.length
+  }
+
+  /** The integer at an offset of the waiting bytes, once it has come. */
+  peekInt(offset: number): number | undefined {
+    return this.#gather(offset + 4) ? this.#head.readInt32BE(this.#at + offset) : undefined
+  }
+
+  /** Has a whole frame come? Throws Malformed unless its length is from `least` to below `below`. */
+  hasFrame(least: number, below: number): boolean {
+    const length = this.peekInt(0)
+    if (length === undefined) return false
+    if (length < least || length >= below)
+      throw new Malformed(`a frame of ${length} bytes; it must have ${least} to ${below - 1}`)
+    return this.#gather(4 + length)
+  }
+
+  /** The frame that `hasFrame` found. */
+  take(): JuteReader {
+    const size = 4 + this.#head.readInt32BE(this.#at)
+    const frame = new JuteReader(this.#head, this.#at + 4, this.#at + size)
+    this.#at += size
+    this.#bytes -= size
+    if (this.#bytes === 0) {
+      this.#head = EMPTY
+      this.#at = 0
+    }
+    return frame
+  }
+
+  #gather(count: number): boolean {
+    if (this.#bytes < count) return false
+    if (this.#head.length - this.#at >= count) return true
+    this.#head = Buffer.concat([this.#head.subarray(this.#at), ...this.#tail])
+    this.#at = 0
+    this.#tail = []
+    return true
+  }
+}
+
+/** Reads one frame. Throws Malformed past its end. */
+export class JuteReader {
+  readonly #bytes: Buffer
+  readonly #end: number
+  #at: number
+
+  constructor(bytes: Buffer, at: number, end: number) {
+    this.#bytes = bytes
+    this.#at = at
+    this.#end = end
+  }
+
+  get remaining(): number {
+    return this.#end - this.#at
+  }
+
+  int(): number {
+    return this.#bytes.readInt32BE(this.#take(4))
+  }
+
+  /** Rounded above 2^53. */
+  long(): number {
+    return this.int() * HIGH + (this.int() >>> 0)
+  }
+
+  id(): bigint {
+    return this.#bytes.readBigInt64BE(this.#take(8))
+  }
+
+  boolean(): boolean {
+    return this.#bytes[this.#take(1)] !== 0
+  }
+
+  /** A view, not a copy. */
+  buffer(): Buffer | null {
+    const length = this.int()
+    return length === -1 ? null : this.#bytes.subarray(this.#take(length), this.#at)
+  }
+
+  /** Null is read as empty. */
+  text(): string {
+    const length = this.int()
+    return length === -1 ? '' : this.#bytes.toString('utf8', this.#take(length), this.#at)
+  }
+
+  /** Null is read as empty. */
+  list<T>(read: () => T): T[] {
+    const items: T[] = []
+    for (let left = this.int(); left > 0; left--) items.push(read())
+    return items
+  }
+
+  acl(): Acl {
+    return this.list(() => ({ permissions: this.int(), scheme: this.text(), id: this.text() }))
+  }
+
+  #take(count: number): number {
+    if (count < 0 || count > this.remaining) throw new Malformed(`a field of ${count} bytes in ${this.remaining}`)
+    this.#at += count
+    return this.#at - count
+  }
+}
+
+/** Writes frames one behind the other, each between `begin` and `end`. */
+export class JuteWriter {
+  #bytes: Buffer = EMPTY
+  #length = 0
+  #frame = 0
+
+  get length(): number {
+    return this.#length
+  }
+
+  begin(): this {
+    this.#frame = this.#length
+    return this.int(0)
+  }
+
+  end(): this {
+    this.#bytes.writeInt32BE(this.#length - this.#frame - 4, this.#frame)
+    return this
+  }
+
+  /** Begins the answer to a request. */
+  reply(xid: number, zxid: number, code: number): this {
+    return this.begin().int(xid).long(zxid).int(code)
+  }
+
+  int(value: number): this {
+    this.#reserve(4)
+    this.#length = this.#bytes.writeInt32BE(value | 0, this.#length)
+    return this
+  }
+
+  long(value: number): this {
+    return this.int(Math.floor(value / HIGH)).int(value)
+  }
+
+  id(value: bigint): this {
+    this.#reserve(8)
+    this.#length = this.#bytes.writeBigInt64BE(value, this.#length)
+    return this
+  }
+
+  boolean(value: boolean): this {
+    this.#reserve(1)
+    this.#bytes[this.#length++] = value ? 1 : 0
+    return this
+  }
+
+  raw(value: Uint8Array): this {
+    this.#reserve(value.length)
+    this.#bytes.set(value, this.#length)
+    this.#length += value.length
+    return this
+  }
+
+  buffer(value: Uint8Array | null): this {
+    return value ? this.int(value.length).raw(value) : this.int(-1)
+  }
+
+  text(value: string): this {
+    return this.buffer(Buffer.from(value))
+  }
+
+  list<T>(items: readonly T[], write: (item: T) => void): this {
+    this.int(items.length)
+    for (const item of items) write(item)
+    return this
+  }
+
+  acl(acl: Acl): this {
+    return this.list(acl, ({ permissions, scheme, id }) => this.int(permissions).text(scheme).text(id))
+  }
+
+  stat(node: Znode): this {
+    const cversion = 2 * node.creates - node.children
+    this.long(node.czxid).long(node.mzxid).long(node.ctime).long(node.mtime)
+    this.int(node.version).int(cversion).int(node.aversion).id(node.owner)
+    return this.int(Math.max(0, node.dataLength)).int(node.children).long(node.pzxid)
+  }
+
+  /** Hands over all that was written. */
+  take(): Buffer {
+    const written = this.#bytes.subarray(0, this.#length)
+    this.#bytes = EMPTY
+    this.#length = 0
+    return written
+  }
+
+  #reserve(count: number): void {
+    if (this.#length + count <= this.#bytes.length) return
+    const grown = Buffer.allocUnsafe(3 * this.#length + count + 128)
+    grown.set(this.#bytes)
+    this.#bytes = grown
+  }
+}
+
+/** The notification of a watch. */
+export const eventFrame = (type: number, path: string): Buffer =>
+  new JuteWriter().reply(-1, -1, 0).int(type).int(SYNC_CONNECTED).text(path).end().take()

@@ -1,0 +1,122 @@
+/** Requests that go through the log: from their bytes to operations of the store, and from outcomes to answers. */
+
+import { Code, type Lifetime, type RequestOutcome, type TreeOperation, type Written } from '../../store/tree/types.js'
+import type { Credentials } from './credentials.js'
+import { builtInPaths, isValidPath } from './paths.js'
+import { type JuteReader, type JuteWriter, Malformed, Op } from './wire.js'
+
+export interface WriteRequest {
+  readonly xid: number
+  readonly isMulti: boolean
+  /** The request type of each operation. */
+  readonly types: readonly number[]
+  readonly operations: readonly TreeOperation[]
+}
+
+const creates: readonly number[] = [Op.create, Op.create2, Op.createContainer, Op.createTtl]
+const inMulti: readonly number[] = [...creates, Op.delete, Op.setData, Op.check]
+export const writeTypes: ReadonlySet<number | undefined> = new Set([...inMulti, Op.setAcl, Op.multi])
+
+/** By the flags of a create. */
+const modes: readonly (readonly [Lifetime, sequential: boolean])[] = [
+  ['persistent', false],
+  ['ephemeral', false],
+  ['persistent', true],
+  ['ephemeral', true],
+  ['container', false],
+  ['ttl', false],
+  ['ttl', true],
+]
+
+const TTL_MS_MAX = 2 ** 40 - 1
+
+const refused = (code: number): TreeOperation => ({ kind: 'refused', code })
+
+/** Reads a frame of one of the `writeTypes`. What is wrong with it becomes an operation that is `refused`. */
+export function readWrite(from: JuteReader, client: Credentials): WriteRequest {
+  const xid = from.int()
+  const type = from.int()
+  try {
+    if (type === Op.multi) return readMulti(xid, from, client)
+    return { xid, isMulti: false, types: [type], operations: [readPermitted(type, from, client)] }
+  } catch (thrown) {
+    if (!(thrown instanceof Malformed)) throw thrown
+    return { xid, isMulti: false, types: [type], operations: [refused(Code.marshalling)] }
+  }
+}
+
+function readMulti(xid: number, from: JuteReader, client: Credentials): WriteRequest {
+  const types: number[] = []
+  const operations: TreeOperation[] = []
+  for (;;) {
+    const [type, isDone] = [from.int(), from.boolean(), from.int()]
+    if (isDone) return { xid, isMulti: true, types, operations }
+    if (!inMulti.includes(type)) throw new Malformed(`type ${type} in a multi`)
+    types.push(type)
+    operations.push(readPermitted(type, from, client))
+  }
+}
+
+function readPermitted(type: number, from: JuteReader, client: Credentials): TreeOperation {
+  const path = from.text()
+  const operation = creates.includes(type) ? readCreate(type, path, from, client) : readChange(type, path, from, client)
+  if (!path.startsWith('/') || path.includes('\0')) return refused(Code.badArguments)
+  return client.may(type === Op.check ? 'read' : 'write', path) ? operation : refused(Code.noAuth)
+}
+
+function readCreate(type: number, path: string, from: JuteReader, client: Credentials): TreeOperation {
+  const data = from.buffer()
+  const acl = client.resolve(from.acl())
+  const mode = modes[from.int()]
+  const ttlMs = type === Op.createTtl ? from.long() : -1
+  if (!mode) return refused(Code.badArguments)
+  const [lifetime, sequential] = mode
+  if (lifetime === 'ttl' ? ttlMs <= 0 || ttlMs > TTL_MS_MAX : ttlMs >= 0) return refused(Code.badArguments)
+  if (!acl) return refused(Code.invalidAcl)
+  const badPath = !isValidPath(sequential ? `${path}0000000000` : path)
+  return { kind: 'create', path, data, acl, lifetime, ttlMs: Math.max(0, ttlMs), sequential, badPath }
+}
+
+function readChange(type: number, path: string, from: JuteReader, client: Credentials): TreeOperation {
+  const data = type === Op.setData ? from.buffer() : null
+  const acl = type === Op.setAcl ? client.resolve(from.acl()) : undefined
+  const version = from.int()
+  if (type === Op.delete)
+    return builtInPaths.includes(path) ? refused(Code.badArguments) : { kind: 'delete', path, version }
+  if (!isValidPath(path)) return refused(Code.badArguments)
+  if (type === Op.setData) return { kind: 'setData', path, version, data }
+  if (type === Op.check) return { kind: 'check', path, version }
+  return acl ? { kind: 'setAcl', path, version, acl } : refused(Code.invalidAcl)
+}
+
+/** The code of a request that needs no log: it is empty, or refused from its first operation on. */
+export function knownCode({ operations: [first] }: WriteRequest): number | undefined {
+  if (!first) return Code.ok
+  return first.kind === 'refused' ? first.code : undefined
+}
+
+export function writeAnswer(to: JuteWriter, { xid, isMulti, types }: WriteRequest, outcome: RequestOutcome): void {
+  // The results of a multi say how it failed, its header does not.
+  to.reply(xid, outcome.zxid, isMulti ? Code.ok : outcome.code)
+  if (isMulti) writeMulti(to, types, outcome)
+  else if (outcome.code === Code.ok) writeResult(to, types[0] as number, outcome.written[0] as Written)
+  to.end()
+}
+
+function writeMulti(to: JuteWriter, types: readonly number[], { code, written }: RequestOutcome): void {
+  for (const [at, type] of types.entries()) {
+    if (code === Code.ok) {
+      const resultType = type === Op.createContainer || type === Op.createTtl ? Op.create2 : type
+      writeResult(to.int(resultType).boolean(false).int(Code.ok), type, written[at] as Written)
+    } else {
+      const own = at < written.length ? Code.ok : at === written.length ? code : Code.runtimeInconsistency
+      to.int(-1).boolean(false).int(own).int(own)
+    }
+  }
+  to.int(-1).boolean(true).int(-1)
+}
+
+function writeResult(to: JuteWriter, type: number, { path, node }: Written): void {
+  if (creates.includes(type)) to.text(path)
+  if (type !== Op.create && type !== Op.delete && type !== Op.check) to.stat(node)
+}
