@@ -27,6 +27,7 @@ import { telemetryFeature } from './features/telemetry/feature.js'
 import { timelineFeature } from './features/timeline/feature.js'
 import type { ProcessRefusal } from './features/timeline/refusals.js'
 import { surplusEvents } from './features/timeline/timeline.js'
+import { zooKeeperFeature } from './features/zookeeper/feature.js'
 import { certificateReadings, readings } from './http/keeper-metrics.js'
 import { type HttpSources, listenHttp } from './http/listener.js'
 import { createRegistry } from './http/metrics.js'
@@ -83,6 +84,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const shown = [tls, peerTls].filter((one) => one !== undefined)
   const { listenClient, listenPeer, listenHttp: listenWeb, insecure = false } = options
   for (const address of [listenClient, listenWeb]) requireSecure(address, { tls: tls !== undefined, insecure })
+  if (options.zookeeper) requireSecure(options.zookeeper.listen, { tls: tls !== undefined, insecure })
   requireSecure(listenPeer, { tls: peerTls !== undefined, insecure })
   const waiting = new WaitingFor(logger, options.onWaiting)
   // Monitoring is answered from the start, also while a new cluster waits for its other members.
@@ -146,9 +148,12 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   })
   const clients: string[] = []
   const localCalls = new LocalCalls()
+  const streams = () => hub.stats().streams
+  const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams })
   const features: readonly Feature[] = [
     config,
     kvFeature(platform),
+    zooKeeper,
     secretsFeature(platform, {
       ...(options.sealingKeys && { keys: options.sealingKeys }),
       requireOpenable: () => agreement.requireOpenable(),
@@ -205,6 +210,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     parts.onClose(() => feature.stop?.())
     feature.start?.()
   }
+  const zookeeper = await zooKeeper.listen()
   // First of all: the other members go on while this one leaves.
   parts.onClose(() => member.handOver())
   return {
@@ -214,6 +220,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
       client: hostPortOf(listenClient.host, api.port),
       peer: place.peerAddress || hostPortOf(listenPeer.host, listenPeer.port),
       http: hostPortOf(listenWeb.host, http.port),
+      ...(zookeeper !== undefined && { zookeeper }),
     },
     member,
     ledger: (name) => config.ledger(name === undefined ? {} : { name }),

@@ -6,6 +6,7 @@ import type { KeeperError } from './base/errors.js'
 import type { Logger } from './base/logger.js'
 import type { SealingKeys } from './base/sealing.js'
 import type { Published, SourceOutcome } from './features/config/types.js'
+import type { ZooKeeperOptions } from './features/zookeeper/types.js'
 import type { Member } from './node/types.js'
 import type { LedgerEntry } from './session/types.js'
 
@@ -35,6 +36,8 @@ export interface KeeperOptions {
   readonly listenPeer: HostPort
   readonly listenClient: HostPort
   readonly listenHttp: HostPort
+  /** Serves ZooKeeper's clients, too. */
+  readonly zookeeper?: ZooKeeperOptions | undefined
   /** Where processes and the other members reach this one, if that is not where it listens. */
   readonly advertiseClient?: string
   readonly advertisePeer?: string
@@ -64,7 +67,12 @@ export interface RunningKeeper {
   readonly name: string
   readonly configDir?: string
   /** Where it listens, `host:port`. */
-  readonly addresses: { readonly client: string; readonly peer: string; readonly http: string }
+  readonly addresses: {
+    readonly client: string
+    readonly peer: string
+    readonly http: string
+    readonly zookeeper?: string
+  }
   readonly member: Member
   ledger(name?: string): readonly LedgerEntry[]
   onLedgerChange(listener: () => void): () => void

@@ -27,5 +27,6 @@ export const services = {
   kv: service('keeper.v1.Kv'),
   telemetry: service('keeper.v1.Telemetry'),
   operations: service('keeper.v1.Operations'),
+  zookeeper: service('keeper.v1.ZooKeeper'),
   health: service('grpc.health.v1.Health'),
 } as const

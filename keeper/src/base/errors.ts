@@ -275,6 +275,11 @@ export const errorKinds = {
     'failedPrecondition',
     'Something is there already and is not overwritten: choose a new name, or move it away.',
   ),
+  E_TREE_EXISTS: kind(
+    'failedPrecondition',
+    'An import overwrites no ZooKeeper nodes: stop the clients that use them in Keeper, and give `--replace`.',
+    { exit: 'conflict' },
+  ),
   E_BAD_SNAPSHOT: kind('dataLoss', 'The snapshot file is damaged or none: fetch it again, or take an older one.'),
   E_DATA_LOCKED: kind('failedPrecondition', 'Another process uses the data folder: stop it first.'),
   E_HALTED: kind('internal', 'The member met a command it cannot apply and stopped: upgrade it.'),

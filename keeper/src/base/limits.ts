@@ -4,6 +4,7 @@ import { fileLimits } from './limits/files.js'
 import { rolloutLimits } from './limits/rollouts.js'
 import { storeLimits } from './limits/store.js'
 import { telemetryLimits } from './limits/telemetry.js'
+import { zookeeperLimits } from './limits/zookeeper.js'
 
 /**
  * Every queue, size, rate and time that bounds what others can make a keeper do. Bytes, counts and milliseconds, as the
@@ -16,4 +17,5 @@ export const limits = {
   ...clientLimits,
   ...rolloutLimits,
   ...telemetryLimits,
+  ...zookeeperLimits,
 } as const

@@ -96,6 +96,7 @@ import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1
 import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Output as _keeper_v1_OperationResult__Output } from './keeper/v1/OperationResult.js';
 import type { ParkedSet as _keeper_v1_ParkedSet, ParkedSet__Output as _keeper_v1_ParkedSet__Output } from './keeper/v1/ParkedSet.js';
 import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from './keeper/v1/PathChange.js';
+import type { PauseRolloutRequest as _keeper_v1_PauseRolloutRequest, PauseRolloutRequest__Output as _keeper_v1_PauseRolloutRequest__Output } from './keeper/v1/PauseRolloutRequest.js';
 import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output } from './keeper/v1/Peer.js';
 import type { PendingRequest as _keeper_v1_PendingRequest, PendingRequest__Output as _keeper_v1_PendingRequest__Output } from './keeper/v1/PendingRequest.js';
 import type { PendingResponse as _keeper_v1_PendingResponse, PendingResponse__Output as _keeper_v1_PendingResponse__Output } from './keeper/v1/PendingResponse.js';
@@ -107,6 +108,8 @@ import type { PlanSummary as _keeper_v1_PlanSummary, PlanSummary__Output as _kee
 import type { PlannedConfig as _keeper_v1_PlannedConfig, PlannedConfig__Output as _keeper_v1_PlannedConfig__Output } from './keeper/v1/PlannedConfig.js';
 import type { PlannedName as _keeper_v1_PlannedName, PlannedName__Output as _keeper_v1_PlannedName__Output } from './keeper/v1/PlannedName.js';
 import type { PlannedOutcome as _keeper_v1_PlannedOutcome, PlannedOutcome__Output as _keeper_v1_PlannedOutcome__Output } from './keeper/v1/PlannedOutcome.js';
+import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from './keeper/v1/PlannedRollout.js';
+import type { PlannedStep as _keeper_v1_PlannedStep, PlannedStep__Output as _keeper_v1_PlannedStep__Output } from './keeper/v1/PlannedStep.js';
 import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Presence__Output } from './keeper/v1/Presence.js';
 import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Output as _keeper_v1_ProcessIdentity__Output } from './keeper/v1/ProcessIdentity.js';
 import type { PromoteMemberRequest as _keeper_v1_PromoteMemberRequest, PromoteMemberRequest__Output as _keeper_v1_PromoteMemberRequest__Output } from './keeper/v1/PromoteMemberRequest.js';
@@ -127,6 +130,10 @@ import type { RequestBatch as _keeper_v1_RequestBatch, RequestBatch__Output as _
 import type { Result as _keeper_v1_Result, Result__Output as _keeper_v1_Result__Output } from './keeper/v1/Result.js';
 import type { ResultBatch as _keeper_v1_ResultBatch, ResultBatch__Output as _keeper_v1_ResultBatch__Output } from './keeper/v1/ResultBatch.js';
 import type { RollbackRequest as _keeper_v1_RollbackRequest, RollbackRequest__Output as _keeper_v1_RollbackRequest__Output } from './keeper/v1/RollbackRequest.js';
+import type { RolloutList as _keeper_v1_RolloutList, RolloutList__Output as _keeper_v1_RolloutList__Output } from './keeper/v1/RolloutList.js';
+import type { RolloutView as _keeper_v1_RolloutView, RolloutView__Output as _keeper_v1_RolloutView__Output } from './keeper/v1/RolloutView.js';
+import type { RolloutsClient as _keeper_v1_RolloutsClient, RolloutsDefinition as _keeper_v1_RolloutsDefinition } from './keeper/v1/Rollouts.js';
+import type { RolloutsRequest as _keeper_v1_RolloutsRequest, RolloutsRequest__Output as _keeper_v1_RolloutsRequest__Output } from './keeper/v1/RolloutsRequest.js';
 import type { Sample as _keeper_v1_Sample, Sample__Output as _keeper_v1_Sample__Output } from './keeper/v1/Sample.js';
 import type { SaveSnapshotRequest as _keeper_v1_SaveSnapshotRequest, SaveSnapshotRequest__Output as _keeper_v1_SaveSnapshotRequest__Output } from './keeper/v1/SaveSnapshotRequest.js';
 import type { ServerFrame as _keeper_v1_ServerFrame, ServerFrame__Output as _keeper_v1_ServerFrame__Output } from './keeper/v1/ServerFrame.js';
@@ -148,7 +155,9 @@ import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _kee
 import type { TypeChange as _keeper_v1_TypeChange, TypeChange__Output as _keeper_v1_TypeChange__Output } from './keeper/v1/TypeChange.js';
 import type { UndoRequest as _keeper_v1_UndoRequest, UndoRequest__Output as _keeper_v1_UndoRequest__Output } from './keeper/v1/UndoRequest.js';
 import type { VerdictRequest as _keeper_v1_VerdictRequest, VerdictRequest__Output as _keeper_v1_VerdictRequest__Output } from './keeper/v1/VerdictRequest.js';
+import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
+import type { ZooKeeperStatus as _keeper_v1_ZooKeeperStatus, ZooKeeperStatus__Output as _keeper_v1_ZooKeeperStatus__Output } from './keeper/v1/ZooKeeperStatus.js';
 
 type SubtypeConstructor<Constructor extends new (...args: any) => any, Subtype> = {
   new(...args: ConstructorParameters<Constructor>): Subtype;
@@ -254,6 +263,7 @@ export interface ProtoGrpcType {
       OperationResult: MessageTypeDefinition<_keeper_v1_OperationResult, _keeper_v1_OperationResult__Output>
       ParkedSet: MessageTypeDefinition<_keeper_v1_ParkedSet, _keeper_v1_ParkedSet__Output>
       PathChange: MessageTypeDefinition<_keeper_v1_PathChange, _keeper_v1_PathChange__Output>
+      PauseRolloutRequest: MessageTypeDefinition<_keeper_v1_PauseRolloutRequest, _keeper_v1_PauseRolloutRequest__Output>
       Peer: MessageTypeDefinition<_keeper_v1_Peer, _keeper_v1_Peer__Output>
       PendingRequest: MessageTypeDefinition<_keeper_v1_PendingRequest, _keeper_v1_PendingRequest__Output>
       PendingResponse: MessageTypeDefinition<_keeper_v1_PendingResponse, _keeper_v1_PendingResponse__Output>
@@ -265,6 +275,8 @@ export interface ProtoGrpcType {
       PlannedConfig: MessageTypeDefinition<_keeper_v1_PlannedConfig, _keeper_v1_PlannedConfig__Output>
       PlannedName: MessageTypeDefinition<_keeper_v1_PlannedName, _keeper_v1_PlannedName__Output>
       PlannedOutcome: MessageTypeDefinition<_keeper_v1_PlannedOutcome, _keeper_v1_PlannedOutcome__Output>
+      PlannedRollout: MessageTypeDefinition<_keeper_v1_PlannedRollout, _keeper_v1_PlannedRollout__Output>
+      PlannedStep: MessageTypeDefinition<_keeper_v1_PlannedStep, _keeper_v1_PlannedStep__Output>
       Presence: MessageTypeDefinition<_keeper_v1_Presence, _keeper_v1_Presence__Output>
       ProcessIdentity: MessageTypeDefinition<_keeper_v1_ProcessIdentity, _keeper_v1_ProcessIdentity__Output>
       PromoteMemberRequest: MessageTypeDefinition<_keeper_v1_PromoteMemberRequest, _keeper_v1_PromoteMemberRequest__Output>
@@ -285,6 +297,10 @@ export interface ProtoGrpcType {
       Result: MessageTypeDefinition<_keeper_v1_Result, _keeper_v1_Result__Output>
       ResultBatch: MessageTypeDefinition<_keeper_v1_ResultBatch, _keeper_v1_ResultBatch__Output>
       RollbackRequest: MessageTypeDefinition<_keeper_v1_RollbackRequest, _keeper_v1_RollbackRequest__Output>
+      RolloutList: MessageTypeDefinition<_keeper_v1_RolloutList, _keeper_v1_RolloutList__Output>
+      RolloutView: MessageTypeDefinition<_keeper_v1_RolloutView, _keeper_v1_RolloutView__Output>
+      Rollouts: SubtypeConstructor<typeof grpc.Client, _keeper_v1_RolloutsClient> & { service: _keeper_v1_RolloutsDefinition }
+      RolloutsRequest: MessageTypeDefinition<_keeper_v1_RolloutsRequest, _keeper_v1_RolloutsRequest__Output>
       Sample: MessageTypeDefinition<_keeper_v1_Sample, _keeper_v1_Sample__Output>
       SaveSnapshotRequest: MessageTypeDefinition<_keeper_v1_SaveSnapshotRequest, _keeper_v1_SaveSnapshotRequest__Output>
       ServerFrame: MessageTypeDefinition<_keeper_v1_ServerFrame, _keeper_v1_ServerFrame__Output>
@@ -306,7 +322,9 @@ export interface ProtoGrpcType {
       TypeChange: MessageTypeDefinition<_keeper_v1_TypeChange, _keeper_v1_TypeChange__Output>
       UndoRequest: MessageTypeDefinition<_keeper_v1_UndoRequest, _keeper_v1_UndoRequest__Output>
       VerdictRequest: MessageTypeDefinition<_keeper_v1_VerdictRequest, _keeper_v1_VerdictRequest__Output>
+      WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>
+      ZooKeeperStatus: MessageTypeDefinition<_keeper_v1_ZooKeeperStatus, _keeper_v1_ZooKeeperStatus__Output>
     }
   }
 }

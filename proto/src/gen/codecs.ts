@@ -1202,6 +1202,10 @@ function readLeave(reader: WireReader, end: number): Leave__Output {
 }
 
 function writeLife(writer: WireWriter, message: Life): void {
+  if (message.errors) {
+    writer.varint(message.errors >>> 0)
+    writer.varint(240)
+  }
   if (message.sameCommands) {
     writer.byte(1)
     writer.byte(56)
@@ -1243,6 +1247,7 @@ function readLife(reader: WireReader, end: number): Life__Output {
   let needsSlot = false
   const commands: Mutable<Life__Output['commands']> = []
   let sameCommands = false
+  let errors = 0
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1253,11 +1258,12 @@ function readLife(reader: WireReader, end: number): Life__Output {
       case 40: needsSlot = reader.boolean(); break
       case 50: commands.push(readCommandInfo(reader, reader.inner(end))); break
       case 56: sameCommands = reader.boolean(); break
+      case 240: errors = reader.varint(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { state, epoch, load, reason, needsSlot, commands, sameCommands } as Life__Output
+  return { state, epoch, load, reason, needsSlot, commands, sameCommands, errors } as Life__Output
 }
 
 function writeOperation(writer: WireWriter, message: Operation): void {

@@ -1207,6 +1207,10 @@ export const descriptor: object = {
         "sameCommands": {
          "type": "bool",
          "id": 7
+        },
+        "errors": {
+         "type": "uint32",
+         "id": 30
         }
        }
       },
@@ -1762,6 +1766,11 @@ export const descriptor: object = {
         "parked": {
          "type": "ParkedSet",
          "id": 21
+        },
+        "rollouts": {
+         "rule": "repeated",
+         "type": "PlannedRollout",
+         "id": 45
         }
        }
       },
@@ -2422,6 +2431,30 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 54
+        },
+        "zookeeper": {
+         "type": "ZooKeeperStatus",
+         "id": 55
+        }
+       }
+      },
+      "ZooKeeperStatus": {
+       "fields": {
+        "sessions": {
+         "type": "uint32",
+         "id": 1
+        },
+        "nodes": {
+         "type": "uint64",
+         "id": 2
+        },
+        "bytes": {
+         "type": "uint64",
+         "id": 3
+        },
+        "zxid": {
+         "type": "uint64",
+         "id": 4
         }
        }
       },
@@ -2815,6 +2848,225 @@ export const descriptor: object = {
         }
        }
       },
+      "Rollouts": {
+       "methods": {
+        "List": {
+         "requestType": "RolloutsRequest",
+         "responseType": "RolloutList"
+        },
+        "Watch": {
+         "requestType": "RolloutsRequest",
+         "responseType": "RolloutList",
+         "responseStream": true
+        },
+        "Pause": {
+         "requestType": "PauseRolloutRequest",
+         "responseType": "RolloutList"
+        }
+       }
+      },
+      "RolloutsRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "PauseRolloutRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        },
+        "paused": {
+         "type": "bool",
+         "id": 3
+        },
+        "author": {
+         "type": "string",
+         "id": 4
+        },
+        "reason": {
+         "type": "string",
+         "id": 5
+        }
+       }
+      },
+      "RolloutList": {
+       "fields": {
+        "rollouts": {
+         "rule": "repeated",
+         "type": "RolloutView",
+         "id": 1
+        }
+       }
+      },
+      "RolloutView": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 2
+        },
+        "changeSet": {
+         "type": "string",
+         "id": 3
+        },
+        "author": {
+         "type": "string",
+         "id": 4
+        },
+        "reason": {
+         "type": "string",
+         "id": 5
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 6
+        },
+        "state": {
+         "type": "string",
+         "id": 7
+        },
+        "stateBy": {
+         "type": "string",
+         "id": 8
+        },
+        "stateReason": {
+         "type": "string",
+         "id": 9
+        },
+        "stateMs": {
+         "type": "uint64",
+         "id": 10
+        },
+        "step": {
+         "type": "uint32",
+         "id": 11
+        },
+        "steps": {
+         "type": "uint32",
+         "id": 12
+        },
+        "have": {
+         "type": "uint32",
+         "id": 13
+        },
+        "processes": {
+         "type": "uint32",
+         "id": 14
+        },
+        "goodMs": {
+         "type": "uint32",
+         "id": 15
+        },
+        "watchMs": {
+         "type": "uint32",
+         "id": 16
+        },
+        "waitsFor": {
+         "type": "string",
+         "id": 17
+        },
+        "braked": {
+         "type": "bool",
+         "id": 18
+        },
+        "exits": {
+         "type": "uint32",
+         "id": 19
+        },
+        "errors": {
+         "type": "double",
+         "id": 20
+        },
+        "errorsOfOthers": {
+         "type": "double",
+         "id": 21
+        },
+        "silent": {
+         "type": "uint32",
+         "id": 22
+        },
+        "names": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 23
+        },
+        "waiting": {
+         "rule": "repeated",
+         "type": "WaitingChangeSet",
+         "id": 24
+        }
+       }
+      },
+      "WaitingChangeSet": {
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "names": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        },
+        "author": {
+         "type": "string",
+         "id": 3
+        }
+       }
+      },
+      "PlannedRollout": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "steps": {
+         "rule": "repeated",
+         "type": "PlannedStep",
+         "id": 2
+        },
+        "watchMs": {
+         "type": "uint32",
+         "id": 3
+        },
+        "restarts": {
+         "type": "uint32",
+         "id": 4
+        },
+        "restartsAtOnce": {
+         "type": "uint32",
+         "id": 5
+        },
+        "estimateMs": {
+         "type": "uint64",
+         "id": 6
+        }
+       }
+      },
+      "PlannedStep": {
+       "fields": {
+        "instances": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
       "Changes": {
        "methods": {
         "Plan": {
@@ -3090,6 +3342,11 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "PlanGuard",
          "id": 13
+        },
+        "rollouts": {
+         "rule": "repeated",
+         "type": "PlannedRollout",
+         "id": 45
         }
        }
       },
@@ -4535,6 +4792,10 @@ export const descriptor: object = {
          "requestType": "UsageRequest",
          "responseType": "UsageResponse"
         },
+        "Series": {
+         "requestType": "SeriesRequest",
+         "responseType": "SeriesResponse"
+        },
         "Revisions": {
          "requestType": "RevisionsRequest",
          "responseType": "RevisionsResponse"
@@ -4543,6 +4804,14 @@ export const descriptor: object = {
          "requestType": "ProfileRequest",
          "responseType": "ProfileResponse",
          "responseStream": true
+        },
+        "KeptProfiles": {
+         "requestType": "KeptProfilesRequest",
+         "responseType": "KeptProfilesResponse"
+        },
+        "KeptProfile": {
+         "requestType": "KeptProfileRequest",
+         "responseType": "KeptProfileResponse"
         },
         "SetProfiling": {
          "requestType": "SetProfilingRequest",
@@ -4573,6 +4842,75 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 2
+        },
+        "profilingOff": {
+         "type": "ProfilingOff",
+         "id": 3
+        }
+       }
+      },
+      "ProfilingOff": {
+       "fields": {
+        "author": {
+         "type": "string",
+         "id": 1
+        },
+        "reason": {
+         "type": "string",
+         "id": 2
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 3
+        }
+       }
+      },
+      "SeriesRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "instance": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "SeriesResponse": {
+       "fields": {
+        "points": {
+         "rule": "repeated",
+         "type": "SeriesPoint",
+         "id": 1
+        },
+        "metric": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "SeriesPoint": {
+       "fields": {
+        "wallMs": {
+         "type": "uint64",
+         "id": 1
+        },
+        "cpu": {
+         "type": "uint32",
+         "id": 2
+        },
+        "rssBytes": {
+         "type": "uint64",
+         "id": 3
+        },
+        "lagUs": {
+         "type": "uint32",
+         "id": 4
+        },
+        "metric": {
+         "type": "double",
+         "id": 5
         }
        }
       },
@@ -4680,6 +5018,11 @@ export const descriptor: object = {
         "metricsJson": {
          "type": "string",
          "id": 8
+        },
+        "histograms": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 9
         }
        }
       },
@@ -4700,6 +5043,14 @@ export const descriptor: object = {
         "beforeRevision": {
          "type": "uint64",
          "id": 4
+        },
+        "heap": {
+         "type": "bool",
+         "id": 5
+        },
+        "allowLongPause": {
+         "type": "bool",
+         "id": 6
         }
        }
       },
@@ -4734,6 +5085,92 @@ export const descriptor: object = {
         "error": {
          "type": "string",
          "id": 3
+        },
+        "id": {
+         "type": "string",
+         "id": 4
+        },
+        "longPause": {
+         "type": "bool",
+         "id": 5
+        }
+       }
+      },
+      "KeptProfilesRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "KeptProfilesResponse": {
+       "fields": {
+        "profiles": {
+         "rule": "repeated",
+         "type": "KeptProfileView",
+         "id": 1
+        },
+        "offBy": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "KeptProfileView": {
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "instance": {
+         "type": "string",
+         "id": 2
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 3
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 4
+        }
+       }
+      },
+      "KeptProfileRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "id": {
+         "type": "string",
+         "id": 2
+        },
+        "beforeRevision": {
+         "type": "uint64",
+         "id": 3
+        }
+       }
+      },
+      "KeptProfileResponse": {
+       "fields": {
+        "info": {
+         "type": "KeptProfileView",
+         "id": 1
+        },
+        "profile": {
+         "type": "bytes",
+         "id": 2
+        },
+        "before": {
+         "rule": "repeated",
+         "type": "ProcessProfile",
+         "id": 3
         }
        }
       },
@@ -4762,6 +5199,132 @@ export const descriptor: object = {
         "revision": {
          "type": "uint64",
          "id": 1
+        }
+       }
+      },
+      "ZooKeeper": {
+       "methods": {
+        "PrepareImport": {
+         "requestType": "PrepareImportRequest",
+         "responseType": "PrepareImportResponse"
+        },
+        "Import": {
+         "requestType": "ImportNodesRequest",
+         "responseType": "ImportNodesResponse"
+        }
+       }
+      },
+      "PrepareImportRequest": {
+       "fields": {
+        "root": {
+         "type": "string",
+         "id": 1
+        },
+        "replace": {
+         "type": "bool",
+         "id": 2
+        }
+       }
+      },
+      "PrepareImportResponse": {
+       "fields": {
+        "ready": {
+         "type": "bool",
+         "id": 1
+        }
+       }
+      },
+      "ImportNodesRequest": {
+       "fields": {
+        "root": {
+         "type": "string",
+         "id": 1
+        },
+        "zxid": {
+         "type": "uint64",
+         "id": 2
+        },
+        "nodes": {
+         "rule": "repeated",
+         "type": "ImportedNode",
+         "id": 3
+        }
+       }
+      },
+      "ImportNodesResponse": {
+       "fields": {
+        "zxid": {
+         "type": "uint64",
+         "id": 1
+        }
+       }
+      },
+      "ImportedNode": {
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        },
+        "data": {
+         "type": "bytes",
+         "id": 2
+        },
+        "nullData": {
+         "type": "bool",
+         "id": 3
+        },
+        "acl": {
+         "rule": "repeated",
+         "type": "NodeAclEntry",
+         "id": 4
+        },
+        "czxid": {
+         "type": "uint64",
+         "id": 5
+        },
+        "mzxid": {
+         "type": "uint64",
+         "id": 6
+        },
+        "pzxid": {
+         "type": "uint64",
+         "id": 7
+        },
+        "ctime": {
+         "type": "uint64",
+         "id": 8
+        },
+        "mtime": {
+         "type": "uint64",
+         "id": 9
+        },
+        "version": {
+         "type": "int32",
+         "id": 10
+        },
+        "aversion": {
+         "type": "int32",
+         "id": 11
+        },
+        "creates": {
+         "type": "uint32",
+         "id": 12
+        }
+       }
+      },
+      "NodeAclEntry": {
+       "fields": {
+        "permissions": {
+         "type": "int32",
+         "id": 1
+        },
+        "scheme": {
+         "type": "string",
+         "id": 2
+        },
+        "id": {
+         "type": "string",
+         "id": 3
         }
        }
       }

@@ -9,10 +9,11 @@ import type { KeeperOptions, RunningKeeper } from '../../main.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseCluster, parseDuration, parseLabels, parseShare } from '../input/arguments.js'
 import { loadSealingKeys } from '../input/sealing-keys.js'
+import { type ZooKeeperFlags, zooKeeperOptions } from '../input/zookeeper-options.js'
 import { Narrator } from '../output/narrator.js'
 import type { Output } from '../output/output.js'
 
-interface Options {
+interface Options extends ZooKeeperFlags {
   name: string
   dataDir: string
   configDir?: string
@@ -55,6 +56,9 @@ const fileOptions = [
   'listenClient',
   'listenPeer',
   'listenHttp',
+  'listenZookeeper',
+  'zookeeperMaxTimeout',
+  'zookeeperSuperDigest',
   'initialCluster',
   'join',
   'heartbeatInterval',
@@ -99,6 +103,9 @@ export function serveCommand(): Command {
     .option('--listen-client <host:port>', 'for services and the command line', '127.0.0.1:7400')
     .option('--listen-peer <host:port>', 'for the other keepers', '127.0.0.1:7401')
     .option('--listen-http <host:port>', 'for /v1/configs, /healthz, /readyz and /metrics', '127.0.0.1:7480')
+    .option('--listen-zookeeper <host:port>', 'for ZooKeeper’s clients, such as 127.0.0.1:2181 (default: off)')
+    .option('--zookeeper-max-timeout <duration>', 'the longest session timeout that they get (default: 40s)')
+    .option('--zookeeper-super-digest <user:hash>', 'the user that passes every ACL, as ZooKeeper’s superDigest')
     .option(
       '--initial-cluster <name=host:port,…>',
       'all members of a new cluster and their peer addresses; not asked for once there is data',
@@ -156,6 +163,7 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
     listenClient: parseHostPort(options.listenClient),
     listenPeer: parseHostPort(options.listenPeer),
     listenHttp: parseHostPort(options.listenHttp),
+    zookeeper: zooKeeperOptions(options),
     insecure: options.insecure ?? false,
     ...serveTls(options),
     ...(options.advertiseClient === undefined ? {} : { advertiseClient: checkedAddress(options.advertiseClient) }),

@@ -111,6 +111,12 @@ function printSelf(output: Output, status: StatusResponse__Output, automation?: 
   output.line(
     `cluster ${status.clusterId} epoch ${status.storeEpoch} · applied ${status.appliedIndex} flushed ${status.flushedIndex} · r${status.systemRevision} · ${status.sessions} processes, ${status.sessionsHere} of them here · state ${status.stateHash}`,
   )
+  if (status.zookeeper) {
+    const { sessions, nodes, bytes, zxid } = status.zookeeper
+    output.line(
+      `zookeeper · ${sessions} sessions · ${nodes} nodes · ${bytes} bytes · zxid 0x${BigInt(zxid).toString(16)}`,
+    )
+  }
   for (const line of sourceLines(output, status)) output.line(line)
 }
 

@@ -69,6 +69,7 @@ function status(context: ClusterContext, namespace: string): StatusResponse {
       reason,
       wallMs,
     })),
+    zookeeper: store.tree.zxid > 0 ? { ...store.tree.size(), zxid: store.tree.zxid } : null,
     logBytes: raft.logBytes,
     bytesInUse: store.bytesInUse(),
     startedUnixMs: context.startedUnixMs,

@@ -12,6 +12,7 @@ export interface Life {
   'needsSlot'?: (boolean);
   'commands'?: (_keeper_v1_CommandInfo)[];
   'sameCommands'?: (boolean);
+  'errors'?: (number);
 }
 
 export interface Life__Output {
@@ -22,4 +23,5 @@ export interface Life__Output {
   'needsSlot': (boolean);
   'commands': (_keeper_v1_CommandInfo__Output)[];
   'sameCommands': (boolean);
+  'errors': (number);
 }

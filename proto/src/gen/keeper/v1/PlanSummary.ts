@@ -4,6 +4,7 @@ import type { Diagnostic as _keeper_v1_Diagnostic, Diagnostic__Output as _keeper
 import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__Output } from '../../keeper/v1/Status.js';
 import type { PlanHold as _keeper_v1_PlanHold, PlanHold__Output as _keeper_v1_PlanHold__Output } from '../../keeper/v1/PlanHold.js';
 import type { PlanGuard as _keeper_v1_PlanGuard, PlanGuard__Output as _keeper_v1_PlanGuard__Output } from '../../keeper/v1/PlanGuard.js';
+import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from '../../keeper/v1/PlannedRollout.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PlanSummary {
@@ -20,6 +21,7 @@ export interface PlanSummary {
   'unreachableMembers'?: (string)[];
   'holds'?: (_keeper_v1_PlanHold)[];
   'guards'?: (_keeper_v1_PlanGuard)[];
+  'rollouts'?: (_keeper_v1_PlannedRollout)[];
 }
 
 export interface PlanSummary__Output {
@@ -36,4 +38,5 @@ export interface PlanSummary__Output {
   'unreachableMembers': (string)[];
   'holds': (_keeper_v1_PlanHold__Output)[];
   'guards': (_keeper_v1_PlanGuard__Output)[];
+  'rollouts': (_keeper_v1_PlannedRollout__Output)[];
 }

@@ -5,10 +5,14 @@ export interface ProcessProfile {
   'instance'?: (string);
   'profile'?: (Buffer | Uint8Array | string);
   'error'?: (string);
+  'id'?: (string);
+  'longPause'?: (boolean);
 }
 
 export interface ProcessProfile__Output {
   'instance': (string);
   'profile': (Buffer);
   'error': (string);
+  'id': (string);
+  'longPause': (boolean);
 }

@@ -7,6 +7,8 @@ export interface ProfileRequest {
   'target'?: (string);
   'seconds'?: (number);
   'beforeRevision'?: (number | string | Long);
+  'heap'?: (boolean);
+  'allowLongPause'?: (boolean);
 }
 
 export interface ProfileRequest__Output {
@@ -14,4 +16,6 @@ export interface ProfileRequest__Output {
   'target': (string);
   'seconds': (number);
   'beforeRevision': (string);
+  'heap': (boolean);
+  'allowLongPause': (boolean);
 }

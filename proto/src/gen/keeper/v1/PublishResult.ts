@@ -5,6 +5,7 @@ import type { Diagnostic as _keeper_v1_Diagnostic, Diagnostic__Output as _keeper
 import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__Output } from '../../keeper/v1/Status.js';
 import type { HeldName as _keeper_v1_HeldName, HeldName__Output as _keeper_v1_HeldName__Output } from '../../keeper/v1/HeldName.js';
 import type { ParkedSet as _keeper_v1_ParkedSet, ParkedSet__Output as _keeper_v1_ParkedSet__Output } from '../../keeper/v1/ParkedSet.js';
+import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from '../../keeper/v1/PlannedRollout.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface PublishResult {
@@ -17,6 +18,7 @@ export interface PublishResult {
   'status'?: (_keeper_v1_Status | null);
   'held'?: (_keeper_v1_HeldName)[];
   'parked'?: (_keeper_v1_ParkedSet | null);
+  'rollouts'?: (_keeper_v1_PlannedRollout)[];
 }
 
 export interface PublishResult__Output {
@@ -29,4 +31,5 @@ export interface PublishResult__Output {
   'status': (_keeper_v1_Status__Output | null);
   'held': (_keeper_v1_HeldName__Output)[];
   'parked': (_keeper_v1_ParkedSet__Output | null);
+  'rollouts': (_keeper_v1_PlannedRollout__Output)[];
 }

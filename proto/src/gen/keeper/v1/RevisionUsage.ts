@@ -11,6 +11,7 @@ export interface RevisionUsage {
   'rssBytes'?: (number | string | Long);
   'lagUs'?: (number);
   'metricsJson'?: (string);
+  'histograms'?: (string)[];
 }
 
 export interface RevisionUsage__Output {
@@ -22,4 +23,5 @@ export interface RevisionUsage__Output {
   'rssBytes': (string);
   'lagUs': (number);
   'metricsJson': (string);
+  'histograms': (string)[];
 }

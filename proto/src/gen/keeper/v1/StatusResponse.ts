@@ -3,6 +3,7 @@
 import type { SourceStatus as _keeper_v1_SourceStatus, SourceStatus__Output as _keeper_v1_SourceStatus__Output } from '../../keeper/v1/SourceStatus.js';
 import type { HeldName as _keeper_v1_HeldName, HeldName__Output as _keeper_v1_HeldName__Output } from '../../keeper/v1/HeldName.js';
 import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__Output } from '../../keeper/v1/Status.js';
+import type { ZooKeeperStatus as _keeper_v1_ZooKeeperStatus, ZooKeeperStatus__Output as _keeper_v1_ZooKeeperStatus__Output } from '../../keeper/v1/ZooKeeperStatus.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface StatusResponse {
@@ -40,6 +41,7 @@ export interface StatusResponse {
   'stopped'?: (_keeper_v1_HeldName)[];
   'parked'?: (_keeper_v1_HeldName)[];
   'warnings'?: (string)[];
+  'zookeeper'?: (_keeper_v1_ZooKeeperStatus | null);
 }
 
 export interface StatusResponse__Output {
@@ -77,4 +79,5 @@ export interface StatusResponse__Output {
   'stopped': (_keeper_v1_HeldName__Output)[];
   'parked': (_keeper_v1_HeldName__Output)[];
   'warnings': (string)[];
+  'zookeeper': (_keeper_v1_ZooKeeperStatus__Output | null);
 }

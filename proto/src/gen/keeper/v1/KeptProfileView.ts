@@ -1,0 +1,17 @@
+// Original file: proto/keeper/v1/telemetry.proto
+
+import type { Long } from '@grpc/proto-loader';
+
+export interface KeptProfileView {
+  'id'?: (string);
+  'instance'?: (string);
+  'wallMs'?: (number | string | Long);
+  'revision'?: (number | string | Long);
+}
+
+export interface KeptProfileView__Output {
+  'id': (string);
+  'instance': (string);
+  'wallMs': (string);
+  'revision': (string);
+}

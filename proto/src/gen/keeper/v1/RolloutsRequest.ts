@@ -1,0 +1,12 @@
+// Original file: proto/keeper/v1/rollout.proto
+
+
+export interface RolloutsRequest {
+  'namespace'?: (string);
+  'target'?: (string);
+}
+
+export interface RolloutsRequest__Output {
+  'namespace': (string);
+  'target': (string);
+}

@@ -1,0 +1,19 @@
+// Original file: proto/keeper/v1/telemetry.proto
+
+import type { Long } from '@grpc/proto-loader';
+
+export interface SeriesPoint {
+  'wallMs'?: (number | string | Long);
+  'cpu'?: (number);
+  'rssBytes'?: (number | string | Long);
+  'lagUs'?: (number);
+  'metric'?: (number | string);
+}
+
+export interface SeriesPoint__Output {
+  'wallMs': (string);
+  'cpu': (number);
+  'rssBytes': (string);
+  'lagUs': (number);
+  'metric': (number);
+}
