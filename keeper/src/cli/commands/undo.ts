@@ -56,10 +56,10 @@ export function undoCommand(): Command {
 
 /**
  * The id of the change set that is meant, so that a repeated request means the same. Undefined when the user does not
- * want it. Throws E_INVALID_ARGUMENT where nobody can be asked.
+ * want it.
  */
 async function whichChangeSet(
-  { client, namespace }: Context,
+  { client, namespace, output }: Context,
   what: string,
   { dryRun = false, yes }: Options,
 ): Promise<string | undefined> {
@@ -69,8 +69,11 @@ async function whichChangeSet(
   const names = [...set.names, ...set.removed]
   const some = names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ')
   const why = set.reason === '' ? '' : ` (${oneLine(set.reason)})`
-  const question = `The newest change is an undo already. Take back r${set.revision}, too: ${set.action} of ${some} by ${set.author}${why}?`
-  return (await confirmed(question, yes)) ? set.id : undefined
+  const change = `r${set.revision}, too: ${set.action} of ${some} by ${set.author}${why}`
+  if (process.stdin.isTTY && !yes)
+    return (await confirmed(`The newest change is an undo already. Take back ${change}?`, yes)) ? set.id : undefined
+  output.error(`The newest change is an undo already. Taking back ${change}`)
+  return set.id
 }
 
 /** An older keeper cannot say it, and finds the change set when it carries out the undo. */
