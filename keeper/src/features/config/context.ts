@@ -1,4 +1,5 @@
 import type { SessionHub } from '../../session/hub/hub.js'
+import type { CheckChange } from '../access/types.js'
 import type { Platform } from '../feature.js'
 import type { TreeCompiler } from './compile/types.js'
 import type { Publisher } from './publish/publisher.js'
@@ -10,6 +11,7 @@ export interface ConfigContext extends Platform {
   readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
   readonly push: Pick<ConfigPush, 'cluster' | 'readers'>
   readonly publisher: Publisher
+  readonly checkChange?: CheckChange | undefined
   readonly compiler: TreeCompiler
   /** Directories that this member watches. */
   sources(): readonly SourceState[]

@@ -7,6 +7,7 @@ import type { SealingKeys } from '../../base/sealing.js'
 import { watchRecords } from '../../node/events/record-watch.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { CheckChange } from '../access/types.js'
 import type { Feature, Platform } from '../feature.js'
 import { hereLabels } from './compile/overlays/audience.js'
 import { gitCommitOf } from './compile/source/git.js'
@@ -31,6 +32,7 @@ import { PublisherLease } from './watched-directory/publisher-lease.js'
 export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOptions, 'surplusEvents'> {
   readonly hub: SessionHub
   readonly onRefused: NonNullable<ConfigPushOptions['onRefused']>
+  readonly checkChange?: CheckChange | undefined
   readonly sealingKeys?: SealingKeys | undefined
   /** Labels that every process of this cluster has, e.g. `env`. */
   readonly labels?: Readonly<Record<string, string>> | undefined
@@ -56,9 +58,9 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
   const published = new Listeners<[published: Published]>()
   const outcomes = new Listeners<[outcome: SourceOutcome]>()
   const compiler = new CompileWorker({ labels: hereLabels(options.labels ?? {}) })
-  const { hub, sealingKeys, onRefused, refusedHere } = options
+  const { hub, sealingKeys, onRefused, refusedHere, checkChange } = options
   const push = new ConfigPush({ ...platform, hub, onRefused, ...(sealingKeys && { sealingKeys }) })
-  const publisher = new Publisher({ ...platform, refusedHere, onPublished: (one) => published.call(one) })
+  const publisher = new Publisher({ ...platform, refusedHere, checkChange, onPublished: (one) => published.call(one) })
   const source = watchedSource({ ...platform, publisher, compiler, outcomes }, options)
   const context: ConfigContext = {
     ...platform,
@@ -66,6 +68,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     push,
     publisher,
     compiler,
+    checkChange,
     sources: () => (source ? [source.state()] : []),
   }
   const http = new ConfigsHttp(context)

@@ -2,6 +2,7 @@
 
 import type { StatusResponse } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
+import type { Rights } from '../../session/rights.js'
 import type {
   ChangeSetRecord,
   ConfigRecord,
@@ -173,6 +174,8 @@ export interface ChangeRequest {
   readonly affected?: AffectedLimit
   /** Who asks, for the log. */
   readonly principal?: string
+  /** Of the client; absent when the keeper itself asks. */
+  readonly rights?: Rights
   /** Repeated, it gets the first answer and changes nothing. */
   readonly request?: ClientRequest
 }
@@ -235,6 +238,7 @@ export interface VerdictRequest {
   readonly author: string
   readonly reason: string
   readonly principal?: string
+  readonly rights?: Rights
   readonly request?: ClientRequest
 }
 

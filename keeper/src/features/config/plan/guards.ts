@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { few } from '../../../base/few.js'
+import { ACCESS_CONFIG } from '../../../store/records/access-records.js'
 import type { ConfigRecord, Guard } from '../../../store/records/config-records.js'
 import type { AffectedLimit, Draft } from '../types.js'
 import { hashFor } from './deltas.js'
@@ -32,6 +33,12 @@ function removals(drafts: readonly Draft[], processes: readonly Labels[]): Guard
   const words = held.map(({ name, holders }) => `${name} (${holders === 1 ? '1 process' : `${holders} processes`})`)
   return [{ kind: 'removes', message: `removes what live processes hold: ${few(words)}` }]
 }
+
+/** For change sets of a source, where a forgotten file must not open the cluster. */
+export const accessGuards = (drafts: readonly Draft[]): Guard[] =>
+  drafts.some(({ record }) => record.name === ACCESS_CONFIG && record.removed)
+    ? [{ kind: 'removes', message: `removes ${ACCESS_CONFIG}: every client may do everything afterwards` }]
+    : []
 
 const sameAudience = (a: ConfigRecord, b: ConfigRecord): boolean =>
   JSON.stringify(a.audience) === JSON.stringify(b.audience)

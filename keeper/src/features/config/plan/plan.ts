@@ -18,7 +18,7 @@ import {
 import { WHOLESALE_CONFIGS, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, Draft, HeldName, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
-import { everybody, guardsOf } from './guards.js'
+import { accessGuards, everybody, guardsOf } from './guards.js'
 import { carryRevisions } from './variants.js'
 
 /**
@@ -278,7 +278,7 @@ function checked(
     compares,
     drafts,
     held,
-    guards: approved ? [] : guardsOf(drafts, processes, affected),
+    guards: approved ? [] : [...guardsOf(drafts, processes, affected), ...accessGuards(drafts)],
     deltas: drafts.map(({ record, before }) => deltaOf(before, record, processes, values)),
     blobsNeeded: [...new Set(drafts.flatMap(({ record }) => blobsOf(record)))].filter((hash) => !view.hasBlob(hash)),
     problems: [],

@@ -3,11 +3,13 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Random } from '../../../base/random.js'
 import type { Member } from '../../../node/types.js'
+import type { Rights } from '../../../session/rights.js'
 import type { PendingRecord } from '../../../store/records/config-records.js'
 import { readRecord } from '../../../store/records/read.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../../store/records/records.js'
 import { answerOf, type ClientRequest } from '../../../store/records/request-records.js'
 import { Writes } from '../../../store/records/writes.js'
+import type { CheckChange } from '../../access/types.js'
 import type { Diagnostic } from '../compile/types.js'
 import { editedTree, planEdit, requireBase } from '../plan/edit.js'
 import { parkedContent } from '../plan/intervention.js'
@@ -40,6 +42,8 @@ export interface PublisherOptions {
   readonly member: Member
   readonly clock: Clock
   readonly random: Random
+  /** Asked for each plan, before anything is written or shown. */
+  readonly checkChange?: CheckChange | undefined
   /** Called for each change set that changed something, after it is applied on this member. */
   readonly onPublished?: (published: Published) => void
   /** Why this member must not publish; undefined when it may. */
@@ -52,6 +56,7 @@ type Asked = Pick<PublishRequest, 'author' | 'reason' | 'gitCommit' | 'spreadMs'
 interface Asking {
   readonly namespace?: string
   readonly principal?: string
+  readonly rights?: Rights
   readonly request?: ClientRequest
   readonly dryRun?: boolean
 }
@@ -69,12 +74,14 @@ export class Publisher {
   /** Change sets refused through this member since it started. */
   refusals = 0
 
-  constructor({ member, clock, random, onPublished = () => {}, refusedHere = () => undefined }: PublisherOptions) {
+  constructor(options: PublisherOptions) {
+    const { member, clock, random, refusedHere = () => undefined } = options
+    const { onPublished = () => {}, checkChange = () => {} } = options
     this.#member = member
     this.#clock = clock
     this.#random = random
     this.refusedHere = refusedHere
-    this.#writer = new ChangeSetWriter({ member, clock, random, onPublished })
+    this.#writer = new ChangeSetWriter({ member, clock, random, onPublished, checkChange })
   }
 
   /**
@@ -189,7 +196,7 @@ export class Publisher {
     const options = { ...this.#options({ author, reason }, { source, action }), changeSet: record.id }
     const by = { author: request.author, reason: request.reason, wallMs: this.#clock.wall() }
     const plan = (view: PublishView) => planApproval(view, record.id, by)
-    return this.#writer.write({ ...this.#step(request, options), plan })
+    return this.#writer.write({ ...this.#step(request, options), permission: 'approve', plan })
   }
 
   /** Rejects a parked change set. Rejects E_NOT_FOUND, E_DECLINED when it was rejected before, E_CONFLICT. */
@@ -251,11 +258,13 @@ export class Publisher {
     return { ...rest, ...how, author, reason, changeSet, wallMs, takeover: false, release: [] }
   }
 
-  #step({ namespace, principal, request, dryRun = false }: Asking, by: PublishOptions): Omit<Step, 'plan'> {
+  #step({ namespace, principal, rights, request, dryRun = false }: Asking, by: PublishOptions): Omit<Step, 'plan'> {
     const { changeSet } = by
     return {
       namespace: namespace || DEFAULT_NAMESPACE,
       principal: principal ?? 'system',
+      rights,
+      permission: by.action === 'undo' || by.action === 'rollback' ? 'undo' : 'publish',
       changeSet,
       by,
       dryRun,

@@ -8,6 +8,7 @@ import { BLOBS_IN_FLIGHT, proposeBody, putBlobs } from '../../../node/writes/pro
 import type { ClientRequest } from '../../../store/records/request-records.js'
 import { Writes } from '../../../store/records/writes.js'
 import type { Compare } from '../../../store/types.js'
+import type { Change, CheckChange } from '../../access/types.js'
 import type { Parking } from '../plan/parking.js'
 import { changeSets, deltasOf } from '../plan/past.js'
 import { ProcessLabels } from '../records/process-labels.js'
@@ -19,11 +20,12 @@ export interface ChangeSetWriterOptions {
   readonly member: Member
   readonly clock: Clock
   readonly random: Random
+  readonly checkChange: CheckChange
   readonly onPublished: (published: Published) => void
 }
 
 /** One change set to write. */
-export interface Step {
+export interface Step extends Pick<Change, 'rights' | 'permission'> {
   readonly namespace: string
   readonly principal: string
   readonly changeSet: string
@@ -114,6 +116,13 @@ export class ChangeSetWriter {
     const view = viewOf(this.#options.member.store, step.namespace, this.#labelsOf(step.namespace))
     const plan = await step.plan(view)
     const [problem] = plan.problems
+    this.#options.checkChange({
+      rights: step.rights,
+      namespace: step.namespace,
+      permission: step.dryRun ? 'read' : step.permission,
+      records: plan.drafts.map(({ record }) => record),
+      blob: (hash) => step.blobs().get(hash) ?? view.blob(hash),
+    })
     if (problem) throw problem
     if (plan.guards.length > 0) return this.#park(step, view, plan)
     if (!step.dryRun && plan.puts.length + plan.deletes.length > 0) return this.#writePlan(step, plan)

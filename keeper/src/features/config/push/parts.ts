@@ -7,7 +7,7 @@ import type { SealingKeys } from '../../../base/sealing.js'
 import type { Member } from '../../../node/types.js'
 import type { SessionHub } from '../../../session/hub/hub.js'
 import type { LedgerEntry } from '../../../session/types.js'
-import type { Authorize, SessionLimits } from '../../../session/wire/options.js'
+import type { SessionLimits } from '../../../session/wire/options.js'
 import { Readers } from '../ledger/http-readers.js'
 import { Ledger } from '../ledger/ledger.js'
 import { InterestIndex } from './interest.js'
@@ -20,8 +20,6 @@ export interface ConfigPushOptions {
   readonly member: Member
   readonly clock: Clock
   readonly logger: Logger
-  /** Allow-all when absent. */
-  readonly authorize?: Authorize
   readonly limits?: Partial<SessionLimits>
   /** Told of each config that a process reports as refused or failed. */
   readonly onRefused?: (row: LedgerEntry, namespace: string) => void
@@ -75,5 +73,5 @@ export function makeParts(options: ConfigPushOptions): PushParts {
     blob: (hash) => store.blob(hash),
     pieces: (hash) => store.blobPieces(hash),
   })
-  return { authorize: () => {}, onRefused: () => {}, ...options, limits, storeEpoch, index, cache, readers, ledger }
+  return { onRefused: () => {}, ...options, limits, storeEpoch, index, cache, readers, ledger }
 }

@@ -5,7 +5,7 @@ import type { Held } from '../../../session/hub/hello.js'
 import type { Subscribed } from '../../../session/types.js'
 import { statusOf } from '../../../session/wire/frames.js'
 import { checkConfigName } from '../../../session/wire/names.js'
-import type { Authorize, SessionLimits } from '../../../session/wire/options.js'
+import type { SessionLimits } from '../../../session/wire/options.js'
 import type { InterestIndex } from './interest.js'
 import type { Outbox } from './outbox.js'
 import { Subscription } from './subscription.js'
@@ -14,7 +14,6 @@ import { lacks } from './target.js'
 export interface SubscribingOptions {
   readonly index: InterestIndex<Subscription>
   readonly limits: SessionLimits
-  readonly authorize: Authorize
   readonly storeEpoch: number
 }
 
@@ -52,12 +51,12 @@ function sort(outcome: Subscribed, { interest, group, hash }: Subscription): voi
 }
 
 function add(options: SubscribingOptions, outbox: Outbox, name: string, held: Held | undefined): Subscription {
-  const { index, limits, authorize, storeEpoch } = options
+  const { index, limits, storeEpoch } = options
   const { session } = outbox
   checkConfigName(name, limits)
   if (outbox.subscriptions.length >= limits.subscriptionsPerSessionMax)
     throw new KeeperError('E_TOO_MANY', `a session has at most ${limits.subscriptionsPerSessionMax} subscriptions`)
-  authorize(session.principal, 'config.subscribe', `${session.namespace}/${name}`)
+  session.rights.ask('subscribe', { namespace: session.namespace, name, labels: session.labels })
   const interest = index.open(session.namespace, name)
   const group = interest.groupFor(session.labels)
   if (group.target.kind === 'excluded') {

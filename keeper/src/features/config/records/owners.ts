@@ -12,10 +12,14 @@ import type { Stored } from '../../../store/records/read.js'
 import type { Owners, PublishOptions, PublishView } from '../types.js'
 import { digestOf } from './digest.js'
 
-/** The first segment of a name. A role file belongs to the cluster that it speaks of. */
+/**
+ * The first segment of a name. A role file belongs to the cluster that it speaks of. Each other file below `_keeper/`
+ * is its own prefix.
+ */
 export function prefixOf(name: string): string {
   const [first = name, second, third] = name.split('/', 3)
-  return first === '_keeper' && second === 'roles' && third !== undefined ? third : first
+  if (first !== '_keeper' || second === undefined) return first
+  return second === 'roles' && third !== undefined ? third : `${first}/${second}`
 }
 
 /** A source that owns a prefix which another source asks for. */

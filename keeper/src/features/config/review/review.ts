@@ -73,6 +73,7 @@ function reviewDrafts(
   return {
     revision: view.revision,
     configs,
+    records: plan.drafts.map(({ record }) => record),
     processes: processes.length,
     affected: affected.size,
     unknown: [...affected].filter(({ state }) => state === 'unknown').length,

@@ -1,7 +1,7 @@
 /** The result of a review: what a change set would change, and for which processes. */
 
 import type { KeeperError } from '../../../base/errors.js'
-import type { Guard, Selector } from '../../../store/records/config-records.js'
+import type { ConfigRecord, Guard, Selector } from '../../../store/records/config-records.js'
 import type { TypeChange } from '../compile/diff/type-changes.js'
 import type { HeldName, PathDelta, PlannedName } from '../types.js'
 
@@ -50,6 +50,8 @@ export interface Review {
   /** The revision of the store that was read. */
   readonly revision: number
   readonly configs: readonly ReviewedConfig[]
+  /** The same configs, as they would be stored. */
+  readonly records: readonly ConfigRecord[]
   /** Errors with which the publish would be refused. */
   readonly refusals: readonly KeeperError[]
   /** Held names, which the publish would leave alone. */

@@ -22,13 +22,13 @@ export async function plan(
   sink: Sink<PlanPiece>,
   caller: Caller,
 ): Promise<void> {
-  const { principal, signal } = caller
+  const { rights, signal } = caller
   const { header, tree } = await gather(requests)
   const namespace = header.namespace || DEFAULT_NAMESPACE
-  context.authorize(principal, 'config.read', namespace)
   const { clusterId, storeEpoch } = context.member.status().identity
   checkCluster(header, clusterId)
   const output = await context.compiler.compile(tree)
+  rights.ask('compiled', { names: output.configs.map(({ name }) => name), takeover: header.takeover })
   const request = publishRequest(header, output, caller)
   await context.member.linearizableRead({ signal })
   const { processes, unreachable } = await liveProcesses(context, namespace)
@@ -46,6 +46,8 @@ export async function plan(
     planned: request.planned,
     againstLive: header.againstLive,
   })
+  const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
+  context.checkChange?.({ rights, namespace, permission: 'read', records: review.records, blob })
   const refusals = [context.publisher.refusedHere() ?? [], review.refusals].flat()
   const diagnostics = [...output.diagnostics, ...idleReleases(view, options.release)]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
