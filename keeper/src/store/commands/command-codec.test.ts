@@ -120,6 +120,7 @@ test('the empty entry of a new leader only moves the index', () => {
   expect(store.apply({ index: 4, term: 2, data: new Uint8Array(0) })).toEqual({
     index: 4,
     term: 2,
+    treeEvents: [],
     wallMs: 0,
     results: [],
     events: [],
