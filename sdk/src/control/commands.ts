@@ -84,11 +84,18 @@ export class Commands {
 
   receive(command: Command__Output): void {
     const known = this.#known.get(command.id)
-    if (command.cancel) known?.controller.abort(new KeeperClientError('E_STOPPED', 'the command was cancelled'))
+    if (command.cancel) this.#cancel(command.id, known)
     else if (known?.ack) this.#deps.answer(known.ack)
     else if (known) return
     else if (!this.#waiting) void this.#run(command)
     else if (!this.#waiting.some(({ id }) => id === command.id)) this.#waiting.push(command)
+  }
+
+  #cancel(id: string, known: Running | undefined): void {
+    this.#waiting = this.#waiting?.filter((command) => command.id !== id)
+    if (!known) this.#deps.answer({ id, state: 'ACK_STATE_REJECTED', reason: 'it was cancelled before it ran' })
+    else if (known.ack) this.#deps.answer(known.ack)
+    else known.controller.abort(new KeeperClientError('E_STOPPED', 'the command was cancelled'))
   }
 
   async #run({ id, kind, payload, timeoutMs }: Command__Output): Promise<void> {
@@ -128,8 +135,8 @@ export class Commands {
   #remember(id: string, running: Running): void {
     this.#known.set(id, running)
     if (this.#known.size <= limits.commandsKnownMax) return
-    for (const [old, { ack }] of this.#known)
-      if (ack) {
+    for (const [old, { ack, controller }] of this.#known)
+      if (ack || controller.signal.aborted) {
         this.#known.delete(old)
         return
       }
@@ -149,4 +156,16 @@ function ackOf(outcome: Exclude<Outcome, { kind: 'late' }>): CommandAck {
   } catch (error) {
     return { state: 'ACK_STATE_FAILED', reason: cutReason(`done, but its result is no JSON: ${messageOf(error)}`) }
   }
+}
+
+/** Throws E_INVALID_ARGUMENT or E_TOO_LARGE for arguments that cannot travel. */
+export function checkArguments(args: unknown): void {
+  let bytes: number
+  try {
+    bytes = Buffer.byteLength(JSON.stringify(args) ?? '')
+  } catch (error) {
+    throw wrong(`the arguments are no JSON: ${messageOf(error)}`)
+  }
+  if (bytes > limits.commandBytesMax)
+    throw new KeeperClientError('E_TOO_LARGE', `the arguments have ${bytes} bytes: at most ${limits.commandBytesMax}`)
 }

@@ -8,7 +8,7 @@ import type { CancelTimer, Runtime } from '../runtime.js'
 import { Metrics } from '../telemetry/metrics.js'
 import { type CaptureCpu, Profiler } from '../telemetry/profiler.js'
 import { Sampler, type Usage } from '../telemetry/sampler.js'
-import { Commands } from './commands.js'
+import { Commands, checkArguments } from './commands.js'
 import { Discovery } from './discovery.js'
 import { Handlers } from './handlers.js'
 import { Lifecycle } from './lifecycle.js'
@@ -20,6 +20,18 @@ import type { Answer, CommandCallOptions, Labels } from './types.js'
 /** Bit of `Welcome.serves`: the keeper knows the frames of this file. */
 const SERVES_CONTROL = 1n
 const SERVES_TELEMETRY = 2n
+
+/** A call that fails for a change of leader is sent again. */
+const passing = new Set([
+  'E_UNAVAILABLE',
+  'E_NOT_LEADER',
+  'E_PROPOSAL_DROPPED',
+  'E_UNCERTAIN',
+  'E_STOPPED',
+  'E_DISK',
+  'E_HALTED',
+])
+const REPEAT_MS = 250
 
 export interface ControlDeps {
   readonly runtime: Runtime
@@ -45,6 +57,7 @@ interface PendingCall {
   /** Of a call that is answered more than once: the parts before the last. */
   readonly onPart?: (value: Buffer) => void
   readonly reject: (error: unknown) => void
+  cancelRepeat?: CancelTimer
 }
 
 /** How a call ends early, and how it is answered in parts. */
@@ -72,6 +85,8 @@ export class Control {
   #ids = 0
   #serves = false
   #live = false
+  /** Why no call can be answered any more. */
+  #closed: KeeperClientError | undefined
   #telling = false
   #toldCommands = ''
 
@@ -101,6 +116,7 @@ export class Control {
       runtime,
       call,
       remembered,
+      log,
       send: (frame) => deps.send(frame),
       listChanged: () => deps.listChanged(),
     })
@@ -108,7 +124,11 @@ export class Control {
       runtime,
       log,
       call,
-      choosable: async (role) => (await this.discovery.list(role)).choosable,
+      choosable: async (role) => {
+        const list = await this.discovery.list(role)
+        list.used(true)
+        return [...list.choosable]
+      },
     })
     this.locks = new Locks({
       runtime,
@@ -171,13 +191,14 @@ export class Control {
   }
 
   /**
-   * Asks the keepers; again after a lost stream, so `method` must take a repeated call for the same one. `body` may be a
-   * function that says what to ask for by then. Rejects with
-   * what the keeper answers, E_UNSUPPORTED when it is too old, E_STOPPED.
+   * Asks the keepers, and again after a lost stream or a change of leader. So `method` must take a repeated call for the same
+   * one. `body` may be a function that says what to ask for by then. Rejects with the keeper's error, E_UNSUPPORTED when the
+   * keeper is too old, E_STOPPED.
    */
   call<Value>(method: string, body: unknown, { signal, onPart }: CallParts = {}): Promise<Value> {
     return new Promise<unknown>((resolve, reject) => {
       if (signal?.aborted) return reject(signal.reason)
+      if (this.#closed) return reject(this.#closed)
       if (this.#live && !this.#serves) return reject(tooOld())
       const id = ++this.#ids
       const onAbort = () => {
@@ -218,7 +239,15 @@ export class Control {
         throw wrong(`${option}: expected a whole number above 0, got ${String(value)}`)
     const call = newId(this.#deps.runtime)
     const handler = this.handlers.current
-    return await this.call('command.run', { id: String(id), call, to, name, args, atOnce, timeoutMs, handler })
+    checkArguments(args)
+    // Answers come in numbered parts, because together they may exceed a frame. A repeated call sends them again.
+    const parts: Answer<Result>[][] = []
+    const onPart = (value: Buffer) => {
+      const { part, answers } = JSON.parse(value.toString()) as { part: number; answers: Answer<Result>[] }
+      parts.splice(part, Infinity, answers)
+    }
+    await this.call('command.run', { id: String(id), call, to, name, args, atOnce, timeoutMs, handler }, { onPart })
+    return parts.flat()
   }
 
   /** The keepers confirmed that they take this process for alive: `aliveUntilMs` grew. */
@@ -232,7 +261,9 @@ export class Control {
     this.locks.loseAll(reason)
   }
 
+  /** The process left or was fenced: open and later calls reject with `error`. */
   close(error: KeeperClientError): void {
+    this.#closed = error
     this.shares.stop()
     this.discovery.close()
     this.#sampler.stop()
@@ -282,24 +313,26 @@ export class Control {
     await Promise.race([this.call('life.hidden', {}).catch(() => {}), patience]).finally(() => cancel())
   }
 
-  #send(id: number, { method, body }: PendingCall): void {
+  #send(id: number, { method, body, cancelRepeat }: PendingCall): void {
+    cancelRepeat?.()
     this.#deps.send({
       calls: { calls: [{ id, method, body: Buffer.from(JSON.stringify(typeof body === 'function' ? body() : body)) }] },
     })
   }
 
-  #result({ id, error, value, more }: Result__Output): void {
-    if (more) {
-      this.#calls.get(toSafe(id))?.onPart?.(value)
-      return
-    }
-    const call = this.#settle(toSafe(id))
-    if (error) call?.reject(errorOfStatus(error))
-    else call?.resolve(value.length > 0 ? JSON.parse(value.toString()) : undefined)
+  #result({ id: wireId, error, value, more }: Result__Output): void {
+    const id = toSafe(wireId)
+    const call = this.#calls.get(id)
+    if (!call) return
+    if (more) call.onPart?.(value)
+    else if (!error) this.#settle(id)?.resolve(value.length > 0 ? JSON.parse(value.toString()) : undefined)
+    else if (!passing.has(error.code)) this.#settle(id)?.reject(errorOfStatus(error))
+    else call.cancelRepeat = this.#deps.runtime.setTimer(REPEAT_MS, () => this.#live && this.#send(id, call))
   }
 
   #settle(id: number): PendingCall | undefined {
     const call = this.#calls.get(id)
+    call?.cancelRepeat?.()
     this.#calls.delete(id)
     return call
   }

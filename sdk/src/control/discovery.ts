@@ -1,6 +1,7 @@
 import type { ClientFrame, Presence__Output } from '@keeper/proto/wire'
-import { KeeperClientError } from '../errors.js'
+import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
+import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import type { CallParts } from './control.js'
 import { askedPeersOf, PeerList, peersOf, type RememberedPeers } from './peer-list.js'
@@ -8,6 +9,7 @@ import type { AskedPeers, Instance, Peers, Strategy } from './types.js'
 
 export interface DiscoveryDeps {
   readonly runtime: Runtime
+  readonly log: Logger
   send(frame: ClientFrame): void
   call(method: string, body: unknown, parts?: CallParts): Promise<unknown>
   /** Lists of roles as an earlier run had them. */
@@ -118,15 +120,19 @@ export class Discovery {
     const first = new Promise<void>((resolve) => {
       told = resolve
     })
-    const list = new PeerList(role, this.#deps.remembered.get(role))
-    const followed = { list, id: ++this.#ids, first, told, isTold: false }
+    const list = new PeerList(role, this.#deps.remembered.get(role), {
+      needsLoadChanged: () => this.#live && this.#follow(followed),
+      listenerFailed: (error) =>
+        this.#deps.log.warn({ error }, `keeper: onChange of ${role} failed: ${messageOf(error)}`),
+    })
+    const followed: Followed = { list, id: ++this.#ids, first, told, isTold: false }
     this.#followed.set(role, followed)
     if (this.#live) this.#follow(followed)
     return followed
   }
 
   #follow({ id, list }: Followed): void {
-    this.#deps.send({ discover: { id, role: list.role, withLoad: true } })
+    this.#deps.send({ discover: { id, role: list.role, withLoad: list.needsLoad } })
   }
 
   async #askStrategy(question: object): Promise<readonly Instance[]> {

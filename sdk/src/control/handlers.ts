@@ -4,6 +4,7 @@ import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
 import type { CallParts } from './control.js'
+import { namesOf } from './pick.js'
 import { checkCron, checkTimeZone } from './schedule.js'
 import type { Ask, Event, Firing, Instance, Strategy } from './types.js'
 
@@ -128,7 +129,8 @@ export class Handlers {
     }
     const onPart = (value: Buffer) => void this.#receive(JSON.parse(value.toString()) as Message)
     this.#deps.call('handlers.serve', body, { signal, onPart }).catch((error: unknown) => {
-      if (signal.aborted || (error instanceof KeeperClientError && error.code === 'E_STOPPED')) return
+      if (signal.aborted || (error instanceof KeeperClientError && ['E_STOPPED', 'E_FENCED'].includes(error.code)))
+        return
       this.#deps.log.warn(
         { error },
         `keeper: strategies and handlers of this process are not served: ${messageOf(error)}`,
@@ -155,15 +157,17 @@ export class Handlers {
 
   async #handle(task: string, attempt: number, event: Sent): Promise<void> {
     const known = this.#running.get(task)
-    if (known?.attempt === attempt) return
+    if (known?.attempt === attempt && known.id === event.id) return
     // What was done of this event is not done again after another handler of it failed.
     const done = known?.id === event.id ? known.done : new Set<Handler>()
     this.#running.set(task, { attempt, id: event.id, done })
     const due = [...this.#handlers].filter((handler) => !done.has(handler) && isFor(handler, event))
     const failures = await Promise.all(due.map((handler) => this.#run(handler, task, attempt, event, done)))
     const reason = failures.find((one) => one !== undefined)
-    await this.#deps.call('handlers.done', { task, attempt, ...(reason !== undefined && { reason }) }).catch(() => {})
-    if (reason === undefined && this.#running.get(task)?.attempt === attempt) this.#running.delete(task)
+    await this.#deps
+      .call('handlers.done', { task, attempt, event: event.id, ...(reason !== undefined && { reason }) })
+      .catch(() => {})
+    if (reason === undefined && this.#running.get(task)?.done === done) this.#running.delete(task)
   }
 
   /** Why it failed; undefined when it is done. */
@@ -189,22 +193,3 @@ const isFor = ({ events, schedules }: Handler, { kind, role, schedule }: Sent): 
   schedule === undefined
     ? events?.kind === kind && (events.role === undefined || events.role === role)
     : schedules !== undefined && `${schedules.timeZone} ${schedules.cron}` === schedule
-
-/** The names of what a strategy chose. Throws when it is anything but some of the instances that it was given. */
-function namesOf(chosen: unknown, instances: readonly Instance[]): string[] {
-  if (!Array.isArray(chosen)) {
-    const what = chosen instanceof Promise ? 'a promise' : shown(chosen)
-    throw new Error(`it returned ${what}: expected a list of the instances that it was given`)
-  }
-  if (chosen.length > instances.length)
-    throw new Error(`it returned ${chosen.length} instances, and was given ${instances.length}`)
-  const known = new Set(instances.map(({ name }) => name))
-  const names = chosen.map((one: unknown) => {
-    const name = (one as Partial<Instance> | undefined)?.name
-    if (name === undefined || !known.has(name))
-      throw new Error(`it chose ${shown(name ?? one)}, who is not among the ${instances.length} that may be picked`)
-    return name
-  })
-  if (new Set(names).size < names.length) throw new Error('it chose an instance twice')
-  return names
-}

@@ -1,6 +1,6 @@
 import type { Assignment__Output } from '@keeper/proto/wire'
 import { toSafe } from '@keeper/proto/wire'
-import { KeeperClientError } from '../errors.js'
+import { cutReason, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
@@ -48,12 +48,13 @@ export class Lifecycle {
   #needsSlot = false
   #state: LifeState = 'joined'
   #reason = ''
-  #epoch = 0
   #assignment: Assignment__Output | undefined
   /** No keeper says what it wants: none answers, or it is older than this SDK. */
   #alone = false
   #leaving = false
+  /** From the call of `start` until it has failed or `stop` has ended. */
   #active: Active | undefined
+  #drain: AbortController | undefined
   #advancing: Promise<void> | undefined
   /** Something changed since the last look. */
   #isDue = false
@@ -68,7 +69,8 @@ export class Lifecycle {
   }
 
   get report(): LifeReport {
-    return { state: this.#state, epoch: this.#epoch, needsSlot: this.#needsSlot, reason: this.#reason }
+    const epoch = this.#active ? (this.slot?.epoch ?? 0) : this.#lostEpoch
+    return { state: this.#state, epoch, needsSlot: this.#needsSlot, reason: this.#reason }
   }
 
   get slot(): HeldSlot | undefined {
@@ -150,7 +152,7 @@ export class Lifecycle {
     if (assignment.stopped) return { runs: false, drain: !assignment.atOnce }
     if (!assignment.hasSlots && !this.#needsSlot) return { runs: true }
     const epoch = toSafe(assignment.epoch)
-    if (epoch <= this.#lostEpoch) return { runs: false, drain: false }
+    if (epoch <= this.#lostEpoch) return { runs: false, drain: true }
     // After a lost stream the slot counts only once the keepers have confirmed this process. `takesSlots` makes it ask.
     if (epoch !== this.slot?.epoch && !assignment.keepWhenCutOff && !this.#isAlive())
       return { runs: false, drain: false }
@@ -164,7 +166,23 @@ export class Lifecycle {
   /** Calls callbacks until what is, is what shall be. One such run at a time. */
   #advance(): void {
     this.#isDue = true
+    this.#interrupt()
     if (this.#life) this.#advancing ??= this.#run()
+  }
+
+  /** Aborts the signal of a `start` or `drain` whose work has become pointless. */
+  #interrupt(): void {
+    const stopped = () => new KeeperClientError('E_STOPPED', 'this process is stopped')
+    if (this.#state === 'starting' && !this.#goal().runs) this.#active?.controller.abort(stopped())
+    if (this.#assignment?.atOnce || this.slot?.isLost) this.#drain?.abort(stopped())
+  }
+
+  /** Gives back a slot that this process was given and will not start with, so that another can have it. */
+  #decline(): void {
+    const epoch = toSafe(this.#assignment?.epoch ?? '0')
+    if (epoch <= this.#lostEpoch || !(this.#assignment?.stopped || this.#leaving)) return
+    this.#lostEpoch = epoch
+    this.#become('standby', this.#reason)
   }
 
   async #run(): Promise<void> {
@@ -180,11 +198,11 @@ export class Lifecycle {
       const goal = this.#goal()
       const active = this.#active
       if (active) {
-        const stays = goal.runs && !active.slot?.isLost && goal.slot?.epoch === active.slot?.epoch
+        const stays = goal.runs && !active.controller.signal.aborted && goal.slot?.epoch === active.slot?.epoch
         if (stays) return
-        await this.#end(active, !goal.runs && goal.drain)
+        await this.#end(active, goal.runs || goal.drain)
       } else {
-        if (!goal.runs || this.#cancelRetry) return
+        if (!goal.runs || this.#cancelRetry) return this.#decline()
         await this.#begin(goal.slot)
       }
     }
@@ -193,20 +211,20 @@ export class Lifecycle {
   async #begin(place: Place | undefined): Promise<void> {
     const controller = new AbortController()
     const slot = place && this.#hold(place, controller)
-    this.#epoch = place?.epoch ?? 0
+    this.#active = { slot, controller }
     this.#become('starting')
     const outcome = await this.#call('start', controller, (task) => ({ ...task, ...(slot && { slot }) }))
     if (outcome.kind === 'done') {
       this.#failures = 0
-      this.#active = { slot, controller }
-      if (!slot?.isLost) this.#become('active')
+      if (!controller.signal.aborted) this.#become('active')
       return
     }
     this.#cancelDeadline()
+    this.#active = undefined
     slot?.lose(outcome.reason)
     controller.abort(new KeeperClientError('E_STOPPED', 'start failed'))
-    if (this.#leaving) return this.#become('standby')
-    this.#deps.log.warn({ reason: outcome.reason }, `start failed: ${outcome.reason}`)
+    if (this.#leaving || this.#assignment?.stopped) return this.#become('standby')
+    this.#warn('start', outcome)
     this.#retryLater()
     this.#become('standby', outcome.reason)
   }
@@ -214,8 +232,10 @@ export class Lifecycle {
   async #end({ slot, controller }: Active, drain: boolean): Promise<void> {
     if (drain && !slot?.isLost) {
       this.#become('draining')
+      this.#drain = new AbortController()
       await this.#deps.hidden()
-      await this.#call('drain', new AbortController())
+      if (!this.#drain.signal.aborted) this.#warn('drain', await this.#call('drain', this.#drain))
+      this.#drain = undefined
     }
     this.#become('stopping')
     controller.abort(new KeeperClientError('E_STOPPED', 'this process is no longer active'))
@@ -223,8 +243,12 @@ export class Lifecycle {
     this.#cancelDeadline()
     this.#active = undefined
     slot?.lose('it was given back')
-    if (outcome.kind !== 'done') this.#deps.log.warn({ reason: outcome.reason }, `stop failed: ${outcome.reason}`)
+    this.#warn('stop', outcome)
     this.#become('standby')
+  }
+
+  #warn(name: string, outcome: Outcome): void {
+    if (outcome.kind !== 'done') this.#deps.log.warn({ reason: outcome.reason }, `${name} failed: ${outcome.reason}`)
   }
 
   #call(
@@ -237,6 +261,7 @@ export class Lifecycle {
     return runTask(this.#deps.runtime, (task) => life?.[name]?.(complete(task)), {
       limitMs: given || limits[`${name}TimeoutMs`],
       controller,
+      endsOnAbort: name === 'drain',
     })
   }
 
@@ -282,7 +307,7 @@ export class Lifecycle {
 
   #become(state: LifeState, reason = ''): void {
     this.#state = state
-    this.#reason = reason
+    this.#reason = cutReason(reason)
     this.#deps.report(this.report)
   }
 }

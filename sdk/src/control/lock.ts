@@ -40,13 +40,15 @@ export class Locks {
     this.#turns.set(name, turn)
     void turn.then(() => this.#turns.get(name) === turn && this.#turns.delete(name))
     this.#deps.holdingChanged()
+    let hasAsked = false
     try {
       await unlessAborted(before, signal)
+      hasAsked = true
       const { epoch } = await this.#deps.call<{ epoch: number }>('lock.acquire', { name }, { signal })
       return this.#hold(name, epoch, done)
     } catch (error) {
       // The keepers may have given the lock just before the wait ended: 0 stands for any epoch.
-      if (signal.aborted && before === undefined) void this.#giveBack(name, 0).then(done)
+      if (signal.aborted && hasAsked) void this.#giveBack(name, 0).then(done)
       else done()
       throw error
     }

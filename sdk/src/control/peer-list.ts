@@ -2,7 +2,7 @@ import type { Peer__Output, Presence__Output } from '@keeper/proto/wire'
 import { toSafe } from '@keeper/proto/wire'
 import { checkFunction, wrong } from '../arguments.js'
 import type { Runtime } from '../runtime.js'
-import { choosable, firstByKey, holderOf, scattered, slotOf } from './pick.js'
+import { choosable, firstByKey, holderOf, namesOf, scattered, slotOf } from './pick.js'
 import type { Ask, AskedPeers, Instance, Known, LifeState, Peers, Strategy } from './types.js'
 
 /** Which fields of a Peer a message brings. */
@@ -12,6 +12,11 @@ const Fields = { state: 1, load: 2, all: 4, gone: 8 } as const
 export interface RememberedPeers {
   readonly slots: number
   readonly known: readonly Known[]
+}
+
+interface PeerListEvents {
+  needsLoadChanged(): void
+  listenerFailed(error: unknown): void
 }
 
 /** The live list of one role, put together from what a keeper tells. */
@@ -26,7 +31,12 @@ export class PeerList {
   /** Those that may be picked; made when they are asked for. */
   #choosable: readonly Instance[] | undefined
 
-  constructor(role: string, remembered?: RememberedPeers) {
+  /** Undefined until the list is used. */
+  #needsLoad: boolean | undefined
+  readonly #events: PeerListEvents | undefined
+
+  constructor(role: string, remembered?: RememberedPeers, events?: PeerListEvents) {
+    this.#events = events
     this.role = role
     if (!remembered) return
     this.#slots = remembered.slots
@@ -40,7 +50,19 @@ export class PeerList {
   }
 
   get all(): readonly Instance[] {
+    this.used(true)
     return this.#all
+  }
+
+  /** False for a list that has only been asked by key. The keepers then send no loads. */
+  get needsLoad(): boolean {
+    return this.#needsLoad ?? true
+  }
+
+  used(withLoad: boolean): void {
+    const before = this.needsLoad
+    this.#needsLoad ||= withLoad
+    if (this.needsLoad !== before) this.#events?.needsLoadChanged()
   }
 
   /** How many slots the role has; 0: none. */
@@ -69,13 +91,21 @@ export class PeerList {
     this.#staged = undefined
     this.#all = [...this.#known.values()].map(({ instance }) => instance)
     this.#choosable = undefined
-    for (const listener of [...this.#listeners]) listener()
+    for (const listener of [...this.#listeners]) void this.#call(listener)
     return whole || peers.length === 0 || peers.some(({ fields }) => fields !== Fields.load)
   }
 
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
+  }
+
+  async #call(listener: () => unknown): Promise<void> {
+    try {
+      await listener()
+    } catch (error) {
+      this.#events?.listenerFailed(error)
+    }
   }
 
   #updateOne(known: Map<number, Known>, peer: Peer__Output): void {
@@ -107,7 +137,14 @@ const loadOf = ({ load }: Peer__Output): number => (load > 0 ? (load - 1) / 20 :
 
 /** What `discover` gives: the list, and the choice of one strategy. */
 export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy?: Strategy): Peers {
-  const choose = (ask: Ask): readonly Instance[] => (strategy ?? scattered)(list.choosable, ask)
+  const choose = (ask: Ask): readonly Instance[] => {
+    list.used(strategy !== undefined || ask.key === undefined)
+    if (!strategy) return scattered(list.choosable, ask)
+    // A copy, because a strategy may sort its list.
+    const chosen = strategy([...list.choosable], ask)
+    namesOf(chosen, list.choosable)
+    return chosen.slice(0, ask.count)
+  }
   const lessLoadedOfTwo = () => {
     const { choosable } = list
     const any = () => choosable[Math.floor(runtime.unit() * choosable.length)]
@@ -119,6 +156,7 @@ export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy
     pick(key) {
       checkKey(key)
       if (strategy) return choose({ count: 1, ...(key !== undefined && { key }) })[0]
+      list.used(key === undefined)
       if (key === undefined) return lessLoadedOfTwo()
       return list.slots > 0 ? list.holderOf(slotOf(key, list.slots)) : firstByKey(list.choosable, key)
     },
@@ -153,6 +191,8 @@ export function askedPeersOf(list: PeerList, choose: (ask: Ask) => Promise<reado
 const sharedPart = (list: PeerList): Pick<Peers, 'slot' | 'onChange'> => ({
   slot(key) {
     if (list.slots === 0) throw wrong(`${list.role} has no slots`)
+    checkKey(key ?? null)
+    list.used(false)
     const number = slotOf(key, list.slots)
     return { number, holder: list.holderOf(number) }
   },

@@ -1,5 +1,7 @@
 /** The built-in strategy of discovery. Pure: keepers use it, too, for programs without the SDK. */
 
+import { shown } from '../arguments.js'
+import { KeeperClientError } from '../errors.js'
 import type { Instance, Known, Labels, Strategy } from './types.js'
 
 /**
@@ -130,4 +132,29 @@ function mix(value: number): number {
   let mixed = Math.imul(value ^ (value >>> 16), 0x85ebca6b)
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)
   return (mixed ^ (mixed >>> 16)) >>> 0
+}
+
+/** The names of what a strategy chose. Throws E_STRATEGY when it is anything but some of the instances that it was given. */
+export function namesOf(chosen: unknown, instances: readonly Instance[]): string[] {
+  if (!Array.isArray(chosen)) {
+    const what = chosen instanceof Promise ? 'a promise' : shown(chosen)
+    throw new KeeperClientError('E_STRATEGY', `it returned ${what}: expected a list of the instances that it was given`)
+  }
+  if (chosen.length > instances.length)
+    throw new KeeperClientError(
+      'E_STRATEGY',
+      `it returned ${chosen.length} instances, and was given ${instances.length}`,
+    )
+  const known = new Set(instances.map(({ name }) => name))
+  const names = chosen.map((one: unknown) => {
+    const name = (one as Partial<Instance> | undefined)?.name
+    if (name === undefined || !known.has(name))
+      throw new KeeperClientError(
+        'E_STRATEGY',
+        `it chose ${shown(name ?? one)}, who is not among the ${instances.length} that may be picked`,
+      )
+    return name
+  })
+  if (new Set(names).size < names.length) throw new KeeperClientError('E_STRATEGY', 'it chose an instance twice')
+  return names
 }

@@ -13,6 +13,8 @@ export interface TaskOptions {
   readonly limitMs: number
   /** Aborted when the time is over. */
   readonly controller: AbortController
+  /** Stops waiting for the callback when `controller` is aborted. */
+  readonly endsOnAbort?: boolean
   readonly onProgress?: (share: number, text: string) => void
 }
 
@@ -20,13 +22,15 @@ export interface TaskOptions {
 export function runTask(
   runtime: Runtime,
   run: (task: Task) => unknown,
-  { limitMs, controller, onProgress }: TaskOptions,
+  { limitMs, controller, endsOnAbort, onProgress }: TaskOptions,
 ): Promise<Outcome> {
   return new Promise((resolve) => {
     let cancel: CancelTimer = () => {}
     let best = -1
     const finish = (outcome: Outcome) => {
       cancel()
+      // Later progress must not start the time limit again.
+      best = 1
       resolve(outcome)
     }
     const arm = () => {
@@ -50,7 +54,9 @@ export function runTask(
       onProgress?.(share, String(text))
     }
     arm()
-    const task: Task = { signal: controller.signal, progress }
+    const { signal } = controller
+    if (endsOnAbort) signal.addEventListener('abort', () => finish({ kind: 'late', reason: messageOf(signal.reason) }))
+    const task: Task = { signal, progress }
     // A callback that throws at once fails as one that rejects.
     Promise.resolve()
       .then(() => run(task))

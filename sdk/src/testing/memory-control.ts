@@ -112,6 +112,10 @@ export class MemoryControl {
     if (cancel) return
     try {
       const value = await this.#call(instance, method, JSON.parse(body.toString()))
+      if (method === 'command.run')
+        peer.send({
+          results: { results: [{ id, more: true, value: Buffer.from(JSON.stringify({ part: 0, answers: value })) }] },
+        })
       peer.send({ results: { results: [{ id, value: Buffer.from(JSON.stringify(value) ?? '') }] } })
     } catch (error) {
       const code = error instanceof KeeperClientError ? error.code : 'E_INVALID_ARGUMENT'

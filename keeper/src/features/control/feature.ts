@@ -77,12 +77,7 @@ export function controlFeature(platform: Platform): ControlFeature {
     ],
     sessions: {
       frames: {
-        life: (session, { life }) => {
-          if (!life) return
-          const isNew = lives.find(pathOf(session))?.session !== session
-          lives.told(session, life)
-          if (isNew) delivery.attached(session)
-        },
+        life: (session, { life }) => life && lives.told(session, life),
         commandAcks: (session, { commandAcks }) => commandAcks && delivery.answered(session, commandAcks.acks),
         discover: (session, frame) => frame.discover && presence.follow(session, frame.discover),
       },
@@ -90,16 +85,12 @@ export function controlFeature(platform: Platform): ControlFeature {
         'lock.acquire': (session, { name }, { signal }) => locks.acquire(session, String(name), signal),
         'lock.release': (session, { name, epoch }) => locks.release(session, String(name), Number(epoch)),
         'life.hidden': () => hidden(platform, lives),
-        'command.run': (session, body, { signal }) =>
-          runForSession(platform, session, body, signal, progressOf, (...handler) => serving.checkHandler(...handler)),
+        'command.run': (session, body, stream) =>
+          runForSession(platform, session, body, stream, (...handler) => serving.checkHandler(...handler)),
         'handlers.serve': (session, body, stream) => serving.serve(session, body, stream),
         'handlers.done': (session, body) => serving.done(session, body),
         'strategy.answer': (session, body) => strategies.answered(String(session.id), body),
-        'discover.ask': (session, body) => {
-          const question = questionOf(body)
-          platform.authorize(session.principal, 'cluster.read', question.role)
-          return find(question)
-        },
+        'discover.ask': (_session, body) => find(questionOf(body)),
       },
       opened: () => ({ serves: SERVES_CONTROL }),
       writable: (session) => presence.writable(session),

@@ -12,7 +12,7 @@ import { readRecord } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE, encodeRecord, recordKey } from '../../store/records/records.js'
 import type { Command } from '../../store/types.js'
 import { ROLES_PREFIX, type Roles } from './roles.js'
-import { SlotIndex } from './slot-index.js'
+import { hasGivenBack, SlotIndex } from './slot-index.js'
 
 export interface LivesOptions {
   readonly member: Member
@@ -45,6 +45,8 @@ export class Lives {
   readonly #paths = new Map<string, LocalLife>()
   /** Records that are to be written; the newest of each session. */
   #due = new Map<bigint, { readonly session: Session; readonly record: LifeRecord }>()
+  /** The records of the write that is under way. */
+  #sent: ReadonlyMap<bigint, { readonly record: LifeRecord }> = new Map()
   #writing: Promise<void> | undefined
   #cancel: CancelTimer = () => {}
   #unwatch: () => void = () => {}
@@ -144,11 +146,13 @@ export class Lives {
     const settings = roles.of(session.namespace, role)
     const stopped =
       readRecord(store, session.namespace, 'stopped', path) ?? readRecord(store, session.namespace, 'stopped', role)
-    const hasGivenBack = (epoch: number) => life.state === 'LIFE_STATE_STANDBY' && toSafe(life.epoch) >= epoch
+    const told = { state: stateOf(life.state), epoch: toSafe(life.epoch) }
     const held = this.#slots.of(session.id)
-    const slot = held && !hasGivenBack(held.epoch) ? held : undefined
+    const slot = held && !hasGivenBack(told, held.epoch) ? held : undefined
+    // The role has fewer slots than before: the holder drains, and then stands by.
+    const isSurplus = slot !== undefined && slot.number >= (settings.slots ?? Infinity)
     return {
-      stopped: stopped !== undefined,
+      stopped: stopped !== undefined || isSurplus,
       atOnce: stopped?.record.atOnce === true,
       reason: stopped ? `${stopped.record.author}: ${stopped.record.reason}` : '',
       hasSlots: settings.slots !== undefined,
@@ -177,8 +181,9 @@ export class Lives {
   }
 
   #note(session: Session, record: LifeRecord): void {
-    const known = readRecord(this.#options.member.store, session.namespace, 'life', ...pathOf(session).split('/'))
-    if (!this.#due.has(session.id) && known && JSON.stringify(known.record) === JSON.stringify(record)) return
+    const stored = readRecord(this.#options.member.store, session.namespace, 'life', pathOf(session))
+    const isSame = (one?: { readonly record: LifeRecord }) => JSON.stringify(one?.record) === JSON.stringify(record)
+    if (!this.#due.has(session.id) && isSame(stored) && isSame(this.#sent.get(session.id) ?? stored)) return
     if (this.#due.size === 0) {
       this.#cancel()
       this.#cancel = this.#options.clock.setTimer(limits.lifeBatchMs, () => void this.#write())
@@ -192,6 +197,7 @@ export class Lives {
     if (this.#due.size === 0) return
     this.#writing = this.#writeAll().finally(() => {
       this.#writing = undefined
+      this.#sent = new Map()
     })
     await this.#writing
   }
@@ -199,6 +205,7 @@ export class Lives {
   async #writeAll(): Promise<void> {
     const { member, clock, logger } = this.#options
     const due = [...this.#due.values()]
+    this.#sent = this.#due
     this.#due = new Map()
     try {
       // A session that ended meanwhile has no lease: its word is refused, and needed no more.

@@ -14,7 +14,7 @@ import { readRecord, readRecords } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
 import type { Lives } from './lives.js'
 import { roleOf } from './lives.js'
-import type { Roles } from './roles.js'
+import { ROLES_PREFIX, type Roles } from './roles.js'
 
 /** An instance of a role as discovery tells it. */
 export interface Presence {
@@ -68,7 +68,7 @@ export class PresenceFeed {
   readonly #roles = new Map<string, Role>()
   #numbers = 0
   #stops: (() => void)[] = []
-  #cancelLoads: CancelTimer = () => {}
+  #cancelLoads: CancelTimer | undefined
 
   constructor(options: PresenceOptions) {
     this.#options = options
@@ -80,8 +80,8 @@ export class PresenceFeed {
     this.#stops = [
       watchRecords(member, DEFAULT_NAMESPACE, kinds, ({ kind, path }) => {
         if (this.#roles.size === 0) return
-        if (kind === 'config' || kind === '') this.#lookAtAll()
-        else this.#look(path)
+        if (kind === '' || (kind === 'config' && path.startsWith(ROLES_PREFIX))) this.#lookAtAll()
+        else if (kind !== 'config') this.#look(path)
       }),
       member.onAsk(LOADS, (body) => encodeText(JSON.stringify(this.#ownLoads(decodeText(body))))),
     ]
@@ -89,7 +89,8 @@ export class PresenceFeed {
 
   stop(): void {
     for (const stop of this.#stops) stop()
-    this.#cancelLoads()
+    this.#cancelLoads?.()
+    this.#roles.clear()
   }
 
   /** Everybody alive in a role. */
@@ -110,8 +111,10 @@ export class PresenceFeed {
     }
     if (!role.watchers.has(session) && this.#count(session) >= limits.rolesFollowedMax)
       throw new KeeperError('E_TOO_MANY', `a process follows at most ${limits.rolesFollowedMax} roles`)
-    role.watchers.set(session, { withLoad, behind: true })
-    this.#sendWhole(role, session)
+    // A watcher that only stops wanting loads has the list already.
+    const behind = withLoad || (role.watchers.get(session)?.behind ?? true)
+    role.watchers.set(session, { withLoad, behind })
+    if (behind) this.#sendWhole(role, session)
     if (withLoad) this.#askLoads()
   }
 
@@ -220,14 +223,13 @@ export class PresenceFeed {
 
   /** While somebody wants them: the loads that the other members know, once a second. */
   #askLoads(): void {
-    this.#cancelLoads()
-    this.#cancelLoads = this.#options.clock.setTimer(limits.loadsEveryMs, async () => {
+    this.#cancelLoads ??= this.#options.clock.setTimer(limits.loadsEveryMs, async () => {
       const wanted = [...this.#roles.values()].filter(({ watchers }) =>
         [...watchers.values()].some((one) => one.withLoad),
       )
-      if (wanted.length === 0) return
       await Promise.all(wanted.map((role) => this.#gatherLoads(role)))
-      this.#askLoads()
+      this.#cancelLoads = undefined
+      if (wanted.length > 0) this.#askLoads()
     })
   }
 
@@ -292,7 +294,7 @@ function presenceOf(
     away: told?.away === true,
     load,
     slot: told?.slot ?? 0,
-    epoch: (told?.state !== 'standby' && told?.epoch) || 0,
+    epoch: (told?.state !== 'standby' && told?.state !== 'joined' && told?.epoch) || 0,
   }
 }
 

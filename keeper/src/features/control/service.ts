@@ -46,7 +46,7 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
       await member.linearizableRead({ signal: caller.signal })
       return { processes: await processes(context, target), unreachableMembers: [] }
     }),
-    Run: calls.serverStream(async (request, sink, { principal, signal }) => {
+    Run: calls.serverStream(async (request, sink, { principal, signal, rights }) => {
       const record = await beginCommand(context, {
         id: request.id,
         call: request.attempt,
@@ -56,6 +56,7 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
         atOnce: request.atOnce,
         timeoutMs: request.timeoutMs,
         author: request.author || principal,
+        rights,
       })
       const states = new Map<string, AnswerEntry['state']>()
       for await (const { record: now, answers, progress } of followCommand(
@@ -86,8 +87,8 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
       )
       return { commands, served: await context.servedCommands(target) }
     }),
-    Cancel: calls.unary(async ({ id, author }, { principal, request }) => {
-      const record = await cancelCommand(context, id, author || principal, request)
+    Cancel: calls.unary(async ({ id, author }, { principal, request, rights }) => {
+      const record = await cancelCommand(context, id, author || principal, request, rights)
       const answers = newestAnswers(readAnswers(member, record.id), record)
       return viewOf(
         record,

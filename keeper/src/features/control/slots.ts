@@ -11,6 +11,7 @@ import { DEFAULT_NAMESPACE, recordKey } from '../../store/records/records.js'
 import { Writes } from '../../store/records/writes.js'
 import { EndedHolders } from './holders.js'
 import { ROLES_PREFIX, type Roles } from './roles.js'
+import { hasGivenBack } from './slot-index.js'
 
 export interface SlotsOptions {
   readonly member: Member
@@ -67,10 +68,9 @@ export class Slots {
       const path = role.split('/')
       const held = readRecords(member.store, namespace, 'slot', ...path).filter(({ path: slot, record }) => {
         const life = readRecord(member.store, namespace, 'life', ...path, record.instance)?.record
-        const isGivenBack = life?.state === 'standby' && (life.epoch ?? 0) >= record.epoch
         return (
           life?.session === record.session &&
-          !isGivenBack &&
+          !hasGivenBack(life, record.epoch) &&
           Number(slot.slice(role.length + 1)) < (roles.of(namespace, role).slots ?? 0)
         )
       })
@@ -97,6 +97,7 @@ export class Slots {
     this.#due = true
     this.#running ??= this.#rounds().finally(() => {
       this.#running = undefined
+      if (this.#due) this.#look()
     })
   }
 
@@ -144,13 +145,9 @@ export class Slots {
         { record, modRevision: kv.modRevision },
       ]),
     )
-    const holders = new Set<string>()
-    const free: number[] = []
-    for (let number = 0; number < slots; number++) {
-      const slot = held.get(number)
-      if (slot && !this.#isFree(role, number, slot)) holders.add(slot.record.session)
-      else free.push(number)
-    }
+    const taken = new Map([...held].filter(([number, slot]) => !this.#isFree(role, number, slot)))
+    const holders = new Set([...taken.values()].map(({ record }) => record.session))
+    const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !taken.has(number))
     if (free.length === 0) return
     const candidates = this.#candidates(role, holders)
     await Promise.all(
@@ -166,7 +163,7 @@ export class Slots {
     const { store } = member
     const path = [...role.split('/'), record.instance]
     const life = readRecord(store, namespace, 'life', ...path)?.record
-    if (life?.session === record.session) return life.state === 'standby' && (life.epoch ?? 0) >= record.epoch
+    if (life?.session === record.session) return hasGivenBack(life, record.epoch)
     const holder = { ...record, path: `${role}/${record.instance}` }
     return this.#ended.hasEnded(store, `${role}/${number} ${modRevision}`, holder, clock.monotonic())
   }
@@ -207,7 +204,7 @@ export class Slots {
     const lease = store.lease('system', BigInt(life.session))
     if (!instance || !lease) return
     const key = recordKey(namespace, 'slot', ...role.split('/'), String(number))
-    const epoch = Math.max((before?.record.epoch ?? 0) + 1, clock.wall())
+    const epoch = Math.max((before?.record.epoch ?? 0) + 1, (life.epoch ?? 0) + 1, clock.wall())
     const writes = new Writes()
     writes.expect(key, before)
     writes.expect(recordKey(namespace, 'life', ...path.split('/')), { record: life, modRevision })

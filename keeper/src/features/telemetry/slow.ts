@@ -72,5 +72,10 @@ export class SlowNotes {
 function entryOf(role: string, all: readonly SlowProcess[]): TimelineEntry {
   const names = all.map(({ instance }) => instance)
   const lagMs = Math.round(Math.max(...all.map(({ lagUs }) => lagUs)) / 1_000)
-  return { kind: 'slow', text: `${few(names)} of ${role} slow: the event loop is up to ${lagMs} ms late`, names }
+  return {
+    kind: 'slow',
+    text: `${few(names)} of ${role} slow: the event loop is up to ${lagMs} ms late`,
+    names,
+    about: role,
+  }
 }

@@ -9,7 +9,7 @@ import type { Session } from '../../../session/stream/session.js'
 import type { AnswerEntry, AnswerState } from '../../../store/records/control-records.js'
 import { type Lives, type LocalLife, pathOf } from '../lives.js'
 import type { ArgumentCheck } from './argument-check.js'
-import { ANSWERS, type Answers, DELIVER, type Delivery, decode, encode, type Progress } from './messages.js'
+import { ANSWERS, type Answers, DELIVER, type Delivery, decode, encode, inBatches, type Progress } from './messages.js'
 
 export interface DeliveryOptions {
   readonly member: Member
@@ -19,11 +19,6 @@ export interface DeliveryOptions {
   readonly check: ArgumentCheck
   /** This member leads: answers go to its own runner. */
   readonly answered: (answers: Answers) => void
-}
-
-/** A command that a process here has and did not answer. */
-interface Open {
-  readonly delivery: Delivery
 }
 
 /** The wire's id of a command: another attempt is another command to a process. */
@@ -38,8 +33,8 @@ const stateOfAck: Readonly<Record<string, AnswerState>> = {
 /** Hands commands to the processes with a stream here, and their answers to the leader. */
 export class CommandDelivery {
   readonly #options: DeliveryOptions
-  /** Process → commands that it has, by their id on the wire. */
-  readonly #open = new Map<string, Map<string, Open>>()
+  /** The unanswered commands of each stream, by their id on the wire. The leader hands them to a new stream again. */
+  readonly #open = new WeakMap<Session, Map<string, Delivery>>()
   /** Answers that are due at the leader, by the command's id on the wire. */
   #due = new Map<string, { id: string; attempt: number; answers: AnswerEntry[]; progress: Progress[] }>()
   #cancel: CancelTimer = () => {}
@@ -51,10 +46,9 @@ export class CommandDelivery {
   }
 
   start(): void {
-    this.#stopAnswering = this.#options.member.onAsk(DELIVER, async (body) => {
-      await this.deliver(decode<Delivery>(body))
-      return new Uint8Array()
-    })
+    this.#stopAnswering = this.#options.member.onAsk(DELIVER, async (body) =>
+      encode(await this.deliver(decode<Delivery>(body))),
+    )
   }
 
   stop(): void {
@@ -63,47 +57,45 @@ export class CommandDelivery {
     this.#cancel()
   }
 
-  async deliver(delivery: Delivery): Promise<void> {
+  /** Gives the paths of the processes that cannot take it yet. */
+  async deliver(delivery: Delivery): Promise<string[]> {
+    const missed: string[] = []
     for (const { path, incarnation } of delivery.targets) {
       const local = this.#options.lives.find(path)
-      // The leader looks again at processes that it hears nothing of.
-      if (!local || local.session.identity.incarnation !== incarnation) continue
-      if (delivery.cancel) this.#send(local.session, delivery)
-      else await this.#begin(local, path, delivery)
+      if (local?.session.connected && local.session.identity.incarnation === incarnation)
+        await this.#begin(local, path, delivery)
+      else missed.push(path)
     }
-  }
-
-  /** A process has a new stream: it is told again what it did not answer. */
-  attached(session: Session): void {
-    for (const { delivery } of this.#open.get(pathOf(session))?.values() ?? []) this.#send(session, delivery)
+    return missed
   }
 
   answered(session: Session, acks: readonly CommandAck__Output[]): void {
     const path = pathOf(session)
-    const open = this.#open.get(path)
-    for (const { id, state, reason, result, progress } of acks) {
-      const delivery = open?.get(id)?.delivery
+    const open = this.#open.get(session)
+    for (const { id, state, result, progress, ...ack } of acks) {
+      const reason = ack.reason.slice(0, limits.reasonBytesMax)
+      const delivery = open?.get(id)
       if (!delivery) continue
       const answer = stateOfAck[String(state)]
       if (answer) {
         open?.delete(id)
-        const value = result.length > 0 ? { result: decodeText(result) } : {}
+        const value = result.length > 0 && result.length <= limits.commandBytesMax ? { result: decodeText(result) } : {}
         this.#tell(delivery, { path, state: answer, ...(reason !== '' && { reason }), ...value })
       } else this.#dueOf(delivery).progress.push({ path, progress, text: reason })
     }
-    if (open?.size === 0) this.#open.delete(path)
   }
 
   async #begin({ session, commands }: LocalLife, path: string, delivery: Delivery): Promise<void> {
     const id = wireId(delivery)
-    const open = this.#open.get(path) ?? new Map<string, Open>()
-    if (!open.has(id)) {
+    const open = this.#open.get(session) ?? new Map<string, Delivery>()
+    this.#open.set(session, open)
+    if (!open.has(id) && !delivery.cancel) {
       const schema = commands.find(({ name }) => name === delivery.name)?.schemaJson ?? ''
       const fault = await this.#options.check.faultOf(schema, delivery.args)
       if (fault !== undefined) return this.#tell(delivery, { path, state: 'refused', reason: fault })
-      open.set(id, { delivery })
-      this.#open.set(path, open)
     }
+    if (delivery.expired) open.delete(id)
+    else open.set(id, delivery)
     this.#send(session, delivery)
   }
 
@@ -135,7 +127,7 @@ export class CommandDelivery {
 
   async #sendAnswers(): Promise<void> {
     const { member, logger, answered } = this.#options
-    const all = [...this.#due.values()]
+    const all = [...this.#due.values()].flatMap(inMessages)
     this.#due = new Map()
     const { leader, identity } = member.status()
     for (const answers of all) {
@@ -152,3 +144,8 @@ export class CommandDelivery {
     if (this.#due.size > 0 && !this.#stopped) this.#sendSoon(limits.answerRetryMs)
   }
 }
+
+const inMessages = (all: Answers): Answers[] => [
+  ...inBatches(all.answers).map((answers) => ({ ...all, answers, progress: [] })),
+  ...(all.progress.length > 0 ? [{ ...all, answers: [] }] : []),
+]

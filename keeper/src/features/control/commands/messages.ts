@@ -1,6 +1,7 @@
 /** What members tell each other of commands that run. */
 
 import { decodeText, encodeText } from '../../../base/codec.js'
+import { limits } from '../../../base/limits.js'
 import type { AnswerEntry, CommandTarget } from '../../../store/records/control-records.js'
 
 /** From the leader to the member with the streams of these processes. */
@@ -12,6 +13,8 @@ export interface Delivery {
   readonly timeoutMs: number
   readonly targets: readonly CommandTarget[]
   readonly cancel?: boolean
+  /** With `cancel`: the leader waits for no answer any more. */
+  readonly expired?: boolean
 }
 
 export interface Progress {
@@ -35,3 +38,19 @@ export const PROGRESS = 'control.progress'
 
 export const encode = (message: unknown): Uint8Array => encodeText(JSON.stringify(message))
 export const decode = <Message>(bytes: Uint8Array): Message => JSON.parse(decodeText(bytes)) as Message
+
+/** Splits answers so that each batch fits one message, and one entry of the log. */
+export function inBatches(answers: readonly AnswerEntry[]): AnswerEntry[][] {
+  const batches: AnswerEntry[][] = []
+  let room = 0
+  for (const answer of answers) {
+    const bytes = Buffer.byteLength(JSON.stringify(answer))
+    if (bytes > room) {
+      batches.push([])
+      room = limits.entryBytesMax / 2
+    }
+    batches.at(-1)?.push(answer)
+    room -= bytes
+  }
+  return batches
+}

@@ -2,6 +2,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { watchRecords } from '../../../node/events/record-watch.js'
 import { proposeBody } from '../../../node/writes/propose.js'
+import type { Rights } from '../../../session/rights.js'
 import { targetsOf } from '../../../session/targets.js'
 import type { AnswerEntry, CommandRecord } from '../../../store/records/control-records.js'
 import { readRecord, readRecords } from '../../../store/records/read.js'
@@ -26,6 +27,8 @@ export interface CommandRequest {
   /** 0: the default. */
   readonly timeoutMs: number
   readonly author: string
+  /** Of the client. It needs `command` for the role of each target. */
+  readonly rights?: Rights
 }
 
 const namespace = DEFAULT_NAMESPACE
@@ -41,11 +44,19 @@ export async function beginCommand({ member, clock }: Platform, request: Command
   await member.linearizableRead()
   const key = recordKey(namespace, 'command', id)
   const before = readRecord(member.store, namespace, 'command', id)
+  const found = targetsOf(member.store, namespace, target)
+  const earlier = before ? [...before.record.targets, ...readAnswers(member, id)] : []
+  for (const role of rolesOf([...found, ...earlier])) request.rights?.require('command', role)
+  if (before && before.record.name !== name)
+    throw new KeeperError(
+      'E_CONFLICT',
+      `the id ${id} belongs to the command ${before.record.name}: give each command its own id`,
+    )
   if (before && (before.record.endedWallMs === undefined || before.record.call === call)) return before.record
   const done = new Set(
     before ? readAnswers(member, id).flatMap(({ path, state }) => (state === 'done' ? [path] : [])) : [],
   )
-  const targets = targetsOf(member.store, namespace, target)
+  const targets = found
     .filter(({ path }) => !done.has(path))
     .map(({ path, record }) => ({ path, incarnation: record.identity.incarnation }))
   if (targets.length > limits.commandTargetsMax)
@@ -76,6 +87,7 @@ export async function beginCommand({ member, clock }: Platform, request: Command
   const { succeeded } = await proposeBody(member, author, { kind: 'txn', keyspace: 'system', txn })
   const now = readRecord(member.store, namespace, 'command', id)?.record
   // Another call with this id came first: it is one command.
+  for (const role of rolesOf(now?.targets ?? [])) request.rights?.require('command', role)
   if (!succeeded && now) return now
   if (!succeeded) throw new KeeperError('E_CONFLICT', `command ${id} was begun by two at once`)
   return record
@@ -143,12 +155,16 @@ export async function cancelCommand(
   id: string,
   author: string,
   request?: ClientRequest,
+  rights?: Rights,
 ): Promise<CommandRecord> {
   await member.linearizableRead()
   const answered = answerOf<string>(member.store, namespace, request)
   const before = answered && readRecord(member.store, namespace, 'command', answered.answer)
   if (before) return before.record
-  const found = readRecords(member.store, namespace, 'command').filter(({ path }) => path.startsWith(id))
+  const found = readRecords(member.store, namespace, 'command').filter(
+    ({ path, record }) =>
+      path.startsWith(id) && rolesOf(record.targets).every((role) => rights?.may('command', role) ?? true),
+  )
   const running = found.filter(({ record }) => record.endedWallMs === undefined)
   const [only] = found.length > 1 ? running : found
   if (!only) throw new KeeperError('E_NOT_FOUND', `no command ${id} runs`)
@@ -162,13 +178,14 @@ export async function cancelCommand(
   if (request) writes.answer(namespace, clock.wall(), request, { answer: only.path })
   const txn = { compares: writes.compares, success: writes.puts, failure: [] }
   const { succeeded } = await proposeBody(member, author, { kind: 'txn', keyspace: 'system', txn })
-  return succeeded ? record : cancelCommand({ member, clock }, only.path, author, request)
+  return succeeded ? record : cancelCommand({ member, clock }, only.path, author, request, rights)
 }
 
 function checkRequest({ id, name, args, atOnce, timeoutMs }: CommandRequest): void {
   if (!idPattern.test(id))
     throw invalid(`id ${JSON.stringify(id)}: expected 1 to 128 letters, digits, "_", "-", "." or ":"`)
   if (!idPattern.test(name)) throw invalid(`command ${JSON.stringify(name)}: expected a name as onCommand has it`)
+  if (name.startsWith('keeper:')) throw invalid(`command ${name}: names that begin with "keeper:" are reserved`)
   if (Buffer.byteLength(args) > limits.commandBytesMax)
     throw new KeeperError('E_TOO_LARGE', `the arguments have more than ${limits.commandBytesMax} bytes`)
   for (const [what, value] of Object.entries({ atOnce, timeoutMs }))
@@ -179,6 +196,10 @@ function checkRequest({ id, name, args, atOnce, timeoutMs }: CommandRequest): vo
     throw invalid('the arguments are no JSON')
   }
 }
+
+const rolesOf = (all: readonly { readonly path: string }[]): string[] => [
+  ...new Set(all.map(({ path }) => path.split('/', 2).join('/'))),
+]
 
 const invalid = (message: string) => new KeeperError('E_INVALID_ARGUMENT', message)
 

@@ -6,26 +6,38 @@ import { watchRecords } from '../../../node/events/record-watch.js'
 import type { Member } from '../../../node/types.js'
 import { proposeBody } from '../../../node/writes/propose.js'
 import type { AnswerEntry, CommandRecord, CommandTarget } from '../../../store/records/control-records.js'
+import type { SessionRecord } from '../../../store/records/process-records.js'
+import type { Stored } from '../../../store/records/read.js'
 import { readRecord, readRecords } from '../../../store/records/read.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../../store/records/records.js'
 import { Writes } from '../../../store/records/writes.js'
 import type { Compare, Operation } from '../../../store/types.js'
-import { ANSWERS, type Answers, DELIVER, type Delivery, decode, encode, PROGRESS, type Progress } from './messages.js'
+import {
+  ANSWERS,
+  type Answers,
+  DELIVER,
+  type Delivery,
+  decode,
+  encode,
+  inBatches,
+  PROGRESS,
+  type Progress,
+} from './messages.js'
 
 export interface RunnerOptions {
   readonly member: Member
   readonly clock: Clock
   readonly logger: Logger
-  /** To the processes with a stream to this member. */
-  readonly deliver: (delivery: Delivery) => Promise<void>
+  /** To the processes with a stream to this member. Gives the paths of those that cannot take it yet. */
+  readonly deliver: (delivery: Delivery) => Promise<readonly string[]>
 }
 
 const namespace = DEFAULT_NAMESPACE
 
 /** A process that was asked. */
 interface Asked {
-  /** The member that the command was handed to. */
-  member: number
+  /** The revision of the session record whose stream got the command; 0: no stream got it. */
+  stream: number
   /** Without an answer or progress until then, nobody knows. */
   until: MonotonicMs
 }
@@ -33,7 +45,8 @@ interface Asked {
 /** A command that runs. */
 interface Run {
   record: CommandRecord
-  modRevision: number
+  /** An earlier leader began it, and may have asked any target. */
+  readonly isInherited: boolean
   readonly answered: Set<string>
   readonly asked: Map<string, Asked>
   readonly progress: Map<string, Progress>
@@ -63,7 +76,7 @@ export class CommandRunner {
     this.#stops = [
       member.onLeadership((leading, term) => this.#lead(leading ? term : undefined)),
       watchRecords(member, namespace, ['command'], ({ path, kv, deleted }) => {
-        if (kv && !deleted) this.#met(path, decodeRecord('command', kv.value), kv.modRevision)
+        if (kv && !deleted) this.#met(path, decodeRecord('command', kv.value), false)
       }),
       member.onAsk(ANSWERS, (body) => {
         this.answered(decode<Answers>(body))
@@ -103,11 +116,11 @@ export class CommandRunner {
     this.#runs.clear()
     this.#cancel()
     if (term === undefined) return
-    for (const { path, record, kv } of readRecords(this.#options.member.store, namespace, 'command'))
-      this.#met(path, record, kv.modRevision)
+    for (const { path, record } of readRecords(this.#options.member.store, namespace, 'command'))
+      this.#met(path, record, true)
   }
 
-  #met(id: string, record: CommandRecord, modRevision: number): void {
+  #met(id: string, record: CommandRecord, isInherited: boolean): void {
     if (this.#term === undefined) return
     if (record.endedWallMs !== undefined) {
       this.#runs.delete(id)
@@ -116,14 +129,14 @@ export class CommandRunner {
     const known = this.#runs.get(id)
     if (known?.record.attempt === record.attempt) {
       const isCancelled = record.cancelledBy !== undefined && known.record.cancelledBy === undefined
-      Object.assign(known, { record, modRevision })
+      known.record = record
       if (isCancelled) this.#cancelRun(known)
       return
     }
     const answered = new Set(
       readAnswers(this.#options.member, id).flatMap(({ attempt, path }) => (attempt === record.attempt ? [path] : [])),
     )
-    const run: Run = { record, modRevision, answered, asked: new Map(), progress: new Map(), due: [] }
+    const run: Run = { record, isInherited, answered, asked: new Map(), progress: new Map(), due: [] }
     if (this.#runs.size === 0) this.#tickLater()
     this.#runs.set(id, run)
     this.#goOn(run)
@@ -145,50 +158,60 @@ export class CommandRunner {
     for (const target of record.targets) {
       if (asked.size + next.length >= atOnce) break
       if (answered.has(target.path) || asked.has(target.path)) continue
-      if (record.cancelledBy !== undefined) this.#settle(run, refused(target, `cancelled by ${record.cancelledBy}`))
-      else if (this.#memberOf(target) === undefined) this.#settle(run, refused(target, 'it ended before it was asked'))
+      if (record.cancelledBy !== undefined && !run.isInherited)
+        this.#settle(run, refused(target, `cancelled by ${record.cancelledBy}`))
+      else if (!this.#sessionOf(target))
+        this.#settle(
+          run,
+          run.isInherited
+            ? unknown(target, 'it ended without an answer')
+            : refused(target, 'it ended before it was asked'),
+        )
       else next.push(target)
     }
     this.#ask(run, next)
     if (run.due.length > 0 || answered.size === record.targets.length) this.#write()
   }
 
-  /** The member with the stream of a process; undefined when the process is gone. */
-  #memberOf({ path, incarnation }: CommandTarget): number | undefined {
+  /** Undefined when the process is gone. Each new stream rewrites the record. */
+  #sessionOf({ path, incarnation }: CommandTarget): Stored<SessionRecord> | undefined {
     const { store } = this.#options.member
     const instance = readRecord(store, namespace, 'instance', ...path.split('/'))?.record
     if (instance?.identity.incarnation !== incarnation) return undefined
-    return readRecord(store, namespace, 'session', instance.session)?.record.member
+    return readRecord(store, namespace, 'session', instance.session)
   }
 
-  #ask(run: Run, targets: readonly CommandTarget[], cancel = false): void {
+  /** Hands the command to processes, or its cancellation. */
+  #ask(run: Run, targets: readonly CommandTarget[], expired = false): void {
     const byMember = new Map<number, CommandTarget[]>()
     for (const target of targets) {
-      const member = this.#memberOf(target)
-      if (member === undefined) continue
-      byMember.set(member, [...(byMember.get(member) ?? []), target])
-      const asked = run.asked.get(target.path)
-      if (asked) asked.member = member
-      else run.asked.set(target.path, { member, until: this.#patience(run) })
+      const session = this.#sessionOf(target)
+      if (!session) continue
+      const some = byMember.get(session.record.member) ?? []
+      some.push(target)
+      byMember.set(session.record.member, some)
+      const until = run.asked.get(target.path)?.until ?? this.#patience(run)
+      run.asked.set(target.path, { stream: session.modRevision, until })
     }
-    const { id, attempt, name, args, timeoutMs } = run.record
+    const { id, attempt, name, args, timeoutMs, cancelledBy } = run.record
+    const cancel = expired || cancelledBy !== undefined
     for (const [to, some] of byMember)
-      this.#send(to, { id, attempt, name, args, timeoutMs, targets: some, ...(cancel && { cancel }) })
+      void this.#send(run, to, { id, attempt, name, args, timeoutMs, targets: some, cancel, expired })
   }
 
-  #send(to: number, delivery: Delivery): void {
+  async #send(run: Run, to: number, delivery: Delivery): Promise<void> {
     const { member, deliver, logger } = this.#options
-    const sent =
-      to === member.status().identity.memberId ? deliver(delivery) : member.ask(to, DELIVER, encode(delivery))
-    Promise.resolve(sent).catch((thrown: unknown) => {
+    const isHere = to === member.status().identity.memberId
+    const sent = isHere ? deliver(delivery) : member.ask(to, DELIVER, encode(delivery)).then(decode<string[]>)
+    const missed = await sent.catch((thrown: unknown) => {
       logger.debug({ err: asKeeperError(thrown) }, 'a command waits for a member')
-      // The next tick hands it over again.
-      const run = this.#runs.get(delivery.id)
-      for (const { path } of delivery.targets) {
-        const asked = run?.asked.get(path)
-        if (asked) asked.member = 0
-      }
+      return delivery.targets.map(({ path }) => path)
     })
+    // The next tick hands it over again.
+    for (const path of missed) {
+      const asked = run.asked.get(path)
+      if (asked) asked.stream = 0
+    }
   }
 
   #patience({ record }: Run): MonotonicMs {
@@ -199,7 +222,6 @@ export class CommandRunner {
     this.#ask(
       run,
       run.record.targets.filter(({ path }) => run.asked.has(path)),
-      true,
     )
     this.#goOn(run)
   }
@@ -217,14 +239,18 @@ export class CommandRunner {
   #look(run: Run): void {
     const now = this.#options.clock.monotonic()
     const moved: CommandTarget[] = []
+    const late: CommandTarget[] = []
     for (const target of run.record.targets) {
       const asked = run.asked.get(target.path)
       if (!asked) continue
-      const member = this.#memberOf(target)
-      if (member === undefined) this.#settle(run, unknown(target, 'it ended while it ran the command'))
-      else if (now >= asked.until) this.#settle(run, unknown(target, `no answer within ${run.record.timeoutMs} ms`))
-      else if (member !== asked.member) moved.push(target)
+      const session = this.#sessionOf(target)
+      if (!session) this.#settle(run, unknown(target, 'it ended while it ran the command'))
+      else if (now >= asked.until) late.push(target)
+      else if (session.modRevision !== asked.stream) moved.push(target)
     }
+    // A process that has not called `run` would otherwise run the command long after its end.
+    this.#ask(run, late, true)
+    for (const target of late) this.#settle(run, unknown(target, `no answer within ${run.record.timeoutMs} ms`))
     this.#ask(run, moved)
     this.#goOn(run)
   }
@@ -244,7 +270,7 @@ export class CommandRunner {
         ({ due, answered, record }) => due.length > 0 || answered.size === record.targets.length,
       )
       if (!run || term === undefined || term !== this.#term) return
-      const due = takeBatch(run)
+      const due = run.due.splice(0, inBatches(run.due)[0]?.length ?? 0)
       try {
         await this.#writeOne(term, run, due)
       } catch (thrown) {
@@ -273,7 +299,7 @@ export class CommandRunner {
     const success: Operation[] = [...writes.puts, ...(isLast ? this.#surplus() : [])]
     const txn = { compares, success, failure: [] }
     const { succeeded } = await proposeBody(member, 'system', { kind: 'txn', keyspace: 'system', txn })
-    if (succeeded && isLast) this.#runs.delete(record.id)
+    if (succeeded && isLast && this.#runs.get(record.id) === run) this.#runs.delete(record.id)
   }
 
   /** The oldest commands that ended, where there are too many. */
@@ -295,18 +321,6 @@ export function readAnswers({ store }: Pick<Member, 'store'>, id: string): (Answ
   return readRecords(store, namespace, 'answer', id).flatMap(({ record }) =>
     record.answers.map((answer) => ({ ...answer, attempt: record.attempt })),
   )
-}
-
-/** As many answers as one entry of the log takes. */
-function takeBatch(run: Run): AnswerEntry[] {
-  let bytes = 0
-  let count = 0
-  for (const { result = '', reason = '', path } of run.due) {
-    bytes += result.length * 2 + reason.length * 2 + path.length + 64
-    if (count > 0 && bytes > limits.entryBytesMax / 2) break
-    count++
-  }
-  return run.due.splice(0, count)
 }
 
 const refused = ({ path }: CommandTarget, reason: string): AnswerEntry => ({ path, state: 'refused', reason })

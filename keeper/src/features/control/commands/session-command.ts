@@ -1,30 +1,29 @@
 import type { Answer } from '@keeper/sdk'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import type { CallStream } from '../../../session/stream/calls.js'
 import type { Session } from '../../../session/stream/session.js'
+import type { AnswerEntry } from '../../../store/records/control-records.js'
 import type { Platform } from '../../feature.js'
 import { pathOf } from '../lives.js'
-import type { Progress } from './messages.js'
-import { beginCommand, followCommand, newestAnswers } from './requests.js'
-import { readAnswers } from './runner.js'
+import { encode, inBatches } from './messages.js'
+import { beginCommand, followCommand } from './requests.js'
 
 /** How many commands a session may send now, and since when it fills up again. */
 const budgets = new WeakMap<Session, { tokens: number; at: number }>()
 
-/** `keeper.command` of a process: resolves with the answers once all are there. */
+/** `keeper.command` of a process: sends the answers in numbered parts once all are there. */
 export async function runForSession(
   platform: Platform,
   session: Session,
   body: Readonly<Record<string, unknown>>,
-  signal: AbortSignal,
-  progressOf: (id: string) => Promise<readonly Progress[]>,
+  stream: CallStream,
   checkHandler: (session: Session, handler: unknown) => Promise<void>,
-): Promise<readonly Answer[]> {
-  const { member, clock, authorize } = platform
+): Promise<void> {
+  const { clock } = platform
   const { id, call, to, name, args, atOnce = 0, timeoutMs = 0 } = body
   if (typeof to !== 'string' && (typeof to !== 'object' || to === null))
     throw new KeeperError('E_INVALID_ARGUMENT', 'to: expected a role, an instance or labels')
-  authorize(session.principal, 'cluster.change', typeof to === 'string' ? to : JSON.stringify(to))
   spend(session, clock.monotonic())
   await checkHandler(session, body.handler)
   const record = await beginCommand(platform, {
@@ -35,14 +34,17 @@ export async function runForSession(
     args: args === undefined ? '' : JSON.stringify(args),
     atOnce: Number(atOnce),
     timeoutMs: Number(timeoutMs),
-    author: pathOf(session),
+    author: session.rights.sign(pathOf(session)),
+    rights: session.rights,
   })
-  for await (const { record: now } of followCommand(platform, record.id, signal, progressOf))
-    if (now.endedWallMs !== undefined) return newestAnswers(readAnswers(member, now.id), now).map(answerOf)
-  return []
+  const answers: AnswerEntry[] = []
+  for await (const news of followCommand(platform, record.id, stream.signal, async () => []))
+    answers.push(...news.answers)
+  for (const [part, batch] of inBatches(answers).entries())
+    if (!stream.send(encode({ part, answers: batch.map(answerOf) }))) await stream.writable()
 }
 
-const answerOf = ({ path, state, reason, result }: ReturnType<typeof newestAnswers>[number]): Answer => ({
+const answerOf = ({ path, state, reason, result }: AnswerEntry): Answer => ({
   instance: path.slice(path.indexOf('/', path.indexOf('/') + 1) + 1),
   state,
   ...(reason !== undefined && { reason }),

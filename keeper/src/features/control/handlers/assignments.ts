@@ -75,7 +75,7 @@ export class Assignments {
 
   /** The task as it is from now on; undefined: nobody handles it any more. */
   #give(path: string, record: TaskRecord, holder: ServesRecord, now: number): TaskRecord | undefined {
-    const { event, attempt, failures, reason } = record
+    const { event, next, attempt, failures, reason } = record
     if (!serves(holder, event)) return now - holder.wallMs > limits.handlersSettleMs ? undefined : record
     const about = `${roleOf(path)} ${event.configs ? `config ${event.configs[0]}` : path}`
     const recent = (this.#recent.get(about) ?? []).filter((at) => now - at < minuteMs)
@@ -84,6 +84,7 @@ export class Assignments {
       return {
         v: 1,
         event,
+        ...(next && { next }),
         attempt,
         notBeforeWallMs: first + minuteMs,
         reason: `it had ${recent.length} events of this in a minute: does the handler cause them itself?`,
@@ -91,7 +92,15 @@ export class Assignments {
     this.#recent.set(about, [...recent, now])
     this.#forget(now)
     const told = { ...(failures !== undefined && { failures }), ...(failures !== undefined && reason && { reason }) }
-    return { v: 1, event, attempt: attempt + 1, session: holder.session, sinceWallMs: now, ...told }
+    return {
+      v: 1,
+      event,
+      ...(next && { next }),
+      attempt: attempt + 1,
+      session: holder.session,
+      sinceWallMs: now,
+      ...told,
+    }
   }
 
   #forget(now: number): void {

@@ -209,7 +209,7 @@ export class EventQueue {
     try {
       for await (const events of store.eventsSince('system', from, ALL)) {
         for (const event of events)
-          for (const one of eventsOf(event, store)) found.push({ ...one, revision: event.kv.modRevision })
+          for (const one of eventsOf(event, store, events)) found.push({ ...one, revision: event.kv.modRevision })
         const last = events.at(-1)?.kv.modRevision ?? newest
         if (found.length < limits.eventsPerWriteMax) continue
         this.#due = true
@@ -232,8 +232,8 @@ export class EventQueue {
   #add(tasks: Tasks, role: string, subject: string, given: HandlerEvent): void {
     const path = `${role}/${subject}`
     const before = tasks.get(path)
-    // Two roles may send commands under the ids of their events.
-    const event = { ...given, id: `${given.id}:${shortHash(role)}` }
+    // The id names commands. It differs between roles, and between subjects that end in one revision.
+    const event = { ...given, id: `${given.id}:${shortHash(path)}` }
     if (before?.session !== undefined) tasks.changed.set(path, { ...before, next: event })
     else if (before) tasks.changed.set(path, { v: 1, event, attempt: before.attempt })
     else if (this.#assignments.mayWait(role, tasks)) tasks.changed.set(path, { v: 1, event, attempt: 0 })

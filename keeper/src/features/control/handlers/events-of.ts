@@ -2,7 +2,7 @@
 
 import type { HandlerEvent } from '../../../store/records/control-records.js'
 import { readRecord, readRecords } from '../../../store/records/read.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordPath } from '../../../store/records/records.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath } from '../../../store/records/records.js'
 import type { Event, StoreReader } from '../../../store/types.js'
 
 /** An event, and the slot, instance or change that it is about: events of one subject come in order. */
@@ -11,18 +11,22 @@ export interface Found {
   readonly event: HandlerEvent
 }
 
-type Finder = (event: Event, path: string, store: StoreReader) => Found[]
+type Finder = (event: Event, path: string, store: StoreReader, batch: readonly Event[]) => Found[]
 
-export const toldKinds = ['life', 'lastword', 'slot', 'event'] as const
+export const toldKinds = ['life', 'instance', 'slot', 'event'] as const
 
-/** The events of one change of the system keyspace. */
-export function eventsOf(event: Event, store: StoreReader): Found[] {
+/** The events of one change of the system keyspace. `batch` has all changes of its revision. */
+export function eventsOf(event: Event, store: StoreReader, batch: readonly Event[]): Found[] {
   const { namespace, kind, path } = recordPath(event.kv.key)
-  if (event.type !== 'put' || namespace !== DEFAULT_NAMESPACE || !Object.hasOwn(finders, kind)) return []
-  return finders[kind]?.(event, path, store) ?? []
+  return namespace === DEFAULT_NAMESPACE ? (finders[`${event.type} ${kind}`]?.(event, path, store, batch) ?? []) : []
 }
 
-const finders: Readonly<Record<string, Finder>> = { life, lastword, slot, event: told }
+const finders: Readonly<Record<string, Finder>> = {
+  'put life': life,
+  'delete instance': ended,
+  'put slot': slot,
+  'put event': told,
+}
 
 function life({ kv, prevKv }: Event, path: string, store: StoreReader): Found[] {
   const now = decodeRecord('life', kv.value)
@@ -34,14 +38,20 @@ function life({ kv, prevKv }: Event, path: string, store: StoreReader): Found[] 
   return freed(path, kv.modRevision, store, ({ epoch }) => epoch === now.epoch)
 }
 
-const endings = { left: 'instance.left', expired: 'instance.lost' } as const
-
-function lastword({ kv }: Event, path: string, store: StoreReader): Found[] {
-  const { why, identity } = decodeRecord('lastword', kv.value)
-  // A process that a newer one of its name replaced is neither lost nor has it left.
-  if (why === 'replaced') return []
+/**
+ * A process that leaves writes its final state in the revision that ends it. The final state of a lost process comes later, or
+ * never if its keeper dies, so the event cannot wait for it.
+ */
+function ended({ kv, prevKv }: Event, path: string, store: StoreReader, batch: readonly Event[]): Found[] {
+  if (!prevKv) return []
+  const { identity } = decodeRecord('instance', prevKv.value)
+  const key = recordKey(DEFAULT_NAMESPACE, 'lastword', path)
+  const final = batch.find(
+    (one) => one.type === 'put' && one.kv.modRevision === kv.modRevision && Buffer.compare(one.kv.key, key) === 0,
+  )
+  const hasLeft = final !== undefined && decodeRecord('lastword', final.kv.value).why === 'left'
   return [
-    instanceEvent(endings[why], path, kv.modRevision, identity.labels),
+    instanceEvent(hasLeft ? 'instance.left' : 'instance.lost', path, kv.modRevision, identity.labels),
     ...freed(path, kv.modRevision, store, ({ incarnation }) => incarnation === identity.incarnation),
   ]
 }

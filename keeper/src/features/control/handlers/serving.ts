@@ -45,18 +45,17 @@ export class Serving {
 
   /** `handlers.serve`: says what a process serves, until the next such call. Rejects E_INVALID_ARGUMENT, E_TOO_MANY. */
   async serve(session: Session, body: Body, stream: CallStream): Promise<void> {
-    this.#platform.authorize(session.principal, 'cluster.change', pathOf(session))
     const id = String(session.id)
     const { record, faults } = this.#recordOf(session, body)
     for (const fault of faults) send(stream, { fault })
     await this.#register(session, record)
+    stream.signal.throwIfAborted()
     this.#streams.set(id, stream)
     for (const { path, record: task } of readRecords(this.#platform.member.store, namespace, 'task'))
       this.#give(path, task)
     try {
       await new Promise<void>((resolve) => {
-        if (stream.signal.aborted) resolve()
-        else stream.signal.addEventListener('abort', () => resolve(), { once: true })
+        stream.signal.addEventListener('abort', () => resolve(), { once: true })
       })
     } finally {
       if (this.#streams.get(id) === stream) this.#streams.delete(id)
@@ -71,13 +70,13 @@ export class Serving {
   }
 
   /** `handlers.done`: a handler has ended. A word of one that was replaced counts for nothing. */
-  async done(session: Session, { task, attempt, reason }: Body): Promise<void> {
+  async done(session: Session, { task, attempt, event, reason }: Body): Promise<void> {
     const { member, clock } = this.#platform
     const path = String(task)
     await member.linearizableRead()
     for (;;) {
       const stored = readRecord(member.store, namespace, 'task', path)
-      if (!stored || !isHeldBy(stored.record, session, attempt)) return
+      if (!stored || !isHeldBy(stored.record, session, attempt) || stored.record.event.id !== event) return
       const { record } = stored
       const key = recordKey(namespace, 'task', path)
       const writes = new Writes()
