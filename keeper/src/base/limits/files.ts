@@ -10,15 +10,14 @@ export const fileLimits = {
   treeBytesMax: 256 * 1024 * 1024, // all files of a config directory
   treeFilesMax: 50_000, // files of a config directory
   nestingDepthMax: 100, // objects and arrays inside each other
-  yamlAliasesMax: 100, // aliases in a YAML file
-  yamlAliasedValuesMax: 100_000, // values that YAML aliases repeat
-  mergeKeysMax: 256, // YAML merge keys in a file
-  valuesPerFileMax: 2_000_000, // values in a file
+  yamlAliasedBytesMax: 128 * 1024 * 1024, // text that the aliases of a YAML file repeat
+  valuesPerFileMax: 2_000_000, // values in a file other than JSON and TOML, with YAML's aliases written out
   overlayCombinationsMax: 1_024, // combinations of overlays of one config
   diagnosticsMax: 1_000, // errors that one check reports
+  warningsPerFileMax: 100, // warnings about one file
   /** Above this number of changed files, all files of a directory are grouped into configs again. */
   groupsChangedMax: 2_000,
-  compileDeadlineMs: 10_000, // time to compile one file
+  compileDeadlineMs: 10_000, // CPU time to compile one file
   compileDeadlineMsPerMegabyte: 4_000, // more time for each megabyte of the file
   compileHeapMegabytes: 1_024, // memory of the compiler
   /** Threads share files and values of this size or more; smaller ones are copied. */

@@ -2,11 +2,11 @@ import { access, readFile, rm } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import jsonc, { type ParseError } from 'jsonc-parser'
-import { decodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { testsSchema } from '../../features/config/compile/config/expectations-schema.js'
 import { parseJson } from '../../features/config/compile/formats/json.js'
 import { isObject } from '../../features/config/compile/text/json.js'
+import { sourceText } from '../../features/config/compile/text/text.js'
 import { forEditors } from '../../features/config/compile/typegen/editor-schema.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 
@@ -36,7 +36,7 @@ export async function exportSchemas(tree: SourceTree, dir: string, workspace?: s
   const associations: Association[] = []
   const invalid: string[] = []
   for (const { path, bytes } of tree.files.filter((file) => file.path.endsWith('.schema.json'))) {
-    const { value } = parseJson(decodeText(bytes).replace(/^\ufeff/, ''))
+    const { value } = parseJson(sourceText(bytes))
     if (!isObject(value)) invalid.push(path)
     else associations.push(...addSchemas(files, home, base, inside, path.slice(0, -'.schema.json'.length), value))
   }

@@ -29,18 +29,20 @@ describe('YAML', () => {
     for (const [from, to] of ['ab', 'bc', 'cd', 'de', 'ef', 'fg', 'gh', 'hi'].map((pair) => [...pair]))
       levels.push(`${to}: &${to} [${Array(9).fill(`*${from}`).join(', ')}]`)
     expect(refusal('push/a.yaml', levels.join('\n'))).toEqual([
-      expect.stringMatching(/^error push\/a\.yaml:7:8: the alias stands for \d+ values; at most 100000 are allowed$/),
+      expect.stringMatching(/^error push\/a\.yaml:7:\d+: the aliases stand for more than 2000000 values: split/),
     ])
   })
 
-  test('many aliases', () => {
-    const text = `a: &a 1\nb:\n${'  - *a\n'.repeat(101)}`
-    expect(refusal('push/a.yaml', text)).toEqual(['error push/a.yaml:103:5: more than 100 aliases'])
+  test('aliases that repeat a long text', () => {
+    const text = `a: &a ${'x'.repeat(20_000)}\nb: &b [${'*a,'.repeat(100)}]\nc: [${'*b,'.repeat(100)}]`
+    expect(refusal('push/a.yaml', text)).toEqual([
+      expect.stringContaining('stand for more than 134217728 bytes: split'),
+    ])
   })
 
   test('an alias that contains itself', () => {
     expect(refusal('push/a.yaml', 'a: &a [*a]')).toEqual([
-      'error push/a.yaml:1:8 /a/0: no anchor &a before this alias is complete',
+      'error push/a.yaml:1:8 /a/0: no anchor &a before this alias is complete; quote a text that begins with *',
     ])
   })
 
@@ -51,13 +53,11 @@ describe('YAML', () => {
     ])
   })
 
-  test('10,000 merge keys', () => {
-    expect(refusal('push/a.yaml', '<<: {a: 1}\n'.repeat(10_000))).toEqual([
-      'error push/a.yaml:257:1: more than 256 merge keys',
-    ])
+  test('1,000 aliases and merge keys are read', () => {
+    expect(value('push/a.yaml', `- &a {x: 1}\n${'- <<: *a\n'.repeat(1_000)}`)).toEqual(Array(1_001).fill({ x: 1 }))
   })
 
-  test('merge keys within the limit mean what they mean', () => {
+  test('merge keys mean what they mean', () => {
     expect(value('push/a.yaml', 'base: &b {x: 1, y: 1}\nreal: {<<: *b, y: 2}\nquoted: {"<<": 1}\n')).toEqual({
       base: { x: 1, y: 1 },
       real: { x: 1, y: 2 },
@@ -66,7 +66,7 @@ describe('YAML', () => {
   })
 
   test.each([
-    ['a: !mine 1', 'error push/a.yaml:1:4: Unresolved tag: !mine'],
+    ['a: !mine 1', 'error push/a.yaml:1:4: Unresolved tag: !mine; quote a text that begins with !'],
     ['a: !!binary aGk=', 'error push/a.yaml:1:4: Unresolved tag: tag:yaml.org,2002:binary'],
     ['a: !!js/function "x"', 'error push/a.yaml:1:4: Unresolved tag: tag:yaml.org,2002:js/function'],
   ])('a custom tag: %s', (text, expected) => {
@@ -191,7 +191,6 @@ describe('encoding', () => {
   test('invalid UTF-8 is refused at its place', () => {
     const bytes = Buffer.concat([utf8('ä: 1\nbö: "'), Buffer.from([0xc3, 0x28]), utf8('"\n')])
     expect(refusal('push/a.yaml', bytes)).toEqual(['error push/a.yaml:2:6: not UTF-8: save the file as UTF-8'])
-    expect(refusal('push/a.json', Buffer.from('{"a":1}', 'utf16le'))).toEqual([expect.stringContaining('push/a.json')])
     expect(refusal('push/a.toml', Buffer.from([0xff, 0xfe, 0x61]))).toEqual([
       'error push/a.toml:1:1: not UTF-8: save the file as UTF-8',
     ])
@@ -212,7 +211,7 @@ describe('encoding', () => {
 
 test('a file over the limit', () => {
   expect(refusal('push/a.yaml', new Uint8Array(limits.fileBytesMax + 1))).toEqual([
-    'error push/a.yaml: file of 16777217 bytes; at most 16777216 are allowed',
+    'error push/a.yaml: file of 16777217 bytes; at most 16777216 are allowed: split it into several configs',
   ])
 })
 
@@ -244,7 +243,7 @@ describe('a schema that is none', () => {
   const schema = (text: string) => refusal('push/good.schema.json', text)
   test('no JSON', () => {
     expect(schema('{"type": "object",}')).toEqual([
-      'error push/good.schema.json:1:19: expected a key in double quotes, found "}"',
+      'error push/good.schema.json:1:19: expected a key in double quotes, found "}": delete the comma before it',
     ])
     expect(schema('')).toEqual([expect.stringContaining('empty file')])
     expect(schema('[]')).toEqual(['error push/good.schema.json:1:1 : expected a JSON Schema: an object'])

@@ -245,7 +245,9 @@ test('more combinations than the limit are an error', () => {
     'x: 1',
   ])
   expect(errors({ 'push/room.yaml': 'x: 0', ...Object.fromEntries(overlays) })).toEqual([
-    'error push/room.yaml: 11 overlays make too many combinations, more than 1024',
+    expect.stringContaining(
+      'error push/room.yaml: 11 overlays make too many combinations, more than 1024: split the config',
+    ),
   ])
 })
 

@@ -149,7 +149,9 @@ class Variants {
   #reportTooMany(): void {
     const ofOthers = this.#refs.overlays.length
     const others = ofOthers > 0 ? `, ${ofOthers} of them of what it refers to,` : ''
-    const message = `${this.overlays.length} overlays${others} make too many combinations, more than ${limits.overlayCombinationsMax}`
+    const labels = [...new Set(this.overlays.flatMap(({ when }) => Object.keys(when)))].join(', ')
+    const wayOut = `split the config so that each part depends on fewer of the labels ${labels}, or name labels that go together in one \`when\` of ${this.#reader.group.name}.overlays.yaml`
+    const message = `${this.overlays.length} overlays${others} make too many combinations, more than ${limits.overlayCombinationsMax}: ${wayOut}`
     this.#findings.push(...inFile(this.#base.file.path, [{ rule: 'limit/overlay-combinations', message }]))
   }
 

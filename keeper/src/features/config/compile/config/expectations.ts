@@ -9,7 +9,7 @@ import { type ConfigSchema, SchemaCompiler } from '../schema/schema.js'
 import { canonicalText } from '../text/canonical.js'
 import { type Finding, inFile, type Remark } from '../text/finding.js'
 import { at, child, copy, isObject, type Json, type JsonObject, shown } from '../text/json.js'
-import { decodeSource } from '../text/text.js'
+import { decodeSource, sourceText } from '../text/text.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
 import { testsSchema } from './expectations-schema.js'
 
@@ -99,7 +99,7 @@ class TestRunner {
 
   #checked(name: string, value: Json): Outcome {
     const file = this.#tree.files.find(({ path }) => path === `${name}.schema.json`)
-    const schema = file && this.#schemas.compile(decodeText(file.bytes).replace(/^\ufeff/, '')).schema
+    const schema = file && this.#schemas.compile(sourceText(file.bytes)).schema
     if (!schema) return { value }
     const checked = schema.check(copy(value))
     // The secret is not known here, but it is always text.

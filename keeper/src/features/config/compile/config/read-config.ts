@@ -2,17 +2,20 @@ import { decodeText, encodeText } from '../../../../base/codec.js'
 import type { Parsed } from '../formats/json.js'
 import type { LocatableText } from '../formats/locate.js'
 import { type Format, isTextFormat, parseConfig } from '../formats/parse.js'
+import { textDoubtRule } from '../formats/yaml-doubts.js'
 import type { When } from '../overlays/combinations.js'
 import { checkOverlayList, listedOverlays } from '../overlays/overlay-list.js'
 import { byPrecedence, checkBase, checkOverlay, whenKey } from '../overlays/overlays.js'
 import { eachTemplate, placeholderProblems, placeholdersIn, type Ref } from '../refs/placeholders.js'
-import { typeText } from '../schema/convert.js'
+import { typesOf, typeText } from '../schema/convert.js'
+import { letterCaseRemarks } from '../schema/letter-case.js'
 import type { ConfigSchema, SchemaResult } from '../schema/schema.js'
+import { schemasAt } from '../schema/walk.js'
 import { type ConfigGroup, filesOf, type GroupFile, groupProblems } from '../source/group.js'
 import { builtInSchema } from '../source/role-files.js'
 import { inOrder } from '../text/canonical.js'
 import { type Finding, inFile, type Remark } from '../text/finding.js'
-import { isArray, isObject, type Json } from '../text/json.js'
+import { isArray, isObject, type Json, at as valueAt } from '../text/json.js'
 import { decodeSource } from '../text/text.js'
 import type { ConfigContext } from './config.js'
 
@@ -83,7 +86,7 @@ export class ConfigReader {
       return value === undefined ? [] : [{ file, format, value }]
     })
     const [base] = read
-    return base && this.group.bases.length === 1 ? { ...base, value: this.#typed(base) } : undefined
+    return base && this.group.bases.length === 1 ? { ...base, value: this.#typed(base, '') } : undefined
   }
 
   #readOverlays(): ReadOverlay[] {
@@ -107,7 +110,7 @@ export class ConfigReader {
     if (all.some(({ at }) => at !== '')) this.#reportTwins(all)
     return all.flatMap((overlay): ReadOverlay[] => {
       const when = within(overlay.when, this.#context.labels)
-      return when ? [{ ...overlay, value: this.#typed(overlay), when }] : []
+      return when ? [{ ...overlay, value: this.#typed(overlay, overlay.at), when }] : []
     })
   }
 
@@ -115,13 +118,28 @@ export class ConfigReader {
   #read({ file, format }: GroupFile, kind: string, check: (value: Json) => Remark[]): Json | undefined {
     this.#context.onProgress(file.path)
     const parsed = parseOnce(file.bytes, `${kind} ${format}`, () => parseBytes(file.bytes, format, check))
-    if (parsed.remarks.length > 0) this.findings.push(...inFile(file.path, parsed.remarks))
+    const { value = null, remarks } = parsed
+    const open = remarks.filter(
+      ({ rule, pointer = '' }) => rule !== textDoubtRule || !this.#isText(kind, value, pointer),
+    )
+    this.findings.push(...inFile(file.path, open))
     return parsed.value
   }
 
+  /** Does the schema ask for a text at this place of a file? */
+  #isText(kind: string, value: Json, pointer: string): boolean {
+    const patch = kind === 'overlays' ? /^\/\d+\/set/.exec(pointer)?.[0] : ''
+    // The rest of a list of overlays is labels.
+    if (patch === undefined) return true
+    const schemas = schemasAt(this.schema?.source ?? {}, valueAt(value, patch) ?? null, pointer.slice(patch.length))
+    return schemas.flatMap(typesOf).includes('string')
+  }
+
   /** Formats without types have only text, which gets the types that the schema asks for. */
-  #typed({ value, format }: ReadFile): Json {
-    return this.schema && isTextFormat(format) ? typeText(this.schema.source, value) : value
+  #typed({ file, value, format }: ReadFile, at: string): Json {
+    if (!this.schema) return value
+    this.findings.push(...inFile(file.path, letterCaseRemarks(this.schema.source, value, at)))
+    return isTextFormat(format) ? typeText(this.schema.source, value) : value
   }
 
   #fits(overlay: ReadOverlay): boolean {
@@ -234,16 +252,19 @@ const keptBytesMax = 256 * 1024
  * What files without errors contain, as JSON, for as long as their bytes are in use. JSON is read a hundred times faster
  * than YAML, and takes less memory than a value.
  */
-const parsedFiles = new WeakMap<Uint8Array, { readonly kind: string; readonly json: Uint8Array }>()
+const parsedFiles = new WeakMap<
+  Uint8Array,
+  { readonly kind: string; readonly json: Uint8Array; readonly remarks: readonly Remark[] }
+>()
 
 /** `kind`: equal where `parse` gives the same. */
 function parseOnce(bytes: Uint8Array, kind: string, parse: () => Parsed): Parsed {
   const known = parsedFiles.get(bytes)
-  if (known?.kind === kind) return { value: JSON.parse(decodeText(known.json)), remarks: [] }
+  if (known?.kind === kind) return { value: JSON.parse(decodeText(known.json)), remarks: known.remarks }
   const parsed = parse()
-  if (parsed.value === undefined || parsed.remarks.length > 0 || bytes.length > keptBytesMax) return parsed
+  if (parsed.value === undefined || bytes.length > keptBytesMax) return parsed
   const json = encodeText(JSON.stringify(parsed.value))
   // YAML aliases can make a value much larger than its file.
-  if (json.length <= bytes.length * 2) parsedFiles.set(bytes, { kind, json })
+  if (json.length <= bytes.length * 2) parsedFiles.set(bytes, { kind, json, remarks: parsed.remarks })
   return parsed
 }

@@ -1,140 +1,72 @@
 import { limits } from '../../../../base/limits.js'
-import type { OnPlace, Remark } from '../text/finding.js'
-import { child, type Json, keyProblem } from '../text/json.js'
+import { isError, type OnPlace, type Remark, tooManyValues, warning } from '../text/finding.js'
+import { child, type Json, keyProblem, shown } from '../text/json.js'
+import { conflictAt } from './causes.js'
+import { layoutOf } from './csv-layout.js'
+import { type Cell, CsvScanner, isEmpty } from './csv-scanner.js'
 import type { Parsed } from './json.js'
 
-interface Cell {
-  readonly text: string
-  readonly offset: number
-}
-
 /**
- * CSV as RFC 4180 has it: the first row names the columns, each other row becomes an object of texts. Empty lines are
- * skipped; a row with more or fewer cells than the header is an error.
+ * CSV as spreadsheets save it: the first row names the columns, each other row becomes an object of texts. Empty rows
+ * and columns are skipped. A row that lacks a cell, or has a value in no named column, is an error.
  */
 export function parseCsv(text: string, onPlace?: OnPlace): Parsed {
-  const scanner = new CsvScanner(text)
+  const layout = layoutOf(text)
+  if (layout.remarks.some(isError)) return { remarks: layout.remarks }
+  const scanner = new CsvScanner(text, layout.separator, layout.start)
   onPlace?.('', 0, 0)
   const header = scanner.row()
   if (!header) return { remarks: [{ rule: 'csv/empty', message: 'empty file: the first row names the columns' }] }
-  const remarks = headerProblems(header)
+  const names = header.map((cell) => (isEmpty(cell) ? '' : cell.text))
+  while (names.at(-1) === '') names.pop()
+  const remarks = [...layout.remarks, ...headerProblems(header)]
   const rows: Json[] = []
-  let values = 0
-  for (let row = scanner.row(); row; row = scanner.row()) {
-    values += row.length
-    if (values > limits.valuesPerFileMax) {
-      remarks.push({
-        ...at(row),
-        rule: 'limit/values',
-        message: `more than ${limits.valuesPerFileMax} values in a file`,
-      })
-      break
-    }
-    if (row.length === header.length) rows.push(rowOf(header, row, child('', rows.length), onPlace))
-    else {
-      const message = `expected ${header.length} cells, as the header has, found ${row.length}`
-      remarks.push({ ...at(row), rule: 'csv/cells', message })
-    }
-    if (remarks.length > limits.diagnosticsMax) break
+  for (let row = scanner.row(); row && remarks.length <= limits.diagnosticsMax; row = scanner.row()) {
+    if ((rows.length + 1) * names.length > limits.valuesPerFileMax) return { remarks: [tooManyValues(offsetOf(row))] }
+    const problem = conflictAt(text, offsetOf(row)) ?? rowProblem(names, header.length, row)
+    if (problem) remarks.push(problem)
+    rows.push(rowOf(names, row, child('', rows.length), onPlace))
   }
   remarks.push(...scanner.remarks)
-  return remarks.length === 0 ? { value: rows, remarks } : { remarks }
+  return remarks.some(isError) ? { remarks } : { value: rows, remarks }
 }
 
-const at = (row: readonly Cell[]) => ({ offset: row[0]?.offset ?? 0 })
+const offsetOf = (row: readonly Cell[]): number => row[0]?.offset ?? 0
 
 function headerProblems(header: readonly Cell[]): Remark[] {
   const seen = new Set<string>()
-  return header.flatMap(({ text, offset }): Remark[] => {
+  const named = header.filter((cell) => !isEmpty(cell))
+  return named.flatMap(({ text, offset }): Remark[] => {
     const unsafe = keyProblem(text)
     if (unsafe) return [{ rule: 'value/unsafe-key', offset, message: unsafe }]
-    if (text === '') return [{ rule: 'csv/header', offset, message: 'a column without a name' }]
-    if (seen.has(text)) return [{ rule: 'csv/header', offset, message: `duplicate column ${JSON.stringify(text)}` }]
+    if (seen.has(text)) return [{ rule: 'csv/header', offset, message: `duplicate column ${shown(text)}` }]
     seen.add(text)
-    return []
+    if (text === text.trim()) return []
+    return [warning('csv/header', offset, `the column is named ${shown(text)}: spaces around a cell are part of it`)]
   })
 }
 
-function rowOf(header: readonly Cell[], row: readonly Cell[], pointer: string, onPlace: OnPlace | undefined): Json {
-  onPlace?.(pointer, row[0]?.offset ?? 0, row[0]?.offset ?? 0)
+/** `names` has '' for a column without a name, and ends with the last named one. `width` counts all cells of the header. */
+function rowProblem(names: readonly string[], width: number, row: readonly Cell[]): Remark | undefined {
+  const offset = offsetOf(row)
+  const stray = row.find((cell, at) => !names[at] && !isEmpty(cell))
+  if (row.length < names.length || (stray && row.length > width))
+    return { rule: 'csv/cells', offset, message: `expected ${width} cells, as the header has, found ${row.length}` }
+  if (stray)
+    return { rule: 'csv/header', offset: stray.offset, message: `${shown(stray.text)} is in a column without a name` }
+  if (names.length > 1 && names.every((name, at) => row[at]?.text === name))
+    return warning('csv/header', offset, 'this row repeats the header, and is read as values')
+  return undefined
+}
+
+function rowOf(names: readonly string[], row: readonly Cell[], pointer: string, onPlace: OnPlace | undefined): Json {
+  onPlace?.(pointer, offsetOf(row), offsetOf(row))
   const object: Record<string, Json> = {}
-  header.forEach(({ text: name }, index) => {
-    const cell = row[index]
-    if (!cell) return
+  row.forEach((cell, at) => {
+    const name = names[at]
+    if (!name) return
     object[name] = cell.text
     onPlace?.(child(pointer, name), cell.offset, cell.offset)
   })
   return object
-}
-
-const bare = /(?:[^,\r\n]+|\r(?!\n))*/y
-
-class CsvScanner {
-  readonly remarks: Remark[] = []
-  readonly #text: string
-  #at = 0
-
-  constructor(text: string) {
-    this.#text = text
-  }
-
-  /** The next row that is no empty line; undefined at the end. */
-  row(): Cell[] | undefined {
-    while (this.#isAtLineEnd() && this.#at < this.#text.length) this.#lineEnd()
-    if (this.#at >= this.#text.length) return undefined
-    const cells = [this.#cell()]
-    while (this.#text[this.#at] === ',') {
-      this.#at++
-      cells.push(this.#cell())
-    }
-    this.#lineEnd()
-    return cells
-  }
-
-  #cell(): Cell {
-    const offset = this.#at
-    if (this.#text[offset] === '"') return { text: this.#quoted(), offset }
-    bare.lastIndex = offset
-    const text = bare.exec(this.#text)?.[0] ?? ''
-    this.#at = offset + text.length
-    if (text.includes('"')) this.#say(offset + text.indexOf('"'), 'a quote inside a cell: put the whole cell in quotes')
-    return { text, offset }
-  }
-
-  #quoted(): string {
-    const start = this.#at
-    const parts: string[] = []
-    for (let from = start + 1; ; ) {
-      const end = this.#text.indexOf('"', from)
-      if (end < 0) {
-        this.#say(start, 'unfinished cell: the closing quote is missing')
-        this.#at = this.#text.length
-        return ''
-      }
-      parts.push(this.#text.slice(from, end))
-      this.#at = end + 1
-      if (this.#text[end + 1] !== '"') break
-      parts.push('"')
-      from = end + 2
-    }
-    if (!this.#isAtLineEnd() && this.#text[this.#at] !== ',') {
-      this.#say(this.#at, 'expected "," or the end of the line after the closing quote')
-      while (!this.#isAtLineEnd() && this.#text[this.#at] !== ',') this.#at++
-    }
-    return parts.join('')
-  }
-
-  #isAtLineEnd(): boolean {
-    const char = this.#text[this.#at]
-    return char === undefined || char === '\n' || (char === '\r' && this.#text[this.#at + 1] === '\n')
-  }
-
-  #lineEnd(): void {
-    if (this.#text[this.#at] === '\r') this.#at++
-    if (this.#text[this.#at] === '\n') this.#at++
-  }
-
-  #say(offset: number, message: string): void {
-    if (this.remarks.length <= limits.diagnosticsMax) this.remarks.push({ rule: 'csv/syntax', offset, message })
-  }
 }

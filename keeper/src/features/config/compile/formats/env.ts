@@ -3,15 +3,17 @@ import type { Parsed } from './json.js'
 import { closingQuote } from './quotes.js'
 import { TextTree } from './text-tree.js'
 
-const assignment = /[ \t]*(?:export[ \t]+)?(?<key>[A-Za-z_][\w.-]*)[ \t]*=[ \t]*/dy
-const restOfLine = /[ \t]*(?:#[^\n]*)?\r?(?:\n|$)/y
+const assignment = /[ \t]*(?:export[ \t]+)?(?<key>\w[\w.-]*)[ \t]*=[ \t]*/dy
+const restOfLine = /[ \t]*(?:#[^\r\n]*)?(?:[\r\n]|$)/y
+const wholeLine = /[^\r\n]*[\r\n]?/y
 const indent = /[ \t]*/y
 const comment = /[ \t]#/
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
 
 /**
  * An .env file: `KEY=value` lines, `export` before them if you like, comments with `#`. Quoted values may have several
- * lines; in double quotes \n, \r, \t, \" and \\ are understood. Nothing is expanded. Values are text.
+ * lines; in double quotes \n, \r, \t, \", \\, \$ and \` are escapes, and any other backslash stays.
+ * Nothing is expanded. Values are text.
  */
 export function parseEnv(text: string, onPlace?: OnPlace): Parsed {
   const tree = new TextTree(onPlace)
@@ -43,6 +45,8 @@ function readBare(text: string, key: string, keyAt: number, valueAt: number, tre
   const next = nextLine(text, valueAt)
   const line = text.slice(valueAt, next)
   const end = line.startsWith('#') ? 0 : line.search(comment)
+  if (text[valueAt - 1] === '=' && /^#\S/.test(line))
+    tree.warn('env/comment', valueAt, 'the value is empty, because # begins a comment: quote a text that begins with #')
   tree.put([key], (end < 0 ? line : line.slice(0, end)).trim(), keyAt, valueAt)
   return next
 }
@@ -54,18 +58,23 @@ function readQuoted(text: string, key: string, keyAt: number, open: number, tree
     tree.say('env/syntax', open, `unfinished value: the closing ${text[open]} is missing`)
     return text.length
   }
-  const content = text.slice(open + 1, close)
-  const value = isDouble ? content.replace(/\\([\s\S])/g, (_, char: string) => escapes[char] ?? char) : content
+  const written = text.slice(open + 1, close)
+  // The line breaks in a value are the editor's, if the assignment itself does not end with a plain line feed.
+  const content = text[nextLine(text, close) - 1] === '\n' ? written : written.replaceAll('\r\n', '\n')
+  const value = isDouble ? content.replace(/\\([nrt"\\$`])/g, (_, char: string) => escapes[char] ?? char) : content
+  if (isDouble && /^(?:[A-Za-z]:\\|\\\\)\w/.test(content) && value !== content)
+    tree.warn(
+      'env/escape',
+      open,
+      'in double quotes \\n, \\r, \\t and \\\\ are escapes: put a Windows path in single quotes',
+    )
   if (matchAt(restOfLine, text, close + 1) === undefined)
     tree.say('env/syntax', close + 1, 'expected the end of the line after the closing quote')
   else tree.put([key], value, keyAt, open)
   return nextLine(text, close)
 }
 
-function nextLine(text: string, from: number): number {
-  const end = text.indexOf('\n', from)
-  return end < 0 ? text.length : end + 1
-}
+const nextLine = (text: string, from: number): number => from + (matchAt(wholeLine, text, from)?.length ?? 0)
 
 function matchAt(pattern: RegExp, text: string, at: number): string | undefined {
   pattern.lastIndex = at

@@ -11,6 +11,7 @@ const value = (path: string, text: string, schema?: object, settings?: string) =
   return effective(compiled(files), name, 'cluster=push role=a')
 }
 
+const flat = '; to keep the dots in the keys, list the config under flatProperties in _keeper/settings.yaml'
 const integer = { type: 'integer' }
 
 describe('JSON with comments', () => {
@@ -27,7 +28,7 @@ describe('JSON with comments', () => {
 
   test('plain JSON still has none', () => {
     expect(told({ 'push/a.json': '{"a": 1,} // x' })).toEqual([
-      'error push/a.json:1:9: expected a key in double quotes, found "}"',
+      'error push/a.json:1:9: expected a key in double quotes, found "}": delete the comma before it',
     ])
   })
 })
@@ -58,11 +59,11 @@ describe('.properties', () => {
 
   test('tells a key twice, a value that is a group, and a key that reaches too far, all at once', () => {
     expect(told({ 'push/a.properties': 'a.b=1\na=2\na.b=3\nc=1\nc.d=2\n__proto__.x=1\n.y=1\n' })).toEqual([
-      'error push/a.properties:2:1 /a: a is a group already',
+      `error push/a.properties:2:1 /a: a is a group already${flat}`,
       'error push/a.properties:3:1 /a/b: duplicate key "a.b"',
-      'error push/a.properties:5:1 /c: c has a value already and cannot be a group, too',
+      `error push/a.properties:5:1 /c: c has a value already and cannot be a group, too${flat}`,
       'error push/a.properties:6:1 /__proto__: the key "__proto__" is not allowed',
-      'error push/a.properties:7:1: no key: ".y" has an empty part',
+      `error push/a.properties:7:1: no key: ".y" has an empty part${flat}`,
     ])
   })
 })
@@ -83,7 +84,7 @@ describe('.env', () => {
     expect(value('push/a.env', text)).toEqual({
       A: '1',
       B: 'single $HOME # in',
-      C: 'two\nlines\r\nand "one" more',
+      C: 'two\nlines\nand "one" more',
       D: 'plain#text',
       E: '',
       F: 'back "tick"',
@@ -161,7 +162,6 @@ describe('CSV', () => {
     ])
     expect(told({ 'push/a.csv': 'a,a,\n', 'push/b.csv': '' })).toEqual([
       'error push/a.csv:1:3: duplicate column "a"',
-      'error push/a.csv:1:5: a column without a name',
       'error push/b.csv: empty file: the first row names the columns',
     ])
   })

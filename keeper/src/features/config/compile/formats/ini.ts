@@ -1,29 +1,53 @@
 import type { OnPlace } from '../text/finding.js'
+import { withLineFeeds } from '../text/text.js'
 import type { Parsed } from './json.js'
 import { closingQuote } from './quotes.js'
 import { TextTree } from './text-tree.js'
 
 /** A `;` or `#` behind white space begins a comment, unless it stands in quotes. */
-const comment = /[ \t]+[;#].*$/
+const comment = /[ \t][;#].*$/s
 const onlyComment = /^[ \t]*(?:[;#].*)?$/
+const keyOrSection = /^(?:[\w.-]+(?:\[\])?[ \t]*(?:=(?!=)|: )|\[[\w. -]+\]$)/
+
+/** A line without the white space around it. */
+interface Line {
+  readonly content: string
+  readonly offset: number
+  readonly indent: number
+}
 
 /**
  * An INI file: `key = value` (or `:`), under `[section]` or `[section.part]`, comments with `;` or `#`, values in quotes
- * where they begin or end with space. `key[] = x` lines make a list. Values are text.
+ * where they begin or end with space. Lines that are indented more than their key continue its value, as in Python's
+ * configparser. `key[] = x` lines make a list. Values are text.
  */
 export function parseIni(text: string, onPlace?: OnPlace): Parsed {
   const tree = new TextTree(onPlace)
   let section: readonly string[] = []
-  let start = 0
-  for (const line of text.split('\n')) {
-    const from = start + line.length - line.trimStart().length
-    const content = line.trim()
-    start += line.length + 1
-    if (content === '' || content.startsWith(';') || content.startsWith('#')) continue
-    if (content.startsWith('[')) section = header(content, from, tree) ?? section
-    else member(content, from, section, tree)
+  for (const [line, ...more] of entriesOf(text)) {
+    if (line.content.startsWith('[')) section = header(line.content, line.offset, tree) ?? section
+    else member(line, more, section, tree)
   }
   return tree.parsed
+}
+
+/** Each header, and each key with the indented and empty lines after it. */
+function* entriesOf(text: string): Generator<[Line, ...Line[]]> {
+  let entry: [Line, ...Line[]] | undefined
+  let start = 0
+  for (const raw of withLineFeeds(text).split('\n')) {
+    const indent = raw.length - raw.trimStart().length
+    const line = { content: raw.trim(), offset: start + indent, indent }
+    start += raw.length + 1
+    if (/^[;#]/.test(line.content)) continue
+    if (line.content === '' || (entry && indent > entry[0].indent && !entry[0].content.startsWith('[')))
+      entry?.push(line)
+    else {
+      if (entry) yield entry
+      entry = [line]
+    }
+  }
+  if (entry) yield entry
 }
 
 function header(content: string, offset: number, tree: TextTree): readonly string[] | undefined {
@@ -37,7 +61,7 @@ function header(content: string, offset: number, tree: TextTree): readonly strin
   return path
 }
 
-function member(content: string, offset: number, section: readonly string[], tree: TextTree): void {
+function member({ content, offset }: Line, more: readonly Line[], section: readonly string[], tree: TextTree): void {
   const separator = content.search(/[=:]/)
   const name = content.slice(0, Math.max(0, separator)).trim()
   if (separator < 0 || name === '') {
@@ -46,10 +70,28 @@ function member(content: string, offset: number, section: readonly string[], tre
   }
   const rest = content.slice(separator + 1)
   const valueAt = offset + separator + 1 + (rest.length - rest.trimStart().length)
-  const value = unquoted(rest.trim())
+  const value = continued(rest.trim(), more, tree) ?? unquoted(rest.trim())
   if (name.endsWith('[]')) tree.push([...section, name.slice(0, -2).trim()], value, offset, valueAt)
   else tree.put([...section, name], value, offset, valueAt)
 }
+
+/** The value of several lines; undefined when it has one. */
+function continued(start: string, more: readonly Line[], tree: TextTree): string | undefined {
+  const next = more.find(({ content }) => content !== '')
+  if (!next) return undefined
+  const first = uncommented(start)
+  // Git, PHP and MySQL read such a line as a key, Python as more of the value.
+  if (keyOrSection.test(next.content) && !/^$|[,\\]$/.test(first) && !keyOrSection.test(first)) {
+    const message =
+      'this line is indented more than the key above it: indent a key like the others, or begin a value of several lines below its key'
+    tree.say('ini/indent', next.offset, message)
+  }
+  return [first, ...more.map(({ content }) => uncommented(content))].join('\n').trimEnd()
+}
+
+/** `#fff` and `#channel` are values. */
+const uncommented = (text: string): string =>
+  /^(?:;|#+(?:\s|$))/.test(text) ? '' : text.replace(comment, '').trimEnd()
 
 /** Text in quotes without them; a quote that is not closed, or more behind it, is text like any other. */
 function unquoted(text: string): string {
@@ -59,5 +101,5 @@ function unquoted(text: string): string {
     const content = text.slice(1, close)
     return isDouble ? content.replace(/\\(["\\])/g, '$1') : content
   }
-  return text.startsWith(';') || text.startsWith('#') ? '' : text.replace(comment, '')
+  return uncommented(text)
 }

@@ -42,7 +42,7 @@ function parsed(parser: JsonParser): Parsed {
 
 const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][-+]?\d+)?/y
 const spacePattern = /[ \t\n\r]*/y
-const commentPattern = /\/\/[^\n]*|\/\*[\s\S]*?\*\//y
+const commentPattern = /\/\/[^\r\n]*|\/\*[\s\S]*?\*\//y
 const words: Readonly<Record<string, Json>> = { true: true, false: false, null: null }
 
 class JsonParser {
@@ -197,7 +197,15 @@ class JsonParser {
 
   #unexpected(expected: string): never {
     const found = this.#at < this.#text.length ? JSON.stringify(this.#text[this.#at]) : 'the end of the file'
-    throw new SyntaxFault(this.#at, 'json/syntax', `expected ${expected}, found ${found}`)
+    throw new SyntaxFault(this.#at, 'json/syntax', `expected ${expected}, found ${found}${this.#jsoncHint()}`)
+  }
+
+  #jsoncHint(): string {
+    if (this.#hasComments) return ''
+    const next = this.#text.slice(this.#at, this.#at + 2)
+    if (/^(?:\/[/*]|#)/.test(next)) return ': comments (// and /* */) need the name .jsonc'
+    const isAfterComma = /^[\]}]/.test(next) && this.#text.slice(0, this.#at).trimEnd().endsWith(',')
+    return isAfterComma ? ': delete the comma before it' : ''
   }
 }
 

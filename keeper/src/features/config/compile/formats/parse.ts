@@ -1,5 +1,7 @@
-import type { OnPlace, Place, Places } from '../text/finding.js'
+import { limits } from '../../../../base/limits.js'
+import { isError, type OnPlace, type Place, type Places } from '../text/finding.js'
 import { isArray, isObject } from '../text/json.js'
+import { withCauses } from './causes.js'
 import { parseCsv } from './csv.js'
 import { parseEnv } from './env.js'
 import { parseIni } from './ini.js'
@@ -47,15 +49,13 @@ const textFormats: ReadonlySet<Format> = new Set(['properties', 'properties-flat
 /** Has the format no types, so that only a schema can make a number of a text? */
 export const isTextFormat = (format: Format): boolean => textFormats.has(format)
 
-/** The value of a config file: an object or an array. */
+/** The value of a config file, which is an object or an array, with its first warnings; or its errors alone. */
 export function parseConfig(format: Format, text: string): Parsed {
-  const parsed = parsers[format](text)
-  if (parsed.value === undefined) return parsed
-  if (!isObject(parsed.value) && !isArray(parsed.value))
-    return {
-      remarks: [{ rule: 'value/top-level', pointer: '', message: 'expected an object or an array at the top' }],
-    }
-  return parsed
+  const { value, remarks } = parsers[format](text)
+  if (isObject(value) || isArray(value))
+    return withCauses(format, text, { value, remarks: remarks.slice(0, limits.warningsPerFileMax) })
+  const topLevel = { rule: 'value/top-level', pointer: '', message: 'expected an object or an array at the top' }
+  return withCauses(format, text, { remarks: value === undefined ? remarks.filter(isError) : [topLevel] })
 }
 
 /** The places of the values at `pointers`, in a text without errors. Values that do not exist have none. */

@@ -39,3 +39,12 @@ test('a value that the format cannot hold is refused', () => {
   for (const format of ['toml', 'properties', 'env'] as const)
     expect(() => printValue(format, [1])).toThrow(KeeperError)
 })
+
+test.each([
+  ['toml', { a: [1, null] }, 'TOML cannot hold the null at /a/1'],
+  ['env', { a: { b: 1 }, a_b: 2 }, 'both /a/b and /a_b, because each is named A_B'],
+  ['env', { a: '\0' }, 'the zero byte in /a'],
+  ['properties', { a: { b: 1 }, 'a.b': 2 }, 'both /a/b and /a.b'],
+] as const)('%s refuses %j by its place', (format, given, message) => {
+  expect(() => printValue(format, given)).toThrow(message)
+})

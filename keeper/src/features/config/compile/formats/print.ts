@@ -1,7 +1,8 @@
 /** Writes values as files, for programs that read files. */
 
+import type { ScalarTag } from 'yaml'
 import { KeeperError } from '../../../../base/errors.js'
-import { isArray, isObject, type Json } from '../text/json.js'
+import { child, isArray, isObject, type Json } from '../text/json.js'
 import { toml, yaml } from '../text/libraries.js'
 
 export type PrintFormat = 'json' | 'yaml' | 'toml' | 'properties' | 'env' | 'text'
@@ -26,12 +27,58 @@ export function printValue(format: PrintFormat, value: Json): string {
 
 const printers: Readonly<Record<PrintFormat, (value: Json) => string>> = {
   json: (value) => `${JSON.stringify(value, null, 2)}\n`,
-  yaml: (value) => yaml().stringify(value, { lineWidth: 0 }),
-  toml: (value) => `${toml().stringify(objectFor('TOML', value)).trimEnd()}\n`,
-  properties: (value) => lines(objectFor('.properties', value), propertyLine),
-  env: (value) => lines(objectFor('.env', value), environmentLine),
+  yaml: printYaml,
+  toml: printToml,
+  properties: (value) => lines('.properties', value, propertyName, propertyValue),
+  env: (value) => lines('.env', value, variableName, variableValue),
   text: (value) => (typeof value === 'string' ? value : `${JSON.stringify(value, null, 2)}\n`),
 }
+
+const unicodeEscape = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`
+
+/** Line breaks of YAML 1.1, and characters that its readers refuse. */
+const unprintable = /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g
+/** Texts that some readers take for something else, and that the library does not quote. */
+const needsQuotes = /^(?:=|<<)$|^\s|\t|^\d{4}-\d\d?-\d/
+
+/** YAML 1.1 reads `1e-7` as a text, and `1.0e-7` as a number. Keeper reads no integer beyond 2^53. */
+const exponentTag: ScalarTag = {
+  tag: 'tag:yaml.org,2002:float',
+  default: true,
+  test: /^-?\d\.\d+e[-+]\d+$/,
+  identify: (value) => typeof value === 'number' && (String(value).includes('e') || Math.abs(value) >= 2 ** 53),
+  resolve: Number,
+  stringify: ({ value }) =>
+    Number(value)
+      .toExponential()
+      .replace(/^(-?\d)e/, '$1.0e'),
+}
+
+/** Readers of YAML 1.1 and of 1.2 get the same value. */
+function printYaml(value: Json): string {
+  const { Document, visit } = yaml()
+  const document = new Document(value, { compat: 'yaml-1.1', customTags: (tags) => [exponentTag, ...tags] })
+  visit(document, {
+    Scalar(_, node) {
+      const text = node.value
+      if (typeof text !== 'string') return
+      const isTopBlock = node === document.contents && text.includes('\n')
+      if (isTopBlock || needsQuotes.test(text) || text.search(unprintable) >= 0) node.type = 'QUOTE_DOUBLE'
+    },
+  })
+  return document.toString({ lineWidth: 0, doubleQuotedAsJSON: true }).replace(unprintable, unicodeEscape)
+}
+
+/** A key whose value is null is left out, as TOML means it. */
+function printToml(value: Json): string {
+  const table = objectFor('TOML', value)
+  for (const [path, leaf] of leaves(table, []))
+    if (leaf === null && typeof path.at(-1) === 'number') throw cannotHold('TOML', `the null at ${pointerOf(path)}`)
+  return `${toml().stringify(table).trimEnd()}\n`
+}
+
+const cannotHold = (format: string, what: string): KeeperError =>
+  new KeeperError('E_INVALID_ARGUMENT', `${format} cannot hold ${what}: change the config, or write JSON or YAML`)
 
 function objectFor(format: string, value: Json): Record<string, Json> {
   if (isObject(value)) return value as Record<string, Json>
@@ -43,22 +90,35 @@ function objectFor(format: string, value: Json): Record<string, Json> {
 
 type Path = readonly (string | number)[]
 
-function lines(value: Json, line: (path: Path, value: string) => string): string {
-  return [...leaves(value, [])].map(([path, leaf]) => `${line(path, leaf)}\n`).join('')
+const pointerOf = (path: Path): string => path.reduce<string>(child, '')
+
+function lines(format: string, value: Json, nameOf: (path: Path) => string, quote: (text: string) => string): string {
+  const named = new Map<string, { readonly path: Path; readonly text: string }>()
+  for (const [path, leaf] of leaves(objectFor(format, value), [])) {
+    const [name, text] = [nameOf(path), quote(String(leaf))]
+    const twin = named.get(name)
+    if (twin && twin.text !== text)
+      throw cannotHold(format, `both ${pointerOf(twin.path)} and ${pointerOf(path)}, because each is named ${name}`)
+    if (text.includes('\0')) throw cannotHold(format, `the zero byte in ${pointerOf(path)}`)
+    named.set(name, { path, text })
+  }
+  return Array.from(named, ([name, { text }]) => `${name}=${text}\n`).join('')
 }
 
 /** Every value that is no object or array, with its path. */
-function* leaves(value: Json, path: Path): Generator<[Path, string]> {
+function* leaves(value: Json, path: Path): Generator<[Path, Json]> {
   if (isArray(value)) for (const [at, item] of value.entries()) yield* leaves(item, [...path, at])
   else if (isObject(value)) for (const [key, item] of Object.entries(value)) yield* leaves(item as Json, [...path, key])
-  else yield [path, typeof value === 'string' ? value : JSON.stringify(value)]
+  else yield [path, value]
 }
 
-/** `redis.addrs[0]=10.0.0.1`, escaped as java.util.Properties reads it. */
-function propertyLine(path: Path, value: string): string {
+/** `redis.addrs[0]`, escaped as java.util.Properties reads it. */
+function propertyName(path: Path): string {
   const key = path.map((part, at) => (typeof part === 'number' ? `[${part}]` : at === 0 ? part : `.${part}`)).join('')
-  return `${escapeProperty(key).replace(/[ :=]/g, '\\$&').replace(/^[#!]/, '\\$&')}=${escapeProperty(value).replace(/^ /, '\\ ')}`
+  return escapeProperty(key).replace(/[ :=]|^[#!]/g, '\\$&')
 }
+
+const propertyValue = (text: string): string => escapeProperty(text).replace(/^ /, '\\ ')
 
 const propertyEscapes: Readonly<Record<string, string>> = {
   '\\': '\\\\',
@@ -68,16 +128,15 @@ const propertyEscapes: Readonly<Record<string, string>> = {
   '\f': '\\f',
 }
 
+/** ASCII alone, so that readers of ISO 8859-1 and of UTF-8 get the same. */
 const escapeProperty = (text: string): string =>
-  text.replace(/[\\\n\r\t\f]/g, (character) => propertyEscapes[character] ?? '')
+  text.replace(/\\|[^ -~]/g, (char) => propertyEscapes[char] ?? unicodeEscape(char))
 
-/** `REDIS_ADDRS_0="10.0.0.1"`: what shells and dotenv readers take for the same text. */
-function environmentLine(path: Path, value: string): string {
-  const name = path
-    .join('_')
-    .replace(/[^A-Za-z0-9_]/g, '_')
-    .toUpperCase()
-  if (/^[A-Za-z0-9_./:@%+,-]*$/.test(value)) return `${name}=${value}`
-  if (!value.includes("'")) return `${name}='${value}'`
-  return `${name}="${value.replace(/[\\"$`]/g, '\\$&').replaceAll('\n', '\\n')}"`
+/** `REDIS_ADDRS_0`. */
+const variableName = (path: Path): string => path.join('_').replace(/\W/g, '_').toUpperCase()
+
+/** Quoted so that a shell reads the same text. */
+function variableValue(text: string): string {
+  if (/^[\w./:@%+,-]*$/.test(text)) return text
+  return text.includes("'") ? `"${text.replace(/[\\"$`]/g, '\\$&')}"` : `'${text}'`
 }

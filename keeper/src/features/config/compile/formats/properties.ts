@@ -1,27 +1,65 @@
 import type { Node, Pair } from 'dot-properties'
 import type { OnPlace } from '../text/finding.js'
 import { properties } from '../text/libraries.js'
+import { conflictAt } from './causes.js'
 import type { Parsed } from './json.js'
 import { TextTree } from './text-tree.js'
 
 const isPair = (node: Required<Node>): node is Required<Pair> => node.type === 'PAIR'
 
-const read =
-  (pathOf: (key: string) => readonly string[]) =>
-  (text: string, onPlace?: OnPlace): Parsed => {
-    const tree = new TextTree(onPlace)
-    for (const node of properties().parseLines(text, true)) {
-      if (!isPair(node)) continue
-      const [key = 0, , value = 0] = node.range
-      const path = pathOf(node.key)
-      if (path.includes('')) tree.say('text/key', key, `no key: ${JSON.stringify(node.key)} has an empty part`)
-      else tree.put(path, node.value, key, value)
-    }
-    return tree.parsed
-  }
-
-/** Java's .properties, in UTF-8; every dot of a key begins a level. Values are text, for a schema to type. */
-export const parseProperties = read((key) => key.split('.'))
+/** Java's .properties; every dot of a key begins a level. Values are text, for a schema to type. */
+export function parseProperties(text: string, onPlace?: OnPlace): Parsed {
+  const parsed = read(text, (key) => key.split('.'), onPlace)
+  const wayOut = '; to keep the dots in the keys, list the config under flatProperties in _keeper/settings.yaml'
+  const remarks = parsed.remarks.map((one) =>
+    one.rule === 'text/conflict' || one.rule === 'text/key' ? { ...one, message: one.message + wayOut } : one,
+  )
+  return { ...parsed, remarks }
+}
 
 /** The same, with keys as they stand. */
-export const parseFlatProperties = read((key) => [key])
+export const parseFlatProperties = (text: string, onPlace?: OnPlace): Parsed => read(text, (key) => [key], onPlace)
+
+function read(source: string, pathOf: (key: string) => readonly string[], onPlace: OnPlace | undefined): Parsed {
+  const tree = new TextTree(onPlace)
+  // The library continues a key only at a line feed. The space keeps the offsets, and means nothing at a line's start.
+  const text = source.replaceAll('\r\n', '\n ').replaceAll('\r', '\n')
+  for (const node of properties().parseLines(text, true)) {
+    if (!isPair(node)) continue
+    checkPair(text, node, tree)
+    const [key = 0, , value = 0] = node.range
+    const path = pathOf(node.key)
+    if (path.includes('')) tree.say('text/key', key, `no key: ${JSON.stringify(node.key)} has an empty part`)
+    else tree.put(path, node.value, key, value)
+  }
+  return tree.parsed
+}
+
+/** Nearly every line is a right property, so mistakes must be looked for. */
+function checkPair(text: string, { range }: Required<Pair>, tree: TextTree): void {
+  const [start = 0, keyEnd = 0, valueAt = 0, end = 0] = range
+  const conflict = conflictAt(text, start)
+  if (conflict) tree.remarks.push(conflict)
+  for (const { 0: found, index } of text.slice(start, end).matchAll(/\\\\|\\u(?![\da-fA-F]{4})/g))
+    if (found === '\\u')
+      tree.say(
+        'properties/escape',
+        start + index,
+        'Malformed \\uxxxx encoding: \\u needs four hexadecimal digits; write a backslash as \\\\',
+      )
+  if (/^[A-Za-z]:\\\w/.test(text.slice(valueAt, end)))
+    tree.warn(
+      'properties/escape',
+      valueAt,
+      'a backslash begins an escape and is lost: write a Windows path with \\\\ or /',
+    )
+  const key = text.slice(start, keyEnd)
+  if (/[\u00a0\u200b\u3000：＝]/.test(key))
+    tree.warn('properties/key', start, 'a no-break space or a full-width sign is part of this key: write key=value')
+  else if (/^(?:;|\/\/|\[\D.*\]$)/.test(key))
+    tree.warn(
+      'properties/key',
+      start,
+      'this line is read as a key: .properties has no sections, and comments begin with #',
+    )
+}

@@ -1,5 +1,5 @@
 import { limits } from '../../../../base/limits.js'
-import type { OnPlace, Remark } from '../text/finding.js'
+import { isError, type OnPlace, type Remark, tooManyValues, warning } from '../text/finding.js'
 import { child, type Json, keyProblem } from '../text/json.js'
 import type { Parsed } from './json.js'
 
@@ -20,9 +20,13 @@ export class TextTree {
     onPlace?.('', 0, 0)
   }
 
-  /** The value, unless there are remarks. */
+  /** The value, unless there are errors. */
   get parsed(): Parsed {
-    return this.remarks.length === 0 ? { value: this.#root, remarks: [] } : { remarks: this.remarks }
+    return this.remarks.some(isError) ? { remarks: this.remarks } : { value: this.#root, remarks: this.remarks }
+  }
+
+  warn(rule: string, offset: number, message: string): void {
+    this.remarks.push(warning(rule, offset, message))
   }
 
   say(rule: string, offset: number, message: string, pointer?: string): void {
@@ -40,10 +44,11 @@ export class TextTree {
       return
     }
     if (++this.#values > limits.valuesPerFileMax) {
-      if (this.#values === limits.valuesPerFileMax + 1)
-        this.say('limit/values', key, `more than ${limits.valuesPerFileMax} values in a file`)
+      if (this.#values === limits.valuesPerFileMax + 1) this.remarks.push(tooManyValues(key))
       return
     }
+    if (/^[“„‘].*[”“’]$/.test(text))
+      this.warn('text/quotes', value, 'curly quotes are part of the value: delete them if they are not meant')
     object[name] = text
     this.#onPlace?.(pointer, key, value)
   }

@@ -19,9 +19,22 @@ export function parseToml(text: string, onPlace?: OnPlace): Parsed {
     return { remarks: [syntaxRemark(thrown)] }
   }
   if (onPlace) tomlPlaces(text, onPlace)
-  const remarks: Remark[] = []
+  const remarks = impossibleDates(text)
   const value = jsonOf(table, '', 0, remarks)
   return remarks.length === 0 ? { value, remarks } : { remarks }
+}
+
+/** The library turns 31 April into 1 May. */
+function impossibleDates(text: string): Remark[] {
+  const found = new Map<number, Remark>()
+  if (!/\d-(?:29|3[01])/.test(text)) return []
+  tomlPlaces(text, (pointer, _, offset) => {
+    const date = text.slice(offset, offset + 10)
+    if (!/^\d{4}-\d\d-\d\d$/.test(date) || new Date(date).toISOString().startsWith(date)) return
+    const message = `invalid date ${date}: that month has no day ${date.slice(8)}`
+    found.set(offset, { rule: 'toml/date', offset, pointer, message })
+  })
+  return [...found.values()]
 }
 
 /** The library's message without its drawing of the place. */

@@ -1,8 +1,9 @@
 import type { Alias, Node, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml'
 import { limits } from '../../../../base/limits.js'
-import type { OnPlace, Remark } from '../text/finding.js'
+import { type OnPlace, type Remark, warning } from '../text/finding.js'
 import { child, isArray, isObject, type Json, type JsonObject, keyProblem, numberProblem } from '../text/json.js'
 import { yaml } from '../text/libraries.js'
+import { lacksSpace, numberDoubt, textDoubt, textDoubtRule } from './yaml-doubts.js'
 
 interface Built {
   readonly value: Json
@@ -14,20 +15,25 @@ interface Built {
 
 const scalar = (value: Json): Built => ({ value, size: 1, depth: 0 })
 const nothing = scalar(null)
+const split = 'split the file into several configs'
 
 /**
  * Turns YAML nodes into JSON values. The library could do it, but it does not count aliases as if they were written out,
- * has no limit for merge keys, and gives errors without a place.
+ * and gives errors without a place.
  */
 export class YamlBuilder {
   readonly remarks: Remark[] = []
+  readonly warnings: Remark[] = []
+  readonly #text: string
   readonly #onPlace: OnPlace | undefined
-  readonly #anchors = new Map<string, Built>()
-  #aliases = 0
-  #mergeKeys = 0
+  /** With the characters that each stands for. */
+  readonly #anchors = new Map<string, Built & { readonly chars: number }>()
+  /** What all aliases so far stand for. */
+  readonly #aliased = { values: 0, chars: 0 }
   #stopped = false
 
-  constructor(onPlace: OnPlace | undefined) {
+  constructor(text: string, onPlace: OnPlace | undefined) {
+    this.#text = text
     this.#onPlace = onPlace
   }
 
@@ -39,30 +45,45 @@ export class YamlBuilder {
     if (this.#stopped) return nothing
     this.#onPlace?.(pointer, key, offsetOf(node))
     if (yaml().isAlias(node)) return this.#alias(node, pointer)
+    const aliasedBefore = this.#aliased.chars
     let built = nothing
     if (yaml().isMap(node)) built = this.#map(node, pointer)
     else if (yaml().isSeq(node)) built = this.#seq(node, pointer)
     else if (yaml().isScalar(node)) built = this.#scalar(node, pointer)
     if (built.size > limits.valuesPerFileMax)
-      this.#stop(node, 'limit/values', `more than ${limits.valuesPerFileMax} values, aliases written out`)
+      this.#stop(node, 'limit/values', `more than ${limits.valuesPerFileMax} values, aliases written out: ${split}`)
     if (built.depth > limits.nestingDepthMax)
       this.#stop(node, 'limit/nesting', `nested deeper than ${limits.nestingDepthMax} levels, aliases written out`)
     const anchor = (node as { anchor?: string } | null)?.anchor
-    if (anchor) this.#anchors.set(anchor, built)
+    if (anchor) {
+      const [start = 0, end = 0] = (node as Node).range ?? []
+      this.#anchors.set(anchor, { ...built, chars: end - start + this.#aliased.chars - aliasedBefore })
+    }
     return built
   }
 
   #alias(node: Alias, pointer: string): Built {
-    this.#aliases++
-    if (this.#aliases > limits.yamlAliasesMax)
-      return this.#stop(node, 'limit/yaml-aliases', `more than ${limits.yamlAliasesMax} aliases`)
     const built = this.#anchors.get(node.source)
-    if (!built) return this.#say(node, 'yaml/alias', pointer, `no anchor &${node.source} before this alias is complete`)
-    if (built.size > limits.yamlAliasedValuesMax)
+    if (!built)
+      return this.#say(
+        node,
+        'yaml/alias',
+        pointer,
+        `no anchor &${node.source} before this alias is complete; quote a text that begins with *`,
+      )
+    this.#aliased.values += built.size
+    this.#aliased.chars += built.chars
+    if (this.#aliased.values > limits.valuesPerFileMax)
       return this.#stop(
         node,
         'limit/yaml-aliases',
-        `the alias stands for ${built.size} values; at most ${limits.yamlAliasedValuesMax} are allowed`,
+        `the aliases stand for more than ${limits.valuesPerFileMax} values: ${split}`,
+      )
+    if (this.#aliased.chars > limits.yamlAliasedBytesMax)
+      return this.#stop(
+        node,
+        'limit/yaml-aliases',
+        `the aliases stand for more than ${limits.yamlAliasedBytesMax} bytes: ${split}`,
       )
     return built
   }
@@ -99,14 +120,22 @@ export class YamlBuilder {
       this.#say(pair.key, 'yaml/duplicate-key', here, `duplicate key ${JSON.stringify(key)}`)
     const built = this.#node(pair.value, here, offsetOf(pair.key))
     if (!refused) own[key] = built.value
+    this.#checkSpaces(pair, here)
     return built
+  }
+
+  /** Wrong or missing spaces that leave right YAML of another shape. */
+  #checkSpaces({ key, value }: Pair, pointer: string): void {
+    if (/^[\u00a0\u200b\u3000]/.test(plainText(key)))
+      this.#say(key, 'yaml/indent', pointer, 'the line is indented with a no-break or wide space: write plain spaces')
+    const node = value ?? key
+    if (!lacksSpace(plainText(node))) return
+    if (node === key || this.#text.slice(offsetOf(key), offsetOf(value)).includes('\n'))
+      this.#warn(node, textDoubtRule, pointer, 'this is one text: quote it, unless a space is missing behind the colon')
   }
 
   /** `<<: *a` or `<<: [*a, *b]`: keys that the map itself lacks; earlier sources win (yaml.org/type/merge.html). */
   #merge(pair: Pair, pointer: string, merged: JsonObject[]): Built {
-    this.#mergeKeys++
-    if (this.#mergeKeys > limits.mergeKeysMax)
-      return this.#stop(pair.key, 'limit/merge-keys', `more than ${limits.mergeKeysMax} merge keys`)
     const built = this.#node(pair.value, child(pointer, '<<'), offsetOf(pair.key))
     for (const source of isArray(built.value) ? built.value : [built.value]) {
       if (isObject(source)) merged.push(source)
@@ -120,8 +149,10 @@ export class YamlBuilder {
     if (typeof value === 'number') {
       const problem = numberProblem(source, value)
       if (problem) this.#say(node, 'value/number', pointer, problem)
+      else if (!node.tag) this.#warn(node, 'yaml/number-like', pointer, numberDoubt(source, value, pointer))
       return scalar(value)
     }
+    this.#warn(node, textDoubtRule, pointer, textDoubt(plainText(node)))
     if (typeof value === 'string' || typeof value === 'boolean' || value === null) return scalar(value)
     return this.#say(node, 'yaml/type', pointer, 'a value that JSON does not have')
   }
@@ -129,6 +160,11 @@ export class YamlBuilder {
   #say(node: unknown, rule: string, pointer: string, message: string): Built {
     this.remarks.push({ rule, offset: offsetOf(node), pointer, message })
     return nothing
+  }
+
+  #warn(node: unknown, rule: string, pointer: string, message: string | undefined): void {
+    if (message && this.warnings.length < limits.warningsPerFileMax)
+      this.warnings.push({ ...warning(rule, offsetOf(node), message), pointer })
   }
 
   #stop(node: unknown, rule: string, message: string): Built {
@@ -139,6 +175,10 @@ export class YamlBuilder {
 }
 
 const offsetOf = (node: unknown): number => (node as Node | null)?.range?.[0] ?? 0
+
+/** The text of a scalar without quotes or a tag; '' for any other node. */
+const plainText = (node: unknown): string =>
+  yaml().isScalar(node) && node.type === 'PLAIN' && !node.tag && typeof node.value === 'string' ? node.value : ''
 
 const isMerge = (pair: Pair): boolean =>
   yaml().isScalar(pair.key) && pair.key.value === '<<' && pair.key.type === 'PLAIN'

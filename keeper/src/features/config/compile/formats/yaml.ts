@@ -2,17 +2,21 @@ import type { CST, Document, Node, YAMLError } from 'yaml'
 import { limits } from '../../../../base/limits.js'
 import type { OnPlace, Remark } from '../text/finding.js'
 import { yaml } from '../text/libraries.js'
+import { withLineFeeds } from '../text/text.js'
 import type { Parsed } from './json.js'
 import { YamlBuilder } from './yaml-builder.js'
 
 /**
  * One document of YAML 1.2 (core schema) as a JSON value. Keys are text; custom tags, several documents, duplicate and
- * prototype keys, numbers that would change, and more nesting, aliases or merge keys than the limits allow are errors.
+ * prototype keys, numbers that would change, and more nesting or values than the limits allow are errors.
  */
 export function parseYaml(text: string, onPlace?: OnPlace): Parsed {
-  const documents = compose(text)
+  const documents = compose(withLineFeeds(text))
   if ('remark' in documents) return { remarks: [documents.remark] }
-  const [document, second] = documents.documents
+  // A `---` with nothing behind it is no document of its own.
+  const [document, second] = documents.documents.filter(
+    (one) => problems(one) || (one.contents && !isEmpty(one.contents)),
+  )
   if (!document?.contents || isEmpty(document.contents)) return problems(document) ?? emptyFile
   if (second)
     return {
@@ -22,9 +26,9 @@ export function parseYaml(text: string, onPlace?: OnPlace): Parsed {
     }
   const broken = problems(document)
   if (broken) return broken
-  const builder = new YamlBuilder(onPlace)
+  const builder = new YamlBuilder(text, onPlace)
   const value = builder.build(document.contents)
-  return builder.remarks.length === 0 ? { value, remarks: [] } : { remarks: builder.remarks }
+  return builder.remarks.length === 0 ? { value, remarks: builder.warnings } : { remarks: builder.remarks }
 }
 
 const emptyFile: Parsed = {
@@ -62,7 +66,9 @@ function problems(document: Document.Parsed | undefined): Parsed | undefined {
   const remarks: Remark[] = found.map((error) => ({
     rule: `yaml/${error.code.toLowerCase().replaceAll('_', '-')}`,
     offset: error.pos[0],
-    message: error.message,
+    message: error.message.startsWith('Unresolved tag: !')
+      ? `${error.message}; quote a text that begins with !`
+      : error.message,
   }))
   const { version, explicit } = document?.directives?.yaml ?? {}
   if (explicit && version !== '1.2') remarks.push({ rule: 'yaml/version', message: `YAML ${version}; write YAML 1.2` })

@@ -122,6 +122,8 @@ test('more than 1,024 combinations are an error, in whichever file they stand', 
   )
   const ref = `max: 1\nx: "$\{ref:push/common#/x}"`
   expect(told({ ...zones, ...tracks, 'push/common.yaml': 'x: 1', 'push/room.yaml': ref })).toEqual([
-    'error push/room.yaml: 64 overlays, 32 of them of what it refers to, make too many combinations, more than 1024',
+    expect.stringContaining(
+      'error push/room.yaml: 64 overlays, 32 of them of what it refers to, make too many combinations, more than 1024: split the config',
+    ),
   ])
 })

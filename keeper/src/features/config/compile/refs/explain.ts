@@ -5,7 +5,7 @@ import type { ConfigFile, ConfigOverlay, ConfigVariant } from '../../../../store
 import { type Format, formatOf, parseConfig, placesOf } from '../formats/parse.js'
 import { touches } from '../overlays/overlays.js'
 import { at, below, child, type Json, steps } from '../text/json.js'
-import { LineIndex } from '../text/text.js'
+import { LineIndex, sourceText } from '../text/text.js'
 import { placeholdersIn } from './placeholders.js'
 
 /** A config that can be explained: a ConfigRecord of the store, or a CompiledConfig. */
@@ -176,7 +176,7 @@ function readSource({ files }: Explainable, path: string, source: ExplainSource)
   const bytes = file && source.blob(file.hash)
   const format = (file?.format ?? formatOf(path)) as Format | undefined
   if (!bytes || !format) throw new KeeperError('E_NOT_FOUND', `the text of ${path} is gone`, { path })
-  const text = new TextDecoder().decode(bytes)
+  const text = sourceText(bytes)
   return { text, format, value: parseConfig(format, text).value ?? {} }
 }
 

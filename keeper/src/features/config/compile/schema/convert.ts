@@ -1,5 +1,7 @@
-import { at, child, copy, isArray, isObject, type Json, type JsonObject, numberProblem } from '../text/json.js'
+import { parseJson } from '../formats/json.js'
+import { copy, isArray, isObject, type Json, type JsonObject, numberProblem } from '../text/json.js'
 import { toUnit } from '../text/units.js'
+import { walkSchema } from './walk.js'
 
 /** Does the schema use the keyword `unit`? */
 export function usesUnits(schema: Json): boolean {
@@ -12,9 +14,10 @@ export function usesUnits(schema: Json): boolean {
  * is no quantity stays, and the schema refuses it.
  */
 export const applyUnits = (root: Json, schema: Json, value: Json): Json =>
-  walkSchema(root, schema, value, ({ unit }, part) =>
-    typeof unit === 'string' && typeof part === 'string' ? (toUnit(part, unit) ?? part) : part,
-  )
+  walkSchema(root, schema, value, (schemas, part) => schemas.reduce(inUnit, part))
+
+const inUnit = (value: Json, { unit }: JsonObject): Json =>
+  typeof unit === 'string' && typeof value === 'string' ? (toUnit(value, unit) ?? value) : value
 
 /** Turns the defaults with a `unit` into numbers, too. Changes the schema in place and returns it. */
 export function withUnitDefaults(root: Json): Json {
@@ -37,8 +40,21 @@ export function withUnitDefaults(root: Json): Json {
  */
 export const typeText = (root: Json, value: Json): Json => walkSchema(root, root, copy(value), typed)
 
-const typed = (schema: JsonObject, value: Json): Json => {
-  if (typeof value !== 'string' || value.includes('${')) return value
+function typed(schemas: readonly JsonObject[], value: Json): Json {
+  if (typeof value !== 'string') return value
+  const types = schemas.flatMap(typesOf)
+  const mayBeText = types.includes('string')
+  // JSON may have references in its texts. Any other text with a reference gets its type from the reference.
+  const read = value.includes('${') ? value : schemas.reduce<Json>(typedBy, value)
+  if (read !== value || mayBeText) return read
+  const text = value.trim()
+  if (types.includes('boolean') && (text === '1' || text === '0')) return text === '1'
+  const isJson = (types.includes('object') && text.startsWith('{')) || (types.includes('array') && text.startsWith('['))
+  return (isJson ? parseJson(text).value : undefined) ?? value
+}
+
+function typedBy(value: Json, schema: JsonObject): Json {
+  if (typeof value !== 'string') return value
   const types = typesOf(schema)
   if (types.includes('string')) return value
   for (const type of types) {
@@ -49,7 +65,7 @@ const typed = (schema: JsonObject, value: Json): Json => {
 }
 
 /** The types that the schema allows. Without `type` they follow from `enum` and `const`. */
-function typesOf({ type, enum: values, const: only }: JsonObject): string[] {
+export function typesOf({ type, enum: values, const: only }: JsonObject): string[] {
   if (isArray(type)) return type.map(String)
   if (typeof type === 'string') return [type]
   const allowed = isArray(values) ? values : only === undefined ? [] : [only]
@@ -81,93 +97,20 @@ const readers: Readonly<Record<string, (text: string) => Json | undefined>> = {
   number,
   boolean: (text) => (Object.hasOwn(booleans, text.toLowerCase()) ? booleans[text.toLowerCase()] : undefined),
   null: (text) => (text === '' ? null : undefined),
-  array: (text) => (text === '' ? [] : text.split(',').map((item) => item.trim())),
+  array: list,
 }
 
-type Mutable = Record<string, Json> | Json[]
-
-/** Returns the new value for a value that this schema applies to. */
-type Convert = (schema: JsonObject, value: Json) => Json
-
-/**
- * Calls `convert` for every value with each schema that applies to it. Changes `value` in place and returns it. `$ref` is
- * followed within the schema.
- */
-function walkSchema(root: Json, schema: Json, value: Json, convert: Convert): Json {
-  const holder: Record<string, Json> = { value }
-  new SchemaWalk(root, convert).visit(schema, holder, 'value')
-  return holder.value as Json
-}
-
-class SchemaWalk {
-  readonly #root: Json
-  readonly #convert: Convert
-  /** The schemas that each value was visited with, so that schemas that refer to themselves end. */
-  readonly #seen = new Map<Mutable, Set<string>>()
-  readonly #ids = new Map<JsonObject, number>()
-
-  constructor(root: Json, convert: Convert) {
-    this.#root = root
-    this.#convert = convert
-  }
-
-  visit(schema: Json | undefined, holder: Mutable, key: string): void {
-    if (!isObject(schema) || !this.#isNew(schema, holder, key)) return
-    const { $ref } = schema
-    if (typeof $ref === 'string' && $ref.startsWith('#')) this.visit(at(this.#root, decode($ref)), holder, key)
-    ;(holder as Record<string, Json>)[key] = this.#convert(schema, (holder as Record<string, Json>)[key] as Json)
-    for (const keyword of ['allOf', 'anyOf', 'oneOf'])
-      for (const part of list(schema[keyword])) this.visit(part, holder, key)
-    for (const keyword of ['if', 'then', 'else']) this.visit(schema[keyword], holder, key)
-    const value = (holder as Record<string, Json>)[key]
-    if (isArray(value)) this.#items(schema, value as Json[])
-    else if (isObject(value)) this.#members(schema, value as Record<string, Json>)
-  }
-
-  #members(schema: JsonObject, object: Record<string, Json>): void {
-    const { properties, patternProperties, additionalProperties } = schema
-    for (const key of Object.keys(object)) {
-      let known = false
-      if (isObject(properties) && Object.hasOwn(properties, key)) {
-        known = true
-        this.visit(properties[key], object, key)
-      }
-      for (const [pattern, part] of Object.entries(isObject(patternProperties) ? patternProperties : {})) {
-        if (!new RegExp(pattern, 'u').test(key)) continue
-        known = true
-        this.visit(part, object, key)
-      }
-      if (!known) this.visit(additionalProperties, object, key)
-    }
-  }
-
-  #items(schema: JsonObject, items: Json[]): void {
-    const { items: each, prefixItems, additionalItems } = schema
-    const first = isArray(each) ? each : list(prefixItems)
-    const rest = isArray(each) ? additionalItems : each
-    items.forEach((_, index) => {
-      this.visit(index < first.length ? first[index] : rest, items, String(index))
-    })
-  }
-
-  #isNew(schema: JsonObject, holder: Mutable, key: string): boolean {
-    const id = this.#ids.get(schema) ?? this.#ids.size
-    this.#ids.set(schema, id)
-    const seen = this.#seen.get(holder) ?? new Set()
-    this.#seen.set(holder, seen)
-    const mark = child(String(id), key)
-    if (seen.has(mark)) return false
-    seen.add(mark)
-    return true
-  }
-}
-
-const list = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
-
-function decode(ref: string): string {
-  try {
-    return decodeURIComponent(ref.slice(1))
-  } catch {
-    return ref.slice(1)
-  }
+/** A JSON array, or items between commas. Undefined for broken JSON, whose brackets and quotes would end up in the items. */
+function list(text: string): Json | undefined {
+  const json = text.startsWith('[')
+    ? parseJson(text).value
+    : text.startsWith('"')
+      ? parseJson(`[${text}]`).value
+      : undefined
+  if (json !== undefined) return json
+  // `[::1]:80, [::2]:80` is a list of addresses.
+  if (/^\[\s*["'{]|^\[[^\]]*,|^\{\s*"/.test(text)) return undefined
+  const items = text.split(/,|\n/).map((item) => item.trim())
+  if (text.includes('\n')) return items.filter((item) => item !== '')
+  return items.at(-1) === '' ? items.slice(0, -1) : items
 }

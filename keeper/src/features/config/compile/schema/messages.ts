@@ -41,7 +41,9 @@ const missing: MessageWriter = ({ missingProperty, property }, _, pointer) => ({
 
 /** Keyword → its message. */
 const messages: Readonly<Record<string, MessageWriter>> = {
-  type: ({ type }, error) => ({ message: `expected ${typeText(type, error)}${got(error)}` }),
+  type: ({ type }, error) => ({
+    message: `expected ${typeText(type, error)}${got(error)}${typeHint(String(type), error.data)}`,
+  }),
   required: missing,
   dependentRequired: missing,
   dependencies: missing,
@@ -64,7 +66,7 @@ const messages: Readonly<Record<string, MessageWriter>> = {
   maxItems: limited(' items'),
   minProperties: limited(' properties'),
   maxProperties: limited(' properties'),
-  multipleOf: plain(({ multipleOf }) => `a multiple of ${String(multipleOf)}`),
+  multipleOf: (_, error) => ({ message: `expected a multiple of ${String(error.schema)}${got(error)}` }),
   pattern: plain(({ pattern }) => `text that matches /${String(pattern)}/`),
   format: plain(({ format }) => `text of format ${String(format)}`),
   uniqueItems: ({ i, j }) => ({
@@ -83,6 +85,15 @@ function typeText(type: Json | undefined, error: ErrorObject): string {
   const unit = (error.parentSchema as { unit?: string } | undefined)?.unit
   const known = unit === undefined ? undefined : units[unit]
   return known ? `${text} of ${unit}, or text like ${known.examples}` : text
+}
+
+function typeHint(types: string, value: unknown): string {
+  if (typeof value !== 'string') return ''
+  if (/integer|number/.test(types) && /^-?\d[\d.]*[,'\s]\d[\d.,'\s]*$/.test(value))
+    return ': write a decimal point, and no separator of thousands'
+  if (/array|object/.test(types) && /^\s*[[{]/.test(value))
+    return ': a text with brackets must be JSON, with double quotes'
+  return ''
 }
 
 const composites = new Set(['anyOf', 'oneOf'])

@@ -56,17 +56,21 @@ export class SchemaCompiler {
   #compile(source: JsonObject, draft: '07' | '2020'): SchemaResult {
     const instance = this.#instance(draft)
     // Only the file itself can be referred to. Its $id could only collide with that of another file.
-    const { $id: _, ...schema } = copy(source) as Record<string, Json>
+    const { $id: _, $schema: __, ...schema } = copy(source) as Record<string, Json>
     if (!instance.ajv.validateSchema(schema)) return { remarks: distinct(faultsOf(instance.ajv.errors ?? [])) }
     instance.warnings = []
     try {
       const hasUnits = usesUnits(schema)
       const prepared = (hasUnits ? withUnitDefaults(schema) : schema) as JsonObject
+      const unknown = allowUnknownFormats(instance.ajv, prepared)
       const validate = instance.ajv.compile(prepared)
       const remarks = instance.warnings.map(
         (message): Remark => ({ severity: 'warning', rule: 'schema/strict', message }),
       )
-      return { schema: configSchema(source, hasUnits ? prepared : undefined, validate), remarks }
+      return {
+        schema: configSchema(source, hasUnits ? prepared : undefined, validate),
+        remarks: [...unknown, ...remarks],
+      }
     } catch (thrown) {
       return only(
         '',
@@ -94,11 +98,46 @@ export class SchemaCompiler {
     const ajv = newAjv(draft, options)
     ajvFormats().default(ajv)
     ajv.addKeyword({ keyword: 'unit', schemaType: 'string', metaSchema: { enum: Object.keys(units) } })
+    ajv.removeKeyword('multipleOf')
+    ajv.addKeyword({ keyword: 'multipleOf', type: 'number', schemaType: 'number', errors: false, validate: divides })
     const instance = Object.assign(fresh, { ajv })
     this.#instances.set(draft, instance)
     return instance
   }
 }
+
+/** Divides the decimal numbers as they are written, because 0.3 / 0.1 is no whole number in binary. */
+function divides(step: number, value: number): boolean {
+  const [a, b] = [decimalOf(value), decimalOf(step)]
+  const least = Math.min(a.exponent, b.exponent)
+  return (a.digits * 10n ** BigInt(a.exponent - least)) % (b.digits * 10n ** BigInt(b.exponent - least)) === 0n
+}
+
+/** The number as digits × 10^exponent. */
+function decimalOf(value: number): { digits: bigint; exponent: number } {
+  const [, whole = '0', fraction = '', exponent] = /(\d)\.?(\d*)e(.+)/.exec(value.toExponential()) ?? []
+  return { digits: BigInt(whole + fraction), exponent: Number(exponent) - fraction.length }
+}
+
+const anyText = (): boolean => true
+
+/** JSON Schema lets a validator ignore a format that it does not know; Ajv refuses the schema. Returns a warning for each. */
+function allowUnknownFormats(ajv: Ajv, schema: Json, pointer = ''): Remark[] {
+  if (typeof schema !== 'object' || schema === null) return []
+  return Object.entries(schema).flatMap(([key, value]): Remark[] => {
+    if (dataKeywords.test(key) && !namingKeywords.test(pointer)) return []
+    if (key !== 'format' || typeof value !== 'string') return allowUnknownFormats(ajv, value, child(pointer, key))
+    if (!ajv.formats[value]) ajv.addFormat(value, anyText)
+    if (ajv.formats[value] !== anyText) return []
+    const message = `unknown format ${JSON.stringify(value)} is not checked: add a pattern to check it`
+    return [{ severity: 'warning', rule: 'schema/strict', pointer: child(pointer, key), message }]
+  })
+}
+
+/** Below these the keys are the user's own names, not keywords. */
+const namingKeywords = /(?:^|\/)(?:properties|patternProperties|definitions|\$defs|dependentSchemas)$/
+/** Below these are values, not schemas. */
+const dataKeywords = /^(?:enum|const|default|examples)$/
 
 const newAjv = (draft: '07' | '2020', options: Options): Ajv =>
   draft === '07' ? new (ajvDraft07().Ajv)(options) : (new (ajvDraft2020().Ajv2020)(options) as unknown as Ajv)
@@ -135,13 +174,11 @@ function checkStrings(schema: Json, pointer = '', remarks: Remark[] = []): Remar
   if (typeof schema !== 'object' || schema === null) return remarks
   for (const [key, value] of Object.entries(schema)) {
     const here = child(pointer, key)
-    // Below these the keys are the user's own names, not keywords.
-    const isNames = /^(?:properties|patternProperties|definitions|\$defs|dependentSchemas)$/.test(key)
     if (typeof value === 'string') {
       const message = stringProblem(key, value, pointer === '')
       if (message) remarks.push({ rule: key === 'pattern' ? 'schema/pattern' : 'schema/ref', pointer: here, message })
-    } else if (key === 'enum' || key === 'const' || key === 'default' || key === 'examples') continue
-    else if (isNames && isObject(value))
+    } else if (dataKeywords.test(key)) continue
+    else if (namingKeywords.test(key) && isObject(value))
       for (const [name, part] of Object.entries(value)) {
         const message = key === 'patternProperties' ? patternProblem(name) : undefined
         if (message) remarks.push({ rule: 'schema/pattern', pointer: child(here, name), spot: 'key', message })

@@ -81,11 +81,11 @@ function nameOfConfig(path: string, file: string, format: Format, depth: number)
   if (depth < 2)
     return refused('name/no-cluster', 'a config lives in a folder named after its cluster, e.g. push/room.yaml')
   const stem = path.slice(0, path.lastIndexOf('.'))
-  if (/\.schema$/.test(stem)) {
+  if (/\.schema$/i.test(stem)) {
     if (format !== 'json') return refused('schema/format', 'a schema is written as JSON: NAME.schema.json')
     return { kind: 'schema', name: stem.slice(0, -'.schema'.length) }
   }
-  if (/\.overlays$/.test(stem)) {
+  if (/\.overlays$/i.test(stem)) {
     if (!['yaml', 'json', 'jsonc'].includes(format))
       return refused('overlay/format', 'a list of overlays is written as YAML or JSON: NAME.overlays.yaml')
     return { kind: 'overlays', name: stem.slice(0, -'.overlays'.length), format }

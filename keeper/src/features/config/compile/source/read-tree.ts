@@ -5,6 +5,7 @@ import { limits } from '../../../../base/limits.js'
 import { allocateShared } from '../../../../base/shared-bytes.js'
 import { compareText } from '../overlays/overlays.js'
 import type { Finding } from '../text/finding.js'
+import { fileTooLarge } from '../text/text.js'
 import type { Diagnostic, SourceFile, SourceTree } from '../types.js'
 import { ignoredNote, shownPath } from './group.js'
 import { badPath, looksLikeConfig, nameOf, whyIgnored } from './naming.js'
@@ -206,10 +207,7 @@ class TreeWalk {
   }
 
   async #file(path: string, target: string, stats: BigIntStats): Promise<void> {
-    if (stats.size > limits.fileBytesMax) {
-      const message = `file of ${stats.size} bytes; at most ${limits.fileBytesMax} are allowed`
-      return this.#problem(path, 'limit/file-size', message)
-    }
+    if (stats.size > limits.fileBytesMax) return this.#problem(path, 'limit/file-size', fileTooLarge(stats.size))
     this.#bytes += Number(stats.size)
     if (this.#isOver(this.#bytes, limits.treeBytesMax, 'bytes')) return
     const known = this.#known.get(path)

@@ -21,6 +21,22 @@ export interface Finding {
 /** A finding of a parser or a check, which do not know the file's name. */
 export type Remark = Omit<Finding, 'file' | 'severity'> & { readonly severity?: Diagnostic['severity'] }
 
+export const isError = ({ severity = 'error' }: Remark): boolean => severity === 'error'
+
+/** A remark about a text that is read by its format's rules, but was probably meant otherwise. */
+export const warning = (rule: string, offset: number, message: string): Remark => ({
+  severity: 'warning',
+  rule,
+  offset,
+  message,
+})
+
+export const tooManyValues = (offset: number): Remark => ({
+  rule: 'limit/values',
+  offset,
+  message: `more than ${limits.valuesPerFileMax} values in a file: split it into several configs`,
+})
+
 /** Keeps one remark more than limits.diagnosticsMax, because a bad file can have millions. */
 export const inFile = (file: string, remarks: readonly Remark[]): Finding[] =>
   remarks.slice(0, limits.diagnosticsMax + 1).map((remark) => ({ severity: 'error', ...remark, file }))

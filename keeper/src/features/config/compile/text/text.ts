@@ -5,18 +5,55 @@ import type { Remark } from './finding.js'
 /** A file's text (a byte order mark stripped), or why it has none. */
 export type Decoded = { readonly text: string } | { readonly remark: Remark }
 
-/** UTF-8 within limits.fileBytesMax, or the reason with its place. */
+export const fileTooLarge = (bytes: number | bigint): string =>
+  `file of ${bytes} bytes; at most ${limits.fileBytesMax} are allowed: split it into several configs`
+
+/** How files begin that have no text to read, as hexadecimal digits. */
+const signatures: readonly (readonly [RegExp, string])[] = [
+  [/^(?:504b0304|d0cf11e0)/, 'a workbook or an archive, not a text: save it as CSV UTF-8'],
+  [/^1f8b/, 'compressed with gzip: unpack the file'],
+  [/^7b5c7274/, 'rich text (RTF): save the file as plain text'],
+  [/^00000000/, 'zero bytes in place of a text: the file is damaged'],
+  [/^(?:fffe0000|0000feff|..000000|000000)/, 'UTF-32: save the file as UTF-8'],
+]
+
+/**
+ * UTF-8 or UTF-16 within limits.fileBytesMax, or the reason with its place. Code pages are refused, because the bytes do not
+ * tell Windows-1252 from GBK.
+ */
 export function decodeSource(bytes: Uint8Array): Decoded {
   if (bytes.length > limits.fileBytesMax)
-    return {
-      remark: {
-        rule: 'limit/file-size',
-        message: `file of ${bytes.length} bytes; at most ${limits.fileBytesMax} are allowed`,
-      },
-    }
-  if (!isUtf8(bytes)) return { remark: invalidUtf8(bytes) }
-  return { text: new TextDecoder('utf-8').decode(bytes) }
+    return { remark: { rule: 'limit/file-size', message: fileTooLarge(bytes.length) } }
+  const head = Buffer.from(bytes.subarray(0, 4)).toString('hex')
+  const message = signatures.find(([pattern]) => pattern.test(head))?.[1]
+  if (message) return { remark: { rule: 'text/utf8', message } }
+  const encoding = /^(?:fffe|..00)/.test(head) ? 'utf-16le' : /^(?:feff|00)/.test(head) ? 'utf-16be' : 'utf-8'
+  let text: string
+  try {
+    text = new TextDecoder(encoding, { fatal: true }).decode(bytes)
+  } catch {
+    return { remark: invalidUtf8(bytes) }
+  }
+  const zero = text.indexOf('\0')
+  if (zero < 0) return { text: tidied(text) }
+  const mixed = 'a zero byte: the file is damaged, or a part of it is UTF-16; save it as UTF-8'
+  return { remark: { rule: 'text/utf8', ...new LineIndex(text).position(zero), message: mixed } }
 }
+
+/** The text of a file that compiled. */
+export function sourceText(bytes: Uint8Array): string {
+  const decoded = decodeSource(bytes)
+  return 'text' in decoded ? decoded.text : ''
+}
+
+/** Drops the byte order marks of joined files and the Ctrl-Z of `copy`, and turns a Macintosh's line ends into line feeds. */
+function tidied(raw: string): string {
+  const text = (raw.endsWith('\x1a') ? raw.slice(0, -1) : raw).replace(/(^|\n)\ufeff/g, '$1')
+  return text.includes('\n') ? text : text.replaceAll('\r', '\n')
+}
+
+/** Turns each carriage return that ends a line alone into a line feed. Offsets stay the same. */
+export const withLineFeeds = (text: string): string => text.replace(/\r(?!\n)/g, '\n')
 
 function invalidUtf8(bytes: Uint8Array): Remark {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)

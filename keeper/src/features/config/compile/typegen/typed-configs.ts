@@ -3,6 +3,7 @@ import { KeeperError } from '../../../../base/errors.js'
 import { parseJson } from '../formats/json.js'
 import { formatOf, isTextFormat } from '../formats/parse.js'
 import { isObject, type Json, type JsonObject } from '../text/json.js'
+import { sourceText } from '../text/text.js'
 import type { CompiledConfig, CompileOutput, SourceTree } from '../types.js'
 
 /** One config, as far as its type depends on it. */
@@ -44,7 +45,7 @@ export const readConfigs = (output: CompileOutput, tree: SourceTree): TypedConfi
 }
 
 function schemaIn(bytes: Uint8Array | undefined): JsonObject | undefined {
-  const value = bytes && parseJson(decodeText(bytes).replace(/^\ufeff/, '')).value
+  const value = bytes && parseJson(sourceText(bytes)).value
   return isObject(value) ? value : undefined
 }
 

@@ -1,0 +1,59 @@
+/** Names the usual causes of syntax errors. A parser knows what it expected, but not what the author did. */
+
+import { type Remark, warning } from '../text/finding.js'
+import { LineIndex } from '../text/text.js'
+import type { Parsed } from './json.js'
+
+const conflictMessage =
+  'a merge conflict was left in the file: keep one side, and delete the lines of <<<<<<<, ======= and >>>>>>>'
+const outerMarker = /(?:<{7,64}|>{7,64}|\|{7})(?!\S)/y
+const anyMarker = /^(?:(?:<{7,64}|>{7,64})(?!\S)|\|{7} |={7}$)/m
+
+/** For formats in which git's markers are right syntax: the error, if the line at `offset` is a marker. */
+export function conflictAt(text: string, offset: number): Remark | undefined {
+  outerMarker.lastIndex = offset
+  return outerMarker.test(text) ? { rule: 'text/merge-conflict', offset, message: conflictMessage } : undefined
+}
+
+/** Formats, what the line of an error looks like, and the cause. The first that fits is told. */
+const causes: readonly (readonly [formats: RegExp, line: RegExp, cause: string])[] = [
+  [/./, /^[^"']*[\u00a0\u2007\u202f\u3000]|":\u00a0/, 'the line has a no-break or wide space: write a plain space'],
+  [/./, /[\u200b-\u200f\u2060\ufeff]/, 'the line has an invisible character: type it anew'],
+  [/json|toml/, /(?:^|[=:,[{])\s*[“”„‘’]/, 'the line has curly quotes: write straight ones'],
+  [/./, /^[\s\w".-]*[：＝]|["\d]，/, 'the line has a full-width colon, comma or equals sign: write : , ='],
+  [/yaml/, /^ *\t/, 'the line is indented with a tab: write spaces'],
+  [/yaml/, /^[\s-]*[\p{L}\w."'-]+:(?!\/\/)\S/u, 'a space is missing behind the colon'],
+  [/yaml/, /^\s*[\w.-]+\s*=/, 'YAML has key: value, not key=value'],
+  [/yaml/, /^\s*-[\p{L}"']/u, 'a space is missing behind the dash'],
+  [/yaml/, /(?::|^\s*-)\s+(?:[@`%]|\{\{|\*(?!\w))/, 'quote a text that begins with *, @, `, % or {{'],
+  [/yaml/, /^[^"'{[#:]+: +[^"'{[#\s][^#]*:(?: |$)/, 'quote a text that has a colon before a space or at its end'],
+  [/yaml/, /^\p{L}[^:]*$/u, 'the line has no "key:"; a title or comment begins with #'],
+  [/yaml|toml|json/, /"(?:[A-Za-z]:\\\w|[^"\\]*\\[d.sw])/, 'a backslash in double quotes begins an escape: write two'],
+  [/json|toml/, /[=:]\s*(?:True|TRUE|False|FALSE|None|NULL|Null)\b/, 'true, false and null are written in lower case'],
+  [/json/, /(?:^|[:,[{])\s*'/, 'JSON has double quotes only'],
+  [/toml/, /=\s*-?\d+,\d/, 'a number has a decimal point and no commas'],
+  [/toml/, /^[^="']+=\s*(?!true|false|inf|nan)[\p{L}/]/u, 'a text needs quotes'],
+  [/env/, /^\s*(?:set\s|\$env:)/i, 'delete the "set" or "$env:" of Windows shells'],
+]
+
+const syntaxRules = /\/syntax$|^value\/top-level$|^yaml\/(?!duplicate-key|alias|documents|merge|indent$)/
+/** Longer lines were not typed by people. */
+const lineCharsMax = 500
+
+/** Adds the cause to the first error; later errors often follow from it. A merge conflict replaces all errors. */
+export function withCauses(format: string, text: string, parsed: Parsed): Parsed {
+  const marker = text.search(anyMarker)
+  if (marker >= 0) {
+    const remark = warning('text/merge-conflict', marker, conflictMessage)
+    // In a file that parses, the marker is part of a text, and may be meant.
+    if (parsed.value !== undefined) return { ...parsed, remarks: [remark, ...parsed.remarks] }
+    return { remarks: [{ ...remark, severity: 'error' }] }
+  }
+  const [first, ...others] = parsed.remarks
+  if (!first || format === 'csv' || parsed.value !== undefined || !syntaxRules.test(first.rule)) return parsed
+  const number = first.line ?? new LineIndex(text).position(first.offset ?? text.search(/^[^#\s]/m)).line
+  const line = text.split(/\r?\n|\r/, number).at(-1) ?? ''
+  if (line.length > lineCharsMax || (first.rule === 'value/top-level' && !/[:=：]/.test(line))) return parsed
+  const cause = causes.find(([formats, pattern]) => formats.test(format) && pattern.test(line))?.[2]
+  return cause ? { remarks: [{ ...first, message: `${cause} (${first.message})` }, ...others] } : parsed
+}

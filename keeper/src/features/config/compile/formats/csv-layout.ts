@@ -1,0 +1,86 @@
+/** Finds the separator of a CSV file, and a title above its header, from the first rows. */
+
+import { type Remark, warning } from '../text/finding.js'
+import { type Cell, CsvScanner, isEmpty } from './csv-scanner.js'
+
+export interface CsvLayout {
+  readonly separator: string
+  /** The offset of the table: behind a `sep=` line. */
+  readonly start: number
+  readonly remarks: readonly Remark[]
+}
+
+/** The first rows of a file, split by one separator. */
+interface Sample {
+  readonly separator: string
+  readonly rows: readonly (readonly Cell[])[]
+  /** Cells of the first row. */
+  readonly width: number
+  /** All rows have that width, and the quotes are right. */
+  readonly isTable: boolean
+}
+
+const separators = [',', ';', '\t', '|']
+const sampleRows = 50
+/** Excel's way to name the separator. */
+const separatorLine = /^"?sep=([^"\r\n])"?[,;\t ]*(?:[\r\n]|$)/i
+
+export function layoutOf(text: string): CsvLayout {
+  const [line = '', named] = separatorLine.exec(text) ?? []
+  const samples = (named === undefined ? separators : [named]).map((one) => sampleOf(text, one, line.length))
+  const splits = (sample: Sample): number => Number(sample.isTable && sample.width > 1)
+  const [best, next] = samples.toSorted((a, b) => splits(b) - splits(a) || b.width - a.width) as [Sample, Sample?]
+  const remarks = titleRemarks(text, best, splits(best) ? [best] : samples)
+  if (next && splits(next)) {
+    const [taken, other] = [best, next].map(({ separator }) => JSON.stringify(separator))
+    const message = `read as separated by ${taken}, but ${other} fits too: name the separator in a first line, as sep=;`
+    remarks.push(warning('csv/separator', 0, message))
+  }
+  return { separator: best.separator, start: line.length, remarks }
+}
+
+function sampleOf(text: string, separator: string, start: number): Sample {
+  const scanner = new CsvScanner(text, separator, start)
+  const rows: Cell[][] = []
+  for (let row = scanner.row(); row && rows.length < sampleRows; row = scanner.row()) rows.push(row)
+  // A row of another separator alone is an empty row of that table.
+  const filled = rows.filter((row) => row.length > 1 || !/^[,;\t|]+$/.test(row[0]?.text ?? ''))
+  const width = filled[0]?.length ?? 0
+  const isTable = scanner.remarks.length === 0 && filled.every((row) => row.length === width)
+  return { separator, rows: filled, width, isTable }
+}
+
+/** A title is never skipped, because it looks like a header that lacks names. */
+function titleRemarks(text: string, best: Sample, samples: readonly Sample[]): Remark[] {
+  const [first, second, third] = best.rows.map((row) => row[0])
+  if (!first || !second) return []
+  const hasGap = (from: Cell, to: Cell): boolean => /\n[,;\t ]*\r?\n$/.test(text.slice(from.offset, to.offset))
+  const standsApart = third !== undefined && hasGap(first, second) && !hasGap(second, third)
+  const table = samples.map(tableBelowTitle).find((rows) => rows !== undefined)
+  if (!table) {
+    const message = 'this row names the columns, but stands apart like a title: delete the title or the empty row'
+    return standsApart ? [warning('csv/title', first.offset, message)] : []
+  }
+  const [header = [], ...rows] = table
+  const names = header.map((cell) => cell.text).join(', ')
+  const message = `a title above the header (${names})? The first row must name every column: delete the rows above it`
+  if (!best.isTable || best.width > 1) return [{ rule: 'csv/title', offset: first.offset, message }]
+  // The file is also a right list of one column whose cells have semicolons.
+  const hasDigits = (row: readonly Cell[]): boolean => row.some((cell) => /\d/.test(cell.text))
+  const isTitle = !hasDigits(header) && (standsApart || first.text.includes(' ') || rows.some(hasDigits))
+  const remark = warning('csv/title', first.offset, `${message}. For one column, write a first line sep=,`)
+  return [{ ...remark, severity: isTitle ? 'error' : 'warning' }]
+}
+
+/** The rows from a later one on, if that row looks like the header of all that follow. */
+function tableBelowTitle({ rows }: Sample): Sample['rows'] | undefined {
+  const counts = rows.map((row) => row.filter((cell) => !isEmpty(cell)).length)
+  const at = counts.indexOf(Math.max(...counts))
+  const table = rows.slice(at)
+  const [header = []] = table
+  const hasNames = header.every((cell) => isEmpty(cell) || /^\s*[\p{L}_#]/u.test(cell.text))
+  const isAbove = at > 0 && counts.slice(0, at).every((count) => count <= 2)
+  return isAbove && hasNames && table.length > 1 && table.every((row) => row.length === header.length)
+    ? table
+    : undefined
+}

@@ -1,0 +1,26 @@
+/** Values without quotes that YAML 1.2 reads otherwise than YAML 1.1 (Spring, PyYAML), or than their author. */
+
+/** The rule of warnings about a text. They are dropped where a schema says which type is meant. */
+export const textDoubtRule = 'yaml/text-like'
+
+/** Why the number `value`, written as `source` at `pointer`, may not be meant; undefined when there is no doubt. */
+export function numberDoubt(source: string, value: number, pointer: string): string | undefined {
+  if (/^0[0-7]+$/.test(source))
+    return `${source} is ${value} here: write 0o${source.slice(1)} for an octal number, or quote it`
+  const isCode = /^(?:[-+]?0\d+|\+\d{7,}|\d{2,}e\d+|\de\d{2,})$/i.test(source)
+  const isVersion = /\.\d+0$/.test(source) && /version[^/]*(?:\/\d+)?$/i.test(pointer)
+  return isCode || isVersion ? `${source} is the number ${value} here: quote it if text is meant` : undefined
+}
+
+/** The same for a text. */
+export function textDoubt(text: string): string | undefined {
+  if (text.length > 40) return undefined
+  if (/^(?:yes|no|on|off)$/i.test(text))
+    return `${text} is a text here, but a boolean in YAML 1.1: write ${/^(?:yes|on)$/i.test(text)}, or quote it`
+  if (/^[-+]?(?:\d+_[\d_]+(?:\.[\d_]*)?|0b[01_]+|0x[\da-fA-F_]+|[1-9]\d*(?::[0-5]?\d)+(?:\.\d*)?)$/.test(text))
+    return `${text} is a text here, but a number in YAML 1.1: write the number in plain digits, or quote it`
+  return undefined
+}
+
+/** `port:80` is one text, not a key with its value. */
+export const lacksSpace = (text: string): boolean => /^[A-Za-z_][\w-]*[:：](?!\/\/)[^ ]/.test(text)

@@ -1,0 +1,36 @@
+import { limits } from '../../../../base/limits.js'
+import type { Remark } from '../text/finding.js'
+import { child, isArray, isObject, type Json } from '../text/json.js'
+import { walkSchema } from './walk.js'
+
+const folded = (key: string): string => key.trim().toLowerCase()
+
+/**
+ * Warns of keys that the schema spells in another letter case. Nothing checks such a value, and the default takes its
+ * place. `at` is the pointer of `value` in its file.
+ */
+export function letterCaseRemarks(schema: Json, value: Json, at: string): Remark[] {
+  const found = new Map<string, Remark>()
+  walkSchema(schema, schema, firstItems(value), (schemas, part, path) => {
+    if (!isObject(part)) return part
+    const names = new Set(schemas.flatMap(({ properties }) => (isObject(properties) ? Object.keys(properties) : [])))
+    const absent = new Map([...names].filter((name) => !Object.hasOwn(part, name)).map((name) => [folded(name), name]))
+    for (const key of Object.keys(part)) {
+      const name = absent.get(folded(key))
+      if (name === undefined || names.has(key) || found.has(key)) continue
+      const message = `the schema spells ${JSON.stringify(key)} as ${JSON.stringify(name)}: letter case and spaces count`
+      const pointer = [...path, key].reduce<string>(child, at)
+      found.set(key, { severity: 'warning', rule: 'schema/letter-case', pointer, spot: 'key', message })
+    }
+    return part
+  })
+  return [...found.values()].slice(0, limits.warningsPerFileMax)
+}
+
+/** Long lists are written by programs or have one header, so their first items show all keys. */
+function firstItems(value: Json): Json {
+  if (isArray(value)) return value.slice(0, 100).map(firstItems)
+  return isObject(value)
+    ? Object.fromEntries(Object.entries(value).map(([key, part]) => [key, firstItems(part)]))
+    : value
+}

@@ -1,0 +1,83 @@
+/** Finds the parts of a schema that speak of a value. */
+
+import { at, below, isArray, isObject, type Json, type JsonObject, steps } from '../text/json.js'
+
+type Schemas = readonly JsonObject[]
+
+/** Returns the new value for a value that these schemas speak of. `path` is valid during the call only. */
+type Convert = (schemas: Schemas, value: Json, path: readonly string[]) => Json
+
+/** Calls `convert` for every value that `schema` speaks of, containers first. Changes `value` in place and returns it. */
+export function walkSchema(root: Json, schema: Json, value: Json, convert: Convert): Json {
+  const path: string[] = []
+  const visit = (schemas: Schemas, given: Json): Json => {
+    if (schemas.length === 0) return given
+    const result = convert(schemas, given, path)
+    if (typeof result !== 'object' || result === null) return result
+    const members = result as Record<string, Json>
+    for (const key of Object.keys(members)) {
+      path.push(key)
+      members[key] = visit(schemasBelow(root, schemas, result, key), members[key] as Json)
+      path.pop()
+    }
+    return result
+  }
+  return visit(withBranches(root, [schema]), value)
+}
+
+/** The schemas that speak of the part of `value` at `pointer`. */
+export function schemasAt(root: Json, value: Json, pointer: string): Schemas {
+  let schemas = withBranches(root, [root])
+  let container: Json | undefined = value
+  for (const step of steps(pointer)) {
+    schemas = schemasBelow(root, schemas, container, step)
+    container = below(container, step)
+  }
+  return schemas
+}
+
+const schemasBelow = (root: Json, schemas: Schemas, container: Json | undefined, key: string): Schemas =>
+  withBranches(
+    root,
+    schemas.flatMap((one) => (isArray(container) ? [ofItem(one, Number(key))] : ofMember(one, key))),
+  )
+
+function ofItem({ items, prefixItems, additionalItems }: JsonObject, index: number): Json | undefined {
+  return isArray(items) ? (items[index] ?? additionalItems) : (list(prefixItems)[index] ?? items)
+}
+
+function ofMember(
+  { properties, patternProperties, additionalProperties }: JsonObject,
+  key: string,
+): (Json | undefined)[] {
+  const found = isObject(properties) && Object.hasOwn(properties, key) ? [properties[key]] : []
+  if (isObject(patternProperties))
+    for (const [pattern, part] of Object.entries(patternProperties))
+      if (new RegExp(pattern, 'u').test(key)) found.push(part)
+  return found.length > 0 ? found : [additionalProperties]
+}
+
+/** The schemas with the targets of their `$ref` and all their branches, each once. */
+function withBranches(root: Json, schemas: readonly (Json | undefined)[]): Schemas {
+  const all: JsonObject[] = []
+  const add = (schema: Json | undefined): void => {
+    if (!isObject(schema) || all.includes(schema)) return
+    all.push(schema)
+    const { $ref, allOf, anyOf, oneOf } = schema
+    if (typeof $ref === 'string' && $ref.startsWith('#')) add(at(root, decode($ref)))
+    for (const branches of [allOf, anyOf, oneOf]) list(branches).forEach(add)
+    for (const branch of [schema.if, schema.then, schema.else]) add(branch)
+  }
+  schemas.forEach(add)
+  return all
+}
+
+const list = (value: Json | undefined): readonly Json[] => (isArray(value) ? value : [])
+
+function decode(ref: string): string {
+  try {
+    return decodeURIComponent(ref.slice(1))
+  } catch {
+    return ref.slice(1)
+  }
+}
