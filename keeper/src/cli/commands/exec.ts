@@ -186,6 +186,7 @@ function joinOptions(
   return {
     ...processIdentity(options.as),
     ...(tls && { tls }),
+    tokenFile: options.tokenFile,
     endpoints: parseEndpoints(options.endpoints),
     namespace: options.namespace,
     joinTimeoutMs: timeoutMs,

@@ -50,13 +50,13 @@ export class ZooKeeperReader {
 
   /** Rejects NodeError, or E_CONNECTION when no server answers any more. */
   async getData(path: string): Promise<{ data: Buffer; stat: Stat }> {
-    const reader = await this.#ask(OpCode.getData, unwatched(path))
+    const reader = await this.ask(OpCode.getData, unwatched(path))
     const data = reader.buffer()
     return { data, stat: reader.stat() }
   }
 
   async getChildren(path: string): Promise<Buffer[]> {
-    return (await this.#ask(OpCode.getChildren2, unwatched(path))).buffers()
+    return (await this.ask(OpCode.getChildren2, unwatched(path))).buffers()
   }
 
   close(): void {
@@ -66,7 +66,8 @@ export class ZooKeeperReader {
     this.#socket?.end()
   }
 
-  #ask(type: number, body: Buffer): Promise<Reader> {
+  /** Sends any request that only reads. Rejects as `getData`. */
+  ask(type: number, body: Buffer): Promise<Reader> {
     return new Promise((resolve, reject) => {
       const xid = ++this.#xid
       this.#waiting.set(xid, { type, body, resolve, reject })

@@ -38,6 +38,11 @@ export class Reader {
     this.#at = at
   }
 
+  /** The whole answer, with its header. */
+  get frame(): Buffer {
+    return this.#bytes
+  }
+
   int(): number {
     const value = this.#bytes.readInt32BE(this.#at)
     this.#at += 4

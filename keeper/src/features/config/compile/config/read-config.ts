@@ -1,4 +1,5 @@
 import { decodeText, encodeText } from '../../../../base/codec.js'
+import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
 import type { Parsed } from '../formats/json.js'
 import type { LocatableText } from '../formats/locate.js'
 import { type Format, isTextFormat, parseConfig } from '../formats/parse.js'
@@ -11,6 +12,7 @@ import { typesOf, typeText } from '../schema/convert.js'
 import { letterCaseRemarks } from '../schema/letter-case.js'
 import type { ConfigSchema, SchemaResult } from '../schema/schema.js'
 import { schemasAt } from '../schema/walk.js'
+import { accessProblems } from '../source/access-checks.js'
 import { type ConfigGroup, filesOf, type GroupFile, groupProblems } from '../source/group.js'
 import { builtInSchema } from '../source/role-files.js'
 import { inOrder } from '../text/canonical.js'
@@ -67,6 +69,8 @@ export class ConfigReader {
     this.schema = this.schemaResult?.schema
     this.isSchemaBroken = schemaFile !== undefined && this.schema === undefined
     this.base = this.#readBase()
+    if (this.base && group.name === ACCESS_CONFIG)
+      this.findings.push(...inFile(this.base.file.path, accessProblems(this.base.value)))
     const overlays = this.#readOverlays()
     this.labels = overlays.length === 0 ? noLabels : new Set(overlays.flatMap(({ when }) => Object.keys(when)))
     this.overlays = this.#matchable(overlays)

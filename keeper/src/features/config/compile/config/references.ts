@@ -1,3 +1,4 @@
+import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
 import { audienceText, covers } from '../overlays/audience.js'
 import type { Ref } from '../refs/placeholders.js'
 import { BoundRefs } from '../refs/resolve.js'
@@ -69,6 +70,7 @@ const isShared = (name: string): boolean => name.startsWith('_shared/')
 
 /** The error when a process may get the referencing config, but not the target. Every process here has `labels`. */
 function uncovered(reader: string, target: string, { settings, labels }: ConfigContext) {
+  if (target === ACCESS_CONFIG) return { rule: 'ref/audience', message: 'no config may take from the access file' }
   if (isShared(target)) return undefined
   const seenBy = isShared(reader) ? { labels: {}, nobody: true } : settings.audienceOf(reader)
   const may = settings.audienceOf(target)

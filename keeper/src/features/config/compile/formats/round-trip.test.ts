@@ -18,7 +18,7 @@ const pieces = [
   ...'y NO on null True 22:22 1_000 0644 0o7 0x1F 1e3 .inf 2024-05-06 << --- ... \\n \\u0041'.split(' '),
 ]
 const text = () => some(4, () => pick(pieces)).join('')
-const numbers = [0, -1, 0.1, 1e-7, -1.5e-9, 1e20, 1e21, 2 ** 53 - 1]
+const numbers = [0, -1, 0.1, 1e-7, -1.5e-9, 1e21, 2 ** 53 - 1]
 const object = <T>(make: () => T, key: (at: number) => string = text) =>
   Object.fromEntries(some(5, (at) => [key(at), make()] as const))
 
@@ -52,8 +52,8 @@ function testWithPython(format: Format, texts: readonly string[], module: string
 
 describe.each([
   ['json', 'json', 'json.loads', [true, null]],
-  ['yaml', 'yaml', 'yaml.safe_load', [false, null]],
-  ['toml', 'tomllib', 'tomllib.loads', [true, false]],
+  ['yaml', 'yaml', 'yaml.safe_load', [false, null, 1e20]],
+  ['toml', 'tomllib', 'tomllib.loads', [true, false, 1e20]],
 ] as const)('printed %s', (format, module, load, words) => {
   const values = cases(() => object(() => json(2, words)))
   const texts = values.map((value) => printValue(format, value))

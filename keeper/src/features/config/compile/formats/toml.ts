@@ -13,7 +13,10 @@ import { tomlPlaces } from './toml-places.js'
 export function parseToml(text: string, onPlace?: OnPlace): Parsed {
   let table: unknown
   try {
-    table = toml().parse(text, { integersAsBigInt: 'asNeeded', maxDepth: limits.nestingDepthMax })
+    table = toml().parse(text.replaceAll('\r\n', '\n'), {
+      integersAsBigInt: 'asNeeded',
+      maxDepth: limits.nestingDepthMax,
+    })
   } catch (thrown) {
     if (!(thrown instanceof toml().TomlError)) throw thrown
     return { remarks: [syntaxRemark(thrown)] }
@@ -47,7 +50,7 @@ const syntaxRemark = ({ message, line, column }: TomlError): Remark => ({
 
 function jsonOf(value: unknown, pointer: string, depth: number, remarks: Remark[]): Json {
   if (typeof value === 'bigint' || typeof value === 'number') {
-    const message = numberProblem(String(value), Number(value))
+    const message = numberProblem(typeof value === 'number' ? value.toExponential() : String(value), Number(value))
     if (message) remarks.push({ rule: 'value/number', pointer, message })
     return Number(value)
   }

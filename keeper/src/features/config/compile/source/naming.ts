@@ -1,4 +1,5 @@
 import { limits } from '../../../../base/limits.js'
+import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
 import { type Format, formatOf, formats } from '../formats/parse.js'
 import type { Remark } from '../text/finding.js'
 
@@ -65,7 +66,22 @@ function nameOfKeeper(path: string, segment: string): Naming {
   if (path === settingsPath) return { kind: 'settings' }
   if (othersOfKeeper.has(segment)) return { kind: 'other' }
   if (segment === 'roles') return nameOfRole(path)
-  return { kind: 'ignored', why: `${keeperFolder} has settings.yaml, roles, ${[...othersOfKeeper].join(', ')}` }
+  if (/^access[.@]/i.test(segment)) return nameOfAccess(path)
+  return {
+    kind: 'ignored',
+    why: `${keeperFolder} has settings.yaml, access.yaml, roles, ${[...othersOfKeeper].join(', ')}`,
+  }
+}
+
+/** A misspelled name is an error, because a cluster without this file is open to all. */
+function nameOfAccess(path: string): Naming {
+  const format = formatOf(path)
+  if (format && path.slice(0, path.lastIndexOf('.')) === ACCESS_CONFIG)
+    return { kind: 'base', name: ACCESS_CONFIG, format }
+  return refused(
+    'name/access',
+    `the access file is named ${ACCESS_CONFIG}.yaml, and has no overlays and no schema file`,
+  )
 }
 
 function nameOfRole(path: string): Naming {

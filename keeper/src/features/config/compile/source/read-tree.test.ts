@@ -77,7 +77,9 @@ test('symlinks out of the directory, in a circle, or to nowhere', async () => {
 test('a file of 100 MB is refused and not read', async () => {
   truncateSync(write('push/big.yaml', ''), 100 * 1024 * 1024)
   const before = process.memoryUsage().arrayBuffers
-  expect(await said()).toEqual(['error push/big.yaml: file of 104857600 bytes; at most 16777216 are allowed'])
+  expect(await said()).toEqual([
+    'error push/big.yaml: file of 104857600 bytes; at most 16777216 are allowed: split it into several configs',
+  ])
   expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(10 * 1024 * 1024)
 })
 

@@ -1,3 +1,4 @@
+import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
 import type { Selector } from '../../../../store/records/config-records.js'
 import { locate } from '../formats/locate.js'
 import { parseConfig } from '../formats/parse.js'
@@ -88,6 +89,8 @@ function checkNames(value: Json, pointer: string, pattern: RegExp, what: string)
 function checkAudience(name: string, audience: Json, pointer: string): Remark[] {
   if (!patternPattern.test(name))
     return [{ ...wrong(pointer, `expected a config's name, or FOLDER/* for all below: ${shown(name)}`), spot: 'key' }]
+  if (audience !== 'nobody' && fits(name, ACCESS_CONFIG))
+    return [{ ...wrong(pointer, `no process may get ${ACCESS_CONFIG}`), spot: 'key' }]
   if (audience === 'nobody' || audience === 'everyone') return []
   if (!isObject(audience) || Object.keys(audience).length === 0)
     return [
