@@ -15,6 +15,7 @@ export interface HeartbeatDeps {
 
 const intervalMsMin = 10
 const unconfirmedMax = 64
+const stepsPerInterval = 20
 const none: CancelTimer = () => {}
 
 /**
@@ -114,7 +115,7 @@ export class Heartbeat {
   #nextBeat(delayMs: number): void {
     this.#cancelBeat = this.#deps.runtime.setTimer(Math.max(0, delayMs), () => {
       this.#send()
-      this.#nextBeat(this.#rhythmMs)
+      this.#nextBeat(aligned(this.#rhythmMs, this.#deps.runtime.wallMs()))
     })
   }
 
@@ -137,4 +138,13 @@ export class Heartbeat {
       this.#deps.onSilent()
     })
   }
+}
+
+/**
+ * About `intervalMs`, ending where the wall clock is a multiple of a twentieth of it. Heartbeats of many processes then arrive
+ * in groups, because waking up costs a keeper more than a heartbeat does.
+ */
+function aligned(intervalMs: number, wallMs: number): number {
+  const stepMs = intervalMs / stepsPerInterval
+  return Math.round(Math.round((wallMs + intervalMs) / stepMs) * stepMs - wallMs)
 }
