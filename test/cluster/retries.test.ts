@@ -1,9 +1,13 @@
+import { readFile } from 'node:fs/promises'
+import { constants } from 'node:http2'
+import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { followCommand, keeperCommand } from '../harness/command-line.js'
 import { Counter } from '../harness/counter.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { until, withFolder } from '../harness/keeper-process.js'
-import { LostAnswers } from '../harness/lost-answers.js'
+import { type Loss, LostAnswers } from '../harness/lost-answers.js'
 import { onTerminal } from '../harness/terminal.js'
 
 /** The command line when an answer is lost after the keeper did what it was asked. */
@@ -24,9 +28,11 @@ const apply = async (n: number, ...args: string[]) =>
   run('apply', await counter.directory('conf', { 'push/room.yaml': `n: ${n}\n` }), ...args)
 
 /** Runs a command whose answer from `method` is lost: the next endpoint gives it. */
-async function losing(method: string, ...args: string[]) {
+const losing = (method: string, ...args: string[]) => losingBy('disconnect', method, ...args)
+
+async function losingBy(how: Loss, method: string, ...args: string[]) {
   const before = proxy.lost
-  proxy.lose(method)
+  proxy.lose(method, { how })
   const ended = await run(...args, '--endpoints', `${proxy.endpoint},${counter.keeper.endpoint}`)
   expect(proxy.lost, `${method} was called`).toBe(before + 1)
   return ended
@@ -64,6 +70,42 @@ test('keys are written and deleted once', async () => {
   expect((await losing('Kv/Txn', 'kv', 'del', 'once')).stdout).toBe('1 deleted\n')
 })
 
+test('a keeper that hangs after a write leaves the answer to the next one', async () => {
+  const client = new KeeperClient([proxy.endpoint, counter.keeper.endpoint], { deadlineMs: 2_000 })
+  proxy.lose('Kv/Txn', { how: 'silence' })
+  const txn = { success: [{ put: { key: Buffer.from('hung'), value: Buffer.from('v') } }] }
+  await client.call('kv', 'Txn', { txn }).finally(() => client.close())
+  expect(JSON.parse((await run('kv', 'get', 'hung', '--output', 'json')).stdout)).toMatchObject({ version: 1 })
+})
+
+test.each(['NGHTTP2_CANCEL', 'NGHTTP2_INTERNAL_ERROR'] as const)(
+  'an answer that a proxy resets with %s is lost, not complete',
+  async (code) => {
+    const to = join(counter.folder, code)
+    expect((await losingBy(constants[code], 'Changes/Files', 'pull', '--all', to)).code).toBe(0)
+    expect(await readFile(join(to, 'applied/room.yaml'), 'utf8')).toBe('n: 3\n')
+  },
+)
+
+test('commands pass a keeper without a quorum when the next one has it', async () => {
+  await withFolder(async (folder) => {
+    const minority = await KeeperCluster.begin(folder)
+    try {
+      for (const name of ['n2', 'n3']) await minority.kill(name, 'SIGKILL')
+      const endpoints = `${minority.endpoints[0]},${counter.keeper.endpoint}`
+      const commands = [
+        ['kv', 'put', 'passed', 'v'],
+        ['history', 'applied/room'],
+        ['apply', await counter.directory('passed', { 'passed/room.yaml': 'n: 1\n' })],
+      ]
+      const ended = await Promise.all(commands.map((args) => run(...args, '--endpoints', endpoints)))
+      for (const { code, stderr } of ended) expect(code, stderr).toBe(0)
+    } finally {
+      await minority.end()
+    }
+  })
+}, 60_000)
+
 test('a member is added once, and removed once', async () => {
   const added = await losing('Members/Add', 'member', 'add', 'n9=127.0.0.1:1', '--learner')
   expect([added.code, added.stdout]).toEqual([0, expect.stringContaining('n9 added')])
@@ -79,18 +121,16 @@ test('a process is stopped once, and started once', async () => {
   expect(stdout.trim().split('\n')).toHaveLength(2)
 })
 
-test('a second undo says what it would take back, and asks', async () => {
+test('a second undo says what it would take back, and asks at a terminal', async () => {
   for (const n of [20, 21]) await apply(n, '--reason', `now ${n}`)
   await run('apply', await counter.directory('others', { 'others/x.yaml': 'a: 1\n' }))
   expect((await run('undo')).stdout).toContain('others/x  removed')
-  const second = await run('undo')
-  expect([second.code, second.stdout]).toEqual([2, ''])
-  expect(second.stderr).toContain('The newest change is an undo already. Take back')
-  expect(second.stderr).toContain('apply of push/room by ann (now 21)? Say --yes')
   const asked = await onTerminal(['undo'], counter.env, { prompt: '[y/N]', typed: 'n\r' })
   expect(asked.code).toBe(1)
   expect((await run('get', 'push/room')).stdout).toContain('"n":21')
-  expect((await run('undo', '--yes')).stdout).toContain('/n 21 → 20')
+  const scripted = await run('undo')
+  expect(scripted.stderr).toContain('apply of push/room by ann (now 21)')
+  expect(scripted.stdout).toContain('/n 21 → 20')
 })
 
 test('a selector picks whom to wait for, and the output says that everyone gets the change', async () => {
