@@ -8,10 +8,11 @@ import { KeeperProcess, until, withFolder } from '../harness/keeper-process.js'
 import { Fleet } from './push/fleet.js'
 import { quantile } from './push/run.js'
 
-const help = `npm run bench -- edit [--files 1000] [--edits 50]
+const help = `npm run bench -- edit [--files 1000] [--edits 50] [--pace 150]
 
 From saving a file to the callback in a process, through watcher, compile, log, store and push: in a folder of 3 files
-and in one of --files. And the compiler alone: that many files, cold, and one changed file among them.`
+and in one of --files. And the compiler alone: that many files, cold, and one changed file among them.
+--pace is the time between two edits, in milliseconds.`
 
 interface EditReport {
   readonly files: number
@@ -29,13 +30,14 @@ export async function editBench(argv: readonly string[]): Promise<void> {
     options: {
       files: { type: 'string', default: '1000' },
       edits: { type: 'string', default: '50' },
+      pace: { type: 'string', default: '150' },
       help: { type: 'boolean', short: 'h' },
     },
   })
   if (values.help) return console.log(help)
   const reports: EditReport[] = []
   for (const files of [3, Number(values.files)])
-    reports.push(await withFolder((folder) => measure(folder, files, Number(values.edits))))
+    reports.push(await withFolder((folder) => measure(folder, files, Number(values.edits), Number(values.pace))))
   const rows = reports.map((one) => [
     String(one.files),
     one.p50Ms.toFixed(0),
@@ -49,7 +51,7 @@ export async function editBench(argv: readonly string[]): Promise<void> {
 
 const room = (seq: number) => `payload: ${'x'.repeat(500)}\nseq: ${seq}\n`
 
-async function measure(folder: string, files: number, edits: number): Promise<EditReport> {
+async function measure(folder: string, files: number, edits: number, paceMs: number): Promise<EditReport> {
   const configDir = join(folder, 'config')
   await writeConfigs(configDir, files)
   const compile = await compileTimes(configDir)
@@ -58,10 +60,10 @@ async function measure(folder: string, files: number, edits: number): Promise<Ed
   try {
     const saved = new Map<number, number>()
     for (let seq = 1; seq <= edits; seq++) {
+      await new Promise((resolve) => setTimeout(resolve, paceMs))
       saved.set(seq, performance.timeOrigin + performance.now())
       await save(join(configDir, 'push/room.yaml'), room(seq))
       await until(`edit ${seq} to arrive`, async () => (await fleet.heard()).times.has(seq))
-      await new Promise((resolve) => setTimeout(resolve, 150))
     }
     const { times: heard } = await fleet.heard()
     const latencies = [...saved].map(([seq, at]) => (heard.get(seq)?.[0] ?? Number.NaN) - at)
