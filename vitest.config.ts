@@ -72,5 +72,5 @@ export default defineConfig({
 })
 
 function namesFiles(): boolean {
-  return process.argv.slice(2).some((word) => !word.startsWith('-') && word !== 'run')
+  return process.argv.slice(2).some((word) => !/^(-|run$|\d+$)/.test(word))
 }

@@ -46,7 +46,7 @@ export function runQuorumRow(directive: Directive): string[] {
 
 /** Runs the rows of a table of membership changes one after another upon one configuration. */
 export class ConfChangeTable {
-  #membership: Membership = restoreMembership(emptyConfState, this.#newcomer(0))
+  #membership: Membership = restoreMembership(emptyConfState, this.#joining(0))
   #lastIndex = 0
 
   /** Differences as lines, none if the row agrees. Of a refusal it counts that it is one, not its words. */
@@ -72,13 +72,13 @@ export class ConfChangeTable {
 
   #change(directive: Directive): Membership {
     const changes = parseChanges(directive.input.join(' '))
-    const newcomer = this.#newcomer(this.#lastIndex)
+    const joining = this.#joining(this.#lastIndex)
     if (directive.name === 'leave-joint') return leaveJoint(this.#membership)
-    if (directive.name === 'simple') return changeSimply(this.#membership, newcomer, changes)
-    return enterJoint(this.#membership, newcomer, valuesOf(directive, 'autoleave')?.[0] === 'true', changes)
+    if (directive.name === 'simple') return changeSimply(this.#membership, joining, changes)
+    return enterJoint(this.#membership, joining, valuesOf(directive, 'autoleave')?.[0] === 'true', changes)
   }
 
-  #newcomer(lastIndex: number) {
+  #joining(lastIndex: number) {
     return { lastIndex, inflightMessagesMax: 10, inflightBytesMax: Number.POSITIVE_INFINITY }
   }
 }

@@ -1,7 +1,10 @@
 import { once } from 'node:events'
 import { type ClientHttp2Session, connect, createServer, type Http2Server, type ServerHttp2Session } from 'node:http2'
 
-/** A proxy before a keeper's gRPC port that can lose the answer to one method, together with all connections. */
+/** All connections end, or nothing comes any more, or the one stream is reset with this code of HTTP/2. */
+export type Loss = 'disconnect' | 'silence' | number
+
+/** A proxy before a keeper's gRPC port that can lose the answer to one method. */
 export class LostAnswers {
   /** How many answers were lost. */
   lost = 0
@@ -9,6 +12,7 @@ export class LostAnswers {
   readonly #sessions = new Set<ServerHttp2Session | ClientHttp2Session>()
   #target: string
   #method = ''
+  #how: Loss = 'disconnect'
   #onLost: () => void = () => {}
 
   private constructor(target: string) {
@@ -29,7 +33,8 @@ export class LostAnswers {
   }
 
   /** The next answer to `method` (`Configs/Apply`) is lost: the keeper has carried the request out by then. */
-  lose(method: string, { target = this.#target, onLost = () => {} } = {}): void {
+  lose(method: string, { target = this.#target, onLost = () => {}, how = 'disconnect' as Loss } = {}): void {
+    this.#how = how
     this.#method = `/keeper.v1.${method}`
     this.#target = target
     this.#onLost = onLost
@@ -63,7 +68,8 @@ export class LostAnswers {
           this.#method = ''
           this.lost++
           this.#onLost()
-          this.#drop()
+          if (this.#how === 'disconnect') this.#drop()
+          else if (this.#how !== 'silence') asked.close(this.#how)
         } else if (flags & END_STREAM) asked.respond(answer, { endStream: true })
         else {
           asked.respond(answer, { waitForTrailers: true })

@@ -41,7 +41,7 @@ describe.skipIf(missing)(`certificates out of files${missing ? ` (${missing})` :
   })
 
   test('warn from 30 days before they end, and tell when they ended', () => {
-    const { cert, key } = new TestAuthority(folder, 'house').sign('keeper')
+    const { cert, key } = new TestAuthority(folder, 'authority').sign('keeper')
     const clock = new ManualClock()
     const lines: string[] = []
     const logger = { ...silentLogger, warn: (_fields: object, line: string) => void lines.push(line) }

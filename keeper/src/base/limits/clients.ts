@@ -34,7 +34,7 @@ export const clientLimits = {
   renewBatchMs: 100,
   ledgerCoalesceMs: 20,
   /** How long the member that had an ended session may take to write its final state. */
-  lastWordGraceMs: 3_000,
+  finalStateGraceMs: 3_000,
   /** Questions to other members about their processes: timeout, size of an answer, and how long one waits for a change. */
   ledgerAskMs: 1_000,
   ledgerPageBytes: 1024 * 1024,

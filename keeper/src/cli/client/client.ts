@@ -10,7 +10,7 @@ import {
 import { readToken, type TokenSource, tokenHeader } from '@keeper/proto/wire'
 import { GrpcStatus, isErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { newRequestId, untilAnswered } from './repeating.js'
+import { isKeeperFailure, newRequestId, untilAnswered } from './repeating.js'
 
 /** As in session/grpc/calls.ts. */
 const REQUEST_ID = 'keeper-request-id'
@@ -45,6 +45,7 @@ interface Ask {
 export class KeeperClient {
   /** Those that failed last stand at the end. */
   #endpoints: readonly string[]
+  readonly #failing = new Set<string>()
   readonly #clients = new Map<string, grpc.Client>()
   readonly #token: TokenSource
   readonly #deadlineMs: number
@@ -68,7 +69,14 @@ export class KeeperClient {
     waitMs: number = this.#deadlineMs,
   ): Promise<Response> {
     const requestId = newRequestId()
-    return untilAnswered((reached) => this.#askEach({ service, method, request, requestId, waitMs }, reached))
+    return untilAnswered((reached) => this.#askEach({ service, method, request, requestId, waitMs }, reached), {
+      client: this,
+    })
+  }
+
+  /** Does a keeper take connections that has not failed since the last answer? */
+  async hasAnother(): Promise<boolean> {
+    return (await this.#firstReady(this.#endpoints.filter((each) => !this.#failing.has(each)))) !== undefined
   }
 
   async #askEach<Response>(ask: Ask, reached: () => void): Promise<Response> {
@@ -77,7 +85,9 @@ export class KeeperClient {
     let last = new KeeperError('E_CONNECTION', 'no endpoint given')
     for (const endpoint of quick === undefined ? this.#endpoints : inFront(quick, this.#endpoints)) {
       try {
-        return await this.#unary<Response>(endpoint, ask)
+        const response = await this.#unary<Response>(endpoint, ask)
+        this.#failing.clear()
+        return response
       } catch (error) {
         this.#failed(endpoint, error as KeeperError)
         last = await this.#explained(error as KeeperError, endpoint)
@@ -116,9 +126,10 @@ export class KeeperClient {
     return readable<Request, Response>(call, call, (error) => this.#failed(endpoint, error))
   }
 
-  /** The next call begins with another keeper: a proxy may take connections for one that is dead. */
-  #failed(endpoint: string, { code }: KeeperError): void {
-    if (code !== 'E_CONNECTION' && code !== 'E_STOPPED') return
+  /** The next call begins with another keeper: one that hangs or is cut off still has its connection. */
+  #failed(endpoint: string, error: KeeperError): void {
+    if (!isKeeperFailure(error)) return
+    this.#failing.add(endpoint)
     this.#endpoints = [...this.#endpoints.filter((each) => each !== endpoint), endpoint]
   }
 
@@ -161,8 +172,8 @@ export class KeeperClient {
   }
 
   /** The first endpoint that accepts a connection quickly; an endpoint that hangs is skipped. */
-  async #firstReady(): Promise<string | undefined> {
-    for (const endpoint of this.#endpoints) {
+  async #firstReady(endpoints: readonly string[] = this.#endpoints): Promise<string | undefined> {
+    for (const endpoint of endpoints) {
       const deadline = Date.now() + Math.min(limits.connectFirstMs, this.#deadlineMs)
       if (await isReady(this.#client(endpoint).getChannel(), deadline)) return endpoint
     }
@@ -243,7 +254,7 @@ export function asTyped(error: grpc.ServiceError, endpoint: string): KeeperError
     if (isErrorCode(sent.code)) return new KeeperError(sent.code, sent.message, details)
     return new KeeperError('E_UNSUPPORTED', `${sent.code}: ${sent.message}`, details)
   }
-  if (error.code === GrpcStatus.unavailable) {
+  if (isBroken(error)) {
     return new KeeperError('E_CONNECTION', `no keeper answers at ${endpoint}`, { endpoint }, { cause: error })
   }
   if (error.code === GrpcStatus.deadlineExceeded) {
@@ -260,12 +271,19 @@ export function asTyped(error: grpc.ServiceError, endpoint: string): KeeperError
   return new KeeperError('E_INTERNAL', error.details || error.message, { endpoint }, { cause: error })
 }
 
+/** A proxy whose keeper dies resets the stream, which gRPC calls cancelled or internal. */
+const isBroken = ({ code, details }: grpc.ServiceError): boolean =>
+  code === GrpcStatus.unavailable ||
+  code === GrpcStatus.cancelled ||
+  (code === GrpcStatus.internal && details.includes('RST_STREAM'))
+
 function readable<Request, Response>(
   call: AsyncIterable<Response> & { cancel(): void; getPeer(): string },
   writer: object,
   onError: (error: KeeperError) => void,
 ): StreamCall<Request, Response> {
   const duplex = writer as grpc.ClientDuplexStream<Request, Response>
+  let isCancelled = false
   return {
     write: (request) =>
       new Promise((resolve, reject) =>
@@ -274,12 +292,15 @@ function readable<Request, Response>(
         ),
       ),
     end: () => duplex.end(),
-    cancel: () => call.cancel(),
+    cancel: () => {
+      isCancelled = true
+      call.cancel()
+    },
     async *[Symbol.asyncIterator]() {
       try {
         yield* call
       } catch (error) {
-        if ((error as grpc.ServiceError).code === GrpcStatus.cancelled) return
+        if (isCancelled) return
         const typed = asTyped(error as grpc.ServiceError, call.getPeer())
         onError(typed)
         throw typed

@@ -1,7 +1,7 @@
 import type { ClientOptions, KeeperClient, ServiceName, StreamCall } from './client.js'
 
 /** The client's interface for commands. */
-export type Client = Pick<KeeperClient, 'call' | 'watch' | 'stream'>
+export type Client = Pick<KeeperClient, 'call' | 'watch' | 'stream' | 'hasAnother'>
 
 /** Loads the client and gRPC at the first call, so that commands without a call start faster. */
 export class LateClient implements Client {
@@ -28,6 +28,10 @@ export class LateClient implements Client {
     requestId?: string,
   ): Promise<StreamCall<Request, Response>> {
     return (await this.#loaded()).stream<Request, Response>(service, method, requestId)
+  }
+
+  async hasAnother(): Promise<boolean> {
+    return (await this.#loaded()).hasAnother()
   }
 
   /** Closes what was loaded. */

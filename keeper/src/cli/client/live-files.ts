@@ -1,5 +1,7 @@
 import type { LiveFile__Output } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
 import type { Context } from './context.js'
+import { untilAnswered } from './repeating.js'
 
 /** The text of a source file of a live config. */
 export interface LiveText {
@@ -11,9 +13,14 @@ export interface LiveText {
 }
 
 /** Of these configs, the base of each first; of all when there are none. Rejects E_NOT_FOUND. */
-export async function fetchFiles(context: Context, names: readonly string[]): Promise<LiveText[]> {
+export function fetchFiles(context: Context, names: readonly string[]): Promise<LiveText[]> {
+  return untilAnswered((reached) => fetchOnce(context, names, reached), context)
+}
+
+async function fetchOnce(context: Context, names: readonly string[], reached: () => void): Promise<LiveText[]> {
   const { client, namespace, signal } = context
   const stream = await client.watch<LiveFile__Output>('changes', 'Files', { namespace, names: [...names] })
+  reached()
   signal.addEventListener('abort', () => stream.cancel())
   const files: LiveText[] = []
   let pieces: Buffer[] = []
@@ -23,6 +30,7 @@ export async function fetchFiles(context: Context, names: readonly string[]): Pr
     files.push({ path, bytes: Buffer.concat(pieces), config, revision })
     pieces = []
   }
+  if (signal.aborted) throw new KeeperError('E_STOPPED', 'stopped before all files had come')
   return files
 }
 

@@ -10,8 +10,11 @@ export const newRequestId = (): string => randomUUID()
 
 /** After these the request may have been carried out. */
 const lost: ReadonlySet<string> = new Set(['E_CONNECTION', 'E_STOPPED', 'E_UNCERTAIN', 'E_PROPOSAL_DROPPED'])
-/** Answers of keepers that have no leader yet. */
-const passing: ReadonlySet<string> = new Set([...lost, 'E_UNAVAILABLE', 'E_NOT_LEADER', 'E_TIMEOUT'])
+/** Of a keeper that hangs, has no leader or cannot write. */
+const unable: ReadonlySet<string> = new Set(['E_TIMEOUT', 'E_UNAVAILABLE', 'E_NOT_LEADER', 'E_DISK', 'E_HALTED'])
+
+/** Is it this keeper's failure, so that another keeper may answer the request? */
+export const isKeeperFailure = ({ code }: KeeperError): boolean => lost.has(code) || unable.has(code)
 
 const PAUSE_MS = 200
 const PATIENCE_MS = 15_000
@@ -19,7 +22,9 @@ const PATIENCE_MS = 15_000
 export interface Patience {
   readonly signal?: AbortSignal
   readonly patienceMs?: number
-  /** Called when the request is sent again, once. */
+  /** Asked when a keeper is there and cannot answer: the request is repeated only if there is another one. */
+  readonly client?: Pick<Context['client'], 'hasAnother'>
+  /** Called when the request goes to the next keeper. */
   readonly onRepeat?: (error: KeeperError) => void
 }
 
@@ -29,7 +34,7 @@ export interface Patience {
  */
 export async function untilAnswered<Answer>(
   send: (reached: () => void) => Promise<Answer>,
-  { signal, patienceMs = PATIENCE_MS, onRepeat = () => {} }: Patience = {},
+  { signal, client, patienceMs = PATIENCE_MS, onRepeat = () => {} }: Patience = {},
 ): Promise<Answer> {
   let isReached = false
   let deadline: number | undefined
@@ -40,11 +45,13 @@ export async function untilAnswered<Answer>(
       })
     } catch (thrown) {
       const error = asKeeperError(thrown)
-      const mayRepeat = deadline === undefined ? isReached && lost.has(error.code) : passing.has(error.code)
-      if (!mayRepeat || signal?.aborted) throw thrown
-      if (deadline === undefined) onRepeat(error)
-      deadline ??= Date.now() + patienceMs
-      if (Date.now() >= deadline) throw uncertain(error)
+      if (!isReached || !isKeeperFailure(error) || signal?.aborted) throw thrown
+      if (deadline === undefined) {
+        if (unable.has(error.code) && !(await client?.hasAnother())) throw thrown
+        onRepeat(error)
+        // Without a quorum each keeper is asked once, and the last one's refusal is the answer.
+        if (error.code !== 'E_UNAVAILABLE') deadline = Date.now() + patienceMs
+      } else if (Date.now() >= deadline) throw uncertain(error)
       await pause()
     }
   }

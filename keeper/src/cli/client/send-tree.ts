@@ -24,7 +24,7 @@ export async function sendTree<Answer>(
     reached()
     return await answersOf(stream, header, tree, signal)
   }
-  return await untilAnswered(send, { signal, onRepeat: telling(output) })
+  return await untilAnswered(send, { client, signal, onRepeat: telling(output) })
 }
 
 /** Says that the request is sent again, because it may take long. */

@@ -155,7 +155,7 @@ async function send(
   const { output, signal } = context
   const requestId = newRequestId()
   const once = (reached: () => void) => sendOnce(context, header, file, requestId, reached)
-  return await untilAnswered(once, { signal, onRepeat: telling(output) })
+  return await untilAnswered(once, { client: context.client, signal, onRepeat: telling(output) })
 }
 
 async function sendOnce(

@@ -1,7 +1,7 @@
 /** The sessions whose newest stream is, or was, at this member, and how each of them ends. */
 
 import { KeeperError } from '../../base/errors.js'
-import type { LastWordRecord, SessionRecord } from '../../store/records/process-records.js'
+import type { FinalStateRecord, SessionRecord } from '../../store/records/process-records.js'
 import type { ClientStream } from '../stream/client-stream.js'
 import type { Session } from '../stream/session.js'
 import { newerStream } from '../stream/session-records.js'
@@ -78,7 +78,7 @@ export class SessionTable {
   lostElsewhere(namespace: string, { identity }: SessionRecord): void {
     const { member, clock, limits, log, logger } = this.#parts
     if (member.status().role !== 'leader') return
-    clock.setTimer(limits.lastWordGraceMs, () => {
+    clock.setTimer(limits.finalStateGraceMs, () => {
       log.writeBareFinalState(namespace, identity).catch((err: unknown) => {
         logger.warn({ err, instance: identity.instance }, 'the end of a session was not noted')
       })
@@ -126,7 +126,7 @@ export class SessionTable {
     this.#parts.features.ended(session)
   }
 
-  #keepFinalState(session: Session, why: LastWordRecord['why']): void {
+  #keepFinalState(session: Session, why: FinalStateRecord['why']): void {
     this.#parts.log.writeFinalState(session.namespace, this.#finalState(session, why)).catch((err: unknown) => {
       this.#parts.logger.warn(
         { err, instance: session.identity.instance },
@@ -135,7 +135,7 @@ export class SessionTable {
     })
   }
 
-  #finalState(session: Session, why: LastWordRecord['why']): LastWordRecord {
+  #finalState(session: Session, why: FinalStateRecord['why']): FinalStateRecord {
     const rows = this.#parts.features.configs(session)
     return {
       v: 1,

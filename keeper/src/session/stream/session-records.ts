@@ -9,8 +9,8 @@ import { KeeperError } from '../../base/errors.js'
 import type { Random } from '../../base/random.js'
 import type { Member } from '../../node/types.js'
 import type {
+  FinalStateRecord,
   InstanceRecord,
-  LastWordRecord,
   ProcessIdentity,
   SessionRecord,
 } from '../../store/records/process-records.js'
@@ -91,7 +91,7 @@ export class SessionLog {
   async leave(
     joining: Pick<JoiningSession, 'namespace' | 'principal'>,
     id: bigint,
-    finalState: LastWordRecord,
+    finalState: FinalStateRecord,
   ): Promise<boolean> {
     const kv = this.#get(sessionKey(joining.namespace, id))
     if (!kv) return false
@@ -113,7 +113,7 @@ export class SessionLog {
     const holder = this.instance(namespace, identity)
     if (holder?.identity.incarnation === identity.incarnation) return
     const why = holder ? 'replaced' : 'expired'
-    const finalState: LastWordRecord = { v: 1, identity, endedWallMs: this.#clock.wall(), why, applied: {} }
+    const finalState: FinalStateRecord = { v: 1, identity, endedWallMs: this.#clock.wall(), why, applied: {} }
     await this.#member.propose({
       principal: 'system',
       body: txnBody([unchanged(key, kv)], [putFinalState(namespace, finalState)]),
@@ -121,7 +121,7 @@ export class SessionLog {
   }
 
   /** Keeps the final state of a session that the log ended. */
-  async writeFinalState(namespace: string, finalState: LastWordRecord): Promise<void> {
+  async writeFinalState(namespace: string, finalState: FinalStateRecord): Promise<void> {
     await this.#member.propose({ principal: 'system', body: txnBody([], [putFinalState(namespace, finalState)]) })
   }
 
@@ -252,7 +252,7 @@ export const sessionKey = (namespace: string, id: bigint): Uint8Array => recordK
 const instanceKey = (namespace: string, { cluster, role, instance }: ProcessIdentity): Uint8Array =>
   recordKey(namespace, 'instance', cluster, role, instance)
 
-function putFinalState(namespace: string, finalState: LastWordRecord): Operation {
+function putFinalState(namespace: string, finalState: FinalStateRecord): Operation {
   const { cluster, role, instance } = finalState.identity
   return putOf(recordKey(namespace, 'lastword', cluster, role, instance), encodeRecord('lastword', finalState), 0n)
 }

@@ -25,7 +25,7 @@ export interface InstanceRecord {
 }
 
 /** `/<ns>/lastword/<cluster>/<role>/<instance>`: what an ended process last ran with. */
-export interface LastWordRecord {
+export interface FinalStateRecord {
   readonly v: 1
   readonly identity: ProcessIdentity
   readonly endedWallMs: number

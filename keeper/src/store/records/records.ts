@@ -30,7 +30,7 @@ import type {
   TaskRecord,
 } from './control-records.js'
 import type { MemberSettings } from './member-settings.js'
-import type { InstanceRecord, LastWordRecord, SessionRecord } from './process-records.js'
+import type { FinalStateRecord, InstanceRecord, SessionRecord } from './process-records.js'
 import type { RequestRecord } from './request-records.js'
 import type { RolloutRecord } from './rollout-records.js'
 import type { SecretRecord } from './secret-records.js'
@@ -109,7 +109,7 @@ export interface RecordTypes {
   request: RequestRecord
   session: SessionRecord
   instance: InstanceRecord
-  lastword: LastWordRecord
+  lastword: FinalStateRecord
   member: MemberRecord
   secret: SecretRecord
   token: TokenRecord
