@@ -13,6 +13,7 @@ const files = [
   'keeper/v1/changes.proto',
   'keeper/v1/rollout.proto',
   'keeper/v1/secrets.proto',
+  'keeper/v1/access.proto',
   'keeper/v1/control.proto',
   'keeper/v1/operations.proto',
   'keeper/v1/telemetry.proto',

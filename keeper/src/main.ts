@@ -13,6 +13,7 @@ import { type Logger, silentLogger } from './base/logger.js'
 import { Parts } from './base/opened-parts.js'
 import { systemRandom } from './base/random.js'
 import { version } from './base/version.js'
+import { accessFeature } from './features/access/feature.js'
 import { configFeature } from './features/config/feature.js'
 import { controlFeature } from './features/control/feature.js'
 import type { Feature, Platform } from './features/feature.js'
@@ -36,12 +37,10 @@ import { SystemKeys } from './node/events/system-keys.js'
 import { UserEvents } from './node/events/user-events.js'
 import { startMember } from './node/member/member.js'
 import type { Member } from './node/types.js'
-import { allowAll } from './session/grpc/authorize.js'
 import { requireSecure } from './session/grpc/listen-address.js'
 import { LocalCalls } from './session/grpc/local-calls.js'
 import { startApi } from './session/grpc/start-api.js'
 import { SessionHub } from './session/hub/hub.js'
-import { openGate } from './session/rights.js'
 import type { LedgerEntry } from './session/types.js'
 import type { MemberSettings } from './store/records/member-settings.js'
 import type { KeeperOptions, RunningKeeper } from './types.js'
@@ -119,6 +118,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   // A member that is one too many is told so, also when it is not the first to speak.
   place.transport.connect(place.voters)
 
+  const access = accessFeature({ member, clock, logger }, { ...options, tls, peerTls })
   const platform: Platform = {
     member,
     memberName: options.name,
@@ -127,8 +127,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     clock,
     random,
     logger: logger.child({ module: 'features' }),
-    access: openGate,
-    authorize: allowAll,
+    access: access.gate,
     systemKeys: new SystemKeys(member),
     userEvents: new UserEvents(member),
     quorum: new QuorumWatch(member, clock, (silent) => waiting.set(silent.map((id) => hub.nameOf(id)))),
@@ -143,6 +142,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     ...options,
     hub,
     surplusEvents,
+    checkChange: access.checkChange,
     refusedHere: () => agreement.notCommon(),
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
   })
@@ -151,6 +151,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const streams = () => hub.stats().streams
   const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams })
   const features: readonly Feature[] = [
+    access,
     config,
     kvFeature(platform),
     zooKeeper,
@@ -164,7 +165,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
       place,
       clients: () => clients,
       configStatus: config.status,
-      warnings: () => shown.flatMap((one) => one.ending() ?? []),
+      warnings: () => [...shown.flatMap((one) => one.ending() ?? []), ...access.warnings()],
     }),
     timeline,
     controlFeature(platform),
@@ -227,6 +228,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     onLedgerChange: (listener) => config.onLedgerChange(listener),
     onOutcome: config.onOutcome,
     onPublished: config.onPublished,
+    credentialFor: access.credentialFor,
     ready: () => untilReady(isReady, clock),
     published: () => config.firstOutcome,
     failed: member.halted,

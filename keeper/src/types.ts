@@ -80,6 +80,8 @@ export interface RunningKeeper {
   onOutcome(listener: (outcome: SourceOutcome) => void): () => void
   /** Each change set published through this member: by the directory, the command line, a rollback. */
   onPublished(listener: (published: Published) => void): () => void
+  /** A token with which one process, `cluster/role/instance`, may join. It replaces the one before. */
+  credentialFor(process: string): string
   /** Resolves once there is a leader and requests are served. */
   ready(): Promise<void>
   /** Resolves once the watched directory was taken for the first time, published or refused; at once without one. */

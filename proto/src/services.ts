@@ -22,6 +22,7 @@ export const services = {
   control: service('keeper.v1.Control'),
   cluster: service('keeper.v1.Cluster'),
   members: service('keeper.v1.Members'),
+  access: service('keeper.v1.Access'),
   secrets: service('keeper.v1.Secrets'),
   snapshots: service('keeper.v1.Snapshots'),
   kv: service('keeper.v1.Kv'),

@@ -1,4 +1,5 @@
 import { plainly, wrongUsage } from '../harness/tool-options.js'
+import { accessBench } from './access.js'
 import { compileBench } from './compile.js'
 import { controlBench } from './control.js'
 import { editBench } from './edit.js'
@@ -18,6 +19,7 @@ import { readsBench, writesBench } from './writes.js'
 
 const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   push: pushBench,
+  access: accessBench,
   polls: pollsBench,
   reconnect: reconnectBench,
   compile: compileBench,
@@ -41,6 +43,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   reads      reads a second, linearizable and not, beside the same
   failover   the longest gap in writes when the leader is killed, hangs or is stopped; --calm: none without a fault
   push       fan-out of a config to real sockets, beside etcd's watch; --busy: on a busy machine; --idle: sessions at rest
+  access     the permission check of one request
   polls      thousands of HTTP long polls, answered by one change
   reconnect  thousands of sessions whose member dies
   compile    10,000 configs with overlays and references: all of them, and one changed file

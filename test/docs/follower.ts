@@ -39,6 +39,8 @@ export class Follower {
   readonly #terminals = new Map<string, Terminal>()
   /** Port on the page → port here. */
   readonly #ports = new Map<string, string>()
+  /** What the page has set by `export NAME=word`. */
+  readonly #exported: Record<string, string> = {}
 
   private constructor(folder: string) {
     this.folder = folder
@@ -85,6 +87,7 @@ export class Follower {
 
   async #runOnce({ line, command, output, exit }: Extract<Step, { kind: 'run' }>): Promise<void> {
     const terminal = await this.#start(command)
+    for (const [, name = '', word = ''] of command.matchAll(/^export (\w+)=([\w./-]+)$/gm)) this.#exported[name] = word
     const late = setTimeout(() => kill(terminal.child, 'SIGKILL'), commandMsMax)
     await once(terminal.child, 'close')
     clearTimeout(late)
@@ -148,6 +151,7 @@ export class Follower {
     const { KEEPER_DEBUG: _, ...env } = process.env
     return {
       ...env,
+      ...this.#exported,
       // git may give a name of several words, which the comparison would not recognise.
       KEEPER_AUTHOR: 'ops@host',
       PATH: `${join(this.folder, '.bin')}:${join(root, 'node_modules/.bin')}:${process.env.PATH ?? ''}`,

@@ -123,6 +123,9 @@ export const errorKinds = {
     'unauthenticated',
     'Show a valid token (KEEPER_TOKEN, --token-file) or certificate. A session needs the secret that it was given.',
   ),
+  E_ACCESS_FILE: kind('failedPrecondition', 'Do as the message says; nothing was changed. See docs/access.md.', {
+    exit: 'invalidConfig',
+  }),
   E_NOT_IN_AUDIENCE: kind(
     'permissionDenied',
     'The config is not meant for this process: check its cluster, role and labels.',

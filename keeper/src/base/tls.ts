@@ -21,12 +21,14 @@ export const serverTls = ({ cert, key, ca, mutual }: Certificates) => ({
   ...(ca === undefined ? {} : { ca }),
 })
 
+export const NONE_SHOWN = 'none was shown'
+
 /**
  * Why the certificate of a client is refused; undefined when it is accepted. A session that is
  * resumed counts as authorized although it began without a certificate.
  */
 export function notTaken(socket: TLSSocket): string | undefined {
-  if (Object.keys(socket.getPeerCertificate() ?? {}).length === 0) return 'none was shown'
+  if (Object.keys(socket.getPeerCertificate() ?? {}).length === 0) return NONE_SHOWN
   return socket.authorized ? undefined : String(socket.authorizationError)
 }
 

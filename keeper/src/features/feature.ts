@@ -8,7 +8,7 @@ import type { SystemKeys } from '../node/events/system-keys.js'
 import type { UserEvents } from '../node/events/user-events.js'
 import type { Member } from '../node/types.js'
 import type { SessionFeature } from '../session/feature.js'
-import type { Authorize, Service } from '../session/grpc/types.js'
+import type { Service } from '../session/grpc/types.js'
 import type { Gate } from '../session/rights.js'
 
 /** What every feature may use of its keeper. */
@@ -24,7 +24,6 @@ export interface Platform {
   readonly logger: Logger
   /** Tells who a client is. The gRPC and HTTP ports have asked for the permission before a handler runs. */
   readonly access: Gate
-  readonly authorize: Authorize
   /** Events of the system keyspace, by key. */
   readonly systemKeys: SystemKeys
   /** Events of the user keyspace. */

@@ -24,6 +24,8 @@ export interface Rights {
   ask(operation: string, request?: unknown): void
   /** An answer of the operation without what the client may not read. */
   show<Response>(operation: string, response: Response): Response
+  /** Equal for clients that may read the same names, so that they can share an answer. */
+  readScope(): string
   /** The author that the client states, with the proven principal beside it. */
   sign(author: string): string
   /** Calls back when the client may have lost a right. Returns how to stop it. */
@@ -51,6 +53,7 @@ export const allRights: Rights = {
   require() {},
   ask() {},
   show: (_operation, response) => response,
+  readScope: () => 'all',
   sign: (author) => author,
   onChange: () => () => {},
 }

@@ -4298,6 +4298,126 @@ export const descriptor: object = {
         }
        }
       },
+      "Access": {
+       "methods": {
+        "CreateToken": {
+         "requestType": "CreateTokenRequest",
+         "responseType": "TokenView"
+        },
+        "ListTokens": {
+         "requestType": "ListTokensRequest",
+         "responseType": "ListTokensResponse"
+        },
+        "RevokeToken": {
+         "requestType": "RevokeTokenRequest",
+         "responseType": "TokenView"
+        },
+        "Check": {
+         "requestType": "CheckAccessRequest",
+         "responseType": "AccessVerdict"
+        }
+       }
+      },
+      "CreateTokenRequest": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "hash": {
+         "type": "string",
+         "id": 2
+        },
+        "ttlMs": {
+         "type": "uint64",
+         "id": 3
+        },
+        "author": {
+         "type": "string",
+         "id": 4
+        }
+       }
+      },
+      "TokenView": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "state": {
+         "type": "string",
+         "id": 2
+        },
+        "author": {
+         "type": "string",
+         "id": 3
+        },
+        "createdMs": {
+         "type": "uint64",
+         "id": 4
+        },
+        "endsMs": {
+         "type": "uint64",
+         "id": 5
+        }
+       }
+      },
+      "ListTokensRequest": {
+       "fields": {}
+      },
+      "ListTokensResponse": {
+       "fields": {
+        "tokens": {
+         "rule": "repeated",
+         "type": "TokenView",
+         "id": 1
+        }
+       }
+      },
+      "RevokeTokenRequest": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "author": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "CheckAccessRequest": {
+       "fields": {
+        "who": {
+         "type": "string",
+         "id": 1
+        },
+        "action": {
+         "type": "string",
+         "id": 2
+        },
+        "name": {
+         "type": "string",
+         "id": 3
+        }
+       }
+      },
+      "AccessVerdict": {
+       "fields": {
+        "allowed": {
+         "type": "bool",
+         "id": 1
+        },
+        "line": {
+         "type": "uint32",
+         "id": 2
+        },
+        "reason": {
+         "type": "string",
+         "id": 3
+        }
+       }
+      },
       "Operations": {
        "methods": {
         "Processes": {

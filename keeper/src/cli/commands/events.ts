@@ -2,6 +2,7 @@ import type { EventBatch__Output, EventView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
+import { principalOf } from '../../store/records/access-records.js'
 import { type TimelineKind, timelineKinds } from '../../store/records/records.js'
 
 import { withContext } from '../client/context.js'
@@ -15,6 +16,7 @@ interface Options {
   last: string
   after?: string
   kind?: string
+  by?: string
 }
 
 /** `keeper events`: the cluster's timeline. */
@@ -25,6 +27,7 @@ export function eventsCommand(): Command {
     .option('--last <n>', 'begin with the last so many; all: everything that is kept', '50')
     .option('--after <revision>', 'only what came after this revision')
     .option('--kind <kinds>', `only of these kinds, and the last of these: ${timelineKinds.join(', ')}`)
+    .option('--by <name>', 'only what this principal (token:ci, or ci) or author did')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper events\n  keeper events --follow\n  keeper events --last all --kind published,held,released --output json\n  keeper events --follow --last 0          what happens from now on',
@@ -37,7 +40,7 @@ export function eventsCommand(): Command {
         const view = new View(limit, kinds, shower(context.output))
         let after = options.after === undefined ? 0 : count('--after', options.after)
         // Which of the last are of the kinds asked for is known when all were seen.
-        const last = whole || kinds ? 0 : Math.max(1, limit)
+        const last = whole || kinds || options.by ? 0 : Math.max(1, limit)
         const { namespace } = context
         const follow = options.follow ?? false
         const request = () => ({ namespace, after, last: after === 0 ? last : 0, follow, orOld: true })
@@ -49,7 +52,7 @@ export function eventsCommand(): Command {
           () => follow,
         )) {
           if (caughtUp) markOld(context.output, oldSinceMs)
-          for (const event of events) view.take(event)
+          for (const event of events) if (isBy(event, options.by)) view.take(event)
           if (caughtUp) view.caughtUp()
           after = Number(revision)
           if (caughtUp && !follow) return 0
@@ -57,6 +60,13 @@ export function eventsCommand(): Command {
         return 0
       }),
     )
+}
+
+function isBy({ author }: EventView__Output, name: string | undefined): boolean {
+  const principal = principalOf(author)
+  // A stated author never counts as a principal.
+  if (name === undefined || principalOf(name) === name) return name === undefined || principal === name
+  return [author, author.replace(` (${principal})`, ''), principal.replace(/^\w+:/, '')].includes(name)
 }
 
 function count(option: string, text: string): number {

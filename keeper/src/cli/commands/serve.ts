@@ -38,6 +38,9 @@ interface Options extends ZooKeeperFlags {
   peerKeyFile?: string
   peerTrustedCaFile?: string
   insecure?: boolean
+  closed?: boolean
+  clientCrlFile?: string
+  httpHost?: string
   secretKeyFile?: string
   run?: string
   logLevel: string
@@ -73,11 +76,14 @@ const fileOptions = [
   'peerKeyFile',
   'peerTrustedCaFile',
   'insecure',
+  'closed',
+  'clientCrlFile',
+  'httpHost',
   'secretKeyFile',
   'run',
   'logLevel',
 ] as const
-const flags: readonly string[] = ['insecure', 'clientCertAuth', 'takeover']
+const flags: readonly string[] = ['insecure', 'closed', 'clientCertAuth', 'takeover']
 const logLevels: readonly string[] = ['debug', 'info', 'warn', 'error']
 
 /** `keeper serve`: runs a keeper until SIGTERM or Ctrl-C. */
@@ -122,6 +128,12 @@ export function serveCommand(): Command {
     .option('--key-file <file>', 'TLS for clients and HTTP: its key, PEM')
     .option('--client-cert-auth', 'ask clients for a certificate that --trusted-ca-file signed')
     .option('--trusted-ca-file <file>', 'the CA that signs the clients’ certificates, PEM')
+    .option(
+      '--client-crl-file <file>',
+      'revocation lists of the clients’ certificates, PEM or DER; read again when it changes',
+    )
+    .option('--closed', 'let nobody in without _keeper/access.yaml; `keeper access init` gives the first token')
+    .option('--http-host <names>', 'further names by which browsers reach the HTTP port, separated by commas')
     .option('--peer-cert-file <file>', 'TLS between keepers: the certificate that this one shows, PEM')
     .option('--peer-key-file <file>', 'TLS between keepers: its key, PEM')
     .option('--peer-trusted-ca-file <file>', 'TLS between keepers: the CA that signs their certificates, PEM')
@@ -165,6 +177,9 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
     listenHttp: parseHostPort(options.listenHttp),
     zookeeper: zooKeeperOptions(options),
     insecure: options.insecure ?? false,
+    closed: options.closed,
+    clientCrlFile: options.clientCrlFile,
+    httpHosts: options.httpHost?.split(',').map((name) => name.trim()),
     ...serveTls(options),
     ...(options.advertiseClient === undefined ? {} : { advertiseClient: checkedAddress(options.advertiseClient) }),
     ...(options.advertisePeer === undefined ? {} : { advertisePeer: checkedAddress(options.advertisePeer) }),
@@ -199,11 +214,23 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
   return 0
 }
 
-async function runBeside(file: string, { name, addresses }: RunningKeeper, { logger = silentLogger }: KeeperOptions) {
+async function runBeside(
+  file: string,
+  { name, addresses, credentialFor }: RunningKeeper,
+  { logger = silentLogger }: KeeperOptions,
+) {
   const { BesideKeeper } = await import('../run/beside-keeper.js')
   const { host, port } = parseHostPort(addresses.client)
   const endpoint = hostPortOf(isAnyAddress(host) ? 'localhost' : host, port)
-  const beside = new BesideKeeper({ file, endpoint, name, logger, env: process.env })
+  const { KEEPER_CLUSTER, KEEPER_ROLE } = process.env
+  const KEEPER_TOKEN = credentialFor(`${KEEPER_CLUSTER || '_keeper'}/${KEEPER_ROLE || 'strategies'}/${name}`)
+  const beside = new BesideKeeper({
+    file,
+    endpoint,
+    name,
+    logger,
+    env: { ...process.env, KEEPER_TOKEN, KEEPER_TOKEN_FILE: '' },
+  })
   beside.start()
   return beside
 }
@@ -239,6 +266,8 @@ function checked(options: Options): Options {
     throw usage(`name: expected no slash or control character, got "${options.name}"`)
   if (options.join !== undefined && options.initialCluster !== undefined)
     throw usage('join: a new cluster has no member to join; give --join or --initial-cluster')
+  if (options.clientCrlFile !== undefined && !options.clientCertAuth)
+    throw usage('--client-crl-file needs --client-cert-auth')
   if (!logLevels.includes(options.logLevel))
     throw usage(`logLevel: expected ${logLevels.join(', ')}, got "${options.logLevel}"`)
   return options

@@ -29,11 +29,11 @@ export function parseCluster(text: string): { name: string; peer: string }[] {
   return members
 }
 
-const durationUnits: Record<string, number> = { ms: 1, s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 }
+const durationUnits: Record<string, number> = { ms: 1, s: 1_000, m: 60_000, min: 60_000, h: 3_600_000, d: 86_400_000 }
 
 /** `30s`, `500ms`, `2m` → milliseconds. Throws E_INVALID_ARGUMENT. */
 export function parseDuration(option: string, text: string): number {
-  const match = /^(\d+(?:\.\d+)?)(ms|s|m|min|h)$/.exec(text)
+  const match = /^(\d+(?:\.\d+)?)(ms|s|m|min|h|d)$/.exec(text)
   const unit = durationUnits[match?.[2] ?? '']
   if (!match || unit === undefined)
     throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a duration such as 30s or 500ms, got "${text}"`)

@@ -1,9 +1,13 @@
+import { principalOf } from '../../store/records/access-records.js'
+
 /** 64-bit counters and times, which stay below 2^53: JSON shows them as numbers. Ids stay text. */
 const counters = new Set([
   'appliedIndex',
   'atUnixMs',
   'bytesInUse',
   'commitIndex',
+  'createdMs',
+  'endsMs',
   'flushedIndex',
   'dueUnixMs',
   'estimateMs',
@@ -25,11 +29,14 @@ const counters = new Set([
   'wantedRevision',
 ])
 
-/** A message of the wire as `--output json` shows it: counters as numbers, states in plain words. */
+/** A message of the wire as `--output json` shows it: counters as numbers, states in plain words, proven principals as fields. */
 export function plain(value: unknown, key = ''): unknown {
   if (Array.isArray(value)) return value.map((each) => plain(each, key))
-  if (typeof value === 'object' && value !== null && !Buffer.isBuffer(value))
-    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, plain(each, name)]))
+  if (typeof value === 'object' && value !== null && !Buffer.isBuffer(value)) {
+    const fields = Object.fromEntries(Object.entries(value).map(([name, each]) => [name, plain(each, name)]))
+    const principal = principalOf(String(fields.author))
+    return principal === '' ? fields : { ...fields, principal }
+  }
   if (typeof value !== 'string') return value
   if (counters.has(key)) return Number(value)
   return key === 'state' ? stateWord(value) : value

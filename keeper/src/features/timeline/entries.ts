@@ -87,7 +87,7 @@ function slotTaken({ type, kv }: Event, path: string): Omit<NewEntry, 'namespace
   const { instance, epoch } = decodeRecord('slot', kv.value)
   const at = path.lastIndexOf('/')
   const text = `${instance} got slot ${path.slice(at + 1)} of ${path.slice(0, at)}, epoch ${epoch}`
-  return { entry: { kind: 'slot', text, names: [instance] } }
+  return { entry: { kind: 'slot', text, names: [instance], about: path.slice(0, at) } }
 }
 
 function identityOf(path: string): Pick<ProcessIdentity, 'cluster' | 'role' | 'instance'> {
@@ -106,6 +106,7 @@ function ofProcess(
     kind,
     text: `${instance} of ${of} ${verb}`,
     names: [instance],
+    about: of,
     ...(reason !== undefined && { reason }),
   }
   return { entry, group: { key: `${kind} ${of} ${verb} ${reason ?? ''}`, of, verb, name: instance } }
@@ -168,6 +169,7 @@ function grouped({ entry, group }: NewEntry, names: readonly string[]): Timeline
     kind: entry.kind,
     text: `${names.length} of ${group?.of} ${group?.verb}: ${shown}`,
     names,
+    ...(group && { about: group.of }),
     ...(entry.reason !== undefined && { reason: entry.reason }),
   }
 }

@@ -2,9 +2,11 @@
 
 import type { ControlHandlers, EventBatch, EventsRequest__Output, EventView } from '@keeper/proto'
 import { Changes } from '../../base/change-flag.js'
+import { few } from '../../base/few.js'
 import type { Member } from '../../node/types.js'
 import { type Caller, type Calls, type Sink, uint } from '../../session/grpc/calls.js'
-import { DEFAULT_NAMESPACE, recordPath } from '../../store/records/records.js'
+import type { Rights } from '../../session/rights.js'
+import { DEFAULT_NAMESPACE, recordPath, type TimelineEntry } from '../../store/records/records.js'
 import type { Platform } from '../feature.js'
 import { eventsAfter, oldestEvent, startOfLast, type TimelineRecord } from './timeline.js'
 
@@ -54,7 +56,7 @@ async function tellEvents(
   feed: TimelineFeed,
   request: EventsRequest__Output,
   sink: Sink<EventBatch>,
-  { signal }: Caller,
+  { signal, rights }: Caller,
 ): Promise<void> {
   const namespace = request.namespace || DEFAULT_NAMESPACE
   const oldSinceMs = await quorum.read({ orOld: request.orOld && !request.follow, signal })
@@ -68,7 +70,13 @@ async function tellEvents(
   for (;;) {
     for (let records = eventsAfter(store, namespace, after); records.length > 0; ) {
       after = records.at(-1)?.revision ?? after
-      sink.send({ events: records.flatMap(viewsOf), revision: after, caughtUp: false, oldest, oldSinceMs })
+      sink.send({
+        events: records.flatMap((one) => viewsOf(one, rights)),
+        revision: after,
+        caughtUp: false,
+        oldest,
+        oldSinceMs,
+      })
       oldest = 0
       await sink.writable()
       records = eventsAfter(store, namespace, after)
@@ -80,9 +88,21 @@ async function tellEvents(
   }
 }
 
-const viewsOf = ({ revision, record }: TimelineRecord): EventView[] =>
-  record.entries.map(
-    ({ kind, text, author = '', reason = '', source = '', names = [], changeSet = '', code = '' }) => ({
+/** The entry as far as the client may read it. */
+function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
+  const { kind, about, names = [], author = 'a keeper' } = entry
+  if (kind === 'secret' || kind === 'token') return rights.may('all', '') ? [entry] : []
+  if (kind === 'member' || kind === 'leader' || kind === 'gap' || rights.may('read', about ?? '')) return [entry]
+  const readable = about === undefined ? names.filter((name) => name.includes('/') && rights.may('read', name)) : []
+  if (readable.length === 0) return []
+  if (readable.length === names.length) return [entry]
+  return [{ ...entry, names: readable, text: `${few(readable)} and others, by ${author}` }]
+}
+
+const viewsOf = ({ revision, record }: TimelineRecord, rights: Rights): EventView[] =>
+  record.entries
+    .flatMap((entry) => shownTo(rights, entry))
+    .map(({ kind, text, author = '', reason = '', source = '', names = [], changeSet = '', code = '' }) => ({
       revision,
       wallMs: record.wallMs,
       kind,
@@ -93,5 +113,4 @@ const viewsOf = ({ revision, record }: TimelineRecord): EventView[] =>
       names: [...names],
       changeSet,
       code,
-    }),
-  )
+    }))

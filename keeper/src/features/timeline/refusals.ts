@@ -112,5 +112,5 @@ function lineOf(facts: readonly ProcessRefusal[]): TimelineEntry {
   const instances = [...new Set(facts.map(({ instance }) => instance))]
   const verb = state === 'rejected' ? 'rejected' : 'failed on'
   const text = `${few(instances)} ${verb} ${name} r${revision}${reason === '' ? '' : `: ${reason}`}`
-  return { kind: `process-${state}`, text, names: [name, ...instances], reason }
+  return { kind: `process-${state}`, text, names: [name, ...instances], about: name, reason }
 }

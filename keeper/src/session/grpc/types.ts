@@ -14,21 +14,3 @@ export interface Service {
   readonly definition: ServiceDefinition
   readonly handlers: (calls: Calls) => object
 }
-
-/** May `principal` do it? Throws a KeeperError (E_PERMISSION) if not. */
-export type Authorize = (principal: string, action: Action, resource: string) => void
-
-export type Action =
-  | 'session.attach'
-  | 'config.read'
-  | 'config.publish'
-  | 'config.approve'
-  | 'config.subscribe'
-  | 'cluster.read'
-  | 'cluster.change'
-  | 'cluster.snapshot'
-  | 'secret.read'
-  | 'secret.write'
-  | 'kv.read'
-  | 'kv.write'
-  | 'kv.request'

@@ -12,13 +12,6 @@ import type { Rights } from '../rights.js'
 /** The entries of base/limits.ts that bound sessions. */
 export type SessionLimits = { readonly [K in keyof typeof defaults]: number }
 
-/** May `principal` do it? Throws a KeeperError (E_PERMISSION) if not. */
-export type Authorize = (
-  principal: string,
-  action: 'session.attach' | 'config.subscribe' | 'kv.request',
-  resource: string,
-) => void
-
 /** A session as other modules see it. */
 export interface SessionView {
   readonly id: bigint

@@ -147,7 +147,7 @@ describe('an answer', () => {
       .on('data', (chunk: Buffer) => {
         bytes += chunk.length
       })
-    lazy.pause().write('GET /v1/configs/l/room HTTP/1.1\r\nHost: k\r\n\r\n')
+    lazy.pause().write('GET /v1/configs/l/room HTTP/1.1\r\nHost: localhost\r\n\r\n')
     await once(accepted, 'close')
     lazy.resume()
     await once(lazy, 'close')

@@ -67,6 +67,7 @@ async function gatheredAndPublished(
   // Read before the compile, because a takeover is from the source that owned the prefix when the client asked.
   const seen = header.takeover ? await context.publisher.owners(namespace) : undefined
   const output = await context.compiler.compile(tree)
+  caller.rights.ask('compiled', { names: output.configs.map(({ name }) => name), takeover: header.takeover })
   return { header, result: await publish(context, header, { output, seen }, caller) }
 }
 

@@ -12,6 +12,7 @@ import { changeSetView } from './control-service.js'
 import { explain } from './explain.js'
 import { followChange } from './follow.js'
 import { diff, edit, sendFiles } from './live-files.js'
+import { requireChangeSet } from './permitted.js'
 import { plan } from './plan.js'
 import { type Asker, affectedLimit, askedBy, spreadOf } from './publish-request.js'
 
@@ -24,9 +25,11 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       return followChange(context, request, sink, caller)
     }),
     Undo: calls.unary(async (request, caller) => {
+      await requireChangeSet(context, caller, ['undo'], { ...request, id: request.changeSet })
       return wireResult(await context.publisher.undo(undoFromWire(request, caller)))
     }),
     FindChangeSet: calls.unary(async (request, caller) => {
+      await requireChangeSet(context, caller, ['undo', 'read'], { ...request, id: request.changeSet })
       await context.member.linearizableRead({ signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const view = viewOf(context.member.store, namespace)
@@ -35,6 +38,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       return { set, afterUndo: newest?.record.undoes !== undefined }
     }),
     PlanUndo: calls.unary(async (request, caller) => {
+      await requireChangeSet(context, caller, ['read'], { ...request, id: request.changeSet })
       return wireResult(await context.publisher.undo({ ...undoFromWire(request, caller), dryRun: true }))
     }),
     PlanRollback: calls.unary(async (request, caller) => {
@@ -42,6 +46,7 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     }),
     GuardedUndo: calls.unary(async ({ undo, maxAffected, dryRun }, caller) => {
       const request = given('undo', undo)
+      await requireChangeSet(context, caller, [dryRun ? 'read' : 'undo'], { ...request, id: request.changeSet })
       const affected = affectedLimit(maxAffected)
       return wireResult(await context.publisher.undo({ ...undoFromWire(request, caller), affected, dryRun }))
     }),

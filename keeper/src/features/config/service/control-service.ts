@@ -17,6 +17,7 @@ import { changeSets, deltasOf, isStale } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
 import { wireDelta, wireResult } from './apply.js'
+import { requireChangeSet } from './permitted.js'
 import { type Asker, askedBy } from './publish-request.js'
 
 /** keeper.v1.Control: parked change sets and the decisions on them, past change sets. */
@@ -24,13 +25,16 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
   const { member, publisher } = context
   return {
     Pending: calls.unary(async (request, caller) => {
+      if (request.id !== '') await requireChangeSet(context, caller, ['read'], request)
       await member.linearizableRead({ signal: caller.signal })
       return { sets: pending(context, request) }
     }),
     Approve: calls.unary(async (request, caller) => {
+      await requireChangeSet(context, caller, ['approve'], request)
       return wireResult(await publisher.approve(verdictOf(request, caller)))
     }),
     Reject: calls.unary(async (request, caller) => {
+      await requireChangeSet(context, caller, ['approve'], request)
       const record = await publisher.reject(verdictOf(request, caller))
       return pendingSet(viewOf(member.store, request.namespace || DEFAULT_NAMESPACE), record)
     }),

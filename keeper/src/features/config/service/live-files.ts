@@ -32,7 +32,7 @@ export async function sendFiles(
   { member }: ConfigContext,
   { namespace, names }: FilesRequest__Output,
   sink: Sink<WireFile>,
-  { signal }: Caller,
+  { signal, rights }: Caller,
 ): Promise<void> {
   await member.linearizableRead({ signal })
   const view = viewOf(member.store, namespace || DEFAULT_NAMESPACE)
@@ -43,6 +43,7 @@ export async function sendFiles(
       throw new KeeperError('E_NOT_FOUND', `${name} was removed at r${live.modRevision}`, { name })
   }
   for (const file of liveFiles(view, names.length > 0 ? new Set(names) : undefined)) {
+    if (!rights.may('read', file.config)) continue
     for (let at = 0; at === 0 || at < file.bytes.length; at += limits.blobChunkBytes) {
       const bytes = Buffer.from(file.bytes.subarray(at, at + limits.blobChunkBytes))
       const last = at + limits.blobChunkBytes >= file.bytes.length
@@ -71,9 +72,16 @@ export async function edit(
   caller: Caller,
 ): Promise<void> {
   const { header, files } = await gatherEdit(requests)
+  const mayRead = (path: string): boolean =>
+    /^(?:_shared\/|_keeper\/settings\.)/.test(path) || caller.rights.may('read', path.replace(/[.@][^/]*$/, ''))
+  for (const { path } of files) if (!mayRead(path)) caller.rights.require('read', path)
   let output: CompileOutput | undefined
   const compile = async (tree: SourceTree) => {
-    output = await context.compiler.compile(tree)
+    // First without the files that the client may not read, because a reference to one would show its values.
+    const readable = tree.files.filter(({ path }) => mayRead(path))
+    const part = await context.compiler.compile({ ...tree, files: readable })
+    output = part.ok && readable.length < tree.files.length ? await context.compiler.compile(tree) : part
+    output = { ...output, diagnostics: output.diagnostics.filter(({ file }) => file === '' || mayRead(file)) }
     return output
   }
   try {

@@ -31,7 +31,6 @@ import { UserEvents } from '../../../node/events/user-events.js'
 import { openGate } from '../../rights.js'
 import { type LogMember, SharedLog } from '../../testing/shared-log.js'
 import { TestHub } from '../../testing/test-hub.js'
-import { allowAll } from '../authorize.js'
 import type { Calls } from '../calls.js'
 import { type Api, type ApiOptions, startApi } from '../start-api.js'
 
@@ -74,7 +73,6 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     random: systemRandom,
     logger,
     access,
-    authorize: allowAll,
     systemKeys: new SystemKeys(member),
     quorum: new QuorumWatch(member, systemClock),
     userEvents: new UserEvents(member),

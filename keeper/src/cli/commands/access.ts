@@ -1,0 +1,63 @@
+import { existsSync, readdirSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { AccessVerdict__Output } from '@keeper/proto'
+import { Command } from 'commander'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { initFile, newToken, writeInitFile } from '../../features/access/init-file.js'
+import { permissions, tokenHash } from '../../store/records/access-records.js'
+import { type Context, withContext } from '../client/context.js'
+
+const initExample = '  export KEEPER_TOKEN=$(keeper access init --data-dir /var/lib/keeper)'
+const checkExamples =
+  '  keeper access check token:ci publish push/room\n  keeper access check cert:room.push join push/room'
+
+/** `keeper access init` and `check`. */
+export function accessCommand(): Command {
+  const init = new Command('init')
+    .description(
+      'on a keeper’s own host: print a token that may do all for a day, for the first start or when locked out',
+    )
+    .requiredOption('--data-dir <dir>', 'the data folder of the keeper')
+    .addHelpText('after', `\nExamples:\n${initExample}`)
+    .action(withContext<{ dataDir: string }, []>((context, _args, { dataDir }) => initToken(context, dataDir)))
+  const check = new Command('check')
+    .description('may a principal do this, and by which line of the access file? Exit code 1 for no')
+    .argument('<who>', 'token:NAME, cert:NAME or role:CLUSTER/ROLE')
+    .argument('<action>', permissions.join(', '))
+    .argument('[name]', 'a config, a role, a host, kv:KEY or zk:/PATH; default: all names')
+    .addHelpText('after', `\nExamples:\n${checkExamples}`)
+    .action(
+      withContext<object, [string, string, string | undefined]>(async ({ client, output }, [who, action, name]) => {
+        const verdict = await client.call<AccessVerdict__Output>('access', 'Check', { who, action, name })
+        if (output.json) output.value(verdict)
+        else output.line(`${verdict.allowed ? 'yes' : 'no'} · ${verdict.reason}`)
+        return verdict.allowed ? 0 : 1
+      }),
+    )
+  return new Command('access')
+    .description('who may do what, as _keeper/access.yaml says')
+    .addHelpText('after', `\nExamples:\n${initExample}\n${checkExamples}`)
+    .addCommand(init)
+    .addCommand(check)
+}
+
+async function initToken({ output, signal }: Context, dataDir: string): Promise<number> {
+  const token = newToken()
+  try {
+    if (readdirSync(dataDir).length === 0) throw new Error('it is empty')
+    writeInitFile(dataDir, tokenHash(token))
+  } catch (cause) {
+    const message = `--data-dir: expected the folder of a keeper that was started, and that you may write to: ${(cause as Error).message}`
+    throw new KeeperError('E_INVALID_ARGUMENT', message, {}, { cause })
+  }
+  const until = performance.now() + limits.accessInitWaitMs
+  output.progress('waiting for the keeper')
+  while (existsSync(initFile(dataDir)) && performance.now() < until && !signal.aborted) await sleep(50)
+  const valid = !existsSync(initFile(dataDir))
+  if (output.json) output.value({ token, valid })
+  else output.line(token)
+  if (!valid) output.error(`the token is not valid yet: it will be once the keeper of ${dataDir} runs and has a quorum`)
+  else if (output.terminal) output.error('It may do all for a day, and is not shown again. Use it as KEEPER_TOKEN.')
+  return 0
+}

@@ -1,0 +1,75 @@
+import type { ListTokensResponse__Output, TokenView__Output } from '@keeper/proto'
+import { Command } from 'commander'
+import { KeeperError } from '../../base/errors.js'
+import { newToken } from '../../features/access/init-file.js'
+import { tokenHash } from '../../store/records/access-records.js'
+import { type Context, withContext } from '../client/context.js'
+import { parseDuration } from '../input/arguments.js'
+import { authorOf } from '../input/author.js'
+import { table } from '../output/output.js'
+import { plain } from '../output/plain.js'
+
+const examples = (...lines: string[]): string =>
+  `\nExamples:\n${lines.map((line) => `  keeper token ${line}`).join('\n')}`
+
+/** `keeper token create`, `list` and `revoke`. */
+export function tokenCommand(): Command {
+  return new Command('token')
+    .description('tokens by which people and programs prove who they are')
+    .addHelpText('after', examples('create oncall-li', 'list', 'revoke oncall-li'))
+    .addCommand(
+      new Command('create')
+        .description('print a new token, once; the access file names it token:NAME')
+        .argument('<name>', 'of the person or program')
+        .option('--ttl <duration>', 'how long it is valid', '90d')
+        .addHelpText('after', examples('create oncall-li --ttl 12h', 'create ci > ci.token'))
+        .action(withContext(create)),
+    )
+    .addCommand(
+      new Command('list')
+        .description('the names of the tokens, and when they end')
+        .addHelpText('after', examples('list'))
+        .action(withContext(list)),
+    )
+    .addCommand(
+      new Command('revoke')
+        .description('end a token at once, with all streams that it has open')
+        .argument('<name>', 'as `keeper token list` shows it')
+        .addHelpText('after', examples('revoke oncall-li'))
+        .action(withContext(revoke)),
+    )
+}
+
+const bare = (name: string): string => name.replace(/^token:/, '')
+const timeOf = (ms: string): string => `${new Date(Number(ms)).toISOString().slice(0, 19)}Z`
+
+async function create({ client, output }: Context, [name]: [string], { ttl }: { ttl: string }): Promise<number> {
+  const ttlMs = Math.round(parseDuration('--ttl', ttl))
+  if (ttlMs === 0)
+    throw new KeeperError('E_INVALID_ARGUMENT', '--ttl: every token has an end; expected a time such as 30d')
+  const token = newToken()
+  const request = { name: bare(name), hash: tokenHash(token), ttlMs, author: await authorOf() }
+  const view = await client.call<TokenView__Output>('access', 'CreateToken', request)
+  if (output.json) output.value(plain({ ...view, token }))
+  else output.line(token)
+  if (output.terminal) output.error(`token:${view.name} is valid until ${timeOf(view.endsMs)}. It is not shown again.`)
+  return 0
+}
+
+async function list({ client, output }: Context): Promise<number> {
+  const { tokens } = await client.call<ListTokensResponse__Output>('access', 'ListTokens', {})
+  const rows = tokens.map((one) => [one.name, one.state, timeOf(one.endsMs), timeOf(one.createdMs), one.author])
+  if (output.json) output.value(plain({ tokens }))
+  else output.line(table(['NAME', 'STATE', 'ENDS', 'CREATED', 'BY'], rows, 'no tokens'))
+  return 0
+}
+
+async function revoke({ client, output }: Context, [name]: [string]): Promise<number> {
+  const view = await client.call<TokenView__Output>('access', 'RevokeToken', {
+    name: bare(name),
+    author: await authorOf(),
+  })
+  if (output.json) output.value(plain(view))
+  else output.line(`token ${view.name} is revoked`)
+  return 0
+}

@@ -1,0 +1,92 @@
+import { KeeperError } from '../../base/errors.js'
+import { ANONYMOUS, type Rights } from '../../session/rights.js'
+import { type Permission, principalOf } from '../../store/records/access-records.js'
+import type { StoreReader } from '../../store/types.js'
+import { type Grants, needed } from './policy.js'
+import { type Asker, lacks, type Rule } from './rules.js'
+import { table } from './table.js'
+
+/** What a client needs of the gate that identified it. */
+export interface Authority {
+  readonly store: StoreReader
+  readonly isEnforced: boolean
+  /** Grows whenever the permissions of any client may have changed. */
+  readonly generation: number
+  onChange(listener: () => void): () => void
+}
+
+/** An operation that the table does not know is for administrators. */
+const unlisted: Rule = { needs: ['all'] }
+
+/** The rights of one client. */
+export class Client implements Rights, Asker {
+  readonly principal: string
+  readonly #authority: Authority
+  readonly #look: () => Grants | KeeperError
+  #known: { readonly generation: number; readonly grants: Grants | KeeperError } | undefined
+
+  /** `look` gives the client's permissions as they are, or why its proof does not count. */
+  constructor(principal: string, authority: Authority, look: () => Grants | KeeperError) {
+    this.principal = principal
+    this.#authority = authority
+    this.#look = look
+  }
+
+  get store(): StoreReader {
+    return this.#authority.store
+  }
+
+  may(permission: Permission, name: string): boolean {
+    const grants = this.#grants()
+    return !(grants instanceof KeeperError) && grants.lineFor(permission, name) !== undefined
+  }
+
+  maySome(permission: Permission): boolean {
+    const grants = this.#grants()
+    return !(grants instanceof KeeperError) && grants.hasSome(permission)
+  }
+
+  require(permission: Permission, name: string): void {
+    if (this.may(permission, name)) return
+    const grants = this.#grants()
+    throw grants instanceof KeeperError ? grants : lacks(this, ...needed(permission, name))
+  }
+
+  ask(operation: string, request?: unknown): void {
+    if (this.maySome('all')) return
+    const { needs, check } = table[operation] ?? unlisted
+    if (needs === 'nothing' && this.principal === ANONYMOUS) return
+    const grants = this.#grants()
+    if (grants instanceof KeeperError) throw grants
+    if (request !== undefined) check?.(request as never, this)
+    if (needs !== 'nothing' && !needs.some((one) => grants.hasSome(one))) throw lacks(this, needs[0])
+  }
+
+  show<Response>(operation: string, response: Response): Response {
+    if (this.maySome('all')) return response
+    const show = table[operation]?.show
+    return show ? { ...response, ...show(response as never, this) } : response
+  }
+
+  readScope(): string {
+    const grants = this.#grants()
+    if (grants instanceof KeeperError) return '[]'
+    return grants.isAdmin ? 'all' : JSON.stringify(grants.names('read'))
+  }
+
+  sign(author: string): string {
+    // An open cluster keeps authors as they are stated, unless one looks proven.
+    if (!this.#authority.isEnforced && principalOf(author) === '') return author
+    return author === '' ? this.principal : `${author} (${this.principal})`
+  }
+
+  onChange(listener: () => void): () => void {
+    return this.#authority.onChange(listener)
+  }
+
+  #grants(): Grants | KeeperError {
+    const { generation } = this.#authority
+    if (this.#known?.generation !== generation) this.#known = { generation, grants: this.#look() }
+    return this.#known.grants
+  }
+}

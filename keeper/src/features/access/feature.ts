@@ -1,0 +1,133 @@
+import { services } from '@keeper/proto'
+import { isLoopback } from '@keeper/proto/wire'
+import type { HostPort } from '../../base/address.js'
+import type { CancelTimer } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
+import type { Certificates } from '../../base/tls.js'
+import type { Gate } from '../../session/rights.js'
+import { ACCESS_CONFIG, tokenHash } from '../../store/records/access-records.js'
+import type { Feature, Platform } from '../feature.js'
+import { RevocationLists } from './certificates.js'
+import { checkChange } from './changes.js'
+import { AccessGate } from './gate.js'
+import { newToken, takeInitFile } from './init-file.js'
+import { accessService } from './service.js'
+import { Tokens } from './tokens.js'
+import type { CheckChange } from './types.js'
+
+export interface AccessOptions {
+  readonly name: string
+  readonly dataDir: string
+  readonly listenClient: HostPort
+  readonly listenHttp: HostPort
+  readonly closed?: boolean | undefined
+  readonly clientCrlFile?: string | undefined
+  readonly tls: Certificates | undefined
+  readonly peerTls: Certificates | undefined
+}
+
+export interface AccessFeature extends Feature {
+  readonly gate: Gate
+  readonly checkChange: CheckChange
+  /** What operators should mend, for `keeper status`. The log has each once. */
+  warnings(): readonly string[]
+  /** A token for a process that this keeper starts, `cluster/role/instance`. It counts as soon as a quorum has stored it. */
+  credentialFor(process: string): string
+}
+
+/** Who may do what. It is made before the other features, because its gate is a part of their platform. */
+export function accessFeature(
+  platform: Pick<Platform, 'member' | 'clock' | 'logger'>,
+  options: AccessOptions,
+): AccessFeature {
+  const { member, clock, logger } = platform
+  const { closed = false, clientCrlFile, dataDir } = options
+  const revocations = clientCrlFile === undefined ? undefined : new RevocationLists(clientCrlFile)
+  const gate = new AccessGate({ member, clock, closed, revocations })
+  const tokens = new Tokens(platform)
+  const author = `\`keeper access init\` at ${options.name}`
+  const warnings = (): string[] => warningsOf(gate, options, clock.wall())
+  const logged = new Set<string>()
+  const warn = ({ message }: { message: string }): void => {
+    if (!logged.has(message)) logger.warn({}, message)
+    logged.add(message)
+  }
+  /** Process → hash of its credential, until it is stored. */
+  const unstored = new Map<string, string>()
+  const storeAll = async (): Promise<void> => {
+    for (const [process, hash] of unstored) {
+      await tokens.admit(process, hash)
+      unstored.delete(process)
+    }
+    await takeInitFile(dataDir, clock.wall(), (token) => tokens.create({ ...token, author }))
+  }
+  let storing: Promise<void> | undefined
+  let cancel: CancelTimer = () => {}
+  const look = (): void => {
+    cancel()
+    cancel = clock.setTimer(limits.accessLookMs, look)
+    if (storing === undefined)
+      storing = storeAll()
+        .catch(warn)
+        .finally(() => {
+          storing = undefined
+        })
+    for (const message of warnings()) warn({ message })
+    try {
+      gate.look()
+    } catch (thrown) {
+      warn(thrown as Error)
+    }
+  }
+  return {
+    gate,
+    services: [{ definition: services.access, handlers: (calls) => accessService(member, gate, tokens, calls) }],
+    metrics: [
+      {
+        name: 'keeper_host_certificates_ending',
+        help: 'Certificates of agents that end within 30 days, of those that this keeper has seen.',
+        type: 'gauge',
+        read: () => endingHosts(gate, clock.wall()).length,
+      },
+    ],
+    checkChange(change) {
+      checkChange({ store: member.store, tokens, mutual: options.tls?.mutual ?? false }, change)
+      return change.records.some(({ name }) => name === ACCESS_CONFIG) ? peerWarnings(options) : []
+    },
+    warnings,
+    credentialFor(process) {
+      const token = newToken()
+      unstored.set(process, tokenHash(token))
+      look()
+      return token
+    },
+    start: look,
+    stop: () => cancel(),
+    close: () => gate.close(),
+  }
+}
+
+function warningsOf(gate: AccessGate, options: AccessOptions, nowMs: number): string[] {
+  const step = `run \`keeper access init --data-dir ${options.dataDir}\`, then publish _keeper/access.yaml (docs/access.md)`
+  if (gate.lines) return [...peerWarnings(options), ...endingHosts(gate, nowMs)]
+  if (gate.isEnforced) return [`this keeper is closed and lets nobody in: ${step}`]
+  const isLocal = [options.listenClient, options.listenHttp].every(({ host }) => isLoopback(host))
+  return isLocal ? [] : [`every client that reaches this keeper may do everything: ${step}`]
+}
+
+function peerWarnings({ tls, peerTls }: AccessOptions): string[] {
+  const authorities = (pem = ''): string[] => pem.replace(/\s/g, '').match(/BEGINCERTIFICATE-+[^-]+/g) ?? []
+  if (!authorities(tls?.ca).some((one) => authorities(peerTls?.ca).includes(one))) return []
+  return [
+    'one CA signs clients and keepers, so each client can pose as a keeper: give --peer-trusted-ca-file a CA of its own',
+  ]
+}
+
+/** A host whose certificate ended long ago is gone. */
+const endingHosts = ({ hostCertificates }: AccessGate, nowMs: number): string[] =>
+  [...hostCertificates]
+    .filter(([, endsMs]) => Math.abs(endsMs - nowMs) <= limits.certificateWarnMs)
+    .map(
+      ([principal, endsMs]) =>
+        `the certificate of the agent ${principal} is valid until ${new Date(endsMs).toISOString()}: renew it`,
+    )

@@ -1,0 +1,217 @@
+/** Tells who a client is, and follows the access file, the tokens and the revocation lists. */
+
+import type { Socket } from 'node:net'
+import type { TLSSocket } from 'node:tls'
+import { isLoopback } from '@keeper/proto/wire'
+import type { Clock } from '../../base/clock.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { Listeners } from '../../base/listeners.js'
+import { NONE_SHOWN, notTaken } from '../../base/tls.js'
+import { watchRecords } from '../../node/events/record-watch.js'
+import type { Member } from '../../node/types.js'
+import { ANONYMOUS, certificateRefusal, type Gate, type Proof, type Rights } from '../../session/rights.js'
+import { ACCESS_CONFIG, type AccessLine, tokenHash } from '../../store/records/access-records.js'
+import { readRecord } from '../../store/records/read.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { StoreReader } from '../../store/types.js'
+import { type ClientCertificate, certificateOf, type RevocationLists } from './certificates.js'
+import { type Authority, Client } from './client.js'
+import { Grants, linesOf } from './policy.js'
+
+export interface GateOptions {
+  readonly member: Pick<Member, 'store' | 'status' | 'onApplied' | 'onReplaced' | 'linearizableRead'>
+  readonly clock: Pick<Clock, 'wall'>
+  /** Without an access file nobody is let in. */
+  readonly closed: boolean
+  readonly revocations?: RevocationLists | undefined
+}
+
+const everything = new Grants([{ who: '*', may: ['all'] }], [ANONYMOUS])
+
+const unproven = (message: string): KeeperError => new KeeperError('E_UNAUTHENTICATED', message)
+const NO_PROOF = 'this keeper asks for a token or a client certificate; clients send a token only over TLS or loopback'
+const NOT_VALID = 'the token is not valid: it is unknown, revoked or has ended'
+
+export class AccessGate implements Gate, Authority {
+  generation = 0
+  readonly #options: GateOptions
+  readonly #listeners = new Listeners<[]>()
+  readonly #anonymous = new Client(ANONYMOUS, this, () => (this.isEnforced ? unproven(NO_PROOF) : everything))
+  /** By connection: its certificate, or why it is not taken. */
+  readonly #certificates = new WeakMap<Socket, ClientCertificate | string>()
+  /** By the principals of a client, for the lines as they are. */
+  readonly #grants = new Map<string, Grants>()
+  /** By address, since the last `look`. */
+  readonly #wrongTokens = new Map<string | undefined, number>()
+  /** When the certificates of agents end, by principal. */
+  readonly hostCertificates = new Map<string, number>()
+  readonly close: () => void
+  #lines: readonly AccessLine[] | undefined
+  /** The earliest end of a token or certificate that is in use. */
+  #nextEndMs = Number.POSITIVE_INFINITY
+  #hasCaughtUp = false
+
+  constructor(options: GateOptions) {
+    this.#options = options
+    this.#read()
+    const kinds = ['config', 'token', 'credential'] as const
+    this.close = watchRecords(options.member, DEFAULT_NAMESPACE, kinds, ({ kind, path, deleted }) => {
+      if (kind === '' || path === ACCESS_CONFIG) this.#read()
+      else if (kind === 'token' || (kind === 'credential' && deleted)) this.#changed()
+    })
+  }
+
+  get store(): StoreReader {
+    return this.#options.member.store
+  }
+
+  /** Undefined without an access file. */
+  get lines(): readonly AccessLine[] | undefined {
+    return this.#lines
+  }
+
+  get isEnforced(): boolean {
+    return this.#options.closed || this.#lines !== undefined
+  }
+
+  onChange(listener: () => void): () => void {
+    return this.#listeners.add(listener)
+  }
+
+  /** To be called every `accessLookMs`: finds what ends without a change of the store. Throws for a bad revocation list. */
+  look(): void {
+    this.#wrongTokens.clear()
+    if (this.#options.clock.wall() >= this.#nextEndMs) this.#changed()
+    if (this.#options.revocations?.refresh()) this.#changed()
+  }
+
+  async identify({ socket, mutual, token }: Proof): Promise<Rights> {
+    // Before any wait, because the socket may close.
+    const shown = mutual ? this.#certificateOf(socket) : undefined
+    const from = token === undefined ? undefined : socket.remoteAddress
+    const isPrivate = (socket as TLSSocket).encrypted === true || isLoopback(from ?? '')
+    if (!this.#hasCaughtUp && !this.isEnforced) await this.#firstLook()
+    if (typeof shown === 'string' && !(shown === NONE_SHOWN && this.isEnforced)) throw certificateRefusal(shown)
+    const certificate = typeof shown === 'object' ? shown : undefined
+    const refusal = this.#refusalOf(certificate)
+    if (refusal) throw refusal
+    if (token === undefined) return this.#withoutToken(certificate)
+    const hash = tokenHash(token)
+    const client = isPrivate ? this.#byToken(hash, certificate) : undefined
+    if (client) return client
+    // A proxy in front of an open cluster may send a header of its own.
+    if (!this.isEnforced) return this.#withoutToken(certificate)
+    if (!isPrivate) throw unproven('a token counts only over TLS or loopback; others could read this one: revoke it')
+    return this.#afterCatchUp(from, () => this.#byToken(hash, certificate))
+  }
+
+  /** The token may be newer than this member's state. Each look costs a round to the leader, so their rate is limited. */
+  async #afterCatchUp(from: string | undefined, find: () => Client | undefined): Promise<Client> {
+    const wrong = (this.#wrongTokens.get(from) ?? 0) + 1
+    this.#wrongTokens.set(from, wrong)
+    if (wrong > (limits.wrongTokensPerSecond * limits.accessLookMs) / 1_000)
+      throw new KeeperError(
+        'E_TOO_MANY',
+        `more than ${limits.wrongTokensPerSecond} wrong tokens a second from this address`,
+      )
+    const isCurrent = await this.#catchUp()
+    const client = find()
+    if (client) return client
+    if (isCurrent) throw unproven(NOT_VALID)
+    throw new KeeperError('E_UNAVAILABLE', 'this keeper does not know the token, and has no quorum to ask')
+  }
+
+  /** A member that has just started may lack the access file only because it is behind. Rejects E_UNAVAILABLE. */
+  async #firstLook(): Promise<void> {
+    const isEmpty = this.store.clusterVersion() === 0
+    // Without a leader a member answers by the state that it has, so that `keeper status` can say what is wrong.
+    if (!isEmpty && this.#options.member.status().leader === 0) return
+    if (!(await this.#catchUp()) && isEmpty)
+      throw new KeeperError('E_UNAVAILABLE', 'this keeper has not received the state of its cluster yet')
+  }
+
+  async #catchUp(): Promise<boolean> {
+    try {
+      await this.#options.member.linearizableRead({ signal: AbortSignal.timeout(limits.accessCatchUpMs) })
+      this.#hasCaughtUp = true
+      return true
+    } catch {
+      return false
+    }
+  }
+
+  #certificateOf(socket: Socket): ClientCertificate | string {
+    const shown = this.#certificates.get(socket) ?? notTaken(socket as TLSSocket) ?? certificateOf(socket as TLSSocket)
+    this.#certificates.set(socket, shown)
+    return shown
+  }
+
+  #refusalOf(certificate: ClientCertificate | undefined): KeeperError | undefined {
+    if (!certificate) return undefined
+    if (this.#options.revocations?.revokes(certificate)) return certificateRefusal('CERT_REVOKED')
+    return this.isEnforced && this.#hasEnded(certificate) ? certificateRefusal('CERT_HAS_EXPIRED') : undefined
+  }
+
+  #withoutToken(certificate: ClientCertificate | undefined): Client {
+    if (!certificate) return this.#anonymous
+    const { principals, endsMs } = certificate
+    const [principal = 'cert:'] = principals
+    const grants = this.#grantsOf(principals)
+    if (grants.hasSome('agent') && !grants.isAdmin) this.hostCertificates.set(principal, endsMs)
+    return new Client(principal, this, () => this.#refusalOf(certificate) ?? this.#grantsOf(principals))
+  }
+
+  /** Undefined for a token that is not valid. */
+  #byToken(hash: string, certificate: ClientCertificate | undefined): Client | undefined {
+    const principal = this.#holderOf(hash)?.principal
+    if (principal === undefined) return undefined
+    const look = (): Grants | KeeperError =>
+      this.#refusalOf(certificate) ??
+      this.#holderOf(hash)?.grants ??
+      (this.isEnforced ? unproven(NOT_VALID) : everything)
+    return new Client(principal, this, look)
+  }
+
+  #holderOf(hash: string): { principal: string; grants: Grants } | undefined {
+    const process = readRecord(this.store, DEFAULT_NAMESPACE, 'credential', hash)?.record.process
+    if (process !== undefined) {
+      const principal = `role:${process.split('/', 2).join('/')}`
+      return { principal, grants: this.#grantsOf([principal], [{ who: '*', may: ['join'], as: process }]) }
+    }
+    const token = readRecord(this.store, DEFAULT_NAMESPACE, 'token', hash)?.record
+    if (!token || token.revokedMs !== undefined || this.#hasEnded(token)) return undefined
+    const principal = `token:${token.name}`
+    return { principal, grants: token.init ? everything : this.#grantsOf([principal]) }
+  }
+
+  /** Also notes an end that is still to come. */
+  #hasEnded({ endsMs }: { readonly endsMs: number }): boolean {
+    if (endsMs <= this.#options.clock.wall()) return true
+    this.#nextEndMs = Math.min(this.#nextEndMs, endsMs)
+    return false
+  }
+
+  #grantsOf(principals: readonly string[], implied: readonly AccessLine[] = []): Grants {
+    if (!this.isEnforced) return everything
+    const key = JSON.stringify([principals, implied])
+    const grants = this.#grants.get(key) ?? new Grants([...(this.#lines ?? []), ...implied], principals)
+    if (this.#grants.size >= limits.principalsCachedMax) this.#grants.clear()
+    this.#grants.set(key, grants)
+    return grants
+  }
+
+  #read(): void {
+    const record = readRecord(this.store, DEFAULT_NAMESPACE, 'config', ACCESS_CONFIG)?.record
+    this.#lines = record && !record.removed ? linesOf(this.store.blob(record.variants[0]?.hash ?? '')) : undefined
+    this.#grants.clear()
+    this.#changed()
+  }
+
+  #changed(): void {
+    const generation = ++this.generation
+    this.#nextEndMs = Number.POSITIVE_INFINITY
+    // Once for all changes of an entry, and outside of its apply.
+    queueMicrotask(() => generation === this.generation && this.#listeners.call())
+  }
+}

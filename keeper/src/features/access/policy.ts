@@ -1,0 +1,91 @@
+/** What the lines of an access file allow. Pure. */
+
+import { type AccessLine, type Permission, permissions } from '../../store/records/access-records.js'
+
+const ROLES = '_keeper/roles/'
+/** Names below `_keeper/` that stand for processes. All others are the cluster's own files. */
+const ownProcesses = /^_keeper\/(?:agent|strategies)(?:\/|$)/
+
+/** The permission and name that the lines are searched for. A role file counts as its role, and the cluster's own files need `all`. */
+export function needed(permission: Permission, name: string): readonly [Permission, string] {
+  if (!name.startsWith('_keeper/') || ownProcesses.test(name)) return [permission, name]
+  if (name.startsWith(ROLES)) return [permission === 'publish' ? 'deploy' : permission, name.slice(ROLES.length)]
+  return ['all', '']
+}
+
+/** Does the principal fit `who`, where `*` stands for any text? */
+export function fits(who: string, principal: string): boolean {
+  const [first = '', ...parts] = who.split('*')
+  const last = parts.pop()
+  if (last === undefined) return who === principal
+  let at = first.length
+  for (const part of parts) {
+    const found = principal.indexOf(part, at)
+    if (found < 0) return false
+    at = found + part.length
+  }
+  return principal.startsWith(first) && principal.endsWith(last) && at <= principal.length - last.length
+}
+
+/** The permissions of one client. A look-up takes one step for each part of the name, however many lines there are. */
+export class Grants {
+  /** The line that shuts the client out. */
+  readonly shutOutBy: AccessLine | undefined
+  /** It may do everything on every name. */
+  readonly isAdmin: boolean
+  /** Permission → name ('' for all) → the first line that gives it. */
+  readonly #lines = new Map<Permission, Map<string, AccessLine>>()
+
+  /** `principals`: all names of the client. A certificate has several. */
+  constructor(lines: readonly AccessLine[], principals: readonly string[]) {
+    const own = lines.filter(({ who }) => principals.some((one) => fits(who, one)))
+    this.shutOutBy = own.find(({ may }) => may.length === 0)
+    for (const line of this.shutOutBy ? [] : own) {
+      if (line.may.includes('all')) for (const one of permissions) this.#give(one, line.on ?? [''], line)
+      for (const one of line.may) this.#give(one, namesOf(one, line, principals), line)
+    }
+    this.isAdmin = this.lineFor('all', '') !== undefined
+  }
+
+  /** The line that gives the permission on this name or one above it. */
+  lineFor(asked: Permission, askedName: string): AccessLine | undefined {
+    const [permission, name] = needed(asked, askedName)
+    const lines = this.#lines.get(permission)
+    if (!lines) return undefined
+    let line = lines.get('') ?? lines.get(name) ?? (name[2] === ':' ? lines.get(name.slice(0, 3)) : undefined)
+    for (let at = name.indexOf('/'); !line && at >= 0; at = name.indexOf('/', at + 1))
+      line = lines.get(name.slice(0, at + 1))
+    return line
+  }
+
+  /** On any name. */
+  hasSome(permission: Permission): boolean {
+    return permission === 'all' ? this.isAdmin : this.#lines.has(permission)
+  }
+
+  /** The names that have the permission, sorted. */
+  names(permission: Permission): string[] {
+    return [...(this.#lines.get(permission)?.keys() ?? [])].sort()
+  }
+
+  #give(permission: Permission, names: readonly string[], line: AccessLine): void {
+    const lines = this.#lines.get(permission) ?? new Map<string, AccessLine>()
+    // `push/room` covers `push/room/limits`, but not `push/roomy`.
+    for (const name of names.flatMap((one) => (one.endsWith('/') ? [one] : [one, `${one}/`])))
+      if (!lines.has(name)) lines.set(name, line)
+    if (lines.size > 0) this.#lines.set(permission, lines)
+  }
+}
+
+/** `join` is for the role of its line, and `agent` for the host that the principal names. */
+function namesOf(permission: Permission, line: AccessLine, principals: readonly string[]): readonly string[] {
+  if (permission === 'join') return line.as === undefined ? [] : [line.as]
+  if (permission !== 'agent') return line.on ?? ['']
+  return principals.filter((one) => fits(line.who, one)).map((one) => one.slice(one.indexOf(':') + 1))
+}
+
+/** The lines of the file's value. What the schema would refuse gives no permission. */
+export function linesOf(bytes: Uint8Array | undefined): readonly AccessLine[] {
+  const value: unknown = bytes && JSON.parse(Buffer.from(bytes).toString())
+  return Array.isArray(value) ? value.filter((line) => typeof line?.who === 'string' && Array.isArray(line.may)) : []
+}

@@ -1,0 +1,120 @@
+/** The checks that the table of operations is made of. */
+
+import type { Operation__Output, Request__Output, TxnRequest__Output } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { id64 } from '../../session/grpc/calls.js'
+import type { Rights } from '../../session/rights.js'
+import { targetPath, targetsOf } from '../../session/targets.js'
+import type { Permission } from '../../store/records/access-records.js'
+import { inAudience } from '../../store/records/audience.js'
+import { readRecord } from '../../store/records/read.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { StoreReader } from '../../store/types.js'
+
+/** The client that a rule is applied to. */
+export interface Asker extends Pick<Rights, 'principal' | 'may' | 'require'> {
+  readonly store: StoreReader
+  /** On any name. */
+  maySome(permission: Permission): boolean
+}
+
+/** What one operation demands. */
+export interface Rule {
+  /** One of these permissions, on any name. */
+  readonly needs: readonly [Permission, ...Permission[]] | 'nothing'
+  /** Throws unless the client has the permission on the names of the request. It runs before anything is looked up. */
+  readonly check?: (request: never, asker: Asker) => void
+  /** The fields of an answer that name what the client may not read, without these names. */
+  readonly show?: (response: never, asker: Asker) => object
+}
+
+type Labels = Readonly<Record<string, string>>
+
+/** It names only what the client itself has named. */
+export function lacks({ principal }: Pick<Rights, 'principal'>, permission: Permission, name?: string): KeeperError {
+  const where = name === undefined || permission === 'all' ? '' : ` on ${name.slice(0, 200) || 'all names'}`
+  return new KeeperError('E_PERMISSION', `${principal} lacks the permission ${permission}${where}`, { permission })
+}
+
+/** An instance or labels that match no process are refused like those that match a forbidden one. */
+export function requireTarget(asker: Asker, permission: Permission, target: string | Labels): void {
+  if (asker.may(permission, '')) return
+  const named = typeof target === 'string' ? targetPath(target) : undefined
+  const paths = named ? [named] : targetsOf(asker.store, DEFAULT_NAMESPACE, target).map(({ path }) => path)
+  if (paths.length === 0 || !paths.every((path) => asker.may(permission, path)))
+    throw lacks(asker, permission, typeof target === 'string' ? target : JSON.stringify(target))
+}
+
+export function requireJoin({ cluster = '', role = '', instance = '' }: Labels, asker: Asker): void {
+  if (cluster === '_keeper' && role === 'agent') asker.require('agent', instance)
+  else if (!mayJoin({ cluster, role, instance }, asker)) throw lacks(asker, 'join', `${cluster}/${role}`)
+}
+
+export const mayJoin = ({ cluster = '', role = '', instance = '' }: Labels, asker: Asker): boolean =>
+  !`${cluster}${role}`.includes('/') && asker.may('join', `${cluster}/${role}/${instance}`)
+
+/** A config, and the labels of the process that asks for it. */
+export interface Wanted {
+  readonly namespace: string
+  readonly name: string
+  readonly labels: Labels
+}
+
+/** A process learns nothing of the configs of other roles, not even whether they exist. */
+export function requireAudience({ namespace, name, labels }: Wanted, asker: Asker): void {
+  const [cluster, role] = name.split('/')
+  if (cluster === labels.cluster && (role === labels.role || role === 'common')) return
+  const config = readRecord(asker.store, namespace, 'config', name)?.record
+  if (!config || !inAudience(config.audience, labels)) asker.require('read', name)
+}
+
+export interface Keys {
+  readonly key: Buffer
+  readonly rangeEnd?: Buffer
+}
+
+/** `kv:KEY` for one key. For a range, the longest prefix that ends with a slash and holds all of it. */
+export function nameOfKeys({ key, rangeEnd }: Keys): string {
+  if (!rangeEnd?.length) return `kv:${key.toString()}`
+  let shared = 0
+  while (shared < key.length && key[shared] === rangeEnd[shared]) shared++
+  // `jobs0` is the first key after all of `jobs/`.
+  if (key[shared] === SLASH && rangeEnd[shared] === SLASH + 1 && rangeEnd.length === shared + 1) shared++
+  return `kv:${key.toString('utf8', 0, key.subarray(0, shared).lastIndexOf(SLASH) + 1)}`
+}
+
+const SLASH = 0x2f
+
+export const requireRead = (keys: Keys, asker: Asker): void => asker.require('read', nameOfKeys(keys))
+
+/** Both branches count, whichever is taken. */
+export function requireTxn({ compares, success, failure }: TxnRequest__Output, asker: Asker): void {
+  for (const compare of compares) requireRead(compare, asker)
+  for (const operation of success) requireOperation(operation, asker)
+  for (const operation of failure) requireOperation(operation, asker)
+}
+
+function requireOperation({ range, put, delete: deletion }: Operation__Output, asker: Asker): void {
+  if (range) requireRead(range, asker)
+  for (const write of [put, deletion]) {
+    if (write) asker.require('write', nameOfKeys(write))
+    if (write?.prevKv) requireRead(write, asker)
+  }
+}
+
+/** A lease decides how long its keys live, so a client that renews or revokes it must be allowed to write them. */
+export function requireLease({ id }: { readonly id: string }, asker: Asker): void {
+  if (asker.may('write', 'kv:')) return
+  const keys = asker.store.leaseKeys('user', id64('id', id))
+  if (!asker.maySome('write') || !keys.every((key) => asker.may('write', nameOfKeys({ key: Buffer.from(key) }))))
+    throw lacks(asker, 'write', 'the keys of this lease')
+}
+
+/** A request on the session stream. A foreign client may send several bodies in one, so each is checked. */
+export function requireRequest(request: Request__Output, asker: Asker): void {
+  if (request.txn) requireTxn(request.txn, asker)
+  if (request.range) requireRead(request.range, asker)
+  if (request.leaseGrant && !asker.maySome('write')) throw lacks(asker, 'write')
+  if (request.leaseRevoke) requireLease(request.leaseRevoke, asker)
+  if (request.leaseKeepAlive) requireLease(request.leaseKeepAlive, asker)
+}

@@ -1,0 +1,63 @@
+import type { AccessHandlers, AccessVerdict, CheckAccessRequest__Output, TokenView } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import type { Member } from '../../node/types.js'
+import { type Calls, uint } from '../../session/grpc/calls.js'
+import { permissions, type TokenRecord } from '../../store/records/access-records.js'
+import type { AccessGate } from './gate.js'
+import { Grants, needed } from './policy.js'
+import type { Tokens } from './tokens.js'
+
+/** keeper.v1.Access: tokens, and what the access file says of a principal. */
+export function accessService(member: Member, gate: AccessGate, tokens: Tokens, calls: Calls): AccessHandlers {
+  const viewOf = (record: TokenRecord): TokenView => ({
+    name: record.name,
+    state: tokens.stateOf(record),
+    author: record.author,
+    createdMs: record.wallMs,
+    endsMs: record.revokedMs ?? record.endsMs,
+  })
+  return {
+    CreateToken: calls.unary(async ({ name, hash, ttlMs, author }) =>
+      viewOf(await tokens.create({ name, hash, author, ttlMs: uint('ttl_ms', ttlMs) || limits.tokenTtlMs })),
+    ),
+    ListTokens: calls.unary(async (_request, { signal }) => {
+      await member.linearizableRead({ signal })
+      const records = tokens.all().map(({ record }) => record)
+      return { tokens: records.sort((a, b) => a.name.localeCompare(b.name) || a.wallMs - b.wallMs).map(viewOf) }
+    }),
+    RevokeToken: calls.unary(async ({ name, author }, { request }) =>
+      viewOf(await tokens.revoke(name, author, request)),
+    ),
+    Check: calls.unary(async (request, { signal }) => {
+      await member.linearizableRead({ signal })
+      return verdict(gate, tokens, request)
+    }),
+  }
+}
+
+function verdict(gate: AccessGate, tokens: Tokens, { who, action, name }: CheckAccessRequest__Output): AccessVerdict {
+  const permission = permissions.find((one) => one === action)
+  if (!permission) throw new KeeperError('E_INVALID_ARGUMENT', `action: expected one of ${permissions.join(', ')}`)
+  if (!/^(?:token|cert|role):./.test(who))
+    throw new KeeperError('E_INVALID_ARGUMENT', 'who: expected token:NAME, cert:NAME or role:CLUSTER/ROLE')
+  if (!gate.isEnforced) return { allowed: true, reason: 'there is no access file: every client may do everything' }
+  if (tokens.valid().some((token) => token.init && `token:${token.name}` === who))
+    return { allowed: true, reason: 'the token of `keeper access init` may do all' }
+  const { lines = [] } = gate
+  const grants = new Grants(lines, [who])
+  const found = grants.shutOutBy ?? grants.lineFor(permission, name)
+  if (found) {
+    const line = lines.indexOf(found) + 1
+    const text = JSON.stringify(found, ['who', 'may', 'on', 'as'])
+    return {
+      allowed: !grants.shutOutBy,
+      line,
+      reason: `${grants.shutOutBy ? 'shut out ' : ''}by line ${line} of the list: ${text}`,
+    }
+  }
+  if (permission === 'join' && who === `role:${name}`)
+    return { allowed: true, reason: 'by the credential of its agent' }
+  const [missing, on] = needed(permission, name)
+  return { allowed: false, reason: `no line gives ${who} ${missing} on ${on || 'all names'}` }
+}

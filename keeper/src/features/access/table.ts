@@ -1,0 +1,276 @@
+/**
+ * The permission of every operation: gRPC methods, frames and calls of the session stream, HTTP paths. `table.test.ts` fails
+ * for an operation without a row. What a change set touches is known only from its plan: `changes.ts` checks that.
+ */
+
+import type * as Wire from '@keeper/proto'
+import type { Permission } from '../../store/records/access-records.js'
+import {
+  type Asker,
+  lacks,
+  mayJoin,
+  type Rule,
+  requireAudience,
+  requireJoin,
+  requireLease,
+  requireRead,
+  requireRequest,
+  requireTarget,
+  requireTxn,
+  type Wanted,
+} from './rules.js'
+import * as views from './views.js'
+
+type Body = Readonly<Record<string, unknown>>
+
+const anyone: Rule = { needs: 'nothing' }
+const admin: Rule = { needs: ['all'] }
+const reader: Rule = { needs: ['read'] }
+/** What a process does for itself. Its hello has shown as which one it may join. */
+const joined: Rule = { needs: ['join', 'agent'] }
+
+/** The permission on the name in a field of the request. */
+const on = (permission: Permission, field = 'name'): Rule => ({
+  needs: [permission],
+  check: (request: Body, asker) => asker.require(permission, String(request[field])),
+})
+
+/** The permission without `on`. */
+const everywhere = (permission: Permission): Rule => ({
+  needs: [permission],
+  check: (_request, asker) => asker.require(permission, ''),
+})
+
+/** The permission on every process that `target` names. */
+const onTarget = (permission: Permission): Rule => ({
+  needs: [permission],
+  check: ({ target }: { target: string }, asker) => requireTarget(asker, permission, target),
+})
+
+/** Answers with those rows of `list` whose `field` the client may read. */
+const listing = (list: string, field: string): Rule => ({
+  needs: ['read'],
+  show: (response: Record<string, Record<string, string>[]>, asker) => ({
+    [list]: views.rowsBy(field, asker, response[list]),
+  }),
+})
+
+const config: Rule = {
+  needs: ['read'],
+  check({ name, asInstance }: Wire.GetConfigRequest__Output, asker) {
+    asker.require('read', name)
+    if (asInstance !== '') requireTarget(asker, 'read', { instance: asInstance })
+  },
+}
+
+const ledger: Rule = {
+  needs: ['read'],
+  check: ({ name }: Wire.LedgerRequest__Output, asker) => name === '' || asker.require('read', name),
+  show: views.ledger,
+}
+
+const edit: Rule = {
+  needs: ['publish', 'deploy'],
+  check: ({ header }: Wire.EditRequest__Output, asker) => header && asker.require('publish', header.name),
+}
+
+const releasing = (needs: Rule['needs'], permission: Permission): Rule => ({
+  needs,
+  check({ header }: Wire.ApplyRequest__Output, asker) {
+    for (const name of header?.release ?? []) asker.require(permission, name)
+  },
+})
+
+/** A client may know what it may change. */
+function requireKnown(names: readonly string[], asker: Asker): void {
+  for (const name of names) if (!asker.may('publish', name) && !asker.may('undo', name)) asker.require('read', name)
+}
+
+const discovery = <Request>(roleOf: (request: Request) => string): Rule => ({
+  needs: ['read', 'join'],
+  check: (request: Request, asker) => asker.maySome('join') || asker.require('read', roleOf(request)),
+})
+
+const lock: Rule = { needs: ['write'], check: ({ name }: Body, asker) => asker.require('write', `kv:${name}`) }
+
+const bytesOf = (base64: unknown): Buffer => Buffer.from(typeof base64 === 'string' ? base64 : '', 'base64')
+
+export const table: Readonly<Record<string, Rule>> = {
+  'Health.Check': anyone,
+  'Health.Watch': anyone,
+  'Health.List': anyone,
+
+  'Configs.Apply': releasing(['publish', 'deploy'], 'undo'),
+  'Configs.Get': config,
+  'Configs.Watch': config,
+  'Configs.List': listing('configs', 'name'),
+  'Configs.History': on('read'),
+  'Configs.Rollback': on('undo'),
+  'Configs.Release': on('undo'),
+  'Configs.Ledger': ledger,
+  'Configs.WatchLedger': ledger,
+  'Changes.Plan': releasing(['read', 'publish', 'deploy'], 'read'),
+  /** The configs of a directory that is applied or planned, changed or not. */
+  compiled: {
+    needs: ['read', 'publish', 'deploy'],
+    check({ names, takeover }: { names: readonly string[]; takeover: boolean }, asker) {
+      for (const name of names) {
+        // A takeover is of a whole prefix. Without one, a directory may hold files that the client leaves as they are.
+        if (takeover) asker.require('publish', `${name.replace(/^_keeper\/roles\//, '').split('/')[0]}/`)
+        else if (!name.startsWith('_') && !asker.may('read', name)) asker.require('publish', name)
+      }
+    },
+  },
+  'Changes.Follow': {
+    needs: ['read', 'publish', 'deploy', 'undo'],
+    check: ({ names }: Wire.FollowRequest__Output, asker) => requireKnown(names.length > 0 ? names : [''], asker),
+  },
+  'Changes.FindChangeSet': { needs: ['undo', 'read'] },
+  'Changes.Undo': { needs: ['undo'] },
+  'Changes.GuardedUndo': { needs: ['undo', 'read'] },
+  'Changes.PlanUndo': reader,
+  'Changes.PlanRollback': on('read'),
+  'Changes.GuardedRollback': {
+    needs: ['undo', 'read'],
+    check: ({ rollback, dryRun }: Wire.GuardedRollbackRequest__Output, asker) =>
+      asker.require(dryRun ? 'read' : 'undo', rollback?.name ?? ''),
+  },
+  'Changes.Edit': edit,
+  'Changes.GuardedEdit': edit,
+  'Changes.Diff': on('read'),
+  'Changes.Files': {
+    needs: ['read'],
+    check({ names }: Wire.FilesRequest__Output, asker) {
+      for (const name of names) asker.require('read', name)
+    },
+  },
+  'Changes.Explain': {
+    ...config,
+    show: ({ values = [] }: Wire.ExplainResponse, asker) => ({
+      values: values.map((one) => views.explanation(one, asker)),
+    }),
+  },
+  'Control.Pending': { needs: ['read'], show: views.pending },
+  'Control.Approve': { needs: ['approve'] },
+  'Control.Reject': { needs: ['approve'] },
+  'Control.ChangeSets': { needs: ['read'], show: views.changeSets },
+  'Control.Events': reader,
+  'Rollouts.List': listing('rollouts', 'role'),
+  'Rollouts.Watch': listing('rollouts', 'role'),
+  'Rollouts.Pause': { ...listing('rollouts', 'role'), needs: ['publish', 'undo'] },
+
+  'Cluster.Status': { needs: ['read'], show: views.status },
+  'Cluster.Instances': { needs: ['read'], show: views.instances },
+  'Members.List': reader,
+  'Members.Add': admin,
+  'Members.Promote': admin,
+  'Members.Remove': admin,
+  'Members.TransferLeadership': admin,
+  'Snapshots.Save': admin,
+  'Secrets.Put': admin,
+  'Secrets.List': admin,
+  'Secrets.Remove': admin,
+  'Secrets.Reseal': admin,
+  'ZooKeeper.PrepareImport': admin,
+  'ZooKeeper.Import': admin,
+  'Access.CreateToken': admin,
+  'Access.ListTokens': admin,
+  'Access.RevokeToken': admin,
+  'Access.Check': {
+    needs: ['read', 'publish', 'undo', 'approve', 'write', 'command', 'deploy', 'join', 'agent'],
+    check: ({ who }: Wire.CheckAccessRequest__Output, asker) => who === asker.principal || asker.require('all', ''),
+  },
+
+  'Kv.Range': { needs: ['read'], check: requireRead },
+  'Kv.Watch': { needs: ['read'], check: requireRead },
+  'Kv.Txn': {
+    needs: ['write', 'read'],
+    check: ({ txn }: Wire.KvTxnRequest__Output, asker) => txn && requireTxn(txn, asker),
+  },
+  'Kv.Compact': { needs: ['write'], check: (_request, asker) => asker.require('write', 'kv:') },
+  'Kv.LeaseGrant': { needs: ['write'] },
+  'Kv.LeaseRevoke': { needs: ['write'], check: requireLease },
+  'Kv.LeaseKeepAlive': { needs: ['write'], check: requireLease },
+
+  'Operations.Processes': listing('processes', 'role'),
+  'Operations.Discover': discovery(({ role }: Wire.DiscoverRequest__Output) => role),
+  'Operations.Commands': { needs: ['read'], show: views.commands },
+  'Operations.Run': onTarget('command'),
+  'Operations.Cancel': { needs: ['command'] },
+  'Operations.SetStopped': onTarget('command'),
+  'Operations.Automation': listing('troubles', 'role'),
+  'Operations.SetPaused': { ...listing('troubles', 'role'), ...everywhere('command') },
+  'Telemetry.Usage': listing('processes', 'role'),
+  'Telemetry.Series': on('read', 'instance'),
+  'Telemetry.KeptProfiles': listing('profiles', 'instance'),
+  'Telemetry.KeptProfile': reader,
+  'Telemetry.Revisions': on('read'),
+  'Telemetry.Profile': onTarget('command'),
+  // Profiles may hurt, so each client that may take one may stop them all.
+  'Telemetry.SetProfiling': { needs: ['command'] },
+
+  'frame hello': { ...joined, check: requireJoin },
+  'frame heartbeat': joined,
+  'frame leave': joined,
+  'frame acks': joined,
+  'frame life': joined,
+  'frame commandAcks': joined,
+  'frame telemetry': joined,
+  'frame discover': joined,
+  // Each name, request and call in these frames is asked for by itself, so that a refusal ends no stream.
+  'frame subscribe': joined,
+  'frame requests': joined,
+  'frame calls': joined,
+  subscribe: { ...joined, check: requireAudience },
+  request: { needs: ['write', 'read'], check: requireRequest },
+  'call kv.watch': {
+    needs: ['read'],
+    check: ({ key, rangeEnd }: Body, asker) => requireRead({ key: bytesOf(key), rangeEnd: bytesOf(rangeEnd) }, asker),
+  },
+  'call lock.acquire': lock,
+  'call lock.release': joined,
+  'call life.hidden': joined,
+  'call profile.part': joined,
+  'call discover.ask': joined,
+  'call command.run': {
+    needs: ['command'],
+    check: ({ to }: { to?: string }, asker) => requireTarget(asker, 'command', to ?? ''),
+  },
+  'call handlers.serve': {
+    ...joined,
+    check({ events, strategies }: Body, asker) {
+      for (const event of Array.isArray(events) ? events : []) asker.require('read', String(event?.role ?? ''))
+      // A named strategy steers the traffic of every process that asks for it.
+      if (Array.isArray(strategies) && strategies.length > 0 && !asker.maySome('command')) throw lacks(asker, 'command')
+    },
+  },
+  'call handlers.done': joined,
+  'call strategy.answer': joined,
+
+  'http /healthz': anyone,
+  'http /readyz': anyone,
+  'http /metrics': everywhere('read'),
+  'http /sd': reader,
+  'http /v1/discover/ROLE': discovery((path: string) => path.slice('/v1/discover/'.length)),
+  'http /v1/configs/NAME': { needs: ['read', 'join'] },
+  'http config': {
+    needs: ['read', 'join'],
+    check(wanted: Wanted & { instance: string }, asker) {
+      if (mayJoin(wanted.labels, asker) && wanted.labels.role) return requireAudience(wanted, asker)
+      asker.require('read', wanted.name)
+      if (wanted.instance !== '') requireTarget(asker, 'read', { instance: wanted.instance })
+    },
+  },
+  'http /v1/acks': { needs: ['join'] },
+  'http ack': {
+    needs: ['join'],
+    check(wanted: Wanted, asker) {
+      requireJoin(wanted.labels, asker)
+      requireAudience(wanted, asker)
+    },
+  },
+  // The console's data and actions are calls of the methods above.
+  'http /': anyone,
+  'http /assets/FILE': anyone,
+  'http /v1/console/VIEW': reader,
+}

@@ -1,0 +1,91 @@
+/** Takes out of answers the names that a client may not read. */
+
+import type * as Wire from '@keeper/proto'
+import { readRecord } from '../../store/records/read.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { Asker } from './rules.js'
+
+const readable = (asker: Asker, names: readonly string[] = []): string[] =>
+  names.filter((name) => asker.may('read', name))
+
+/** The rows whose `field` is a name that the client may read. */
+export const rowsBy = <Field extends string, Row extends { [Key in Field]?: string }>(
+  field: Field,
+  asker: Asker,
+  rows: readonly Row[] = [],
+): Row[] => rows.filter((row) => asker.may('read', row[field] ?? ''))
+
+export function ledger(view: Wire.LedgerView, asker: Asker): Wire.LedgerView {
+  const rows = rowsBy('name', asker, view.rows)
+  return {
+    rows,
+    processes: rows.length,
+    current: rows.filter(({ current }) => current).length,
+    rejected: rows.filter(({ state }) => state === 'ACK_STATE_REJECTED').length,
+    failed: rows.filter(({ state }) => state === 'ACK_STATE_FAILED').length,
+  }
+}
+
+export function status(view: Wire.StatusResponse, asker: Asker): Wire.StatusResponse {
+  if (asker.may('read', '')) return view
+  const parked = (view.parked ?? []).filter(({ name = '' }) => {
+    const changes = readRecord(asker.store, DEFAULT_NAMESPACE, 'pending', name)?.record.changes
+    return rowsBy('name', asker, changes).length > 0
+  })
+  // The errors of a source may quote any of its files.
+  const sources = (view.sources ?? []).filter(({ prefixes = [] }) => {
+    const clusters = prefixes.filter(({ prefix }) => !prefix?.startsWith('_'))
+    return clusters.length > 0 && clusters.every(({ prefix }) => asker.may('read', `${prefix}/`))
+  })
+  return {
+    holds: readable(asker, view.holds),
+    held: rowsBy('name', asker, view.held),
+    stopped: rowsBy('name', asker, view.stopped),
+    unowned: readable(asker, view.unowned),
+    pending: parked.length,
+    parked,
+    sources: sources.map((one) => ({ ...one, held: readable(asker, one.held), drift: readable(asker, one.drift) })),
+  }
+}
+
+export const instances = (view: Wire.InstancesResponse, asker: Asker): Wire.InstancesResponse => ({
+  instances: (view.instances ?? []).filter(({ identity }) =>
+    asker.may('read', `${identity?.cluster}/${identity?.role}`),
+  ),
+})
+
+const changeSet = (set: Wire.ChangeSetView, asker: Asker): Wire.ChangeSetView => ({
+  ...set,
+  names: readable(asker, set.names),
+  removed: readable(asker, set.removed),
+  deltas: rowsBy('name', asker, set.deltas),
+})
+
+export const changeSets = ({ sets = [] }: Wire.ChangeSetsResponse, asker: Asker): Wire.ChangeSetsResponse => ({
+  sets: sets.map((set) => changeSet(set, asker)).filter(({ names, removed }) => names?.length || removed?.length),
+})
+
+export const pending = ({ sets = [] }: Wire.PendingResponse, asker: Asker): Wire.PendingResponse => ({
+  sets: sets.flatMap((set) => {
+    const names = readable(asker, set.names)
+    if (names.length === set.changes) return [set]
+    const guards = (set.guards ?? []).map(({ kind = '' }) => ({ kind, message: kind }))
+    return names.length > 0
+      ? [{ ...set, names, guards, deltas: rowsBy('name', asker, set.deltas), lacksSecrets: [] }]
+      : []
+  }),
+})
+
+export const commands = (view: Wire.CommandsResponse, asker: Asker): Wire.CommandsResponse => ({
+  served: rowsBy('role', asker, view.served),
+  commands: (view.commands ?? []).filter(({ id = '', target = '' }) => {
+    const paths = readRecord(asker.store, DEFAULT_NAMESPACE, 'command', id)?.record.targets.map(({ path }) => path)
+    return (paths?.length ? paths : [target]).every((path) => asker.may('read', path))
+  }),
+})
+
+/** A reference to a hidden config keeps its value, which the config that refers to it has anyway, and loses its origin. */
+export const explanation = (one: Wire.Explanation, asker: Asker): Wire.Explanation =>
+  asker.may('read', one.name ?? '')
+    ? { ...one, refs: (one.refs ?? []).map((ref) => ({ ...ref, from: explanation(ref.from ?? {}, asker) })) }
+    : { ...one, layers: [], refs: [] }

@@ -1,0 +1,12 @@
+// Original file: proto/keeper/v1/access.proto
+
+
+export interface RevokeTokenRequest {
+  'name'?: (string);
+  'author'?: (string);
+}
+
+export interface RevokeTokenRequest__Output {
+  'name': (string);
+  'author': (string);
+}
