@@ -4,6 +4,7 @@ import { limits } from '../../base/limits.js'
 import { versionOf } from '../../store/commands/cluster-version.js'
 import { type EncodedCommands, encodeCommand, encodeForBatch, inBatch } from '../../store/commands/command-codec.js'
 import { recordPath } from '../../store/records/records.js'
+import { growsTree } from '../../store/tree/actions.js'
 import type { Command, CommandBody, CommandResult, Operation, StoreReader } from '../../store/types.js'
 import type { EntryPlace } from '../../transport/types.js'
 import { commandsBytesMax, type ProposalQueue } from './proposal-queue.js'
@@ -136,6 +137,7 @@ function abortable(
  * their number, and mostly written over.
  */
 export function countsForQuota(body: CommandBody): boolean {
+  if (body.kind === 'tree') return growsTree(body.action)
   if (body.kind !== 'txn') return growing.includes(body.kind)
   const operations = [...body.txn.success, ...body.txn.failure].flatMap(growingOperations)
   return body.keyspace === 'system' ? !operations.every(isVital) : operations.length > 0
