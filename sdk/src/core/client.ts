@@ -291,6 +291,7 @@ export class Client {
     this.#fencedOut = true
     this.control.away()
     this.control.sessionEnded('another process has the name of this one')
+    this.control.close(error)
     this.control.lifecycle.fenced()
     this.configs.away()
     this.configs.failWaiting(error)
