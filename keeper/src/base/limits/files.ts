@@ -18,7 +18,7 @@ export const fileLimits = {
   /** Above this number of changed files, all files of a directory are grouped into configs again. */
   groupsChangedMax: 2_000,
   compileDeadlineMs: 10_000, // CPU time to compile one file
-  compileDeadlineMsPerMegabyte: 4_000, // more time for each megabyte of the file
+  compileMegabyteMs: 4_000, // more time for each megabyte of the file
   compileHeapMegabytes: 1_024, // memory of the compiler
   /** Threads share files and values of this size or more; smaller ones are copied. */
   largeValueBytesMin: 256 * 1024,
@@ -28,9 +28,16 @@ export const fileLimits = {
   compileRestMs: 5_000,
   settleOneMs: 30,
   settleManyMs: 300,
+  settleCutMs: 1_500, // wait for the rest of a watched file that is empty, gone, or ends in the middle of a line
+  settleShortMs: 500, // the same for a file that is new or has fewer lines
+  settleUnfinishedMsMax: 30_000, // longest wait for a file that goes on growing
   // programs without the SDK
   childKillAfterMs: 10_000,
   childSettleMs: 500,
+  /** A signal waits so long before it is passed on, in case its sender also sends it to the program. */
+  childSignalWaitMs: 30,
+  /** A signal that the others of the group got longer ago is another one. */
+  childSignalAgeMs: 1_000,
   childLastWordMs: 500,
   // imports
   importPlainMax: 200_000, // plain values of one folder that an import writes

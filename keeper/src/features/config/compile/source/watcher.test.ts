@@ -84,13 +84,13 @@ test('editors that save by rename are heard, every time', async () => {
 })
 
 test('a file that is half written is not given before the rest is there', async () => {
-  write('push/room.yaml', 'a: 1')
-  const seen = start({ settleOneMs: 500 })
-  await seen.shows({ 'push/room.yaml': 'a: 1' })
+  write('push/room.yaml', 'a: 1\n')
+  const seen = start()
+  await seen.shows({ 'push/room.yaml': 'a: 1\n' })
   const file = await open(join(dir, 'push/room.yaml'), 'w')
-  for (const part of ['a: 2\n', 'b: 3\n', 'c: 4\n']) {
+  for (const part of ['a: 2', '\nb: 3', '\nc: 4\n']) {
     await file.write(part)
-    await file.sync()
+    await delay(systemClock, 100)
   }
   await file.close()
   await seen.shows({ 'push/room.yaml': 'a: 2\nb: 3\nc: 4\n' })

@@ -8,6 +8,7 @@ import { FolderWatch } from './folder-watch.js'
 import { isGitBusy } from './git.js'
 import { nameOf, whyIgnored } from './naming.js'
 import { identityOf, type Reading, TreeReader } from './read-tree.js'
+import { UnfinishedFiles } from './unfinished.js'
 
 export interface WatchOptions {
   /** The first tree, and then every tree that differs from the one before. */
@@ -71,6 +72,7 @@ class TreeWatcher implements TreeWatch {
   readonly #clock: Clock
   readonly #reader: TreeReader
   readonly #folders: FolderWatch
+  readonly #unfinished = new UnfinishedFiles()
   /** Identity of the directory that is followed. */
   #watched = ''
   #isToldUnwatched = false
@@ -170,7 +172,7 @@ class TreeWatcher implements TreeWatch {
     await this.#look()
   }
 
-  /** Reads what changed and gives the tree, unless more is happening already. */
+  /** Reads what changed and gives the tree, unless more is happening already or a file looks half written. */
   async #look(): Promise<void> {
     const [changes, flushes] = [this.#changes, this.#flushes]
     this.#changes = undefined
@@ -183,6 +185,13 @@ class TreeWatcher implements TreeWatch {
         this.#changes = all
         this.#flushes.push(...flushes)
         return this.#settle(all)
+      }
+      const now = this.#clock.monotonic()
+      const waitMs = this.#last ? this.#unfinished.waitMs(this.#last.tree, reading.tree, now) : 0
+      if (waitMs > 0) {
+        this.#changes = { paths: (all ?? changes)?.paths ?? new Set(['']), since: now, joinedAt: now }
+        this.#flushes.push(...flushes)
+        return this.#settleIn(waitMs)
       }
       this.#give(reading)
     }
@@ -220,8 +229,10 @@ class TreeWatcher implements TreeWatch {
     const name = path.slice(path.lastIndexOf('/') + 1)
     if (this.#isClosed || isUnwatched(path)) return
     if (path.split('/').some((part) => part.startsWith('..'))) this.#touch('')
-    else if (nameOf(path).kind !== 'ignored') this.#touch(path)
-    else if (event === 'rename') void this.#onOther(path, name)
+    else if (nameOf(path).kind !== 'ignored') {
+      this.#unfinished.note(event, path)
+      this.#touch(path)
+    } else if (event === 'rename') void this.#onOther(path, name)
   }
 
   /** A folder that came or went changes the tree; a temporary file does not. */

@@ -70,7 +70,7 @@ test('a large file gets more time than the deadline of a small one', async () =>
     monotonic: () => (systemClock.monotonic() * 4) as MonotonicMs,
     setTimer: (ms, fire) => systemClock.setTimer(ms / 4, fire),
   }
-  const compiler = worker({ deadlineMs: 4_000, clock })
+  const compiler = worker({ deadlineMs: 4_000, clock, cpuMs: clock.monotonic })
   const files = endless.files.map(({ path, bytes }) =>
     path === 'push/room.yaml'
       ? { path, bytes: Buffer.concat([bytes, Buffer.from(`\n# ${'x'.repeat(1024 ** 2)}\n`)]) }
@@ -78,9 +78,14 @@ test('a large file gets more time than the deadline of a small one', async () =>
   )
   const began = clock.monotonic()
   const { diagnostics } = await compiler.compile({ files, problems: [] })
-  const deadlineMs = 4_000 + limits.compileDeadlineMsPerMegabyte
+  const deadlineMs = 4_000 + limits.compileMegabyteMs
   expect(clock.monotonic() - began).toBeGreaterThan(deadlineMs)
   expect(diagnostics[0]?.message).toContain(`more than ${deadlineMs} ms`)
+})
+
+test('time without a CPU does not count', async () => {
+  const slow = tree({ 'push/list.yaml': '- {a: 1}\n'.repeat(500) })
+  expect(await worker({ deadlineMs: 1, cpuMs: () => 0 }).compile(slow)).toMatchObject({ ok: true })
 })
 
 test('what takes too much memory ends, is named, and the next compile works', async () => {
@@ -88,6 +93,7 @@ test('what takes too much memory ends, is named, and the next compile works', as
   const rows = Array.from({ length: 200_000 }, (_, at) => `- {id: ${at}, name: row ${at}}`).join('\n')
   const output = await compiler.compile(tree({ 'push/big.yaml': rows, 'push/common.yaml': 'a: 1' }))
   expect(output).toMatchObject({ ok: false, code: 'E_TOO_LARGE', diagnostics: [{ file: 'push/big.yaml' }] })
+  expect(output.diagnostics[0]?.message).toContain('write it as JSON')
   expect(await compiler.compile(good)).toMatchObject({ ok: true })
 })
 

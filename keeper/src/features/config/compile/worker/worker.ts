@@ -1,6 +1,7 @@
 import { type CancelTimer, type Clock, systemClock } from '../../../../base/clock.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { limits } from '../../../../base/limits.js'
+import { formatOf } from '../formats/parse.js'
 import { tooLargeRule } from '../source/read-tree.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
 import { CompileThread, ThreadEnd } from './thread.js'
@@ -13,6 +14,8 @@ export interface CompileWorkerOptions {
   /** Default limits.compileHeapMegabytes. */
   readonly heapMegabytes?: number
   readonly clock?: Clock
+  /** Milliseconds of CPU that this process has used. */
+  readonly cpuMs?: () => number
 }
 
 interface Job {
@@ -40,6 +43,7 @@ export class CompileWorker {
       deadlineMs: limits.compileDeadlineMs,
       heapMegabytes: limits.compileHeapMegabytes,
       clock: systemClock,
+      cpuMs: processCpuMs,
       ...options,
     }
   }
@@ -102,18 +106,24 @@ export class CompileWorker {
     }
   }
 
-  /** Ends a thread that takes too long for one file. A large directory has no deadline. */
+  /**
+   * Ends a thread that takes too long for one file. A large directory has no deadline. Time counts only while this process
+   * has a CPU, so that a busy machine refuses no file.
+   */
   #watch(thread: CompileThread): CancelTimer {
-    const { clock, deadlineMs } = this.#options
+    const { clock, cpuMs, deadlineMs } = this.#options
     let steps = thread.steps
-    let since = clock.monotonic()
+    let last = { wall: clock.monotonic(), cpu: cpuMs() }
+    let spentMs = 0
     let cancel: CancelTimer = () => {}
     const look = () => {
-      const now = clock.monotonic()
+      const now = { wall: clock.monotonic(), cpu: cpuMs() }
+      spentMs += Math.min(now.wall - last.wall, now.cpu - last.cpu)
+      last = now
       if (thread.steps !== steps) {
         steps = thread.steps
-        since = now
-      } else if (now - since >= this.#deadlineOf(thread.file)) return void thread.end('deadline')
+        spentMs = 0
+      } else if (spentMs >= this.#deadlineOf(thread.file)) return void thread.end('deadline')
       cancel = clock.setTimer(Math.min(deadlineMs, looksEveryMs), look)
     }
     look()
@@ -122,15 +132,14 @@ export class CompileWorker {
 
   #deadlineOf(file: SourceFile | undefined): number {
     const megabytes = Math.floor((file?.bytes.length ?? 0) / 1024 ** 2)
-    return this.#options.deadlineMs + megabytes * limits.compileDeadlineMsPerMegabyte
+    return this.#options.deadlineMs + megabytes * limits.compileMegabyteMs
   }
 
   #outputOf({ why, path, tree }: ThreadEnd): CompileOutput {
     const isTimeout = why === 'deadline'
-    const limit = isTimeout
-      ? `${this.#deadlineOf(tree.files.find((file) => file.path === path))} ms`
-      : `${this.#options.heapMegabytes} MB of memory`
-    const message = `compiling ${isTimeout ? 'it ' : ''}takes more than ${limit}${isTimeout ? ': is there a catastrophic pattern in its schema?' : ''}`
+    const file = tree.files.find((one) => one.path === path)
+    const limit = isTimeout ? `${this.#deadlineOf(file)} ms` : `${this.#options.heapMegabytes} MB of memory`
+    const message = `compiling it takes more than ${limit}: ${wayOut(file, tree, isTimeout)}`
     const error: Diagnostic = {
       severity: 'error',
       rule: isTimeout ? 'limit/compile-time' : 'limit/compile-memory',
@@ -143,6 +152,21 @@ export class CompileWorker {
 }
 
 const looksEveryMs = 100
+
+function processCpuMs(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1_000
+}
+
+function wayOut(file: SourceFile | undefined, { files }: SourceTree, isTimeout: boolean): string {
+  const { path = '', bytes = [] } = file ?? {}
+  if (formatOf(path) === 'yaml' && bytes.length >= limits.compileHeavyBytes)
+    return 'write it as JSON, which takes far less time and memory than YAML'
+  const schemaPath = path.replace(/\.[^.]+$/, '.schema.json')
+  if (isTimeout && files.some((one) => one.path === schemaPath && Buffer.from(one.bytes).includes('"pattern')))
+    return 'is there a catastrophic pattern in its schema?'
+  return 'split it into several configs, or give it fewer overlays'
+}
 
 /** A directory that is too large is read in part only, and each reference to the rest would be an error. */
 const isTooLarge = ({ problems }: SourceTree): boolean => problems.some(({ rule }) => rule === tooLargeRule)
