@@ -1,3 +1,5 @@
+import { createReadStream } from 'node:fs'
+import { addAbortSignal } from 'node:stream'
 import {
   type KeyValue__Output,
   type KvTxnResponse__Output,
@@ -8,6 +10,7 @@ import {
 } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { withContext } from '../client/context.js'
 import { following } from '../client/repeating.js'
 import type { Output } from '../output/output.js'
@@ -37,16 +40,52 @@ function putCommand(): Command {
   return new Command('put')
     .description('set a key')
     .argument('<key>')
-    .argument('<value>')
-    .action(
-      withContext<object, [string, string]>(async ({ client, output }, [key, value]) => {
-        const txn = { success: [{ put: { key: Buffer.from(key), value: Buffer.from(value) } }] }
-        const { revision } = await client.call<KvTxnResponse__Output>('kv', 'Txn', { txn })
-        if (output.json) output.value({ key, revision: Number(revision) })
-        else output.line(`r${revision}`)
-        return 0
-      }),
+    .argument('[value]', 'the value; - for what is piped in')
+    .option('--from-file <file>', 'take the bytes of a file as the value; - for standard input')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper kv put job/leader node-3\n  keeper kv put job/list --from-file list.json\n  sort hosts | keeper kv put job/hosts -',
     )
+    .action(
+      withContext<{ fromFile?: string }, [string, string | undefined]>(
+        async ({ client, output, signal }, [key, given], { fromFile }) => {
+          const value = await valueToPut(given, fromFile, signal)
+          const txn = { success: [{ put: { key: Buffer.from(key), value } }] }
+          const { revision } = await client.call<KvTxnResponse__Output>('kv', 'Txn', { txn })
+          if (output.json) output.value({ key, revision: Number(revision) })
+          else output.line(`r${revision}`)
+          return 0
+        },
+      ),
+    )
+}
+
+async function valueToPut(given: string | undefined, file: string | undefined, signal: AbortSignal): Promise<Buffer> {
+  if (given === undefined && file !== undefined) return readValue(file, signal)
+  if (given === undefined || file !== undefined)
+    throw new KeeperError('E_INVALID_ARGUMENT', 'give either a value or --from-file')
+  // With nothing piped in, a dash is a value like any other.
+  const piped = given === '-' && !process.stdin.isTTY ? await readValue('-', signal) : undefined
+  return piped?.length ? piped : Buffer.from(given)
+}
+
+async function readValue(file: string, signal: AbortSignal): Promise<Buffer> {
+  const chunks: Buffer[] = []
+  let bytes = 0
+  try {
+    for await (const chunk of addAbortSignal(signal, file === '-' ? process.stdin : createReadStream(file))) {
+      chunks.push(chunk)
+      bytes += chunk.length
+      if (bytes > limits.valueBytesMax) break
+    }
+  } catch (cause) {
+    throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${file}: ${(cause as Error).message}`, {}, { cause })
+  }
+  if (bytes <= limits.valueBytesMax) return Buffer.concat(chunks)
+  throw new KeeperError(
+    'E_TOO_LARGE',
+    `a value has at most ${limits.valueBytesMax} bytes: split it over several keys, or publish it as a config`,
+  )
 }
 
 function getCommand(): Command {
