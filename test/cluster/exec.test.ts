@@ -1,7 +1,9 @@
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { dirname, join } from 'node:path'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
 import { RunningCommand } from '../harness/running-command.js'
@@ -85,6 +87,46 @@ test('a command that ignores SIGTERM is killed after a while', async () => {
   expect(await child.ended()).toBe(128 + 9)
   expect(child.stdout).toContain('no')
   expect(child.stderr).toContain('did not end within 100 ms of SIGTERM')
+})
+
+const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
+const PATH = `${dirname(process.execPath)}:${process.env.PATH}`
+
+test.runIf(process.platform === 'linux')('a command gets exactly the environment that keeper exec got', () => {
+  const given = { ...env, PATH, 'server.port': '80', TEXT: 'a=\né', EMPTY: '', MALLOC_ARENA_MAX: '4' }
+  const args = [...render('room-5', 'push/room', 'five.json'), ...script('console.log(JSON.stringify(process.env))')]
+  expect(JSON.parse(execFileSync(bin, args, { env: given, encoding: 'utf8' }))).toEqual(given)
+})
+
+test('each signal reaches a command once, whether it is sent to keeper exec or to its group', async () => {
+  const signals = ['SIGUSR1', 'SIGWINCH', 'SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM']
+  const code = `for (const name of ${JSON.stringify([...signals, 'SIGUSR2'])}) process.on(name, () => console.log(name))
+    console.log('up'); process.stdin.resume()`
+  const args = [...render('room-6', 'push/room', 'six.json'), ...script(code)]
+  const child = spawn(bin, args, { env: { ...env, PATH }, detached: true })
+  onTestFinished(() => void child.stdin.end())
+  let printed = ''
+  child.stdout.on('data', (chunk) => {
+    printed += chunk
+  })
+  let wanted = ''
+  const prints = (line: string) => {
+    wanted += `${line}\n`
+    return expect.poll(() => printed, { timeout: 20_000, interval: 10 }).toBe(wanted)
+  }
+  await prints('up')
+  const pid = child.pid as number
+  for (const signal of signals)
+    for (const [to, name] of [
+      [-pid, signal],
+      [pid, 'SIGUSR2'],
+      [pid, signal],
+    ] as const) {
+      process.kill(to, name)
+      await prints(name)
+    }
+  child.stdin.end()
+  expect(await once(child, 'close')).toEqual([0, null])
 })
 
 test.each([

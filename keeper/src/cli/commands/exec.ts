@@ -53,7 +53,7 @@ export function execCommand(): Command {
     .option('--timeout <duration>', 'how long to wait for the configs before giving up', '30s')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper exec --as cluster=push,role=gate --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are there. Its exit code is the exit code, 128 + n after signal n; SIGTERM is handed on.\nWith every keeper down it starts from the last good values. The instance is the machine’s name if nothing else says it, with a number where several run there.\nOthers find it while the command runs. `keeper stop` ends the command, and `keeper exec` with it.',
+      '\nExamples:\n  keeper exec --as cluster=push,role=gate --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are there. Its exit code is the exit code, 128 + n after signal n; signals reach it once.\nWith every keeper down it starts from the last good values. The instance is the machine’s name if nothing else says it, with a number where several run there.\nOthers find it while the command runs. `keeper stop` ends the command, and `keeper exec` with it.',
     )
     .action(
       withContext<Options, [string[]]>((context, [command], options) => exec(context, command, options), {
@@ -63,6 +63,8 @@ export function execCommand(): Command {
 }
 
 async function exec({ output, signal }: Context, command: readonly string[], options: Options): Promise<number> {
+  // Without a listener SIGUSR1 opens Node's debugger.
+  process.on('SIGUSR1', () => {})
   const targets = parseTargets(options.render)
   const tell = (line: string) => output.error(`keeper: ${line}`)
   const secret = new Map<string, () => boolean>()

@@ -1,22 +1,19 @@
 import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { constants } from 'node:os'
 import { KeeperError } from '../../base/errors.js'
-
-/** Signals that are forwarded to the child. */
-const forwarded = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR2'] as const
-/** Signals that ask the child to end. SIGKILL follows when it does not end in time. */
-const ending: ReadonlySet<NodeJS.Signals> = new Set(['SIGTERM', 'SIGINT', 'SIGQUIT'])
+import { SignalRelay, sharesGroup } from './signal-relay.js'
 
 export interface ChildOptions {
   readonly env?: NodeJS.ProcessEnv
-  /** Time between a signal that asks for an end, and SIGKILL. */
+  /** Time between SIGTERM and SIGKILL. */
   readonly killAfterMs: number
   /** Prints one line at the terminal. */
   tell(line: string): void
 }
 
 /**
- * A child process that inherits the standard streams, receives the signals, and decides the exit code. No shell reads its
+ * A child process that inherits the standard streams, receives each signal once, and decides the exit code. No shell reads its
  * arguments.
  */
 export class Child {
@@ -27,30 +24,36 @@ export class Child {
   #escalation: NodeJS.Timeout | undefined
   #code: number | undefined
 
-  private constructor(child: ChildProcess, options: ChildOptions) {
+  private constructor(child: ChildProcess, relay: SignalRelay, options: ChildOptions) {
     this.#process = child
     this.#options = options
     this.ended = new Promise((resolve) => {
       child.once('exit', (code, signal) => {
         this.#code = code ?? 128 + (signal ? constants.signals[signal] : 0)
-        this.#release()
+        clearTimeout(this.#escalation)
+        relay.close()
         resolve(this.#code)
       })
     })
-    for (const signal of forwarded) process.on(signal, this.#onSignal)
+    relay.listen((signal, toAll) => {
+      if (!toAll || !sharesGroup(this.pid)) this.signal(signal)
+      // A program may go on after any other signal: Java prints its threads at SIGQUIT.
+      if (signal === 'SIGTERM') this.#escalateAfter(signal)
+    })
   }
 
   /** Resolves when it runs. Rejects E_CHILD when it cannot be started. */
-  static start([command = '', ...args]: readonly string[], options: ChildOptions): Promise<Child> {
-    const child = spawn(command, args, { stdio: 'inherit', env: options.env ?? process.env })
-    return new Promise((resolve, reject) => {
-      child.once('spawn', () => {
-        child.removeAllListeners('error')
-        child.on('error', (error) => options.tell(`${command}: ${error.message}`))
-        resolve(new Child(child, options))
-      })
-      child.once('error', (cause: NodeJS.ErrnoException) => reject(unstartable(command, cause)))
-    })
+  static async start([command = '', ...args]: readonly string[], options: ChildOptions): Promise<Child> {
+    const relay = await SignalRelay.open()
+    try {
+      const child = spawn(command, args, { stdio: 'inherit', env: options.env ?? process.env })
+      await once(child, 'spawn')
+      child.on('error', (error) => options.tell(`${command}: ${error.message}`))
+      return new Child(child, relay, options)
+    } catch (cause) {
+      relay.close()
+      throw unstartable(command, cause as NodeJS.ErrnoException)
+    }
   }
 
   get pid(): number {
@@ -69,32 +72,18 @@ export class Child {
 
   /** Sends the signal, then SIGKILL when the child does not end in time. */
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<number> {
-    this.#forward(signal)
+    this.signal(signal)
+    this.#escalateAfter(signal)
     return this.ended
   }
 
-  readonly #onSignal = (signal: NodeJS.Signals): void => {
-    // Ctrl-C at a terminal goes to the whole group: the child has it already.
-    if (signal === 'SIGINT' && process.stdin.isTTY) this.#escalateAfter(signal)
-    else this.#forward(signal)
-  }
-
-  #forward(signal: NodeJS.Signals): void {
-    this.signal(signal)
-    if (ending.has(signal)) this.#escalateAfter(signal)
-  }
-
   #escalateAfter(signal: NodeJS.Signals): void {
+    if (this.#code !== undefined) return
     const { killAfterMs, tell } = this.#options
     this.#escalation ??= setTimeout(() => {
       tell(`the command did not end within ${killAfterMs} ms of ${signal}: killing it`)
       this.signal('SIGKILL')
     }, killAfterMs)
-  }
-
-  #release(): void {
-    clearTimeout(this.#escalation)
-    for (const signal of forwarded) process.off(signal, this.#onSignal)
   }
 }
 

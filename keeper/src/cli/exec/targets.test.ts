@@ -1,4 +1,17 @@
-import { chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import {
+  chmod,
+  chown,
+  lchown,
+  link,
+  mkdtemp,
+  readdir,
+  readFile,
+  readlink,
+  rm,
+  stat,
+  symlink,
+  writeFile,
+} from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -28,12 +41,14 @@ test('one file cannot show two configs', () => {
 })
 
 test.each([
-  ['/nowhere/at/all/room.json', 'its folder does not exist'],
-  ['/sys/room.json', 'no permission to write in its folder'],
-  ['/etc/hostname/room.json', 'its folder is a file'],
-  ['/tmp', 'it is a folder'],
+  ['no/room.json', 'its folder does not exist'],
+  ['file/room.json', 'its folder is a file'],
+  ['.', 'it is a folder'],
+  ['circle', 'its links lead in a circle'],
 ])('%s is refused before anything starts: %s', async (file, why) => {
-  await expect(checkTargets(parseTargets([`a=${file}`]))).rejects.toMatchObject({
+  await writeFile(join(folder, 'file'), '')
+  await symlink('circle', join(folder, 'circle'))
+  await expect(checkTargets(parseTargets([`a=${folder}/${file}`]))).rejects.toMatchObject({
     code: 'E_RENDER_TARGET',
     message: expect.stringContaining(why),
   })
@@ -85,3 +100,27 @@ test('when one file cannot be written none is changed, and nothing is left besid
   await expect(writing).rejects.toMatchObject({ code: 'E_RENDER_TARGET' })
   expect([await readFile(one, 'utf8'), await readdir(folder)]).toEqual(['before', ['one']])
 })
+
+test('symbolic and hard links stay links, and their file gets the text', async () => {
+  const [real, soft, hard] = [join(folder, 'real'), join(folder, 'soft'), join(folder, 'hard')]
+  await symlink('real', soft)
+  await writeAll([{ file: soft, text: 'the first' }], 0o644)
+  await link(real, hard)
+  await writeAll([{ file: soft, text: 'second' }], 0o644)
+  expect([await readlink(soft), await readFile(hard, 'utf8')]).toEqual(['real', 'second'])
+  expect(await readdir(folder)).toHaveLength(3)
+})
+
+test.runIf(process.geteuid?.() === 0)(
+  'root keeps the owner of a file, and follows no link of a third user',
+  async () => {
+    const [file, soft] = [join(folder, 'real'), join(folder, 'soft')]
+    await writeFile(file, 'before')
+    await chown(file, 1234, 2345)
+    await writeAll([{ file, text: 'after' }], 0o644)
+    expect(await stat(file)).toMatchObject({ uid: 1234, gid: 2345, size: 5 })
+    await symlink('real', soft)
+    await lchown(soft, 999, 999)
+    await expect(writeAll([{ file: soft, text: '' }], 0o644)).rejects.toThrow('who does not own')
+  },
+)

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import { open, rename, rm, stat, unlink } from 'node:fs/promises'
+import { constants, type Stats } from 'node:fs'
+import { type FileHandle, lstat, open, readlink, realpath, rename, rm, stat, unlink } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
 import { printFormatOf, printValue } from '../../features/config/compile/formats/print.js'
@@ -35,9 +36,8 @@ function parseTarget(text: string): Target {
 /** Tries a write in each target folder, before the command starts. Throws E_RENDER_TARGET. */
 export async function checkTargets(targets: readonly Target[]): Promise<void> {
   for (const { file } of targets) {
-    if (await isDirectory(file)) throw unfit(file, 'it is a folder')
-    const probe = temporaryBeside(file)
     try {
+      const probe = temporaryBeside((await behindLinks(file)).path)
       await (await open(probe, 'wx', 0o600)).close()
       await unlink(probe)
     } catch (cause) {
@@ -61,57 +61,109 @@ export interface Rendering {
   readonly isSecret?: boolean
 }
 
+/** A text that is on the disk, beside the file that it is for. */
+interface Prepared {
+  readonly path: string
+  readonly temporary: string
+  readonly text: string
+  readonly mode: number
+  /** A rename would change the file's owner, or part it from its hard links. */
+  readonly inPlace: boolean
+}
+
 /**
- * Replaces each file atomically: a reader sees the old text or the new text. All files are written before the first is
- * renamed, so that a full disk changes none. `mode` applies to new files; existing files keep their mode. By default only
- * the owner can read a file with secrets, and no mode lets every user read it.
+ * Replaces each file by rename, so that a reader sees the old text or the new text. All files are written before the first
+ * is renamed, so that a full disk changes none. `mode` applies to new files; existing files keep mode, owner and links. By
+ * default only the owner can read a file with secrets, and no mode lets every user read it.
  */
 export async function writeAll(renderings: readonly Rendering[], mode: number): Promise<void> {
-  const written: { readonly temporary: string; readonly file: string }[] = []
+  const failed = (file: string) => (cause: unknown) => Promise.reject(unfit(file, reasonOf(cause), cause))
+  const prepared: Prepared[] = []
   try {
-    for (const rendering of renderings)
-      written.push({ file: rendering.file, temporary: await writeBeside(rendering, mode) })
-    for (const { temporary, file } of written) await rename(temporary, file)
-  } catch (cause) {
-    await Promise.all(written.map(({ temporary }) => rm(temporary, { force: true })))
-    const path = (cause as NodeJS.ErrnoException).path ?? renderings[0]?.file ?? ''
-    throw unfit(path, reasonOf(cause), cause)
+    for (const rendering of renderings) prepared.push(await prepare(rendering, mode).catch(failed(rendering.file)))
+    for (const one of prepared) await replace(one).catch(failed(one.path))
+  } finally {
+    await Promise.all(prepared.map(({ temporary }) => rm(temporary, { force: true })))
   }
 }
 
 /** Default mode of a new file. */
 export const defaultMode = 0o644
 
-async function writeBeside({ file, text, isSecret = false }: Rendering, mode: number): Promise<string> {
-  const temporary = temporaryBeside(file)
-  const wanted = await stat(file).then(
-    (stats) => stats.mode & 0o777,
-    () => (isSecret && mode === defaultMode ? 0o600 : mode),
-  )
-  const kept = isSecret ? wanted & 0o770 : wanted
+async function prepare({ file, text, isSecret = false }: Rendering, newMode: number): Promise<Prepared> {
+  const { path, old } = await behindLinks(file)
+  const wanted = old ? old.mode & 0o7777 : isSecret && newMode === defaultMode ? 0o600 : newMode
+  const mode = isSecret ? wanted & 0o770 : wanted
+  const temporary = temporaryBeside(path)
   const handle = await open(temporary, 'wx', 0o600)
   try {
     await handle.writeFile(text)
+    const inPlace = old !== undefined && (!(await giveOwner(handle, old)) || old.nlink > 1)
     // The umask may take bits from what `open` is given.
-    await handle.chmod(kept)
+    await handle.chmod(mode)
     await handle.sync()
+    return { path, temporary, text, mode, inPlace }
   } catch (error) {
     await rm(temporary, { force: true })
     throw error
   } finally {
     await handle.close()
   }
-  return temporary
+}
+
+/** False when this user may not give a file away. Then the file gets the group alone, if that is allowed. */
+async function giveOwner(handle: FileHandle, { uid, gid }: Stats): Promise<boolean> {
+  try {
+    await handle.chown(uid, gid)
+    return true
+  } catch {
+    await handle.chown(-1, gid).catch(() => {})
+    return false
+  }
+}
+
+/** Each way falls back on the other: a file may be read-only, or be mounted into a container. */
+function replace(prepared: Prepared): Promise<void> {
+  const move = (): Promise<void> => rename(prepared.temporary, prepared.path)
+  if (prepared.inPlace) return overwrite(prepared).catch(move)
+  return move().catch((error) => (error.code === 'EBUSY' ? overwrite(prepared) : Promise.reject(error)))
+}
+
+async function overwrite({ path, text, mode }: Prepared): Promise<void> {
+  const handle = await open(path, constants.O_WRONLY | constants.O_NOFOLLOW)
+  try {
+    if (((await handle.stat()).mode & 0o7777) !== mode) await handle.chmod(mode)
+    await handle.writeFile(text)
+    await handle.truncate(Buffer.byteLength(text))
+    await handle.sync()
+  } finally {
+    await handle.close()
+  }
+}
+
+/** As many as Linux follows. */
+const linksMax = 40
+
+/** The file that `file` leads to, which need not exist. Rejects with the reason why it cannot be written. */
+async function behindLinks(
+  file: string,
+  links: readonly Stats[] = [],
+): Promise<{ path: string; old: Stats | undefined }> {
+  const folder = await realpath(dirname(file))
+  const path = join(folder, basename(file))
+  const old = await lstat(path).catch(() => undefined)
+  if (links.length > linksMax) throw new Error('its links lead in a circle')
+  if (old?.isSymbolicLink()) return behindLinks(resolve(folder, await readlink(path)), [...links, old])
+  if (old && !old.isFile()) throw new Error(old.isDirectory() ? 'it is a folder' : 'it is no regular file')
+  // Otherwise a service could point its link at any file, and root would overwrite that file.
+  const trusted = [0, process.geteuid?.(), (old ?? (await stat(folder))).uid]
+  if (links.some(({ uid }) => !trusted.includes(uid)))
+    throw new Error(`it is a link of a user who does not own ${path}: name that file itself`)
+  return { path, old }
 }
 
 const temporaryBeside = (file: string): string =>
   join(dirname(file), `.${basename(file).slice(0, 100)}.${randomBytes(6).toString('hex')}`)
-
-const isDirectory = (path: string): Promise<boolean> =>
-  stat(path).then(
-    (stats) => stats.isDirectory(),
-    () => false,
-  )
 
 const unfit = (file: string, why: string, cause?: unknown): KeeperError =>
   new KeeperError('E_RENDER_TARGET', `cannot write ${file}: ${why}`, { file }, { cause })

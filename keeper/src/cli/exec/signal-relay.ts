@@ -1,0 +1,102 @@
+import { spawn } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { createInterface } from 'node:readline'
+import { setImmediate, setTimeout } from 'node:timers/promises'
+import { limits } from '../../base/limits.js'
+
+/** Job control needs no relay, because it goes to the whole group. */
+const relayed = [
+  'SIGTERM',
+  'SIGINT',
+  'SIGHUP',
+  'SIGQUIT',
+  'SIGUSR1',
+  'SIGUSR2',
+  'SIGWINCH',
+  'SIGALRM',
+  'SIGABRT',
+] as const
+
+/** Prints each signal that it gets, and an empty line for each line that it reads. Ends with its input. */
+const witnessScript = `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
+while got=; read -r line && echo || [ "$got" ]; do :; done`
+
+/** `toAll`: the signal went to the whole process group or control group, not to this process alone. */
+export type OnSignal = (signal: NodeJS.Signals, toAll: boolean) => void
+
+/**
+ * Catches the signals of this process, and tells whether its children got them too. Node does not say whom a signal was
+ * sent to, so an idle shell in the same group is the witness. Without a shell every signal counts as for this process alone.
+ */
+export class SignalRelay {
+  readonly #witness = spawn('/bin/sh', ['-c', witnessScript], { stdio: ['pipe', 'pipe', 'ignore'], env: {} })
+  /** Signal → when the witness reported it. */
+  readonly #witnessed = new Map<string, number>()
+  readonly #pending = new Set<NodeJS.Signals>()
+  readonly #asked: (() => void)[] = []
+  #hasWitness = true
+  #onSignal: OnSignal = () => {}
+
+  private constructor() {
+    createInterface(this.#witness.stdout).on('line', (line) => {
+      if (line === '') this.#asked.shift()?.()
+      else this.#witnessed.set(line, performance.now())
+    })
+    const gone = (): void => {
+      this.#hasWitness = false
+      for (const resolve of this.#asked.splice(0)) resolve()
+    }
+    this.#witness.on('error', gone).on('close', gone)
+    this.#witness.stdin.on('error', gone)
+  }
+
+  /** Resolves when the witness listens. */
+  static async open(): Promise<SignalRelay> {
+    const relay = new SignalRelay()
+    await relay.#ask()
+    for (const signal of relayed) process.on(signal, relay.#caught)
+    return relay
+  }
+
+  listen(onSignal: OnSignal): void {
+    this.#onSignal = onSignal
+  }
+
+  close(): void {
+    for (const signal of relayed) process.off(signal, this.#caught)
+    this.#witness.stdin.end()
+  }
+
+  readonly #caught = async (signal: NodeJS.Signals): Promise<void> => {
+    if (this.#pending.has(signal)) return
+    this.#pending.add(signal)
+    const earliest = performance.now() - limits.childSignalAgeMs
+    // systemd signals the processes of a service one after the other.
+    await setTimeout(limits.childSignalWaitMs)
+    await this.#ask()
+    // Node handles signals after input, so a repeated signal that the witness reported may still come.
+    await setImmediate()
+    const toAll = (this.#witnessed.get(signal) ?? earliest) > earliest
+    this.#witnessed.delete(signal)
+    this.#pending.delete(signal)
+    this.#onSignal(signal, toAll)
+  }
+
+  /** Resolves when the witness has reported all signals that it got so far. */
+  async #ask(): Promise<void> {
+    if (!this.#hasWitness) return
+    this.#witness.stdin.write('\n')
+    await new Promise<void>((resolve) => this.#asked.push(resolve))
+  }
+}
+
+/** False for a process that made a group of its own, as `setsid` and `timeout` do. True where there is no /proc. */
+export const sharesGroup = (pid: number): boolean => groupOf(pid) === groupOf(process.pid)
+
+function groupOf(pid: number): string | undefined {
+  try {
+    return readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ')[2]
+  } catch {
+    return undefined
+  }
+}
