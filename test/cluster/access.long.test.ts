@@ -36,7 +36,12 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
   }
   // The text of each token here is its name.
   const cli = (token: string, ...args: string[]) =>
-    keeperCommand(args, { KEEPER_ENDPOINTS: keeper.ready.client, KEEPER_CACERT: authority.ca, KEEPER_TOKEN: token })
+    keeperCommand(args, {
+      KEEPER_ENDPOINTS: keeper.ready.client,
+      KEEPER_CACERT: authority.ca,
+      KEEPER_TOKEN: token,
+      KEEPER_AUTHOR: 'li',
+    })
   async function done(token: string, ...args: string[]) {
     const { code, stdout, stderr } = await cli(token, ...args)
     expect(code, `${args.join(' ')}: ${stdout}${stderr}`).toBe(0)
@@ -45,7 +50,7 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
   function applying(source: string, files: Record<string, string>) {
     rmSync(join(folder, source), { recursive: true, force: true })
     write(files, source)
-    return ['apply', join(folder, source), '--source', source, '--author', 'li']
+    return ['apply', join(folder, source), '--source', source]
   }
   function as(token: string | undefined, files = {}) {
     const client = new KeeperClient([keeper.ready.client], { token, tls: { ca: authority.ca, ...files } })
@@ -156,11 +161,11 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
     await expect(as('jobs').call('kv', 'LeaseRevoke', { id })).rejects.toMatchObject(denied)
   })
 
-  test.each(['status', 'events', 'ledger', 'instances', 'ps', 'history'])(
+  test.each(['status', 'events', 'ledger', 'instances', 'ps', 'history --changesets'])(
     'shows no hidden name in keeper %s',
     async (command) => {
-      expect(await done('admin', command, '--output', 'json')).toContain('hidden')
-      expect(await done('oncall', command, '--output', 'json')).not.toContain('hidden')
+      expect(await done('admin', ...command.split(' '), '--output', 'json')).toContain('hidden')
+      expect(await done('oncall', ...command.split(' '), '--output', 'json')).not.toContain('hidden')
     },
   )
 

@@ -19,7 +19,7 @@ export function ledger(view: Wire.LedgerView, asker: Asker): Wire.LedgerView {
   const rows = rowsBy('name', asker, view.rows)
   return {
     rows,
-    processes: rows.length,
+    processes: rows.filter(({ standing }) => standing !== 'fenced').length,
     current: rows.filter(({ current }) => current).length,
     rejected: rows.filter(({ state }) => state === 'ACK_STATE_REJECTED').length,
     failed: rows.filter(({ state }) => state === 'ACK_STATE_FAILED').length,

@@ -27,7 +27,7 @@ export const accessSchema: object = {
       },
       as: text('^[^/*]+/[^/*]+$', 'The role that `join` is for: push/room.'),
     },
-    if: { required: ['may'], properties: { may: { type: 'array', not: { contains: { const: 'join' } } } } },
+    if: { properties: { may: { type: 'array', items: { not: { const: 'join' } } } } },
     else: { required: ['as'] },
   },
 }
