@@ -11,6 +11,7 @@ import {
 import { shown, wrong } from '../arguments.js'
 import { hashOf } from '../core/values.js'
 import { KeeperClientError, messageOf } from '../errors.js'
+import type { DirectoryConfigs } from './directory.js'
 import { MemoryControl } from './memory-control.js'
 import { MemoryKv } from './memory-kv.js'
 import type { Peer, PeerHandler } from './memory-transport.js'
@@ -43,7 +44,9 @@ const SERVES_CONTROL = 1
 export class MemoryKeeper {
   readonly acks: TestAck[] = []
   readonly kv = new MemoryKv()
-  readonly control = new MemoryControl()
+  readonly control = new MemoryControl(this.kv)
+  /** Instance → what the config directory holds for it, as revision 1. Published values take precedence. */
+  readonly files = new Map<string, DirectoryConfigs>()
   readonly #configs = new Map<string, ConfigChange & { name: string; revision: number }>()
   readonly #refused = new Map<string, string>()
   readonly #attached = new Map<string, Attached>()
@@ -83,6 +86,7 @@ export class MemoryKeeper {
   dropAll(): void {
     for (const session of [...this.#attached.values()]) {
       this.#attached.delete(session.instance)
+      this.control.detach(session.instance, session.peer)
       session.peer.end()
     }
     this.#wake()
@@ -117,7 +121,7 @@ export class MemoryKeeper {
   }
 
   #hello(peer: Peer, hello: Hello__Output): Attached {
-    const { instance = '', incarnation = '' } = hello.identity ?? {}
+    const { instance = '', incarnation = '', cluster, role } = hello.identity ?? {}
     this.#fence(instance, incarnation)
     const resumed = this.#secrets.get(hello.sessionId)?.equals(hello.sessionSecret) ?? false
     const sessionId = resumed ? hello.sessionId : String(++this.#sessions)
@@ -126,7 +130,7 @@ export class MemoryKeeper {
     const told = { subscribed: new Set<string>(), sent: new Map<string, number>(), owes: new Set<string>() }
     const session: Attached = { peer, instance, incarnation, sessionId, ...told }
     this.#attached.set(instance, session)
-    this.control.attach(instance, peer)
+    this.control.attach(instance, `${cluster}/${role}`, peer)
     const { lacking, ...answer } = this.#subscribe(session, hello.subscriptions, hello.held)
     const times = { ttlMs: 15_000, heartbeatIntervalMs: 5_000, reconnectDelayMs: 100 }
     const place = { clusterId: 'test', memberName: 'test', storeEpoch: 1, revision: this.#revision }
@@ -171,8 +175,10 @@ export class MemoryKeeper {
     const refused: SubscribeFailure[] = []
     const [absent, current, lacking]: [string[], string[], ConfigChange[]] = [[], [], []]
     for (const name of names) {
-      const code = this.#refused.get(name)
-      const config = this.#configs.get(name)
+      const files = this.files.get(session.instance)
+      const inFile = files?.values.find(([one]) => one === name)
+      const code = this.#refused.get(name) ?? (files?.refused.includes(name) ? 'E_NOT_IN_AUDIENCE' : undefined)
+      const config = this.#configs.get(name) ?? (inFile && this.#change(name, inFile[1], 1))
       if (code) refused.push({ name, status: { code, message: `${name} is not for ${session.instance}` } })
       else session.subscribed.add(name)
       if (code) continue

@@ -1,6 +1,7 @@
 import {
   type Compare__Output,
   type KeyValue,
+  kvWatchResponse,
   type Operation__Output,
   type OperationResult,
   type RangeRequest__Output,
@@ -20,11 +21,19 @@ interface Row {
   readonly lease: string
 }
 
-/** Keys and values as a keeper serves them, without history: enough for the tests of a service. */
+interface Change {
+  readonly kv: Row
+  readonly prevKv: Row | null
+  readonly deleted: boolean
+}
+
+/** Keys and values as a keeper serves them, without reads of old revisions: enough for the tests of a service. */
 export class MemoryKv {
   #rows = new Map<string, Row>()
   #leases = new Map<string, number>()
   #answered = new Map<string, Reply>()
+  readonly #changes: Change[] = []
+  readonly #watchers = new Set<() => void>()
   #revision = 1
   #nextLease = 1n
 
@@ -34,8 +43,30 @@ export class MemoryKv {
       const id = `${sessionId}/${request.sequence}`
       const reply = this.#answered.get(id) ?? this.#answerOnce(request)
       this.#answered.set(id, reply)
+      for (const tell of this.#watchers) tell()
       return reply
     })
+  }
+
+  /** Serves the call `kv.watch`. Returns how to stop it. */
+  watch(body: Readonly<Record<string, unknown>>, send: (part: Uint8Array) => void): () => void {
+    const within = inRange(Buffer.from(String(body.key), 'base64'), Buffer.from(String(body.rangeEnd), 'base64'))
+    const from = Number(body.startRevision) || this.#revision + 1
+    let told = 0
+    const tell = () => {
+      const news = this.#changes.slice(told).filter(({ kv }) => kv.modRevision >= from && within(kv))
+      told = this.#changes.length
+      const events = body.prevKv ? news : news.map((change) => ({ ...change, prevKv: null }))
+      send(kvWatchResponse.encode({ events, revision: Math.max(this.#revision, from - 1) }))
+    }
+    tell()
+    this.#watchers.add(tell)
+    return () => this.#watchers.delete(tell)
+  }
+
+  #delete(row: Row): void {
+    this.#rows.delete(row.key.toString('latin1'))
+    this.#changes.push({ kv: { ...row, modRevision: this.#revision }, prevKv: row, deleted: true })
   }
 
   #answerOnce(request: Request__Output): Reply {
@@ -59,7 +90,7 @@ export class MemoryKv {
     }
     if (leaseRevoke && this.#leases.delete(leaseRevoke.id)) {
       this.#revision++
-      this.#rows = new Map([...this.#rows].filter(([, row]) => row.lease !== leaseRevoke.id))
+      for (const row of this.#rows.values()) if (row.lease === leaseRevoke.id) this.#delete(row)
       return { leaseRevoke: {} }
     }
     if (leaseRevoke) return { error: { code: 'E_LEASE_NOT_FOUND', message: `no lease ${leaseRevoke.id}` } }
@@ -77,7 +108,7 @@ export class MemoryKv {
     if (put) return { put: { prevKv: this.#put(put.key, put.value, put.lease, put.prevKv) } }
     if (!remove) return { range: range ? this.#range(range) : {} }
     const gone = this.#select(remove.key, remove.rangeEnd)
-    for (const row of gone) this.#rows.delete(row.key.toString('latin1'))
+    for (const row of gone) this.#delete(row)
     return { delete: { deleted: gone.length, prevKvs: remove.prevKv ? gone : [] } }
   }
 
@@ -85,14 +116,9 @@ export class MemoryKv {
     const before = this.#rows.get(key.toString('latin1'))
     const createRevision = before?.createRevision ?? this.#revision
     const version = (before?.version ?? 0) + 1
-    this.#rows.set(key.toString('latin1'), {
-      key,
-      value,
-      lease,
-      createRevision,
-      version,
-      modRevision: this.#revision,
-    })
+    const kv = { key, value, lease, createRevision, version, modRevision: this.#revision }
+    this.#rows.set(key.toString('latin1'), kv)
+    this.#changes.push({ kv, prevKv: before ?? null, deleted: false })
     return wantPrevious ? (before ?? null) : null
   }
 
@@ -104,10 +130,7 @@ export class MemoryKv {
   }
 
   #select(key: Buffer, end: Buffer): Row[] {
-    const toTheEnd = end.length === 1 && end[0] === 0
-    const within = (row: Row) =>
-      end.length === 0 ? row.key.equals(key) : row.key.compare(key) >= 0 && (toTheEnd || row.key.compare(end) < 0)
-    return [...this.#rows.values()].filter(within).sort((a, b) => a.key.compare(b.key))
+    return [...this.#rows.values()].filter(inRange(key, end)).sort((a, b) => a.key.compare(b.key))
   }
 
   #holds(compare: Compare__Output): boolean {
@@ -117,6 +140,12 @@ export class MemoryKv {
     if (compare.comparison === 'NOT_EQUAL') return order !== 0
     return compare.comparison === 'GREATER' ? order > 0 : order < 0
   }
+}
+
+function inRange(key: Buffer, end: Buffer): (row: Row) => boolean {
+  const toTheEnd = end.length === 1 && end[0] === 0
+  return (row) =>
+    end.length === 0 ? row.key.equals(key) : row.key.compare(key) >= 0 && (toTheEnd || row.key.compare(end) < 0)
 }
 
 /** Below zero, zero or above: the row's side against the asked one. A missing row has only zeros. */

@@ -1,4 +1,7 @@
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { createTestKeeper } from './index.js'
 
 let keepers
@@ -67,4 +70,72 @@ test('peers, answers and locks are those of the test', async () => {
   const next = (await keepers.join()).lock('job')
   await lock.release()
   expect((await next).epoch).toBeGreaterThan(lock.epoch)
+})
+
+test('play and fire wait for the handler of one process, and reject when it throws or is missing', async () => {
+  const seen = []
+  for (const keeper of [await keepers.join(), await keepers.join()]) {
+    keeper.onEvent({ kind: 'instance.lost', role: 'push/room' }, async ({ labels }) => {
+      await keeper.kv.put('a', 'b')
+      seen.push(labels.zone.toUpperCase())
+    })
+    keeper.onSchedule('30 4 * * *', { timeZone: 'Asia/Shanghai' }, ({ at }) => seen.push(at.getTime()))
+  }
+  await keepers.play({ kind: 'instance.lost', role: 'push/room', labels: { zone: 'bj' } })
+  await keepers.fire('30 4 * * *', new Date(7))
+  expect(seen).toEqual(['BJ', 7])
+  await expect(keepers.play({ kind: 'instance.lost', role: 'push/room' })).rejects.toThrow('toUpperCase')
+  await expect(keepers.play({ kind: 'instance.lost', role: 'push/gate' })).rejects.toThrow('no process handles')
+})
+
+test('a test sends a command and gets the answer', async () => {
+  const keeper = await keepers.join()
+  keeper.onCommand('double', ({ n }) => 2 * n)
+  keeper.run()
+  expect(await keepers.command(keeper, 'double', { n: 2 })).toMatchObject({ state: 'done', result: 4 })
+  expect(await keepers.command(keeper, 'double')).toMatchObject({ state: 'failed' })
+  expect(await keepers.command(keeper, 'halve')).toMatchObject({ state: 'refused' })
+})
+
+test('strategies choose among the peers of the test, and never a stranger', async () => {
+  const keeper = await keepers.join()
+  keepers.peers('push/room', [{ name: 'a' }, { name: 'b' }])
+  keeper.strategy('last', (rooms) => rooms.reverse())
+  const rooms = await keeper.discover('push/room', { strategy: 'last' })
+  expect([await rooms.pick(), await rooms.pick()]).toMatchObject([{ name: 'b' }, { name: 'b' }])
+  const strange = await keeper.discover('push/room', { strategy: () => [{ name: 'c' }] })
+  expect(() => strange.pick()).toThrow(expect.objectContaining({ code: 'E_STRATEGY' }))
+})
+
+test('a watch gets the changes of its keys, also after a lost connection', async () => {
+  const { kv } = await keepers.join()
+  const watch = kv.watch({ prefix: 'jobs/' })
+  const first = watch.next()
+  await kv.put('other', '0')
+  await kv.put('jobs/a', '1')
+  await keepers.disconnect()
+  await keepers.reconnect()
+  await kv.delete('jobs/a')
+  expect([(await first).value.type, (await watch.next()).value.type]).toEqual(['put', 'delete'])
+  await watch.return()
+})
+
+test('a directory gives a process its overlays and audiences, and names the line of an error', async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'keeper-testing-'))
+  onTestFinished(() => rmSync(directory, { recursive: true }))
+  mkdirSync(join(directory, 'push'))
+  const write = (name, text) => writeFileSync(join(directory, 'push', name), text)
+  write('room.yaml', 'max: 1\nport: 2\n')
+  write('room@zone=bj.yaml', 'max: 3\n')
+  write('gate.yaml', 'max: 4\n')
+  await keepers.close()
+  keepers = createTestKeeper({ directory })
+  const keeper = await keepers.join({ cluster: 'push', role: 'room', labels: { zone: 'bj' } })
+  const room = await keeper.config('push/room')
+  expect(room.value).toEqual({ max: 3, port: 2 })
+  await expect(keeper.config('push/gate')).rejects.toMatchObject({ code: 'E_NOT_IN_AUDIENCE' })
+  await keepers.set('push/room', { max: 5 })
+  expect(room.value).toEqual({ max: 5 })
+  write('room.yaml', 'max: 1\nmax: 2\n')
+  await expect(keepers.join()).rejects.toThrow('push/room.yaml:2')
 })

@@ -1,5 +1,6 @@
 import type { Assignment } from '@keeper/proto/wire'
-import type { LifeState } from '../control/types.js'
+import type { ConfigName, ConfigValue, DeepReadonly } from '../config.js'
+import type { Answer, Event, LifeState } from '../control/types.js'
 import { noStore } from '../edge/last-good-store.js'
 import { holdProcess, systemRuntime } from '../edge/system-runtime.js'
 import { KeeperClientError } from '../errors.js'
@@ -7,11 +8,27 @@ import { join } from '../join.js'
 import { Keeper } from '../keeper.js'
 import { silentLogger } from '../logger.js'
 import { type JoinOptions, resolveOptions } from '../options.js'
+import { readConfigs } from './directory.js'
 import type { Reply, TestInstance } from './memory-control.js'
 import { MemoryKeeper, type TestAck } from './memory-keeper.js'
 import { memoryTransport, type Peer } from './memory-transport.js'
 
 export type TestJoinOptions = Omit<JoinOptions, 'endpoints' | 'stateDir' | 'handleSignals'>
+
+/** Values by name. The names that `keeper types` knows have their types. */
+export type TestConfigs = { readonly [Name in ConfigName]?: DeepReadonly<ConfigValue<Name>> | undefined } & Readonly<
+  Record<string, unknown>
+>
+
+/** An event that a test makes up; `id` and `labels` have defaults. */
+export type TestEvent = Pick<Event, 'kind'> & Partial<Event>
+
+export interface TestKeeperOptions {
+  /** They take precedence over the directory. */
+  readonly configs?: TestConfigs
+  /** A config directory. Each `join` compiles it, with the overlays and audiences of that process. */
+  readonly directory?: string
+}
 
 /** A keeper in memory, for the tests of a service: real SDK, real protocol, no socket, no file. */
 export interface TestKeeper {
@@ -19,11 +36,11 @@ export interface TestKeeper {
   join(options?: TestJoinOptions): Promise<Keeper>
   /**
    * Publishes a value. Resolves when every joined process that wants the config has applied, rejected or failed it,
-   * with what each reported.
+   * with what each reported. `set<string>` takes a value of a wrong type.
    */
-  set(name: string, value: unknown): Promise<readonly TestAck[]>
+  set<Name extends string>(name: Name, value: DeepReadonly<ConfigValue<Name>>): Promise<readonly TestAck[]>
   /** Publishes several values as one change set; undefined removes a config. */
-  setAll(values: Readonly<Record<string, unknown>>): Promise<readonly TestAck[]>
+  setAll(values: TestConfigs): Promise<readonly TestAck[]>
   remove(name: string): Promise<readonly TestAck[]>
   /** From now on each process that asks for `name` is refused: E_NOT_IN_AUDIENCE, or the code given. */
   refuse(name: string, code?: string): void
@@ -40,8 +57,17 @@ export interface TestKeeper {
   drain(keeper: Keeper): Promise<void>
   /** Gives the slot of a process to another one. Resolves when its `stop` has ended. */
   lose(keeper: Keeper): Promise<void>
-  /** What `discover(role)` gives from now on, also to those that have called it. */
-  peers(role: string, list: readonly TestInstance[]): void
+  /** What `discover(role)` gives from now on, also to those that have called it. `slots` defaults to those of the list. */
+  peers(role: string, list: readonly TestInstance[], options?: { readonly slots?: number }): void
+  /** Sends a command to a process that called `run`. Its arguments are not checked against the schema. */
+  command(keeper: Keeper, name: string, args?: unknown): Promise<Answer>
+  /**
+   * Gives an event to one process of each role that handles it. Resolves when the handlers have ended. Rejects E_REJECTED when
+   * one throws, E_NOT_FOUND when there is none.
+   */
+  play(event: TestEvent): Promise<void>
+  /** As `play`, for the schedules with this cron expression. */
+  fire(cron: string, at?: Date): Promise<void>
   /** What `command(…, name)` resolves with from now on. Without it: nobody was there, []. */
   answer(command: string, reply: Reply): void
   /** All that processes reported, oldest first. */
@@ -50,10 +76,10 @@ export interface TestKeeper {
   close(): Promise<void>
 }
 
-export function createTestKeeper(options: { configs?: Readonly<Record<string, unknown>> } = {}): TestKeeper {
+export function createTestKeeper({ configs, directory }: TestKeeperOptions = {}): TestKeeper {
   const keeper = new MemoryKeeper()
-  if (options.configs) keeper.publish(options.configs)
-  return new InMemoryTestKeeper(keeper)
+  if (configs || directory !== undefined) keeper.publish(configs ?? {})
+  return new InMemoryTestKeeper(keeper, directory)
 }
 
 class InMemoryTestKeeper implements TestKeeper {
@@ -62,10 +88,12 @@ class InMemoryTestKeeper implements TestKeeper {
   readonly #joined = new Map<Keeper, string>()
   // Retries at once: a test waits for nothing that it did not ask for.
   readonly #runtime = { ...systemRuntime(), unit: () => Math.random() * 0.02 }
+  readonly #directory: string | undefined
   #connected = true
   #instances = 0
 
-  constructor(keeper: MemoryKeeper) {
+  constructor(keeper: MemoryKeeper, directory: string | undefined) {
+    this.#directory = directory
     this.#keeper = keeper
   }
 
@@ -76,6 +104,9 @@ class InMemoryTestKeeper implements TestKeeper {
   async join(given: TestJoinOptions = {}): Promise<Keeper> {
     const instance = `test-${++this.#instances}`
     const options = resolveOptions({ cluster: 'test', role: 'test', instance, logger: silentLogger, ...given }, {})
+    const labels = { ...options.labels, cluster: options.cluster, role: options.role, instance: options.instance }
+    if (this.#directory !== undefined)
+      this.#keeper.files.set(options.instance, await readConfigs(this.#directory, labels))
     const transport = memoryTransport((peer) => this.#accept(peer), this.#runtime.defer)
     const joining = join(options, { runtime: this.#runtime, transport, store: noStore })
     const keeper = new Keeper(await held(joining))
@@ -100,7 +131,7 @@ class InMemoryTestKeeper implements TestKeeper {
 
   async start(keeper: Keeper, place?: { readonly slot: number; readonly epoch?: number }): Promise<void> {
     const { control } = this.#keeper
-    const slot = place && { hasSlots: true, slot: place.slot, epoch: place.epoch ?? control.nextEpoch() }
+    const slot = place && { hasSlots: true, slot: place.slot, epoch: control.nextEpoch(place.epoch) }
     await this.#assign(keeper, { ...slot }, 'active')
   }
 
@@ -113,8 +144,30 @@ class InMemoryTestKeeper implements TestKeeper {
     return this.#assign(keeper, { hasSlots: true }, 'standby')
   }
 
-  peers(role: string, list: readonly TestInstance[]): void {
-    this.#keeper.control.peers(role, list)
+  peers(role: string, list: readonly TestInstance[], { slots }: { readonly slots?: number } = {}): void {
+    this.#keeper.control.peers(role, list, slots)
+  }
+
+  async command(keeper: Keeper, name: string, args?: unknown): Promise<Answer> {
+    await this.#delivered()
+    return await held(this.#keeper.control.command(this.#nameOf(keeper), name, args))
+  }
+
+  async play(event: TestEvent): Promise<void> {
+    await this.#delivered()
+    const handled = this.#keeper.control.handle(event.kind, ({ events }) =>
+      events.some(({ kind, role = event.role }) => kind === event.kind && role === event.role) ? event : undefined,
+    )
+    await held(handled)
+  }
+
+  async fire(cron: string, at = new Date()): Promise<void> {
+    await this.#delivered()
+    const handled = this.#keeper.control.handle(`the schedule "${cron}"`, ({ schedules }) => {
+      const found = schedules.find((one) => one.cron === cron.trim().replace(/\s+/g, ' '))
+      return found && { kind: 'schedule', schedule: `${found.timeZone} ${found.cron}`, atWallMs: at.getTime() }
+    })
+    await held(handled)
   }
 
   answer(command: string, reply: Reply): void {

@@ -9,6 +9,7 @@ export const telemetryLimits = {
   slowLagMs: 200,
   slowBatchMs: 1_000,
   slowRepeatMs: 600_000,
+  fencedShownMs: 86_400_000, // time for which `instances` and `ledger` list a fenced process
   silentTargetMs: 3_600_000, // time for which `/sd` lists a process that fell silent
   /** Revisions of a config whose sums a member keeps, and processes that one of them names. */
   revisionSumsMax: 50,

@@ -1,0 +1,33 @@
+/**
+ * A program for @keeper/sdk/testing, which has no compiler. Arguments: a config directory and the labels of a process as JSON.
+ * It prints the values that the process gets and the names that it may not read, or exits with the errors of the files.
+ */
+
+import { decodeText } from '../../base/codec.js'
+import { asKeeperError, ExitCode } from '../../base/errors.js'
+import { inAudience, variantFor } from '../../store/records/audience.js'
+import { compileDirectory } from '../files/compiled.js'
+import { diagnosticLine } from '../output/published.js'
+
+async function configsFor(directory: string, labels: Readonly<Record<string, string>>): Promise<object> {
+  const { compiled } = await compileDirectory(directory, labels.env === undefined ? undefined : { env: labels.env })
+  const errors = compiled.diagnostics.filter(({ severity }) => severity === 'error')
+  if (!compiled.ok)
+    throw new Error(errors.map((one) => diagnosticLine({ line: 0, column: 0, pointer: '', ...one })).join('\n'))
+  const values: [string, unknown][] = []
+  const refused: string[] = []
+  for (const config of compiled.configs) {
+    const bytes = compiled.blobs.get(variantFor(config, labels)?.hash ?? '')
+    if (bytes && inAudience(config.audience, labels)) values.push([config.name, JSON.parse(decodeText(bytes))])
+    else refused.push(config.name)
+  }
+  return { values, refused }
+}
+
+const [directory = '', labels = '{}'] = process.argv.slice(2)
+try {
+  process.stdout.write(JSON.stringify(await configsFor(directory, JSON.parse(labels))))
+} catch (thrown) {
+  process.stderr.write(asKeeperError(thrown).message)
+  process.exitCode = ExitCode.invalidConfig
+}

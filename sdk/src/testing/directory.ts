@@ -1,0 +1,35 @@
+import { execFile } from 'node:child_process'
+import { createRequire } from 'node:module'
+import { resolve } from 'node:path'
+import { wrong } from '../arguments.js'
+import type { Labels } from '../control/types.js'
+import { limits } from '../limits.js'
+
+/** What a config directory holds for one process. */
+export interface DirectoryConfigs {
+  readonly values: readonly (readonly [name: string, value: unknown])[]
+  /** Configs for other audiences. */
+  readonly refused: readonly string[]
+}
+
+/**
+ * Compiles a directory with the keeper's own compiler. It runs in another process, because test runners replace timers and
+ * module loaders. Rejects E_INVALID_ARGUMENT with the file and line of each error.
+ */
+export function readConfigs(directory: string, labels: Labels): Promise<DirectoryConfigs> {
+  return new Promise((done, fail) => {
+    const args = [compilerPath(directory), directory, JSON.stringify(labels)]
+    execFile(process.execPath, args, { maxBuffer: limits.lastGoodFileBytesMax }, (error, stdout, stderr) =>
+      error ? fail(wrong(`${directory}: ${stderr || error.message}`)) : done(JSON.parse(stdout)),
+    )
+  })
+}
+
+function compilerPath(directory: string): string {
+  try {
+    const paths = [resolve(), resolve(directory)]
+    return createRequire(resolve('package.json')).resolve('@keeper/server/configs-for-test', { paths })
+  } catch {
+    throw wrong('`directory` needs the package @keeper/server: run the tests in the project that has installed Keeper')
+  }
+}
