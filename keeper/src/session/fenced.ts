@@ -5,7 +5,7 @@ import type { Clock } from '../base/clock.js'
 import { limits } from '../base/limits.js'
 import type { Member } from '../node/types.js'
 import { variantFor } from '../store/records/audience.js'
-import { type LastWordRecord, labelsOf } from '../store/records/process-records.js'
+import { type FinalStateRecord, labelsOf } from '../store/records/process-records.js'
 import { readRecord, readRecords } from '../store/records/read.js'
 
 interface Reader {
@@ -14,7 +14,7 @@ interface Reader {
 }
 
 /** A process that died before its name was taken had no connection, and is left out. */
-function fencedProcesses({ member: { store }, clock }: Reader, namespace: string): LastWordRecord[] {
+function fencedProcesses({ member: { store }, clock }: Reader, namespace: string): FinalStateRecord[] {
   return readRecords(store, namespace, 'lastword').flatMap(({ path, record }) => {
     if (record.why !== 'replaced' || !record.wasConnected || clock.wall() - record.endedWallMs > limits.fencedShownMs)
       return []

@@ -2600,6 +2600,10 @@ export const descriptor: object = {
         "silentMs": {
          "type": "uint64",
          "id": 9
+        },
+        "fenced": {
+         "type": "bool",
+         "id": 30
         }
        }
       },

@@ -8,8 +8,8 @@ import { plain } from '../output/plain.js'
 /** Silence of several heartbeats: the event loop of a connected process is blocked. */
 const busyAfterMs = 2 * limits.heartbeatIntervalMs
 
-const stateOf = ({ connected, silentMs }: { connected: boolean; silentMs: string }): string =>
-  connected ? (Number(silentMs) > busyAfterMs ? 'busy' : 'connected') : 'away'
+const stateOf = ({ fenced, connected, silentMs }: { fenced: boolean; connected: boolean; silentMs: string }): string =>
+  fenced ? 'fenced' : connected ? (Number(silentMs) > busyAfterMs ? 'busy' : 'connected') : 'away'
 
 interface InstanceOptions {
   cluster?: string

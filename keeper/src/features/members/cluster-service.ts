@@ -1,5 +1,6 @@
 import type { ClusterHandlers, InstancesResponse, InstanceView, StatusResponse } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
+import { fencedInstances } from '../../session/fenced.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { wireStatus } from '../../session/grpc/wire-status.js'
 import type { SessionHub } from '../../session/hub/hub.js'
@@ -32,7 +33,7 @@ export function clusterService(context: ClusterContext, calls: Calls): ClusterHa
         entry.namespace === namespace &&
         (request.cluster === '' || entry.identity.cluster === request.cluster) &&
         (request.role === '' || entry.identity.role === request.role)
-      return instances(context, wanted)
+      return instances(context, wanted, fencedInstances(context, namespace, request))
     }),
   }
 }
@@ -82,10 +83,14 @@ function status(context: ClusterContext, namespace: string): StatusResponse {
 async function instances(
   context: ClusterContext,
   wanted: (entry: InstanceEntry) => boolean,
+  fenced: readonly InstanceView[],
 ): Promise<InstancesResponse> {
   const { rows, unreachable } = await context.hub.clusterInstances()
   return {
-    instances: rows.filter(wanted).map((entry) => viewOf(entry, context.hub.nameOf(entry.member))),
+    instances: rows
+      .filter(wanted)
+      .map((entry) => viewOf(entry, context.hub.nameOf(entry.member)))
+      .concat(fenced),
     unreachableMembers: unreachable.map((member) => context.hub.nameOf(member)),
   }
 }

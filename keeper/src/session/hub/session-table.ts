@@ -61,12 +61,12 @@ export class SessionTable {
     const holder = this.#parts.log.instance(session.namespace, session.identity)
     const replaced = holder !== undefined && holder.session !== String(session.id)
     if (!session.leaving) {
+      this.#keepFinalState(session, replaced ? 'replaced' : 'expired')
       session.stream?.goodbye(
         replaced
           ? new KeeperError('E_FENCED', 'a newer process has this instance name')
           : new KeeperError('E_SESSION_UNKNOWN', 'the session expired'),
       )
-      this.#keepFinalState(session, replaced ? 'replaced' : 'expired')
     }
     this.#drop(session)
   }
@@ -142,6 +142,7 @@ export class SessionTable {
       identity: session.identity,
       endedWallMs: this.#parts.clock.wall(),
       why,
+      ...(why === 'replaced' && session.connected && { wasConnected: true }),
       applied: Object.fromEntries(rows.map(({ name, revision, hash, state }) => [name, { revision, hash, state }])),
     }
   }

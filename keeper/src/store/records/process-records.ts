@@ -30,6 +30,8 @@ export interface FinalStateRecord {
   readonly identity: ProcessIdentity
   readonly endedWallMs: number
   readonly why: 'left' | 'expired' | 'replaced'
+  /** It was replaced while it had a stream, so it probably runs on. */
+  readonly wasConnected?: true
   /** Of one that left, in its own words. */
   readonly reason?: string
   readonly applied: Readonly<

@@ -12,6 +12,7 @@ import { Changes } from '../../../base/change-flag.js'
 import { KeeperError } from '../../../base/errors.js'
 import { inTurns } from '../../../base/in-turns.js'
 import { limits } from '../../../base/limits.js'
+import { fencedRows } from '../../../session/fenced.js'
 import { type Caller, type Calls, type Sink, uint } from '../../../session/grpc/calls.js'
 import { audienceLabels } from '../../../store/records/audience.js'
 import type { HistoryRecord } from '../../../store/records/config-records.js'
@@ -157,7 +158,8 @@ async function ledger(context: ConfigContext, request: { name: string; namespace
   const entries = await ledgerEntries(context, namespace, name === '' ? undefined : [name])
   if (name !== '' && entries.rows.length === 0 && !readRecord(context.member.store, namespace, 'config', name))
     throw new KeeperError('E_NOT_FOUND', `no config ${name}, and no process asks for it`, { name })
-  return ledgerView(context, entries)
+  const view = ledgerView(context, entries)
+  return { ...view, rows: [...(view.rows ?? []), ...fencedRows(context, namespace, name)] }
 }
 
 async function watchLedger(

@@ -13,6 +13,7 @@ export interface InstanceView {
   'configs'?: (number);
   'configsCurrent'?: (number);
   'silentMs'?: (number | string | Long);
+  'fenced'?: (boolean);
 }
 
 export interface InstanceView__Output {
@@ -25,4 +26,5 @@ export interface InstanceView__Output {
   'configs': (number);
   'configsCurrent': (number);
   'silentMs': (string);
+  'fenced': (boolean);
 }
