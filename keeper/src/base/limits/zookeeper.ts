@@ -15,6 +15,8 @@ export const zookeeperLimits = {
   zkConnectionWatchBytesMax: 128 * 1024 * 1024, // watches of one connection
   zkUnreadBytesMax: 64 * 1024 * 1024, // events that a client has not read; then its connection is closed
   zkReapMs: 10_000, // time between searches for empty containers and expired TTL nodes
+  zkImportNodesMax: 2_000_000, // nodes of one `keeper import zookeeper --tree`
+  zkImportBytesMax: 1024 * 1024 * 1024, // their paths and data
   zkConnectBytesMax: 1_024,
   /** How long a closed connection is still read, so that the client gets the last answer and no reset. */
   zkLingerMs: 2_000,

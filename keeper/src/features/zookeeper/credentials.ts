@@ -37,7 +37,7 @@ export class Credentials {
   readonly #options: CredentialsOptions
   readonly #onChange: () => void
   #proof: Proof
-  /** Undefined while the client has proved nothing. */
+  /** Undefined until `identify` has resolved. */
   #rights: Rights | undefined
   #unfollow: () => void = () => {}
 
@@ -63,19 +63,14 @@ export class Credentials {
     return this.#rights?.may(permission, `zk:${path}`) || (permission === 'read' && path === '/zookeeper/config')
   }
 
-  /** Finds the rights of the certificate and token. Rejects as `Gate.identify`, unless a token may still follow. */
+  /** Finds the rights of the certificate and token. Rejects as `Gate.identify`. */
   async identify(): Promise<void> {
-    const { access } = this.#options
     const proof = this.#proof
-    const rights = await access.identify(proof).catch((thrown: unknown) => {
-      // The protocol sends credentials after the session is made.
-      if (access.isEnforced && proof.token === undefined) return undefined
-      throw thrown
-    })
+    const rights = await this.#options.access.identify(proof)
     if (proof !== this.#proof || proof.socket.destroyed) return
     this.#unfollow()
     this.#rights = rights
-    if (rights) this.#unfollow = rights.onChange(this.#onChange)
+    this.#unfollow = rights.onChange(this.#onChange)
   }
 
   /** `addauth`. Resolves false for wrong credentials, and rejects when the keeper cannot tell. */

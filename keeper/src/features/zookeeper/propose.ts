@@ -1,13 +1,14 @@
 import { delay } from '../../base/clock.js'
-import { asKeeperError } from '../../base/errors.js'
+import { asKeeperError, type ErrorCode } from '../../base/errors.js'
 import { proposeBody } from '../../node/writes/propose.js'
 import type { TreeAction, TreeResult } from '../../store/tree/types.js'
 import type { Platform } from '../feature.js'
 
 type Log = Pick<Platform, 'member' | 'clock'>
 
-/** Together about as long as an election may take. */
-const ATTEMPTS_MAX = 30
+/** After these, nothing is in the log. A new cluster lacks the version for this command during its first moments. */
+const passing: readonly ErrorCode[] = ['E_PROPOSAL_DROPPED', 'E_UNSUPPORTED']
+const ATTEMPTS_MAX = 60
 const RETRY_MS = 50
 
 /** Proposes an action, and again while it is certain that no leader took it. Rejects as `proposeBody`. */
@@ -16,7 +17,7 @@ export async function proposeTree({ member, clock }: Log, principal: string, act
     try {
       return (await proposeBody(member, principal, { kind: 'tree', action })).tree ?? {}
     } catch (thrown) {
-      if (asKeeperError(thrown).code !== 'E_PROPOSAL_DROPPED' || attempt === ATTEMPTS_MAX) throw thrown
+      if (!passing.includes(asKeeperError(thrown).code) || attempt === ATTEMPTS_MAX) throw thrown
       await delay(clock, RETRY_MS)
     }
   }

@@ -36,6 +36,9 @@ const EMPTY = Buffer.alloc(0)
 const HIGH = 2 ** 32
 const SYNC_CONNECTED = 3
 
+/** A node as clients see it. */
+export type Stat = Omit<Znode, 'creates' | 'lifetime' | 'ttlMs' | 'acl'> & { readonly cversion: number }
+
 /** The bytes are not what the protocol has in this place. */
 export class Malformed extends Error {}
 
@@ -149,6 +152,22 @@ export class JuteReader {
 
   acl(): Acl {
     return this.list(() => ({ permissions: this.int(), scheme: this.text(), id: this.text() }))
+  }
+
+  stat(): Stat {
+    return {
+      czxid: this.long(),
+      mzxid: this.long(),
+      ctime: this.long(),
+      mtime: this.long(),
+      version: this.int(),
+      cversion: this.int(),
+      aversion: this.int(),
+      owner: this.id(),
+      dataLength: this.int(),
+      children: this.int(),
+      pzxid: this.long(),
+    }
   }
 
   #take(count: number): number {
