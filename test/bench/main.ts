@@ -16,6 +16,7 @@ import { scaleBench } from './scale.js'
 import { slowBench } from './slow.js'
 import { telemetryBench } from './telemetry.js'
 import { readsBench, writesBench } from './writes.js'
+import { zooKeeperBench } from './zookeeper.js'
 
 const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   push: pushBench,
@@ -35,12 +36,14 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   profile: profileTool,
   writes: writesBench,
   reads: readsBench,
+  zookeeper: zooKeeperBench,
 }
 
 const help = `npm run bench -- NAME [OPTIONS]
 
   writes     writes a second of three members, beside etcd and ZooKeeper
   reads      reads a second, linearizable and not, beside the same
+  zookeeper  create, set, get and 1,000 watchers by ZooKeeper's protocol, beside ZooKeeper
   failover   the longest gap in writes when the leader is killed, hangs or is stopped; --calm: none without a fault
   push       fan-out of a config to real sockets, beside etcd's watch; --busy: on a busy machine; --idle: sessions at rest
   access     the permission check of one request

@@ -21,11 +21,12 @@ export function zooKeeperVersion(): string | undefined {
   }
 }
 
-/** As the package's zoo.cfg has it; only the admin server, which would want a fixed port, is off. */
+/** As the package's zoo.cfg has it; but without the admin server, which wants a fixed port, and for any number of clients. */
 const settings = [
   'tickTime=2000',
   'initLimit=10',
   'syncLimit=5',
+  'maxClientCnxns=0',
   'admin.enableServer=false',
   '4lw.commands.whitelist=srvr',
 ]
