@@ -1,5 +1,6 @@
-/**
- * The agent: one on each host. It will run the processes that the keepers desire there, report what it observes,
- * and obey start, stop and drain commands by id. Today this package only holds the name.
- */
-export const agent = { built: false } as const
+/** @keeper/agent: runs the processes that the keepers place on a host. `keeper agent` is its command line. */
+
+export { runAgent } from './agent.js'
+export type { AgentOptions } from './host.js'
+export { askLocally, type LocalProcess, type LocalRequest } from './local.js'
+export type * from './protocol.js'

@@ -1,0 +1,210 @@
+import { once } from 'node:events'
+import { readdirSync } from 'node:fs'
+import { mkdir, readdir, realpath, rm, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type AllowList, readAllowList } from './allow-list.js'
+import { Artefacts } from './artefacts.js'
+import { AgentError, codeOf, reasonOf } from './errors.js'
+import type { AgentOptions, Host } from './host.js'
+import { limits } from './limits.js'
+import { Link } from './link.js'
+import { type LocalProcess, type LocalRequest, serveLocally } from './local.js'
+import { descriptorsOf } from './proc.js'
+import type { Artefact, Fetched, Inventory, Message, Question, Report, Reports, Used } from './protocol.js'
+import { folderOf, newState, readState, type Saved } from './state-file.js'
+import { Supervisor } from './supervisor.js'
+
+/**
+ * Runs an agent until `signal` aborts. The caller must then end the process: the programs run on, and the next agent adopts
+ * them. Rejects E_INVALID_ARGUMENT, E_DATA_LOCKED, E_UNSUPPORTED, and when the keepers refuse the agent.
+ */
+export async function runAgent(options: AgentOptions, signal: AbortSignal): Promise<void> {
+  if (process.platform !== 'linux') throw new AgentError('E_UNSUPPORTED', 'an agent runs on Linux only')
+  const stopped = once(signal, 'abort')
+  const allowed = await readAllowList(options.allowUsers, options.allowDirs)
+  // The users of programs must reach their artefacts.
+  process.umask(0o022)
+  await mkdir(join(options.dataDir, 'processes'), { recursive: true }).catch((error: unknown) => {
+    throw new AgentError('E_INVALID_ARGUMENT', `--data-dir: ${reasonOf(error)}`)
+  })
+  const agent = new Agent({ ...options, dataDir: await realpath(options.dataDir) }, allowed)
+  await serveLocally(options.dataDir, (request) => agent.answer(request))
+  await Promise.race([agent.run(), stopped]).finally(() => agent.close())
+}
+
+/** Hands orders to the supervisors of a host, and their reports to the keepers. */
+class Agent {
+  readonly #host: Host
+  readonly #link: Link
+  readonly #supervisors = new Map<string, Supervisor>()
+  #inventory: Inventory | undefined
+  #fetched: readonly Fetched[] = []
+  /** The reports and the list of artefacts that the keepers have. */
+  #reported = new WeakSet<Report | readonly Fetched[]>()
+  #reporting: Promise<void> = Promise.resolve()
+  #tellInformed: () => void = () => {}
+
+  constructor(options: AgentOptions, allowed: AllowList) {
+    this.#link = new Link(options)
+    this.#host = {
+      ...options,
+      allowed,
+      artefacts: new Artefacts(join(options.dataDir, 'artefacts'), allowed),
+      informed: new Promise((resolve) => {
+        this.#tellInformed = resolve
+      }),
+      ask: (method, body, signal) => this.#link.ask(method, body, signal),
+      report: () => this.#report(),
+    }
+  }
+
+  run(): Promise<never> {
+    const { dataDir, tell, connection } = this.#host
+    for (const name of readdirSync(join(dataDir, 'processes'))) {
+      try {
+        this.#supervise(readState(join(dataDir, 'processes', name)))
+      } catch (error) {
+        if (codeOf(error) !== 'ENOENT') tell(`the state of ${name} is ignored: ${reasonOf(error)}`)
+      }
+    }
+    setInterval(() => this.#look(), limits.lookMs)
+    setInterval(() => void this.#tidy().catch(() => {}), limits.tidyMs)
+    setTimeout(() => {
+      if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
+      this.#tellInformed()
+    }, limits.firstOrdersMs)
+    const onStream = (): void => {
+      this.#reported = new WeakSet()
+    }
+    return this.#link.follow(onStream, (message) => this.#take(message))
+  }
+
+  async close(): Promise<void> {
+    await this.#link.leave()
+    await Promise.all([...this.#supervisors.values()].map(({ file }) => file.save()))
+  }
+
+  /** Answers the keepers, and the command line on this host. */
+  async answer(request: Question | LocalRequest): Promise<unknown> {
+    if (request.kind === 'usage') return this.#usage()
+    if (request.kind === 'ps') {
+      const usage = await this.#usage()
+      return this.#reports().map(
+        ({ ended: _ended, credential: _credential, ...report }): LocalProcess => ({ ...report, ...usage[report.path] }),
+      )
+    }
+    const supervisor = this.#find(request.path)
+    if (request.kind === 'logs') return supervisor.log.read(request)
+    supervisor.setStoppedHere(request.kind === 'stop')
+    await supervisor.file.save()
+    if (request.kind === 'stop') await supervisor.running?.gone
+    return supervisor.saved.order
+  }
+
+  #find(name: string): Supervisor {
+    const [found, other] = [...this.#supervisors].filter(([path]) => path === name || path.endsWith(`/${name}`))
+    if (!found) throw new AgentError('E_NOT_FOUND', `host ${this.#host.name} has no process ${name}`)
+    if (other) throw new AgentError('E_INVALID_ARGUMENT', `${name} is ambiguous: say ${found[0]} or ${other[0]}`)
+    return found[1]
+  }
+
+  async #usage(): Promise<Record<string, Used>> {
+    const usage: Record<string, Used> = {}
+    for (const [path, { running }] of this.#supervisors) {
+      running?.measure(limits.memoryMs)
+      if (running) usage[path] = { ...running.usage, descriptors: await descriptorsOf(running.pid) }
+    }
+    return usage
+  }
+
+  #supervise(saved: Saved): Supervisor {
+    const supervisor = new Supervisor(this.#host, saved)
+    this.#supervisors.set(saved.order.path, supervisor)
+    void supervisor.run(() => this.#supervisors.delete(saved.order.path))
+    return supervisor
+  }
+
+  #take({ order, inventory, ask }: Message): void {
+    if (order) (this.#supervisors.get(order.path) ?? this.#supervise(newState(order))).follow(order)
+    if (inventory) this.#takeInventory(inventory)
+    if (ask)
+      this.answer(ask.question)
+        .then(
+          (answer) => ({ answer }),
+          (error: unknown) => ({ error: reasonOf(error) }),
+        )
+        .then((reply) => this.#link.ask('agent.answer', { id: ask.id, ...reply }))
+        .catch(() => {})
+  }
+
+  #takeInventory(inventory: Inventory): void {
+    if (!this.#inventory) this.#host.tell(`agent ${this.#host.name} is ready`)
+    this.#inventory = inventory
+    const paths = new Set(inventory.paths)
+    for (const [path, supervisor] of this.#supervisors)
+      if (!paths.has(path))
+        supervisor.dismiss(inventory.roles.some((role) => path.startsWith(`${role}/`)) ? 'stop' : 'leave')
+    this.#fetched = this.#fetched.filter(({ artefact }) => inventory.fetch.some((one) => isSame(one, artefact)))
+    for (const artefact of inventory.fetch) void this.#fetchAhead(artefact)
+    this.#tellInformed()
+    void this.#report()
+  }
+
+  async #fetchAhead(artefact: Artefact): Promise<void> {
+    const outcome = await this.#host.artefacts.fetch(artefact).then(
+      () => ({}),
+      (error: unknown) => ({ error: reasonOf(error).slice(0, limits.reasonChars) }),
+    )
+    if (!this.#inventory?.fetch.some((one) => isSame(one, artefact))) return
+    this.#fetched = [...this.#fetched.filter((one) => !isSame(one.artefact, artefact)), { artefact, ...outcome }]
+    await this.#report()
+  }
+
+  #reports(): Report[] {
+    return [...this.#supervisors.values()].map(({ saved }) => saved.report)
+  }
+
+  /** One call at a time, so that an older report never follows a newer one. */
+  #report(): Promise<void> {
+    this.#reporting = this.#reporting
+      .then(() => this.#sendReports())
+      .catch((error: unknown) => this.#host.tell(`the keepers refuse a report: ${reasonOf(error)}`))
+    return this.#reporting
+  }
+
+  /** Without keepers it gives up: their next stream begins with an inventory, and all is reported again. */
+  async #sendReports(): Promise<void> {
+    while (this.#inventory) {
+      const [reported, fetched] = [this.#reported, this.#fetched]
+      const runs = this.#reports()
+        .filter((one) => !reported.has(one))
+        .slice(0, limits.reportsPerCall)
+      if (runs.length === 0 && reported.has(fetched)) return
+      if (!(await this.#link.ask<true>('agent.report', { runs, fetched } satisfies Reports))) return
+      for (const one of [...runs, fetched]) reported.add(one)
+    }
+  }
+
+  #look(): void {
+    for (const { running, log, saved } of this.#supervisors.values()) {
+      running?.look()
+      log.trim(saved.order.program.logs).catch((error: unknown) => log.note(`lines are lost here: ${reasonOf(error)}`))
+    }
+  }
+
+  /** Removes old artefacts, and the folders of names that left long ago. */
+  async #tidy(): Promise<void> {
+    if (!this.#inventory) return
+    const { artefacts, dataDir } = this.#host
+    const orders = [...this.#supervisors.values()].flatMap(({ saved }) => [saved.order, saved.started?.launch.order])
+    await artefacts.prune([...this.#inventory.fetch, ...orders.flatMap((order) => order?.program.artefact ?? [])])
+    for (const name of await readdir(join(dataDir, 'processes'))) {
+      const folder = join(dataDir, 'processes', name)
+      const isOld = Date.now() - (await stat(folder)).mtimeMs > limits.leftoverMs
+      if (isOld && ![...this.#supervisors.keys()].some((path) => folderOf(dataDir, path) === folder))
+        await rm(folder, { recursive: true, force: true })
+    }
+  }
+}
+
+const isSame = (a: Artefact, b: Artefact): boolean => a.from === b.from && a.sha256 === b.sha256

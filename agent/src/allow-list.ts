@@ -1,0 +1,79 @@
+import { execFile } from 'node:child_process'
+import { constants } from 'node:fs'
+import { type FileHandle, open, readlink, realpath, stat } from 'node:fs/promises'
+import { userInfo } from 'node:os'
+import { promisify } from 'node:util'
+import { AgentError, codeOf } from './errors.js'
+
+export interface User {
+  readonly name: string
+  readonly uid: number
+  readonly gid: number
+  readonly home: string
+}
+
+/** What the owner of a host permits, whatever the keepers ask for. */
+export interface AllowList {
+  readonly users: readonly User[]
+  /** Without symbolic links. The first is the working folder of programs without an artefact. */
+  readonly folders: readonly [string, ...string[]]
+}
+
+const wrong = (message: string): AgentError => new AgentError('E_INVALID_ARGUMENT', message)
+
+/** Without `users` an agent that is not root allows its own user. Rejects E_INVALID_ARGUMENT. */
+export async function readAllowList(users: readonly string[], folders: readonly string[]): Promise<AllowList> {
+  const own = userInfo()
+  if (users.length === 0 && own.uid === 0)
+    throw wrong('--allow-user is missing: name the user that programs run as. Root must be allowed by name')
+  const [first, ...others] = await Promise.all(folders.map(realFolder))
+  if (first === undefined) throw wrong('--allow-dir is missing: name the folder of programs and artefacts')
+  const found = await Promise.all((users.length > 0 ? users : [own.username]).map(lookUp))
+  const other = own.uid !== 0 && found.find(({ uid }) => uid !== own.uid)
+  if (other)
+    throw wrong(`--allow-user ${other.name}: only an agent that runs as root can start programs as another user`)
+  return { users: found, folders: [first, ...others] }
+}
+
+async function realFolder(folder: string): Promise<string> {
+  if (!(await stat(folder).catch(() => undefined))?.isDirectory()) throw wrong(`--allow-dir ${folder}: no such folder`)
+  return realpath(folder)
+}
+
+async function lookUp(name: string): Promise<User> {
+  const own = userInfo()
+  if (name === own.username) return { name, uid: own.uid, gid: own.gid, home: own.homedir }
+  const { stdout } = await promisify(execFile)('getent', ['passwd', '--', name]).catch(() => ({ stdout: '' }))
+  const [found, , uid, gid, , home = '/'] = stdout.split(':')
+  if (found !== name) throw wrong(`--allow-user ${name}: this host has no such user`)
+  return { name, uid: Number(uid), gid: Number(gid), home }
+}
+
+/** The user that a program runs as. Throws for one that is not allowed. */
+export function allowedUser({ users }: AllowList, wanted: string | undefined): User {
+  const names = users.map(({ name }) => name).join(', ')
+  if (wanted === undefined && users.length > 1) throw new Error(`deploy.user is missing: this agent allows ${names}`)
+  const user = users.find(({ name }) => wanted === undefined || name === wanted)
+  if (!user) throw new Error(`user ${wanted} is not allowed: this agent has --allow-user ${names}`)
+  return user
+}
+
+/** The path of what is open, which no rename and no link can change. */
+export const pathOf = ({ fd }: FileHandle): string => `/proc/self/fd/${fd}`
+
+/**
+ * Opens a file or folder that lies below one of `folders`. It checks again what it has opened, because a program may swap a
+ * folder for a link while an agent that is root follows the path.
+ */
+export async function openBelow(folders: readonly string[], path: string): Promise<FileHandle> {
+  const isBelow = (real: string): boolean => folders.some((one) => one === '/' || `${real}/`.startsWith(`${one}/`))
+  const outside = new Error(`${path} is not below an --allow-dir of this agent`)
+  const real = await realpath(path).catch((error: unknown) => {
+    throw codeOf(error) === 'ENOENT' ? new Error(`${path} does not exist`) : error
+  })
+  if (!isBelow(real)) throw outside
+  const handle = await open(real, constants.O_RDONLY | constants.O_NONBLOCK)
+  if (isBelow(await readlink(pathOf(handle)))) return handle
+  await handle.close()
+  throw outside
+}

@@ -1,0 +1,37 @@
+import type { CpuProfile, JoinOptions } from '@keeper/sdk'
+import type { AllowList } from './allow-list.js'
+import type { Artefacts } from './artefacts.js'
+
+export interface AgentOptions {
+  /** The host's name among the keepers. */
+  readonly name: string
+  /** Of the host, and of each process on it. */
+  readonly labels: Readonly<Record<string, string>>
+  /** Where other hosts reach the processes of this one. */
+  readonly address: string
+  readonly dataDir: string
+  readonly allowUsers: readonly string[]
+  readonly allowDirs: readonly string[]
+  /** How the agent reaches the keepers. Processes get the endpoints and the authority, never the agent's credentials. */
+  readonly connection: Pick<JoinOptions, 'tls' | 'tokenFile'> & { readonly endpoints: readonly string[] }
+  /** The text of a file for a config, or for the part of it at a JSON pointer. */
+  render(target: { name: string; pointer: string; file: string }, value: unknown): Promise<string>
+  /** A profile of a Go program. */
+  profile(url: URL, seconds: number, signal: AbortSignal, heap?: object): Promise<CpuProfile>
+  /** A random token for a process. */
+  newToken(): string
+  /** Prints one line for people. */
+  tell(line: string): void
+}
+
+/** What the processes of one agent share. */
+export interface Host extends AgentOptions {
+  readonly allowed: AllowList
+  readonly artefacts: Artefacts
+  /** Resolves when the keepers have sent their orders, or cannot be reached. Nothing starts before. */
+  readonly informed: Promise<void>
+  /** Asks the keepers. Resolves with undefined when they cannot be reached. */
+  ask<Answer>(method: `agent.${string}`, body: object, signal?: AbortSignal): Promise<Answer | undefined>
+  /** Sends the reports that have changed. Resolves when the keepers have them, or cannot be reached. */
+  report(): Promise<void>
+}

@@ -1,0 +1,128 @@
+/** From a program of a role file to a process. No shell reads any of it. */
+
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { closeSync, fchownSync } from 'node:fs'
+import { isIPv6 } from 'node:net'
+import { resolve } from 'node:path'
+import type { User } from './allow-list.js'
+import { fileNameOf } from './artefacts.js'
+import { codeOf, reasonOf } from './errors.js'
+import type { Host } from './host.js'
+import type { Log } from './log.js'
+import { type PortNumbers, portNamed } from './ports.js'
+import type { Order, Program } from './protocol.js'
+
+/** All that was chosen for one start of a process. */
+export interface Launch {
+  readonly order: Order
+  readonly user: User
+  readonly cwd: string
+  readonly ports: PortNumbers
+  /** Its KEEPER_PROCESS, which its descendants inherit. */
+  readonly marker: string
+  /** Its credential. */
+  readonly token: string
+  /** A folder that its user may write to. */
+  readonly stateDir: string
+}
+
+export const versionOf = ({ version, artefact }: Program): string => version ?? (artefact ? fileNameOf(artefact) : '')
+
+export function addressesOf({ address }: Host, ports: PortNumbers): Record<string, string> {
+  const host = isIPv6(address) ? `[${address}]` : address
+  return Object.fromEntries(Object.entries(ports).map(([name, port]) => [name, `${host}:${port}`]))
+}
+
+export interface Identity {
+  readonly cluster: string
+  readonly role: string
+  readonly instance: string
+  readonly version: string
+  readonly labels: Readonly<Record<string, string>>
+  readonly addresses: Readonly<Record<string, string>>
+}
+
+export function identityOf(host: Host, { order, ports }: Launch): Identity {
+  const [cluster = '', role = '', instance = ''] = order.path.split('/')
+  const labels = { ...host.labels, host: host.name, deployed: String(order.revision) }
+  return { cluster, role, instance, version: versionOf(order.program), labels, addresses: addressesOf(host, ports) }
+}
+
+/** Fills in `{instance}` and `{ports.NAME}`. */
+export const expand = (text: string, { order, ports }: Launch): string =>
+  text.replace(/(?<!\$)\{(?:instance|ports\.(\w+))\}/g, (_all, port?: string) =>
+    String(port === undefined ? order.path.split('/')[2] : portNamed('command', port, ports)),
+  )
+
+const pairs = (map: object): string =>
+  Object.entries(map)
+    .map((pair) => pair.join('='))
+    .join(',')
+
+/** The only variables of the agent that a process inherits. */
+const inherited = ['PATH', 'LANG', 'TZ', 'KEEPER_TTL_MS']
+
+function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
+  const { order, user, ports, marker, token, stateDir } = launch
+  const own = Object.entries(order.program.env ?? {})
+  const refused = own.find(([name]) => /^(?:LD_|NODE_OPTIONS$)|\W/.test(name))
+  if (refused) throw new Error(`deploy.env may not set ${refused[0]}`)
+  const { cluster, role, instance, version, labels, addresses } = identityOf(host, launch)
+  const { endpoints, tls } = host.connection
+  return {
+    ...Object.fromEntries(inherited.map((name) => [name, process.env[name]])),
+    HOME: user.home,
+    USER: user.name,
+    LOGNAME: user.name,
+    KEEPER_STATE_DIR: stateDir,
+    ...Object.fromEntries(own.map(([name, value]) => [name, expand(String(value), launch)])),
+    ...Object.fromEntries(
+      Object.entries(ports).map(([name, port]) => [`KEEPER_PORT_${name.toUpperCase()}`, `${port}`]),
+    ),
+    KEEPER_PROCESS: marker,
+    KEEPER_CLUSTER: cluster,
+    KEEPER_ROLE: role,
+    KEEPER_INSTANCE: instance,
+    KEEPER_VERSION: version,
+    KEEPER_LABELS: pairs(labels),
+    KEEPER_ADDRESSES: pairs(addresses),
+    KEEPER_ENDPOINTS: endpoints.join(','),
+    KEEPER_CACERT: tls?.ca && resolve(tls.ca),
+    KEEPER_TOKEN: token,
+  }
+}
+
+/** Starts the process in a session of its own, so that it outlives the agent. Rejects with a reason for people. */
+export async function spawnProgram(host: Host, launch: Launch, log: Log): Promise<ChildProcess> {
+  const { order, user, cwd } = launch
+  const { command, limits: { openFiles } = {} } = order.program
+  // Node cannot set a resource limit. prlimit sets it and becomes the program.
+  const limited = openFiles === undefined ? [] : ['prlimit', `--nofile=${openFiles}`, '--']
+  const [file = '', ...args] = [...limited, ...command.map((word) => expand(word, launch))]
+  const env = environmentOf(host, launch)
+  const other = user.uid === process.getuid?.() ? undefined : { uid: user.uid, gid: user.gid }
+  const output = log.open()
+  try {
+    // A program may open /dev/stdout only if the file is its user's.
+    if (other && output !== undefined) fchownSync(output, user.uid, user.gid)
+    const child = spawn(file, args, {
+      cwd,
+      env,
+      detached: true,
+      stdio: ['ignore', output ?? 'ignore', output ?? 'ignore'],
+      ...other,
+    })
+    await once(child, 'spawn')
+    return child
+  } catch (cause) {
+    const reasons: Readonly<Record<string, string>> = {
+      ENOENT: `there is no such command in ${file.includes('/') ? cwd : 'PATH'}`,
+      EACCES: `user ${user.name} may not execute it in ${cwd}`,
+      E2BIG: 'its arguments are too long',
+    }
+    throw new Error(`cannot start ${file}: ${reasons[codeOf(cause)] ?? reasonOf(cause)}`, { cause })
+  } finally {
+    if (output !== undefined) closeSync(output)
+  }
+}

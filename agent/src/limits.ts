@@ -1,0 +1,42 @@
+const MiB = 1024 * 1024
+
+/** The sizes and times of an agent. docs/agent.md lists those that users meet. */
+export const limits = {
+  backoffFirstMs: 500,
+  backoffMsMax: 60_000,
+  /** A process that lived so long is up if nothing else says so, and its backoff begins anew. */
+  steadyMs: 10_000,
+  /** A process that has joined is given this time to call `run`, before it counts as one that never does. */
+  joinedMs: 2_000,
+  /** Adopted processes are no children: their end is seen by looking. */
+  lookMs: 250,
+  usageMs: 5_000,
+  memoryMs: 1_000,
+  probeMs: 2_000,
+  /** Linux keeps a port for up to 61 s after its process ended. */
+  portWaitMs: 65_000,
+  /** A starting agent waits so long for orders before it follows those that it saved. */
+  firstOrdersMs: 5_000,
+  /** A drain goes on while the agent changes keepers, but waits no longer for keepers that are down. */
+  awayMs: 3_000,
+  retryMs: 500,
+  tidyMs: 60_000,
+  reportsPerCall: 100,
+  exitsKept: 5,
+  reasonChars: 500,
+  logBytes: 64 * MiB,
+  logsKept: 5,
+  logsKeptMax: 100,
+  /** A rotated file is at most so much larger than its size. The rest is dropped. */
+  logExcessBytes: 32 * MiB,
+  logPageBytes: 256 * 1024,
+  artefactBytesMax: 8 * 1024 * MiB,
+  artefactFilesMax: 500_000,
+  /** An artefact leaves so much of the disk free. */
+  freeBytesMin: 64 * MiB,
+  fetchMs: 30 * 60_000,
+  /** Artefacts that no process uses, kept for going back. */
+  spareArtefacts: 5,
+  /** The logs of a name that left the host stay for so long. */
+  leftoverMs: 7 * 86_400_000,
+} as const

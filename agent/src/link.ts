@@ -1,0 +1,94 @@
+import { setMaxListeners } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Keeper } from '@keeper/sdk'
+import { codeOf, reasonOf } from './errors.js'
+import type { AgentOptions } from './host.js'
+import { limits } from './limits.js'
+import type { Message } from './protocol.js'
+
+/** Refusals that another attempt does not change. */
+const final: ReadonlySet<string> = new Set([
+  'E_PERMISSION',
+  'E_INVALID_ARGUMENT',
+  'E_NOT_FOUND',
+  'E_BAD_NAME',
+  'E_FENCED',
+])
+
+/** The agent's session with the keepers. */
+export class Link {
+  readonly #options: AgentOptions
+  #keeper: Keeper | undefined
+  /** Aborted while the keepers are out of reach. */
+  #reach = new AbortController()
+  #awayTimer: NodeJS.Timeout | undefined
+
+  constructor(options: AgentOptions) {
+    this.#options = options
+    this.#reach.abort()
+  }
+
+  /**
+   * Joins and follows the keepers for ever. `onStream` is called for each new stream, on which all is said again. Rejects when
+   * the keepers refuse the agent, and when another agent takes its name.
+   */
+  async follow(onStream: () => void, onMessage: (message: Message) => void): Promise<never> {
+    const { name, labels, connection, tell } = this.#options
+    const say = (_fields: object, line: string): void => tell(line.replace(/^keeper: /, ''))
+    const keeper = await Keeper.join({
+      ...connection,
+      cluster: '_keeper',
+      role: 'agent',
+      instance: name,
+      labels,
+      stateDir: false,
+      profiling: false,
+      joinTimeoutMs: Number.POSITIVE_INFINITY,
+      logger: { info: say, warn: say },
+    })
+    this.#keeper = keeper
+    this.#reached()
+    const fenced = new AbortController()
+    keeper.onConnection(({ state, error }) => {
+      clearTimeout(this.#awayTimer)
+      if (state === 'fenced') fenced.abort(error)
+      else if (state !== 'live') this.#awayTimer = setTimeout(() => this.#reach.abort(), limits.awayMs)
+      else if (this.#reach.signal.aborted) this.#reached()
+    })
+    const body = (): object => {
+      onStream()
+      return {}
+    }
+    const onPart = (part: Buffer): void => onMessage(JSON.parse(part.toString()))
+    for (let told = ''; ; await sleep(limits.retryMs)) {
+      const reason = await keeper.call('agent.follow', body, { onPart, signal: fenced.signal }).then(() => '', reasonOf)
+      fenced.signal.throwIfAborted()
+      if (reason !== told) tell(`no orders: ${reason}`)
+      told = reason
+    }
+  }
+
+  /** Asks until the keepers answer. Resolves with undefined when they are out of reach. Rejects with their refusal. */
+  async ask<Answer>(method: `agent.${string}`, body: object, signal?: AbortSignal): Promise<Answer | undefined> {
+    const over = signal ? AbortSignal.any([signal, this.#reach.signal]) : this.#reach.signal
+    while (!over.aborted) {
+      try {
+        return await this.#keeper?.call<Answer>(method, body, { signal: over })
+      } catch (error) {
+        if (final.has(codeOf(error))) throw error
+        if (!over.aborted) await sleep(limits.retryMs)
+      }
+    }
+    return undefined
+  }
+
+  async leave(): Promise<void> {
+    await this.#keeper?.leave('the agent stops; its processes run on')
+  }
+
+  #reached(): void {
+    this.#reach = new AbortController()
+    // Each process may wait for an answer.
+    setMaxListeners(0, this.#reach.signal)
+  }
+}

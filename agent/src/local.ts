@@ -1,0 +1,78 @@
+/** The socket in an agent's data folder, for `keeper agent ps|logs|stop|start`. Only the agent's user can reach it. */
+
+import { once } from 'node:events'
+import { mkdir, open, rm } from 'node:fs/promises'
+import { connect, createServer, type Socket } from 'node:net'
+import { join } from 'node:path'
+import { pathOf } from './allow-list.js'
+import { AgentError, codeOf, reasonOf } from './errors.js'
+import type { LogQuestion, Report, Used } from './protocol.js'
+
+/** `path` may be a name alone. */
+export type LocalRequest =
+  | LogQuestion
+  | { readonly kind: 'ps' }
+  | { readonly kind: 'stop' | 'start'; readonly path: string }
+
+/** One row of the answer to `ps`. */
+export type LocalProcess = Omit<Report, 'ended' | 'credential'> & Partial<Used>
+
+/** Reads until the other side has ended its half. */
+async function readJson<Value>(socket: Socket): Promise<Value> {
+  const chunks: Buffer[] = []
+  await once(
+    socket.on('data', (chunk: Buffer) => chunks.push(chunk)),
+    'end',
+  )
+  return JSON.parse(Buffer.concat(chunks).toString())
+}
+
+/** Answers requests until the process ends. Rejects E_DATA_LOCKED when another agent has the folder. */
+export async function serveLocally(
+  dataDir: string,
+  answer: (request: LocalRequest) => Promise<unknown>,
+): Promise<void> {
+  await mkdir(join(dataDir, 'private'), { recursive: true, mode: 0o700 })
+  // The path of a socket has at most 108 bytes; that of a descriptor is short.
+  const folder = await open(join(dataDir, 'private'))
+  try {
+    const { dev, ino } = await folder.stat()
+    // The kernel gives an abstract socket to one process, and takes it back however that ends.
+    const lock = createServer((socket) => socket.destroy()).listen(`\0keeper-agent-${dev}-${ino}`)
+    await once(lock, 'listening').catch(() => {
+      throw new AgentError('E_DATA_LOCKED', `another agent uses ${dataDir}`)
+    })
+    const path = join(pathOf(folder), 'socket')
+    await rm(path, { force: true })
+    const server = createServer({ allowHalfOpen: true }, (socket) => {
+      socket.on('error', () => {})
+      void readJson<LocalRequest>(socket)
+        .then(answer)
+        .then(
+          (value) => ({ value }),
+          (error: unknown) => ({ code: codeOf(error), message: reasonOf(error) }),
+        )
+        .then((reply) => socket.end(JSON.stringify(reply)))
+    })
+    await once(server.listen(path), 'listening')
+  } finally {
+    await folder.close()
+  }
+}
+
+type Reply<Answer> = { readonly value: Answer } | Pick<AgentError, 'code' | 'message'>
+
+/** Asks the agent of a data folder. Rejects E_NOT_FOUND when none answers, and with the agent's refusal. */
+export async function askLocally<Answer>(dataDir: string, request: LocalRequest): Promise<Answer> {
+  let reply: Reply<Answer>
+  try {
+    const folder = await open(join(dataDir, 'private'))
+    const socket = connect(join(pathOf(folder), 'socket')).end(JSON.stringify(request))
+    reply = await readJson<Reply<Answer>>(socket).finally(() => folder.close())
+  } catch (error) {
+    const advice = codeOf(error) === 'EACCES' ? 'run this as the user of the agent' : 'start it, or give its --data-dir'
+    throw new AgentError('E_NOT_FOUND', `no agent answers in ${dataDir}: ${advice}`)
+  }
+  if ('message' in reply) throw new AgentError(reply.code, reply.message)
+  return reply.value
+}

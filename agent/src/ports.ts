@@ -1,0 +1,91 @@
+import { get } from 'node:http'
+import { connect, createServer, type ListenOptions, type Server } from 'node:net'
+import { reasonOf } from './errors.js'
+import { limits } from './limits.js'
+import type { Program } from './protocol.js'
+
+export type PortNumbers = Readonly<Record<string, number>>
+
+function listen(where: ListenOptions): Promise<Server | undefined> {
+  return new Promise((resolve) => {
+    const server = createServer((socket) => socket.destroy()).unref()
+    server.on('error', () => resolve(undefined)).listen(where, () => resolve(server))
+  })
+}
+
+export async function isFree(port: number): Promise<boolean> {
+  const server = await listen({ port })
+  if (server) await new Promise((resolve) => server.close(resolve))
+  return server !== undefined
+}
+
+/**
+ * The ports of one name. Each is reserved by an abstract socket, so that no agent of the machine gives it away while the
+ * process is starting or down. The kernel ends the reservation with the agent.
+ */
+export class Ports {
+  readonly #reserved = new Map<number, Server>()
+
+  async reserve(port: number): Promise<boolean> {
+    const server = this.#reserved.get(port) ?? (await listen({ path: `\0keeper-agent-port-${port}` }))
+    if (server) this.#reserved.set(port, server)
+    return server !== undefined
+  }
+
+  /** A port of each range: the `former` one, even if it is still taken, or the first that is free. */
+  async choose(ranges: Program['ports'] = {}, former: PortNumbers): Promise<PortNumbers> {
+    const chosen: Record<string, number> = {}
+    const isNew = (port: number): boolean => !Object.values(chosen).includes(port)
+    for (const [name, range] of Object.entries(ranges)) {
+      const [first = 0, last = first] = String(range).split('-').map(Number)
+      if (!(first >= 1 && first <= last && last <= 65_535))
+        throw new Error(`ports.${name}: ${range} is no range of ports`)
+      const old = former[name] ?? 0
+      let found = old >= first && old <= last && isNew(old) && (await this.reserve(old)) ? old : undefined
+      for (let port = first; found === undefined && port <= last; port++)
+        if (isNew(port) && (await this.#take(port))) found = port
+      if (found === undefined) throw new Error(`ports.${name}: every port of ${range} is taken`)
+      chosen[name] = found
+    }
+    for (const port of this.#reserved.keys()) if (isNew(port)) this.#release(port)
+    return chosen
+  }
+
+  close(): void {
+    for (const port of this.#reserved.keys()) this.#release(port)
+  }
+
+  async #take(port: number): Promise<boolean> {
+    if ((await this.reserve(port)) && (await isFree(port))) return true
+    this.#release(port)
+    return false
+  }
+
+  #release(port: number): void {
+    this.#reserved.get(port)?.close()
+    this.#reserved.delete(port)
+  }
+}
+
+/** The port that `up` or `pprof` names. Throws when the role has none of that name. */
+export function portNamed(key: string, name: string, ports: PortNumbers): number {
+  const port = Object.hasOwn(ports, name) ? ports[name] : undefined
+  if (port === undefined) throw new Error(`deploy.${key} names the port ${name}, which is not in deploy.ports`)
+  return port
+}
+
+/** Asks a program on loopback whether it is up. Resolves with the reason why not, or undefined. */
+export function probe(up: string, ports: PortNumbers): Promise<string | undefined> {
+  const [name = '', path] = up.split(/(\/.*)/s)
+  return new Promise<string | undefined>((resolve, reject) => {
+    const to = { host: '127.0.0.1', port: portNamed('up', name, ports), signal: AbortSignal.timeout(limits.probeMs) }
+    const answered = (status = 200): void => {
+      asking.destroy()
+      resolve(status >= 200 && status < 300 ? undefined : `${up} answers ${status}`)
+    }
+    const asking = path
+      ? get({ ...to, path, agent: false }, ({ statusCode }) => answered(statusCode))
+      : connect(to, answered)
+    asking.on('error', reject)
+  }).catch((error: unknown) => `${up} does not answer: ${reasonOf(error)}`)
+}

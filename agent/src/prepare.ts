@@ -1,0 +1,73 @@
+import { constants } from 'node:fs'
+import { chown, cp, mkdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { allowedUser } from './allow-list.js'
+import type { Host } from './host.js'
+import type { Launch } from './launch.js'
+import { limits } from './limits.js'
+import { isFree, type PortNumbers, type Ports, portNamed } from './ports.js'
+import type { Order, RunState } from './protocol.js'
+import type { Saved } from './state-file.js'
+
+export interface Preparation {
+  readonly host: Host
+  readonly order: Order
+  /** The folder of the name. */
+  readonly folder: string
+  /** Takes the ports and the credential. */
+  readonly saved: Saved
+  readonly ports: Ports
+  say(state: RunState, reason?: string): void
+  /** Rejects as soon as the order no longer holds. */
+  whileWanted<Result>(work: Promise<Result>): Promise<Result>
+}
+
+/** Gets all that a process needs to start: user, artefact, ports, credential. Rejects with a reason for people. */
+export async function prepare(preparation: Preparation): Promise<Launch> {
+  const { host, order, folder, saved, whileWanted } = preparation
+  const user = allowedUser(host.allowed, order.program.user)
+  const cwd = await workingFolder(preparation)
+  saved.ports = await freePorts(preparation)
+  const { up } = order.program
+  if (up) portNamed('up', up.split('/')[0] ?? '', saved.ports)
+  // A crashed process gets the credential that it had, so that its restart waits for no keeper.
+  if (saved.token === '') {
+    saved.token = host.newToken()
+    preparation.say('launching')
+    await whileWanted(host.report())
+  }
+  const stateDir = join(folder, `state-${user.name}`)
+  // On a full disk the process runs without the folder.
+  await mkdir(stateDir, { mode: 0o700 }).then(
+    () => chown(stateDir, user.uid, -1),
+    () => {},
+  )
+  return { order, user, cwd, ports: saved.ports, marker: folder, token: saved.token, stateDir }
+}
+
+async function workingFolder({ host, order, folder, saved, say, whileWanted }: Preparation): Promise<string> {
+  const { artefact, render } = order.program
+  if (!artefact) return host.allowed.folders[0]
+  if (saved.report.state === 'placed') say('fetching')
+  const shared = await whileWanted(host.artefacts.fetch(artefact))
+  if (!render) return shared
+  // Two processes of a role may have different values in their files.
+  const own = join(folder, 'work')
+  await rm(own, { recursive: true, force: true })
+  await cp(shared, own, { recursive: true, mode: constants.COPYFILE_FICLONE })
+  return own
+}
+
+/** Waits for the ports that the name had, and takes others when they stay taken. */
+async function freePorts({ order, saved, ports, say, whileWanted }: Preparation): Promise<PortNumbers> {
+  const chosen = await ports.choose(order.program.ports, saved.ports)
+  const deadline = performance.now() + limits.portWaitMs
+  for (const port of Object.values(chosen))
+    while (!(await isFree(port))) {
+      if (performance.now() > deadline) return ports.choose(order.program.ports, {})
+      say('launching', `waits for port ${port}, which is still taken`)
+      await whileWanted(sleep(limits.lookMs))
+    }
+  return chosen
+}

@@ -1,0 +1,155 @@
+/** What keepers and agents say to each other: the JSON of the calls `agent.*` on an agent's session. */
+
+type Texts = Readonly<Record<string, string>>
+
+export interface Artefact {
+  /** A file, a folder or a tar archive below an allowed folder, or an https URL. */
+  readonly from: string
+  readonly sha256?: string
+}
+
+/** How a process runs: the part of a role's `deploy` that an agent needs. Sizes are bytes. */
+export interface Program {
+  readonly command: readonly string[]
+  readonly artefact?: Artefact
+  readonly user?: string
+  readonly env?: Readonly<Record<string, string | number | boolean>>
+  /** Name → a port, or a range as `9000-9099`. */
+  readonly ports?: Readonly<Record<string, string | number>>
+  /** `PORT` takes connections, or `PORT/path` answers with 2xx. */
+  readonly up?: string
+  /** Config, or `config#/pointer` → file. */
+  readonly render?: Texts
+  readonly signal?: string
+  /** The name of a port, or a URL on loopback. */
+  readonly pprof?: string
+  readonly version?: string
+  readonly limits?: { readonly memory?: number; readonly openFiles?: number }
+  readonly logs?: { readonly size?: number; readonly keep?: number }
+}
+
+/** The live session that has a name. */
+export interface Holder {
+  readonly session: string
+  /** The host name of its machine, as the kernel has it. */
+  readonly machine: string
+  readonly pid: number
+  /** `ready`: active, or standing by for a slot. `busy`: starting, draining, stopping, or its `start` failed. */
+  readonly state: 'joined' | 'ready' | 'busy'
+}
+
+/** What the keepers want of one name on this host. */
+export interface Order {
+  /** `cluster/role/name` */
+  readonly path: string
+  /** `leave`: a process runs on, and is not started again. `kill`: it stops without draining. */
+  readonly want: 'run' | 'leave' | 'stop' | 'kill'
+  /** A process of another generation is stopped and started again. */
+  readonly generation: number
+  readonly program: Program
+  /** Of the role file. As the label `deployed` it keeps the configs of a newer program from this one. */
+  readonly revision: number
+  /** Exit code 0 ends the generation. */
+  readonly isJob: boolean
+  readonly hasSlots: boolean
+  readonly startMs: number
+  readonly stopMs: number
+  /** The cause of a stop or of the new generation, for people. */
+  readonly why: string
+  readonly holder?: Holder
+}
+
+export type RunState =
+  | 'placed'
+  | 'fetching'
+  | 'failed'
+  | 'launching'
+  | 'running'
+  | 'backoff'
+  | 'stopping'
+  | 'stopped'
+  | 'done'
+
+/** How a process ended that nobody stopped. */
+export interface Exit {
+  readonly wallMs: number
+  readonly reason: string
+}
+
+/** What an agent says of one name. The newest report counts. */
+export interface Report {
+  readonly path: string
+  readonly generation: number
+  readonly state: RunState
+  readonly sinceWallMs: number
+  /** Why it is not up. */
+  readonly reason: string
+  /** 0 while no process runs. */
+  readonly pid: number
+  readonly version: string
+  readonly addresses: Texts
+  /** The process has had a session, so it is down without one. */
+  readonly hasJoined: boolean
+  /** SHA-256 of the process' token, in hex; empty when it has none. */
+  readonly credential: string
+  /** Of this generation. */
+  readonly restarts: number
+  /** The last few, oldest first. */
+  readonly exits: readonly Exit[]
+  /** The session of a process that is gone. The keepers end it, which frees its slot and locks. */
+  readonly ended?: { readonly session: string; readonly wasAsked: boolean; readonly reason: string }
+}
+
+/** An artefact that was fetched ahead of its rollout. */
+export interface Fetched {
+  readonly artefact: Artefact
+  /** Absent: it is there, and its sum is right. */
+  readonly error?: string
+}
+
+/** The body of `agent.report`. */
+export interface Reports {
+  readonly runs: readonly Report[]
+  readonly fetched?: readonly Fetched[]
+}
+
+/** What a process and its children use. */
+export interface Used {
+  readonly cores: number
+  readonly rssBytes: number
+  readonly descriptors: number
+}
+
+/** Without a cursor: the last `lines`. */
+export interface LogQuestion {
+  readonly kind: 'logs'
+  readonly path: string
+  readonly lines: number
+  readonly cursor: string
+}
+
+export interface LogPage {
+  readonly base64: string
+  /** Where the next page begins. */
+  readonly cursor: string
+  readonly more: boolean
+}
+
+/** `usage` is answered with path → `Used`. */
+export type Question = LogQuestion | { readonly kind: 'usage' }
+
+/** All that a host shall have. */
+export interface Inventory {
+  readonly paths: readonly string[]
+  /** The roles that the keepers deploy. A process of another role is left running. */
+  readonly roles: readonly string[]
+  readonly fetch: readonly Artefact[]
+}
+
+/** One part of the answer to `agent.follow`. The inventory follows the orders that it names. */
+export interface Message {
+  readonly order?: Order
+  readonly inventory?: Inventory
+  /** Answered by `agent.answer`. */
+  readonly ask?: { readonly id: string; readonly question: Question }
+}

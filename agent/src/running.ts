@@ -1,0 +1,100 @@
+import type { ChildProcess } from 'node:child_process'
+import type { Launch } from './launch.js'
+import { limits } from './limits.js'
+import { isAlive, killAll, type ProcessId, signal, spentBy } from './proc.js'
+
+/** What an agent must remember of a process to adopt it. */
+export interface Started {
+  readonly id: ProcessId
+  readonly launch: Launch
+  readonly wallMs: number
+}
+
+const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`
+
+/** One process, from its start or adoption to its end. */
+export class Running {
+  readonly started: Started
+  /** Resolves when the process and all that it started are gone. */
+  readonly gone: Promise<void>
+  usage = { cores: 0, rssBytes: 0 }
+  /** Set once the process has ended. The exit code of an adopted process is not known. */
+  exit: { readonly code?: number; readonly reason: string } | undefined
+  /** Its age when it was first seen with a session. */
+  joinedAtMs: number | undefined
+  readonly #isAdopted: boolean
+  readonly #beganMs: number
+  #measured = { cpuSeconds: 0, atMs: performance.now() }
+  #peakBytes = 0
+  #killedFor: string | undefined
+  #tellEnded: () => void = () => {}
+
+  /** Without `child` the process is adopted. */
+  constructor(started: Started, child?: ChildProcess) {
+    this.started = started
+    this.#isAdopted = !child
+    this.#beganMs = performance.now() - Math.max(0, Date.now() - started.wallMs)
+    if (!child) this.#measured.cpuSeconds = spentBy(this.pid).cpuSeconds
+    this.gone = new Promise<void>((resolve) => {
+      this.#tellEnded = resolve
+    }).then(() => killAll(started.launch.marker, this.pid))
+    child?.once('exit', (code, name) =>
+      code === null ? this.#end(`killed by ${name}`) : this.#end(`exit code ${code}`, code),
+    )
+  }
+
+  get pid(): number {
+    return this.started.id.pid
+  }
+
+  get ageMs(): number {
+    return performance.now() - this.#beganMs
+  }
+
+  /** Called every `limits.lookMs`. */
+  look(): void {
+    if (this.exit) return
+    const memory = this.started.launch.order.program.limits?.memory
+    if (this.#isAdopted && !isAlive(this.started.id)) this.#end('ended with an unknown exit code')
+    else this.measure(memory !== undefined || this.ageMs < limits.usageMs ? limits.memoryMs : limits.usageMs)
+    if (memory !== undefined && this.usage.rssBytes > memory) this.kill(`its memory limit of ${megabytes(memory)}`)
+  }
+
+  /** Renews `usage` if it is older than `ageMs`. */
+  measure(ageMs: number): void {
+    const atMs = performance.now()
+    const before = this.#measured
+    if (atMs - before.atMs < ageMs && this.#peakBytes > 0) return
+    const { cpuSeconds, rssBytes } = spentBy(this.pid)
+    this.usage = { cores: (Math.max(0, cpuSeconds - before.cpuSeconds) * 1_000) / (atMs - before.atMs), rssBytes }
+    this.#measured = { cpuSeconds, atMs }
+    this.#peakBytes = Math.max(this.#peakBytes, rssBytes)
+  }
+
+  signal(name: string): void {
+    if (isAlive(this.started.id)) signal(this.pid, name)
+  }
+
+  kill(reason: string): void {
+    this.#killedFor ??= reason
+    this.signal('SIGKILL')
+  }
+
+  /** SIGTERM goes to the process alone, because many programs end at once on a second one from their parent. */
+  async terminate(graceMs: number): Promise<void> {
+    this.signal('SIGTERM')
+    const timer = setTimeout(() => this.kill(`ignoring SIGTERM for ${graceMs / 1_000} s`), graceMs)
+    await this.gone
+    clearTimeout(timer)
+  }
+
+  #end(how: string, code?: number): void {
+    const memory = this.#peakBytes > 0 ? `, with ${megabytes(this.#peakBytes)} at most` : ''
+    const cause = this.#killedFor === undefined ? how : `killed for ${this.#killedFor},`
+    this.exit = {
+      reason: `${cause} after ${(this.ageMs / 1_000).toFixed(1)} s${memory}`,
+      ...(code !== undefined && { code }),
+    }
+    this.#tellEnded()
+  }
+}

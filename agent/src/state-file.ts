@@ -1,0 +1,94 @@
+import { randomBytes } from 'node:crypto'
+import { mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { reasonOf } from './errors.js'
+import type { PortNumbers } from './ports.js'
+import type { Order, Report } from './protocol.js'
+import type { Started } from './running.js'
+
+/** What an agent remembers of one name: `processes/<cluster>,<role>,<name>/state.json`. */
+export interface Saved {
+  readonly v: 1
+  order: Order
+  report: Report
+  ports: PortNumbers
+  token: string
+  readonly lastGoodKey: string
+  started?: Started | undefined
+  /** The newest session of a process that this agent started. */
+  session?: string | undefined
+  /** By `keeper agent stop`. */
+  isStoppedHere?: boolean
+  /** The generation of a job that has ended well. */
+  done?: number
+}
+
+export const folderOf = (dataDir: string, path: string): string =>
+  join(dataDir, 'processes', path.replace(/[%,]/g, encodeURIComponent).replaceAll('/', ','))
+
+export function newState(order: Order): Saved {
+  const { path, generation } = order
+  const nothing = {
+    reason: '',
+    pid: 0,
+    version: '',
+    addresses: {},
+    hasJoined: false,
+    credential: '',
+    restarts: 0,
+    exits: [],
+  }
+  const report: Report = { path, generation, state: 'placed', sinceWallMs: Date.now(), ...nothing }
+  return { v: 1, order, report, ports: {}, token: '', lastGoodKey: randomBytes(32).toString('base64') }
+}
+
+/** Throws when the file is missing or damaged. */
+export function readState(folder: string): Saved {
+  const saved: Saved = JSON.parse(readFileSync(join(folder, 'state.json'), 'utf8'))
+  const { v, order, report, ports, started } = saved
+  const isWhole =
+    order?.path && order.program && report?.exits && ports && (!started || (started.id && started.launch?.order))
+  if (v !== 1 || !isWhole) throw new Error('it is no state of this version')
+  return saved
+}
+
+/** Writes the state of a name in the background, so that a slow or full disk delays no restart. */
+export class StateFile {
+  readonly #folder: string
+  readonly #saved: Saved
+  readonly #tell: (line: string) => void
+  #writing: Promise<void> = Promise.resolve()
+  #isDue = false
+  #isRemoved = false
+
+  constructor(folder: string, saved: Saved, tell: (line: string) => void) {
+    this.#folder = folder
+    this.#saved = saved
+    this.#tell = tell
+  }
+
+  /** Resolves when the state as it is now is on disk, or could not be written. */
+  save(): Promise<void> {
+    if (!this.#isDue) this.#writing = this.#writing.then(() => this.#write())
+    this.#isDue = true
+    return this.#writing
+  }
+
+  remove(): void {
+    this.#isRemoved = true
+    rmSync(join(this.#folder, 'state.json'), { force: true })
+  }
+
+  async #write(): Promise<void> {
+    this.#isDue = false
+    const draft = join(this.#folder, 'state.new')
+    try {
+      mkdirSync(this.#folder, { recursive: true })
+      await writeFile(draft, JSON.stringify(this.#saved), { mode: 0o600, flush: true })
+      if (!this.#isRemoved) renameSync(draft, join(this.#folder, 'state.json'))
+    } catch (error) {
+      this.#tell(`${this.#saved.order.path}: its state is not saved: ${reasonOf(error)}`)
+    }
+  }
+}

@@ -1,0 +1,356 @@
+import { createHash } from 'node:crypto'
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import { reasonOf } from './errors.js'
+import type { Host } from './host.js'
+import { addressesOf, type Launch, spawnProgram, versionOf } from './launch.js'
+import { limits } from './limits.js'
+import { Log } from './log.js'
+import { Ports, probe } from './ports.js'
+import { prepare } from './prepare.js'
+import { belongs, exists, identify, isAlive, killAll } from './proc.js'
+import type { Holder, Order, Report, RunState } from './protocol.js'
+import { needsProxy, ProxySession } from './proxy.js'
+import { Running } from './running.js'
+import { folderOf, type Saved, StateFile } from './state-file.js'
+
+/** Why a process is stopped. A fault counts as an exit, and a backoff follows. */
+interface Stop {
+  readonly why: string
+  readonly isFault?: boolean
+}
+
+/** Keeps one name as its order says. One loop starts, watches and stops its processes, so there are never two. */
+export class Supervisor {
+  readonly saved: Saved
+  readonly file: StateFile
+  readonly log: Log
+  running: Running | undefined
+  /** The keepers have no order for the name on this host. */
+  isDismissed = false
+  readonly #host: Host
+  readonly #folder: string
+  readonly #ports = new Ports()
+  #proxy: ProxySession | undefined
+  #failures = 0
+  #wake: () => void = () => {}
+  #isWoken = false
+
+  constructor(host: Host, saved: Saved) {
+    this.#host = host
+    this.saved = saved
+    this.#folder = folderOf(host.dataDir, saved.order.path)
+    this.file = new StateFile(this.#folder, saved, host.tell)
+    this.log = new Log(join(this.#folder, 'log'))
+  }
+
+  follow(order: Order): void {
+    this.isDismissed = false
+    this.saved.order = order
+    void this.file.save()
+    this.#changed()
+  }
+
+  dismiss(want: 'stop' | 'leave'): void {
+    const { holder: _, ...order } = this.saved.order
+    this.follow({ ...order, want, why: 'it is no longer placed on this host' })
+    this.isDismissed = true
+  }
+
+  /** `keeper agent stop` and `start`. */
+  setStoppedHere(isStopped: boolean): void {
+    this.saved.isStoppedHere = isStopped
+    void this.file.save()
+    this.#changed()
+  }
+
+  /** Calls `onEnd` when the name is dismissed and its process is gone. */
+  async run(onEnd: () => void): Promise<void> {
+    await this.#adopt()
+    await this.#host.informed
+    while (!this.isDismissed) {
+      const { order, report } = this.saved
+      if (order.generation !== report.generation) {
+        this.#failures = 0
+        this.saved.token = ''
+        this.#say('placed', '', { generation: order.generation, restarts: 0 })
+      }
+      const rest = this.#reasonToRest()
+      if (rest) {
+        this.#failures = 0
+        this.saved.token = ''
+        this.#say(...rest)
+        await this.#nextChange()
+      } else await this.#attempt(order)
+    }
+    this.#ports.close()
+    this.file.remove()
+    onEnd()
+  }
+
+  async #adopt(): Promise<void> {
+    const { started, ports } = this.saved
+    for (const port of Object.values(ports)) await this.#ports.reserve(port)
+    if (started && isAlive(started.id)) {
+      this.#tell(`adopted pid ${started.id.pid}`)
+      return this.#watch(new Running(started))
+    }
+    // An earlier agent may have died between starting a process and saving its pid.
+    await killAll(this.#folder)
+    if (started) this.#ended(started.launch.order, { reason: 'ended while no agent ran' })
+  }
+
+  #reasonToRest(): [RunState, string] | undefined {
+    const { order, isStoppedHere, done } = this.saved
+    if (done === order.generation) return ['done', '']
+    if (isStoppedHere) return ['stopped', `stopped on its host: keeper agent start ${order.path.split('/')[2]}`]
+    if (order.want !== 'run') return ['stopped', order.why]
+    const other = this.#otherHolder()
+    return (
+      other && ['placed', `pid ${other.pid} on ${other.machine} has the name: the agent takes over when it is gone`]
+    )
+  }
+
+  /** A living process with this name that the agent did not start. */
+  #otherHolder(): Holder | undefined {
+    const { holder } = this.saved.order
+    if (!holder || holder.session === this.saved.session || holder.session === this.saved.report.ended?.session)
+      return undefined
+    return holder.machine === hostname() && (holder.pid === process.pid || !exists(holder.pid)) ? undefined : holder
+  }
+
+  #holds({ generation }: Order): boolean {
+    return this.saved.order.generation === generation && !this.#reasonToRest()
+  }
+
+  /** One start, the life of its process, and the backoff after it. */
+  async #attempt(order: Order): Promise<void> {
+    try {
+      const launch = await prepare({
+        host: this.#host,
+        order,
+        folder: this.#folder,
+        saved: this.saved,
+        ports: this.#ports,
+        say: (state, reason) => this.#say(state, reason),
+        whileWanted: (work) => this.#while(() => this.#holds(order), work),
+      })
+      await this.#awaitTurn(launch)
+      const child = await spawnProgram(this.#host, launch, this.log)
+      const pid = child.pid ?? 0
+      this.saved.started = { id: identify(pid), launch, wallMs: Date.now() }
+      this.#say('launching', '', {
+        pid,
+        version: versionOf(order.program),
+        addresses: addressesOf(this.#host, launch.ports),
+      })
+      this.#tell(`started pid ${pid}`)
+      await this.#watch(new Running(this.saved.started, child))
+    } catch (error) {
+      await this.#closeProxy(reasonOf(error))
+      if (!this.#holds(order)) return
+      this.#failures++
+      if (this.saved.report.reason !== reasonOf(error)) this.#tell(reasonOf(error))
+      this.#say('failed', reasonOf(error))
+    }
+    if (this.#failures === 0) return
+    const until = performance.now() + Math.min(limits.backoffMsMax, limits.backoffFirstMs * 2 ** (this.#failures - 1))
+    while (this.#holds(order) && performance.now() < until) await this.#nextChange(until - performance.now())
+  }
+
+  /** A program without the SDK starts when its files are written and, in a role with slots, when it has one. */
+  async #awaitTurn(launch: Launch): Promise<void> {
+    const proxy = this.#openProxy(launch)
+    for (; this.#holds(launch.order); await this.#nextChange()) {
+      if (!proxy || proxy.state === 'wanted') return
+      if (proxy.state === 'failed' || proxy.state === 'over') throw new Error(proxy.reason || 'it lost its slot')
+      if (proxy.state === 'standby' && launch.order.hasSlots) this.#say('running', 'it starts when it gets a slot')
+      else if (this.#failures === 0) this.#say('launching', 'waits for its configs')
+    }
+    throw new Error('stopped before it started')
+  }
+
+  #openProxy(launch: Launch): ProxySession | undefined {
+    if (!needsProxy(launch.order.program)) return undefined
+    this.#proxy = new ProxySession({
+      host: this.#host,
+      launch,
+      stateDir: join(this.#folder, 'configs'),
+      lastGoodKey: this.saved.lastGoodKey,
+      running: () => this.running,
+      changed: () => this.#changed(),
+    })
+    return this.#proxy
+  }
+
+  async #closeProxy(reason: string): Promise<void> {
+    await this.#proxy?.close(reason)
+    this.#proxy = undefined
+  }
+
+  /** Resolves when the process is gone. */
+  async #watch(running: Running): Promise<void> {
+    this.running = running
+    void running.gone.then(() => this.#changed())
+    await this.#host.informed
+    let stop: Stop | undefined
+    while (!running.exit) {
+      await this.#recognise(running)
+      stop = this.#reasonToStop(running)
+      if (stop) break
+      await this.#keepProxy(running)
+      if (this.saved.report.state !== 'running') await this.#checkUp(running)
+      await this.#nextChange(this.saved.report.state === 'running' ? undefined : limits.lookMs)
+    }
+    if (stop) await this.#stop(running, stop)
+    await running.gone
+    await this.#recognise(running)
+    if (running.ageMs >= limits.steadyMs && !stop?.isFault) this.#failures = 0
+    const exit = running.exit ?? { reason: '' }
+    this.running = undefined
+    await this.#closeProxy(exit.reason)
+    this.#ended(running.started.launch.order, exit, stop)
+  }
+
+  /** An adopted program runs on while its session cannot be opened. */
+  async #keepProxy({ started }: Running): Promise<void> {
+    if (this.#proxy?.state === 'failed') {
+      this.#say('running', this.#proxy.reason)
+      await this.#closeProxy(this.#proxy.reason)
+      await this.#nextChange(limits.steadyMs)
+    }
+    if (!this.#proxy) this.#openProxy(started.launch)
+    if (this.saved.report.state !== 'running') return
+    this.#proxy?.up()
+    if (this.#proxy?.state === 'wanted') this.#say('running')
+  }
+
+  /** Notes the session of the name if it is that of this process. */
+  async #recognise({ pid }: Running): Promise<void> {
+    const { holder } = this.saved.order
+    if (!holder || holder.session === this.saved.session || holder.machine !== hostname()) return
+    if (holder.pid !== pid && holder.pid !== process.pid && !(await belongs(holder.pid, this.#folder, pid))) return
+    this.saved.session = holder.session
+    this.#say(this.saved.report.state, this.saved.report.reason, {})
+  }
+
+  #reasonToStop({ started, ageMs }: Running): Stop | undefined {
+    const { order, isStoppedHere, session, report } = this.saved
+    const { generation, program, startMs } = started.launch.order
+    if (isStoppedHere) return { why: 'stopped on its host' }
+    if (order.want === 'stop' || order.want === 'kill' || order.generation !== generation) return { why: order.why }
+    // A process that lost its name is fenced for good: only a new one can have the name again.
+    if (session && this.#otherHolder()) return { why: 'another process took its name' }
+    const isOver = this.#proxy?.state === 'over'
+    if (program.up && report.state === 'launching' && (isOver || ageMs > startMs))
+      return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }
+    // The slot of a program without the SDK ends with the agent that held it.
+    if (isOver || (order.hasSlots && needsProxy(program) && !this.#proxy)) return { why: 'it is no longer active' }
+    return undefined
+  }
+
+  async #checkUp(running: Running): Promise<void> {
+    const {
+      order: { program, isJob },
+      ports,
+    } = running.started.launch
+    const { holder } = this.saved.order
+    const joined = !this.#proxy && holder?.session === this.saved.session ? holder : undefined
+    const reason = program.up ? await probe(program.up, ports) : undefined
+    if (joined) running.joinedAtMs ??= running.ageMs
+    const hasOnlyJoined = joined?.state === 'joined' && running.ageMs - (running.joinedAtMs ?? 0) >= limits.joinedMs
+    const isUp = joined ? joined.state === 'ready' || hasOnlyJoined : isJob || running.ageMs >= limits.steadyMs
+    if (running.exit) return
+    if (program.up ? reason === undefined : isUp) {
+      this.#say('running')
+      this.#proxy?.up()
+    } else this.#say('launching', reason)
+  }
+
+  /** Drain, SIGTERM, SIGKILL. */
+  async #stop(running: Running, { why, isFault }: Stop): Promise<void> {
+    const { session, order, report } = this.saved
+    // The session of a program without the SDK cannot drain before the program is up.
+    const mayDrain = session && !isFault && (!this.#proxy || report.state === 'running')
+    this.#say('stopping', why)
+    this.#tell(`stops: ${why}`)
+    if (mayDrain) {
+      const over = new AbortController()
+      const isDraining = (): boolean =>
+        !running.exit && this.saved.order.want !== 'kill' && this.#proxy?.state !== 'over'
+      await this.#while(
+        isDraining,
+        this.#host.ask('agent.drain', { path: order.path, session, why }, over.signal),
+      ).catch(() => {})
+      over.abort()
+    }
+    await running.terminate(order.stopMs)
+  }
+
+  #ended({ isJob, generation }: Order, exit: NonNullable<Running['exit']>, stop?: Stop): void {
+    const { session, report } = this.saved
+    const isDone = isJob && !stop && exit.code === 0
+    const wasAsked = stop !== undefined && !stop.isFault
+    const reason = (stop?.why ?? exit.reason).slice(0, limits.reasonChars)
+    const gone = { pid: 0, ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }) }
+    const exits = [...report.exits, { wallMs: Date.now(), reason }].slice(-limits.exitsKept)
+    this.saved.started = this.saved.session = undefined
+    this.#failures = wasAsked ? 0 : this.#failures + 1
+    this.#tell(exit.reason)
+    if (isDone) this.saved.done = generation
+    if (wasAsked) this.#say('stopping', reason, gone)
+    else if (isDone) this.#say('done', '', { ...gone, exits })
+    else this.#say('backoff', reason, { ...gone, exits, restarts: report.restarts + 1 })
+  }
+
+  /** Resolves as `work` does. Rejects when `holds` turns false first. */
+  async #while<Result>(holds: () => boolean, work: Promise<Result>): Promise<Result> {
+    let isSettled = false
+    const settled = (): void => {
+      isSettled = true
+      this.#changed()
+    }
+    work.then(settled, settled)
+    for (; !isSettled; await this.#nextChange()) if (!holds()) throw new Error('its order has changed')
+    return work
+  }
+
+  #changed(): void {
+    this.#isWoken = true
+    this.#wake()
+  }
+
+  /** Resolves when something has changed since it last resolved, or after `timeoutMs`. */
+  async #nextChange(timeoutMs?: number): Promise<void> {
+    const timer = timeoutMs === undefined ? undefined : setTimeout(() => this.#changed(), timeoutMs)
+    if (!this.#isWoken)
+      await new Promise<void>((resolve) => {
+        this.#wake = resolve
+      })
+    clearTimeout(timer)
+    this.#isWoken = false
+  }
+
+  #say(state: RunState, why = '', more?: Partial<Report>): void {
+    const { report, token, session } = this.saved
+    const credential = token && createHash('sha256').update(token).digest('hex')
+    const reason = why.slice(0, limits.reasonChars)
+    if (!more && state === report.state && reason === report.reason && credential === report.credential) return
+    this.saved.report = {
+      ...report,
+      ...more,
+      state,
+      reason,
+      credential,
+      hasJoined: session !== undefined,
+      sinceWallMs: state === report.state ? report.sinceWallMs : Date.now(),
+    }
+    void this.file.save()
+    void this.#host.report()
+  }
+
+  #tell(line: string): void {
+    this.log.note(line)
+    this.#host.tell(`${this.saved.order.path}: ${line}`)
+  }
+}
