@@ -2,13 +2,20 @@ import type { ProcessesResponse__Output, SetStoppedResponse__Output } from '@kee
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
-import { parseLabels } from '../input/arguments.js'
+import { placementsOf, untilFinished } from '../client/placements.js'
+import { parseDuration, parseLabels } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
-import { printProcesses, psCommand, targetHelp } from './ps.js'
+import { printProcesses, psCommand, rowOf, targetHelp } from './ps.js'
 
-/** `keeper ps`, `stop`, `start` and `discover`: processes and what they do for their roles. */
-export const processCommands = (): Command[] => [psCommand(), stopCommand(), startCommand(), discoverCommand()]
+/** `keeper ps`, `stop`, `start`, `restart` and `discover`: processes and what they do for their roles. */
+export const processCommands = (): Command[] => [
+  psCommand(),
+  stopCommand(),
+  startCommand(),
+  restartCommand(),
+  discoverCommand(),
+]
 
 interface StopOptions {
   reason: string
@@ -65,6 +72,47 @@ function startCommand(): Command {
     )
 }
 
+interface RestartOptions extends StopOptions {
+  wait: boolean
+  timeout?: string
+}
+
+const restartCommand = (): Command =>
+  new Command('restart')
+    .description('drain and restart processes that agents run, within `away`; a job runs at once')
+    .argument('<target>', targetHelp)
+    .option('--reason <text>', 'why, for others', '')
+    .option('--yes', 'do not ask, also for more than one process')
+    .option('--no-wait', 'end at once; the keepers go on')
+    .option('--timeout <duration>', 'give up waiting after this time, with exit code 6')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper restart room-7\n  keeper restart push/room --yes --reason "new libssl"',
+    )
+    .action(withContext<RestartOptions, [string]>(restart))
+
+async function restart(context: Context, [target]: [string], options: RestartOptions): Promise<number> {
+  const { client, namespace, output } = context
+  const timeoutMs = options.timeout === undefined ? undefined : parseDuration('--timeout', options.timeout)
+  const request = { namespace, target, reason: options.reason, author: await authorOf() }
+  const ask = (dryRun: boolean) => client.call<{ processes: string[] }>('deploy', 'Restart', { ...request, dryRun })
+  const { length } = (await ask(true)).processes
+  if (length > 1 && !(await confirmed(`Restart ${length} processes (${target})?`, options.yes))) return ExitCode.failed
+  const { processes } = await ask(false)
+  if (output.json) output.value({ target, processes })
+  else output.line(`${target} restarts · ${processes.length} ${processes.length === 1 ? 'process' : 'processes'}`)
+  if (!options.wait) return ExitCode.done
+  const asked = new Set(processes)
+  const unfinished = async () =>
+    (await placementsOf(context, target)).filter(
+      ({ role, name, restartDue, up, state }) =>
+        asked.has(`${role}/${name}`) && (restartDue || !(up || state === 'scheduled')),
+    )
+  const code = await untilFinished(context, unfinished, timeoutMs)
+  if (code === ExitCode.done && !output.json) output.line(`${target} has restarted`)
+  return code
+}
+
 interface DiscoverOptions {
   key?: string
   count?: string
@@ -99,7 +147,7 @@ function discoverCommand(): Command {
           near: near === undefined ? {} : parseLabels('--near', near),
           except: except === undefined ? {} : parseLabels('--except', except),
         })
-        printProcesses(context, processes, `nobody of ${role} may be picked`)
+        printProcesses(context, processes.map(rowOf), `nobody of ${role} may be picked`)
         return processes.length === 0 ? ExitCode.failed : ExitCode.done
       }),
     )

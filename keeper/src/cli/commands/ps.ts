@@ -1,4 +1,5 @@
 import type {
+  PlacementView__Output,
   ProcessesResponse__Output,
   ProcessUsage__Output,
   ProcessView__Output,
@@ -7,6 +8,7 @@ import type {
 import { Command, Option } from 'commander'
 import { asKeeperError, ExitCode } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
+import { placementsOf } from '../client/placements.js'
 import { ago, table } from '../output/output.js'
 
 export const targetHelp = 'a role (push/room), an instance (room-7) or labels (role=room,zone=bj)'
@@ -35,13 +37,16 @@ const jsonOf = (one: ProcessView__Output) => ({
 
 const loadOf = ({ load }: ProcessView__Output): number | undefined => (load > 0 ? (load - 1) / 20 : undefined)
 
-/** `cluster/role/instance` → what it uses. */
-export type Usage = ReadonlyMap<string, ProcessUsage__Output>
+/** One name: its session, what it says it uses, and what its agent says. */
+export interface Row {
+  readonly role: string
+  readonly name: string
+  readonly live?: ProcessView__Output | undefined
+  readonly used?: ProcessUsage__Output | undefined
+  readonly placed?: PlacementView__Output | undefined
+}
 
-const usageCells = (used: ProcessUsage__Output | undefined): string[] =>
-  used
-    ? [percentOf(used.cpu), megabytesOf(used.rssBytes), lagOf(used.lagUs), used.version || '-']
-    : ['-', '-', '-', '-']
+export const rowOf = (live: ProcessView__Output): Row => ({ role: live.role, name: live.name, live })
 
 const usageJson = (used: ProcessUsage__Output | undefined) =>
   used && {
@@ -58,46 +63,101 @@ export const percentOf = (thousandths: number): string => `${(thousandths / 10).
 export const megabytesOf = (bytes: string): string => `${Math.round(Number(bytes) / 1e6)} MB`
 export const lagOf = (us: number): string => `${us < 10_000 ? (us / 1_000).toFixed(1) : Math.round(us / 1_000)} ms`
 
-/** Why it does not work, or what keeps it from it. */
-function remark(one: ProcessView__Output, now: number, used: ProcessUsage__Output | undefined): string {
-  if (isStopped(one)) {
-    const why = one.reason === '' ? '' : `: ${one.reason}`
-    return `stopped ${ago(Number(one.stoppedMs), now)} by ${one.stoppedBy}${why}`
+/** A process that waits for its name is not the one that has it. */
+const hostOf = ({ live, placed }: Row): string =>
+  live && placed?.state === 'placed' ? live.host : placed?.host || live?.host || ''
+
+function rowJson(row: Row): object {
+  const { role, name, live, used, placed } = row
+  const own = { ...(live && jsonOf(live)), ...usageJson(used) }
+  if (!placed) return own
+  const { state, up, pid, restarts, version, labels, addresses, usage } = placed
+  const reason = [live?.reason, placed.reason].filter(Boolean).join(' · ')
+  return {
+    instance: name,
+    role,
+    state,
+    labels,
+    addresses,
+    ...own,
+    ...(usage && { cpu: usage.cpu / 1_000, rssBytes: Number(usage.rssBytes), descriptors: usage.descriptors }),
+    ...(version !== '' && { version }),
+    ...(reason !== '' && { reason }),
+    host: hostOf(row),
+    pid: state === 'placed' ? (live?.pid ?? 0) : pid,
+    process: state,
+    up,
+    restarts,
+    exits: placed.exits.map(({ wallMs, reason }) => ({ unixMs: Number(wallMs), reason })),
   }
-  if (one.away) return 'its connection is lost'
-  const slow = used?.slow ? `slow: its event loop is ${lagOf(used.lagUs)} late` : ''
-  return [one.reason, slow].filter(Boolean).join(' · ')
 }
 
-export function printProcesses(
-  { output }: Context,
-  processes: readonly ProcessView__Output[],
-  empty: string,
-  usage: Usage = new Map(),
-): void {
+/** Why it does not work, or what keeps it from it. */
+function remark({ live, used, placed }: Row): string {
+  const now = Date.now()
+  if (live && isStopped(live))
+    return `stopped ${ago(Number(live.stoppedMs), now)} by ${live.stoppedBy}${live.reason && `: ${live.reason}`}`
+  const exit = placed?.restarts || placed?.state === 'scheduled' ? placed.exits.at(-1) : undefined
+  const remarks = [
+    live?.away ? 'its connection is lost' : live?.reason,
+    used?.slow && !live?.away && `slow: its event loop is ${lagOf(used.lagUs)} late`,
+    placed?.reason,
+    exit && !placed?.reason.includes(exit.reason) && `last exit ${ago(Number(exit.wallMs), now)}: ${exit.reason}`,
+  ]
+  return remarks.filter(Boolean).join(' · ')
+}
+
+/** The agent's figures are newer, and include the children of the process. */
+const spent = ({ used, placed }: Row): { cpu: number; rssBytes: string } | undefined => placed?.usage ?? used
+
+const metricsOf = ({ used }: Row): Record<string, number> => JSON.parse(used?.metricsJson || '{}')
+
+/** At most so many metrics have a column. */
+const METRICS_SHOWN = 2
+
+/** Heading and cell of each column. */
+function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[]): [string, string][] {
+  const { name, role, live, used, placed } = row
+  const [load, usage] = [live && loadOf(live), spent(row)]
+  const sinceMs = placed?.pid ? placed.sinceMs : live?.startedMs
+  const cells = {
+    INSTANCE: name,
+    ROLE: role,
+    STATE: live ? `${stateWord(live)}${live.away ? ', away' : ''}` : placed?.state,
+    SLOT: live?.epoch === '0' ? undefined : live?.slot,
+    LOAD: load === undefined ? undefined : `${Math.round(load * 100)} %`,
+    CPU: usage && percentOf(usage.cpu),
+    MEMORY: usage && megabytesOf(usage.rssBytes),
+    LAG: used && lagOf(used.lagUs),
+    ...Object.fromEntries(metrics.map((metric) => [metric, rounded(metricsOf(row)[metric])])),
+    VERSION: used?.version || placed?.version || undefined,
+    HOST: hostOf(row) || undefined,
+    ...(hasAgents && { PID: placed?.pid || undefined, FDS: placed?.usage?.descriptors, RESTARTS: placed?.restarts }),
+    UP: sinceMs && ago(Number(sinceMs), Date.now()).replace(' ago', ''),
+    'WHY NOT': remark(row),
+  }
+  return Object.entries(cells).map(([heading, cell]) => [heading, String(cell ?? '-')])
+}
+
+const rounded = (value: number | undefined): number | undefined => value && Number(value.toPrecision(3))
+
+/** Metrics have columns only where all rows are of one role, because each role has its own. */
+export function printProcesses({ output }: Context, rows: readonly Row[], empty: string): void {
   if (output.json) {
-    for (const one of processes) output.value({ ...jsonOf(one), ...usageJson(usage.get(`${one.role}/${one.name}`)) })
+    for (const row of rows) output.value(rowJson(row))
     return
   }
-  const now = Date.now()
-  const rows = processes.map((one) => {
-    const load = loadOf(one)
-    return [
-      one.name,
-      one.role,
-      one.away ? `${stateWord(one)}, away` : stateWord(one),
-      one.epoch === '0' ? '-' : String(one.slot),
-      load === undefined ? '-' : `${Math.round(load * 100)} %`,
-      ...usageCells(usage.get(`${one.role}/${one.name}`)),
-      one.host,
-      ago(Number(one.startedMs), now).replace(' ago', ''),
-      remark(one, now, usage.get(`${one.role}/${one.name}`)),
-    ]
-  })
+  const hasAgents = rows.some(({ placed }) => placed)
+  const named = rows.every(({ role }) => role === rows[0]?.role)
+    ? rows.flatMap((row) => Object.keys(metricsOf(row)))
+    : []
+  const metrics = [...new Set(named)].filter((metric) => metric !== 'load').slice(0, METRICS_SHOWN)
+  const lines = rows.map((row) => cellsOf(row, hasAgents, metrics))
+  const head = lines[0]?.map(([heading]) => heading) ?? []
   output.line(
     table(
-      ['INSTANCE', 'ROLE', 'STATE', 'SLOT', 'LOAD', 'CPU', 'MEMORY', 'LAG', 'VERSION', 'HOST', 'UP', 'WHY NOT'],
-      rows,
+      head,
+      lines.map((line) => line.map(([, cell]) => cell)),
       empty,
     ),
   )
@@ -115,39 +175,52 @@ export function psCommand(): Command {
     )
     .action(
       withContext<{ sort?: keyof typeof orders }, [string | undefined]>(async (context, [target = ''], { sort }) => {
-        const { client, namespace } = context
-        const request = { namespace, target }
-        const { processes } = await client.call<ProcessesResponse__Output>('operations', 'Processes', request)
-        const usage = await usageOf(context, target)
-        const by = sort && orders[sort]
-        const sorted = by ? [...processes].sort((a, b) => by(b, usage) - by(a, usage)) : processes
-        printProcesses(context, sorted, target === '' ? 'no processes' : `nobody is ${target}`, usage)
-        return target !== '' && processes.length === 0 ? ExitCode.failed : ExitCode.done
+        const rows = await rowsOf(context, target)
+        if (sort) rows.sort((a, b) => orders[sort](b) - orders[sort](a))
+        printProcesses(context, rows, target === '' ? 'no processes' : `nobody is ${target}`)
+        return target !== '' && rows.length === 0 ? ExitCode.failed : ExitCode.done
       }),
     )
 }
 
-type Order = (one: ProcessView__Output, usage: Usage) => number
+const orders: Readonly<Record<'cpu' | 'memory' | 'lag' | 'load', (row: Row) => number>> = {
+  cpu: (row) => spent(row)?.cpu ?? -1,
+  memory: (row) => Number(spent(row)?.rssBytes ?? -1),
+  lag: ({ used }) => used?.lagUs ?? -1,
+  load: ({ live }) => live?.load ?? 0,
+}
 
-const usedBy = (one: ProcessView__Output, usage: Usage) => usage.get(`${one.role}/${one.name}`)
-
-const orders: Readonly<Record<'cpu' | 'memory' | 'lag' | 'load', Order>> = {
-  cpu: (one, usage) => usedBy(one, usage)?.cpu ?? -1,
-  memory: (one, usage) => Number(usedBy(one, usage)?.rssBytes ?? -1),
-  lag: (one, usage) => usedBy(one, usage)?.lagUs ?? -1,
-  load: ({ load }) => load,
+async function rowsOf(context: Context, target: string): Promise<Row[]> {
+  const { client, namespace } = context
+  const { processes } = await client.call<ProcessesResponse__Output>('operations', 'Processes', { namespace, target })
+  const [usage, placements] = await Promise.all([usageOf(context, target), placementsOf(context, target, true)])
+  const pathOf = ({ role, name }: Pick<Row, 'role' | 'name'>): string => `${role}/${name}`
+  const used = new Map(usage.map((one) => [pathOf(one), one]))
+  const placed = new Map(placements.map((one) => [pathOf(one), one]))
+  // `keeper host list` shows the agents.
+  const shown = processes.filter(({ role }) => role !== '_keeper/agent' || target !== '')
+  const live = new Map(shown.map((one) => [pathOf(one), one]))
+  const { compare } = new Intl.Collator('en', { numeric: true })
+  return [...new Map<string, Row>([...live, ...placed])]
+    .sort(([a], [b]) => compare(a, b))
+    .map(([path, { role, name }]) => ({
+      role,
+      name,
+      live: live.get(path),
+      used: used.get(path),
+      placed: placed.get(path),
+    }))
 }
 
 /** Empty where the keeper is too old to know. */
-export async function usageOf(
-  { client, namespace }: Pick<Context, 'client' | 'namespace'>,
-  target: string,
-): Promise<Usage> {
+async function usageOf({ client, namespace, output }: Context, target: string): Promise<ProcessUsage__Output[]> {
   try {
-    const { processes } = await client.call<UsageResponse__Output>('telemetry', 'Usage', { namespace, target })
-    return new Map(processes.map((one) => [`${one.role}/${one.name}`, one]))
+    const usage = await client.call<UsageResponse__Output>('telemetry', 'Usage', { namespace, target })
+    for (const member of usage.unreachableMembers)
+      output.error(`${member} did not answer: what its processes use is unknown`)
+    return usage.processes
   } catch (thrown) {
-    if (asKeeperError(thrown).code === 'E_UNSUPPORTED') return new Map()
+    if (asKeeperError(thrown).code === 'E_UNSUPPORTED') return []
     throw thrown
   }
 }

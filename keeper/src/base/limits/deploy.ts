@@ -1,0 +1,18 @@
+/** The part of `limits` for agents and the processes that they run. */
+export const deployLimits = {
+  // Agents and deployments
+  hostsMax: 5_000, // hosts with an agent
+  deployCountMax: 5_000, // processes of a role with `deploy`
+  programBytesMax: 32 * 1024, // the `deploy` of a role file, as JSON
+  reportBytesMax: 16 * 1024,
+  reportsPerCallMax: 1_000,
+  agentQuestionsMax: 10_000,
+  agentAnswerMs: 5_000,
+  placementsPageBytes: 1024 * 1024,
+  placementsPerTxn: 200,
+  scheduleEveryMs: 1_000,
+  schedulePauseMs: 20,
+  /** Placing waits for so long after a host came up, so that agents that start together share the processes. */
+  hostSettleMs: 2_000,
+  brakeWindowMs: 60_000,
+} as const

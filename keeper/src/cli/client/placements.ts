@@ -1,0 +1,58 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { PlacementsResponse__Output, PlacementView__Output } from '@keeper/proto'
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { oneLine } from '../../base/one-line.js'
+import type { Context } from './context.js'
+
+/** The deployed names that a target means; all for ''. Empty where the keeper is too old to know agents. */
+export async function placementsOf(
+  { client, namespace }: Pick<Context, 'client' | 'namespace'>,
+  target: string,
+  withUsage = false,
+): Promise<PlacementView__Output[]> {
+  const all: PlacementView__Output[] = []
+  let after = ''
+  try {
+    do {
+      const page = await client.call<PlacementsResponse__Output>('deploy', 'Placements', {
+        namespace,
+        target,
+        withUsage,
+        after,
+      })
+      all.push(...page.placements)
+      after = page.next
+    } while (after !== '')
+  } catch (thrown) {
+    if (after !== '' || asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
+  }
+  return all
+}
+
+const POLL_MS = 300
+
+/** Shows progress until `unfinished` gives no process. Resolves with the exit code; rejects E_TIMEOUT. */
+export async function untilFinished(
+  { output, signal }: Context,
+  unfinished: () => Promise<readonly PlacementView__Output[]>,
+  timeoutMs = Number.POSITIVE_INFINITY,
+): Promise<number> {
+  const deadline = performance.now() + timeoutMs
+  for (let shown = ''; !signal.aborted; await sleep(POLL_MS)) {
+    const line = await unfinished().then(progressOf, (thrown: unknown) => {
+      if (!asKeeperError(thrown).kind.retry) throw thrown
+      return asKeeperError(thrown).message
+    })
+    if (line === undefined) return ExitCode.done
+    if (performance.now() > deadline) throw new KeeperError('E_TIMEOUT', `the keepers go on with it: ${line}`)
+    if (line !== shown && !output.json) output[output.terminal ? 'progress' : 'error'](line)
+    shown = line
+  }
+  output.error('the keepers go on with it: `keeper ps` shows how far they are')
+  return ExitCode.failed
+}
+
+function progressOf(left: readonly PlacementView__Output[]): string | undefined {
+  const one = left.find(({ up }) => !up) ?? left[0]
+  return one && `${left.length} to go · ${one.name} ${one.state}${one.reason && `: ${oneLine(one.reason)}`}`
+}

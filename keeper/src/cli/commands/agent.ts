@@ -1,0 +1,176 @@
+import { randomBytes } from 'node:crypto'
+import { readdir } from 'node:fs/promises'
+import { homedir, hostname } from 'node:os'
+import { join } from 'node:path'
+import type { AgentOptions, LocalProcess, LocalRequest, LogPage, Order } from '@keeper/agent'
+import { TOKEN_PREFIX } from '@keeper/proto/wire'
+import { Command } from 'commander'
+import { ExitCode, KeeperError } from '../../base/errors.js'
+import { oneLine } from '../../base/one-line.js'
+import { type Context, type GlobalOptions, tlsFiles, withContext } from '../client/context.js'
+import { parseEndpoints, parseLabels } from '../input/arguments.js'
+import { typedError } from '../input/as-process.js'
+import { ago, table } from '../output/output.js'
+import { bareLogsCommand, type LogOptions, printLog } from './logs.js'
+import { megabytesOf, percentOf } from './ps.js'
+
+interface Options extends GlobalOptions {
+  name?: string
+  label?: string[]
+  allowUser?: string[]
+  allowDir?: string[]
+  address?: string
+  dataDir?: string
+}
+
+const collect = (value: string, before: string[] = []): string[] => [...before, value]
+
+/** `keeper agent`, and what an operator asks it on its own host. */
+export const agentCommand = (): Command =>
+  new Command('agent')
+    .description('run the processes that the keepers place on this host')
+    .option('--name <host>', 'the name of this host among the keepers; default: its host name')
+    .option('--label <labels>', 'of the host and its processes: zone=bj,disk=ssd', collect)
+    .option(
+      '--allow-user <user>',
+      'a user that programs may run as; may be given again; default: its own, unless that is root',
+      collect,
+    )
+    .option(
+      '--allow-dir <dir>',
+      'a folder with artefacts; commands without an artefact run in the first; may be given again',
+      collect,
+    )
+    .option(
+      '--address <host>',
+      'where other hosts reach its processes; default: its host name, or 127.0.0.1 with keepers on loopback',
+    )
+    .option(
+      '--data-dir <dir>',
+      'state, artefacts and logs; default: /var/lib/keeper-agent/NAME for root, else ~/.local/state/keeper-agent/NAME',
+    )
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper agent --name h7 --label zone=bj,disk=ssd --allow-user push --allow-dir /srv/push\n  keeper agent ps\n\nProcesses outlive the agent, and the next agent adopts them. ps, logs, stop and start need no keeper.',
+    )
+    .action(withContext<Options, []>(run, { outlivesReader: true }))
+    .addCommand(
+      new Command('ps')
+        .description('the processes of this host, without a keeper')
+        .addHelpText('after', '\nExamples:\n  keeper agent ps')
+        .action(withContext<Options, []>(ps)),
+    )
+    .addCommand(
+      bareLogsCommand()
+        .description('the log of a process of this host, without a keeper')
+        .addHelpText('after', '\nExamples:\n  keeper agent logs room-7 -f')
+        .action(
+          withContext<Options & LogOptions, [string]>((context, [path], options) =>
+            printLog(context, options, async (from) => {
+              const { base64, ...page } = await ask<LogPage>(options, { kind: 'logs', path, ...from })
+              return { ...page, text: Buffer.from(base64, 'base64') }
+            }),
+          ),
+        ),
+    )
+    .addCommand(switchCommand('stop', 'stop a process of this host until `keeper agent start`, without a keeper'))
+    .addCommand(switchCommand('start', 'let a process run again that was stopped on this host'))
+
+const stateHome = (): string =>
+  join(
+    process.getuid?.() === 0 ? '/var/lib' : process.env.XDG_STATE_HOME || join(homedir(), '.local/state'),
+    'keeper-agent',
+  )
+
+const wrong = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+
+function agentOptions({ output, namespace }: Context, options: Options): AgentOptions {
+  const { name = hostname(), label } = options
+  if (!/^\w[\w.-]*$/.test(name)) throw wrong(`--name: expected letters, digits, ".", "_" or "-", got "${name}"`)
+  if (namespace !== 'default') throw wrong('--namespace: agents run processes of the default namespace only')
+  const labels = label ? parseLabels('--label', label.join(',')) : {}
+  const reserved = ['cluster', 'role', 'instance', 'host', 'deployed'].find((one) => one in labels)
+  if (reserved) throw wrong(`--label: the agent itself gives each process the label ${reserved}`)
+  const endpoints = parseEndpoints(options.endpoints)
+  const isOneMachine = endpoints.every((endpoint) => /^(?:127\.|localhost:|\[::1\])/.test(endpoint))
+  const tls = tlsFiles(options)
+  return {
+    name,
+    labels,
+    address: options.address ?? (isOneMachine ? '127.0.0.1' : hostname()),
+    dataDir: options.dataDir ?? join(stateHome(), name),
+    allowUsers: options.allowUser ?? [],
+    allowDirs: options.allowDir ?? [],
+    connection: { endpoints, ...(tls && { tls }), tokenFile: options.tokenFile },
+    newToken: () => `${TOKEN_PREFIX}${randomBytes(32).toString('base64url')}`,
+    // Only programs without the SDK need these modules.
+    render: async (target, value) => (await import('../exec/targets.js')).rendered(target, value),
+    profile: async (...asked) => (await import('../exec/go-profile.js')).goProfile(...asked),
+    tell: (line) => (output.json ? output.value({ unixMs: Date.now(), message: line }) : output.line(oneLine(line))),
+  }
+}
+
+async function run(context: Context, _args: [], options: Options): Promise<number> {
+  const settings = agentOptions(context, options)
+  const { runAgent } = await import('@keeper/agent')
+  try {
+    await runAgent(settings, context.signal)
+    return ExitCode.done
+  } catch (error) {
+    throw typedError(error)
+  } finally {
+    // The children would keep this process alive. By then the exit code is set.
+    setImmediate(() => process.exit())
+  }
+}
+
+/** Without --name and --data-dir it asks the only agent of this user. */
+async function ask<Answer>({ dataDir, name }: Options, request: LocalRequest): Promise<Answer> {
+  const known = dataDir || name ? [] : await readdir(stateHome()).catch(() => [])
+  if (known.length > 1) throw wrong(`this host has several agents: say --name ${known.join(' or --name ')}`)
+  const { askLocally } = await import('@keeper/agent')
+  return askLocally<Answer>(dataDir ?? join(stateHome(), name ?? known[0] ?? hostname()), request).catch(
+    (error: unknown) => {
+      throw typedError(error)
+    },
+  )
+}
+
+async function ps({ output }: Context, _args: [], options: Options): Promise<number> {
+  const processes = await ask<LocalProcess[]>(options, { kind: 'ps' })
+  const rows = processes.map(
+    ({ path, state, sinceWallMs, pid, restarts, cores, rssBytes, descriptors, version, reason }) => [
+      path,
+      state,
+      ago(sinceWallMs, Date.now()),
+      String(pid || '-'),
+      String(restarts),
+      ...(cores === undefined
+        ? ['-', '-', '-']
+        : [percentOf(cores * 1_000), megabytesOf(String(rssBytes)), String(descriptors)]),
+      version || '-',
+      reason,
+    ],
+  )
+  const head = ['PROCESS', 'STATE', 'SINCE', 'PID', 'RESTARTS', 'CPU', 'MEMORY', 'FDS', 'VERSION', 'WHY NOT']
+  if (output.json) for (const one of processes) output.value(one)
+  else output.line(table(head, rows, 'no processes'))
+  return ExitCode.done
+}
+
+const switchCommand = (kind: 'stop' | 'start', description: string): Command =>
+  new Command(kind)
+    .description(description)
+    .argument('<process>', 'its name (room-7), or cluster/role/name')
+    .addHelpText('after', `\nExamples:\n  keeper agent ${kind} room-7`)
+    .action(
+      withContext<Options, [string]>(async ({ output }, [name], options) => {
+        const { path, want, why } = await ask<Order>(options, { kind, path: name })
+        if (kind === 'start' && want !== 'run')
+          throw new KeeperError('E_CONFLICT', `the keepers do not want ${name} to run: ${why}`)
+        if (output.json) output.value({ path, stopped: kind === 'stop' })
+        else
+          output.line(kind === 'stop' ? `${name} is stopped until \`keeper agent start ${name}\`` : `${name} may run`)
+        return ExitCode.done
+      }),
+    )

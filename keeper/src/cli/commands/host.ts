@@ -1,0 +1,115 @@
+import type { HostsResponse__Output, HostView__Output } from '@keeper/proto'
+import { Command } from 'commander'
+import { ExitCode } from '../../base/errors.js'
+import { oneLine } from '../../base/one-line.js'
+import { type Context, withContext } from '../client/context.js'
+import { placementsOf, untilFinished } from '../client/placements.js'
+import { parseDuration } from '../input/arguments.js'
+import { authorOf } from '../input/author.js'
+import { ago, paint, table } from '../output/output.js'
+
+interface Options {
+  reason: string
+  wait?: boolean
+  timeout?: string
+}
+
+/** `keeper host`. */
+export const hostCommand = (): Command =>
+  new Command('host')
+    .description('the hosts that have an agent: list, drain, resume, forget')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper host list\n  keeper host drain h7 --reason "new kernel"\n  keeper host resume h7',
+    )
+    .addCommand(
+      new Command('list')
+        .description('each host with its state, labels and processes')
+        .addHelpText('after', '\nExamples:\n  keeper host list')
+        .action(withContext<object, []>(list)),
+    )
+    .addCommand(
+      changeCommand(
+        'drain',
+        'move its processes to other hosts within `away`; ends when it is empty',
+        'takes no processes until `keeper host resume`',
+      )
+        .option('--no-wait', 'end at once; the keepers go on')
+        .option('--timeout <duration>', 'give up waiting after this time, with exit code 6'),
+    )
+    .addCommand(changeCommand('resume', 'let a drained host take processes again', 'takes processes again'))
+    .addCommand(
+      changeCommand('forget', 'take a silent host off the list, and replace its processes at once', 'is forgotten'),
+    )
+
+const changeCommand = (action: string, description: string, result: string): Command =>
+  new Command(action)
+    .description(description)
+    .argument('<host>', 'the --name of its agent')
+    .option('--reason <text>', 'why, for others', '')
+    .addHelpText('after', `\nExamples:\n  keeper host ${action} h7 --reason "new disks"`)
+    .action(
+      withContext<Options, [string]>(async (context, [name], { reason, wait, timeout }) => {
+        const { client, namespace, output } = context
+        const timeoutMs = timeout === undefined ? undefined : parseDuration('--timeout', timeout)
+        const request = { namespace, name, action, reason, author: await authorOf() }
+        const { processes } = await client.call<{ processes: number }>('deploy', 'ChangeHost', request)
+        if (output.json) output.value({ host: name, action, processes })
+        else output.line(`${name} ${result}`)
+        if (!wait) return ExitCode.done
+        const code = await untilFinished(context, () => placementsOf(context, `host=${name}`), timeoutMs)
+        if (code === ExitCode.done && !output.json) output.line(`${name} is empty`)
+        return code
+      }),
+    )
+
+const drainedText = (host: HostView__Output): string =>
+  host.drainedBy &&
+  oneLine(
+    `drained ${ago(Number(host.drainedMs), Date.now())} by ${host.drainedBy}${host.drainedReason && `: ${host.drainedReason}`}`,
+  )
+
+const brakeText = ({ brake, brakeMs }: HostsResponse__Output): string =>
+  `the brake went on ${ago(Number(brakeMs), Date.now())}: ${brake}, so nothing is replaced · keeper control resume`
+
+async function list({ client, namespace, output }: Context): Promise<number> {
+  const answer = await client.call<HostsResponse__Output>('deploy', 'Hosts', { namespace })
+  if (output.json) {
+    for (const host of answer.hosts)
+      output.value({ ...host, sinceMs: Number(host.sinceMs), drainedMs: Number(host.drainedMs) })
+    return ExitCode.done
+  }
+  if (answer.brake) output.line(paint(output, 'red', brakeText(answer)))
+  const rows = answer.hosts.map((host) => [
+    host.name,
+    host.state,
+    ago(Number(host.sinceMs), Date.now()),
+    `${host.up}/${host.processes}`,
+    Object.entries(host.labels)
+      .map((pair) => pair.join('='))
+      .join(',') || '-',
+    drainedText(host),
+  ])
+  output.line(table(['HOST', 'STATE', 'SINCE', 'UP', 'LABELS', 'NOTE'], rows, 'no hosts: start `keeper agent` on one'))
+  return ExitCode.done
+}
+
+/** For `keeper status`: the brake, hosts and roles in trouble, drained hosts. Empty where the keeper does not say. */
+export async function deployTroubles(context: Pick<Context, 'client' | 'namespace'>): Promise<string[]> {
+  const asked = context.client.call<HostsResponse__Output>('deploy', 'Hosts', { namespace: context.namespace })
+  const [answer, placements] = await Promise.all([asked, placementsOf(context, '')]).catch(() => [])
+  if (!answer || !placements) return []
+  const down = placements.filter(({ state }) => ['unplaced', 'failed', 'backoff'].includes(state))
+  const roles = [...new Set(down.map(({ role }) => role))].map((role) => {
+    const [first, ...others] = down.filter((one) => one.role === role)
+    const who = others.length > 0 ? `and ${others.length} more do` : 'does'
+    return oneLine(`${first?.name} ${who} not run: ${first?.reason} · keeper ps ${role}`)
+  })
+  const hosts = answer.hosts.flatMap((host) => {
+    if (host.drainedBy) return `host ${host.name}: ${drainedText(host)} · keeper host resume ${host.name}`
+    return host.state === 'up'
+      ? []
+      : `host ${host.name}: ${host.state} since ${ago(Number(host.sinceMs), Date.now())} · keeper ps host=${host.name}`
+  })
+  return [...(answer.brake ? [brakeText(answer)] : []), ...roles, ...hosts]
+}

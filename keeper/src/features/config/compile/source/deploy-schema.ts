@@ -1,0 +1,150 @@
+import type { Program } from '@keeper/agent'
+import { Cron } from 'croner'
+import { limits } from '../../../../base/limits.js'
+import { secretsOf } from '../refs/placeholders.js'
+import type { SchemaFault } from '../schema/messages.js'
+import { at, type Json } from '../text/json.js'
+
+const object = (description: string, properties: object, more?: object): object => ({
+  type: 'object',
+  description,
+  additionalProperties: false,
+  properties,
+  ...more,
+})
+
+const map = (description: string, keys: string, values: object, maxProperties: number): object => ({
+  type: 'object',
+  description,
+  propertyNames: { pattern: keys },
+  additionalProperties: values,
+  maxProperties,
+})
+
+const text = (description: string, pattern = '.'): object => ({
+  type: 'string',
+  description,
+  pattern,
+  maxLength: 2_048,
+})
+
+const argument = { type: ['string', 'number', 'boolean'], pattern: '^[^\\x00]*$', maxLength: limits.programBytesMax }
+
+/** The keys of a role file that agents and the scheduler read. */
+export const deployProperties = {
+  away: {
+    type: ['integer', 'string'],
+    minimum: 1,
+    pattern: '^(?:[1-9][0-9]?|100)%$',
+    description: 'How many processes may be missing before a healthy one is taken away. Default: 10%, at least 1.',
+  },
+  deploy: object(
+    'How agents run the role.',
+    {
+      count: { type: 'integer', minimum: 0, maximum: limits.deployCountMax, description: 'Default: 1.' },
+      command: { type: 'array', items: argument, minItems: 1, maxItems: 1_000, description: 'No shell reads it.' },
+      artefact: object(
+        'The files of the program. Without it the command runs in the first --allow-dir.',
+        {
+          from: text(
+            'A file, folder or tar archive below an --allow-dir, or an https URL.',
+            '^(?:https://.|(?!\\w+://).)',
+          ),
+          sha256: text('Required for a URL.', '^[0-9a-fA-F]{64}$'),
+        },
+        {
+          required: ['from'],
+          if: { properties: { from: { type: 'string', pattern: '^(?!https:)' } } },
+          else: { required: ['sha256'] },
+        },
+      ),
+      user: text('Default: the only --allow-user of the agent.'),
+      place: object('Where the processes run.', {
+        hosts: map('Labels that a host must have.', '.', { type: ['string', 'number', 'boolean'] }, limits.labelsMax),
+        apart: { type: 'array', items: { type: 'string' }, maxItems: 8, description: 'Default: [zone, host].' },
+        hostLost: {
+          type: 'integer',
+          unit: 'ms',
+          minimum: 1_000,
+          description: 'Silence before a host is given up. Default: 10m.',
+        },
+      }),
+      env: map(
+        'Variables. LD_*, NODE_OPTIONS and secrets are refused.',
+        '^(?!LD_|NODE_OPTIONS$)[A-Za-z_]\\w*$',
+        argument,
+        500,
+      ),
+      ports: map(
+        'Name → a port, or a range as 9000-9099.',
+        '^[a-z]\\w{0,31}$',
+        { type: ['integer', 'string'], minimum: 1, maximum: 65_535, pattern: '^[1-9]\\d{0,4}(?:-[1-9]\\d{0,4})?$' },
+        16,
+      ),
+      up: text(
+        'Without the SDK: a port that takes connections, or PORT/path that answers with 2xx.',
+        '^[a-z]\\w*(?:/[!-~]*)?$',
+      ),
+      render: map('Without the SDK: config → the file to keep.', '/', text('Its extension is the format.'), 100),
+      signal: text('Sent when a rendered file has changed.', '^(?:SIG)?(?:HUP|USR1|USR2|INT|TERM|QUIT|WINCH)$'),
+      pprof: text('Where a Go program serves net/http/pprof: the name of a port, or a URL on loopback.'),
+      version: { type: ['string', 'integer'], maxLength: 100, description: 'Default: the file name of the artefact.' },
+      limits: object('For each process.', {
+        memory: { type: 'integer', unit: 'bytes', minimum: 1_000_000 },
+        openFiles: { type: 'integer', minimum: 16 },
+      }),
+      logs: object('Default: 64MiB, and 5 older files.', {
+        size: { type: 'integer', unit: 'bytes', minimum: 1_000 },
+        keep: { type: 'integer', minimum: 1, maximum: 100 },
+      }),
+      at: text('Makes the role a job: a cron expression of five fields.', '^\\S+(?: +\\S+){4}$'),
+      timeZone: text('Of `at`. Default: UTC.'),
+    },
+    { required: ['command'] },
+  ),
+}
+
+/** What a schema cannot say about the `deploy` of a role file. The value has passed the schema. */
+export function deployFaults(name: string, value: Json): SchemaFault[] {
+  const deploy = name.startsWith('_keeper/roles/') ? at(value, '/deploy') : undefined
+  if (!deploy) return []
+  const faults: SchemaFault[] = []
+  const refuse = (pointer: string, message: string): void => {
+    faults.push({
+      rule: 'role/deploy',
+      pointer: `/deploy${pointer}`,
+      message,
+      schemaPointer: '',
+      isContainer: pointer === '',
+    })
+  }
+  const {
+    ports = {},
+    up,
+    pprof,
+    at: cron,
+    timeZone = 'UTC',
+  } = deploy as Partial<Program> & { at?: string; timeZone?: string }
+  if (name.split('/').length !== 4) refuse('', 'a role with deploy lies at _keeper/roles/CLUSTER/ROLE')
+  else if (name.startsWith('_keeper/roles/_')) refuse('', 'agents do not run Keeper’s own roles')
+  if (JSON.stringify(deploy).length > limits.programBytesMax)
+    refuse('', `deploy has more than ${limits.programBytesMax} bytes`)
+  for (const pointer of secretsOf([deploy]).flatMap(({ pointers }) => pointers))
+    refuse(pointer, 'a secret may not stand in deploy: put it into a config that the process reads')
+  for (const [port, range] of Object.entries(ports)) {
+    const [first = 0, last = first] = String(range).split('-').map(Number)
+    if (first > last || last > 65_535) refuse(`/ports/${port}`, `expected a rising range up to 65535, got ${range}`)
+  }
+  for (const [key, port] of [
+    ['up', up?.split('/')[0]],
+    ['pprof', pprof?.includes(':') ? undefined : pprof],
+  ])
+    if (port !== undefined && !Object.hasOwn(ports, port)) refuse(`/${key}`, `deploy.ports has no port named ${port}`)
+  try {
+    if (cron && !new Cron(cron, { mode: '5-part', timezone: timeZone }).nextRun(new Date(0)))
+      refuse('/at', 'it never fires')
+  } catch (thrown) {
+    refuse('/at', (thrown as Error).message.replace(/^Cron\w+: /, ''))
+  }
+  return faults
+}

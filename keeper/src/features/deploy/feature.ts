@@ -1,0 +1,62 @@
+import { services } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import type { Session } from '../../session/stream/session.js'
+import { AGENT_ROLE, agentsSince } from '../../store/records/deploy-records.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { Feature, Platform } from '../feature.js'
+import type { Deployments } from '../rollout/types.js'
+import { isSilent, readHosts } from './fleet.js'
+import { sendOrders } from './orders.js'
+import { Questions } from './questions.js'
+import { drain, takeReports } from './reports.js'
+import { startScheduler } from './scheduler.js'
+import { deployService } from './service.js'
+import { deployments } from './views.js'
+
+/** Places the processes of roles on hosts, and tells their agents. */
+export function deployFeature(platform: Platform): Feature & { readonly deployments: Deployments } {
+  const { member } = platform
+  const questions = new Questions(platform)
+  /** The hello of a session has proven that it may be the agent of this host. */
+  const hostOf = ({ identity, namespace }: Session): string => {
+    if (`${identity.cluster}/${identity.role}` !== AGENT_ROLE || namespace !== DEFAULT_NAMESPACE)
+      throw new KeeperError('E_PERMISSION', `only a process that joined as ${AGENT_ROLE} may call this`)
+    if (member.store.clusterVersion() < agentsSince)
+      throw new KeeperError('E_UNSUPPORTED', 'agents wait until every keeper is upgraded')
+    return identity.instance
+  }
+  let stops: readonly (() => void)[] = []
+  return {
+    deployments: deployments(platform),
+    services: [{ definition: services.deploy, handlers: (calls) => deployService({ ...platform, questions }, calls) }],
+    metrics: [
+      {
+        name: 'keeper_hosts_silent',
+        help: 'Hosts whose agent and processes are all silent, without drained ones; the same at every keeper.',
+        type: 'gauge',
+        read: () => [...readHosts(member.store).values()].filter((host) => isSilent(host) && !host.drained).length,
+      },
+    ],
+    sessions: {
+      calls: {
+        'agent.follow'(session, _body, stream) {
+          const [host, hosts] = [hostOf(session), readHosts(member.store)]
+          if (!hosts.has(host) && hosts.size >= limits.hostsMax)
+            throw new KeeperError('E_TOO_MANY', `there are ${limits.hostsMax} hosts already: keeper host forget`)
+          questions.attach(host, stream)
+          return sendOrders(member, host, stream)
+        },
+        'agent.report': (session, body) => takeReports(platform, hostOf(session), body),
+        'agent.drain': (session, body, { signal }) => drain(platform, hostOf(session), body, signal),
+        'agent.answer': (session, body) => questions.answered(hostOf(session), body),
+      },
+    },
+    start() {
+      stops = [questions.start(), startScheduler(platform)]
+    },
+    stop() {
+      for (const stop of stops) stop()
+    },
+  }
+}

@@ -1,0 +1,50 @@
+/** Which hosts are silent, and the brake. Pure. */
+
+import { isDeepStrictEqual } from 'node:util'
+import { limits } from '../../base/limits.js'
+import type { HostRecord } from '../../store/records/deploy-records.js'
+import { type Fleet, isSilent, isUnmanaged } from './fleet.js'
+
+/** The hosts whose records must change. A host is silent when its agent and all its processes are. */
+export function changedHosts({ hosts, agents, names, nowMs }: Fleet): Map<string, HostRecord> {
+  const heard = new Set(
+    [...names.values()].flat().flatMap((name) => (name.holder && !isUnmanaged(name) ? [name.placement?.host] : [])),
+  )
+  const changed = new Map<string, HostRecord>()
+  for (const name of [...new Set([...hosts.keys(), ...agents.keys()])].slice(0, limits.hostsMax)) {
+    const [before, agent] = [hosts.get(name), agents.get(name)]
+    const state = agent ? 'up' : heard.has(name) ? 'no agent' : 'silent'
+    if (state === 'silent' && isSilent(before)) continue
+    const host: HostRecord = {
+      v: 1,
+      labels: agent?.labels ?? before?.labels ?? {},
+      machine: agent?.host ?? before?.machine ?? '',
+      state,
+      sinceWallMs: state === before?.state ? before.sinceWallMs : nowMs,
+      ...(before?.drained && { drained: before.drained }),
+    }
+    if (!isDeepStrictEqual(host, before)) changed.set(name, host)
+  }
+  return changed
+}
+
+export interface Brake {
+  /** Undefined: it is off. */
+  readonly reason: string | undefined
+  /** The silent hosts that it is on for, and that are not marked yet. */
+  readonly hosts: readonly string[]
+}
+
+/** The brake goes on when more than a fifth of the hosts, and at least three, fall silent within a minute. */
+export function brakeOf({ hosts, brake }: Pick<Fleet, 'hosts' | 'brake'>): Brake {
+  const inUse = [...hosts].filter(([, host]) => !host.drained && host.state !== 'lost')
+  const needed = Math.max(3, Math.floor(inUse.length / 5) + 1)
+  const silent = inUse.filter(([, host]) => isSilent(host))
+  const fresh = silent.filter(([, host]) => !host.braked)
+  const times = fresh.map(([, host]) => host.sinceWallMs).sort((a, b) => a - b)
+  const isSudden = times.some(
+    (time, at) => (times[at + needed - 1] ?? Number.POSITIVE_INFINITY) - time <= limits.brakeWindowMs,
+  )
+  if (brake ? silent.length < needed : !isSudden) return { reason: undefined, hosts: [] }
+  return { reason: `${silent.length} of ${inUse.length} hosts are silent`, hosts: fresh.map(([name]) => name) }
+}

@@ -1,0 +1,95 @@
+/** `agent.follow`: what the keepers want of a host, at first in full and then at each change. */
+
+import type { Inventory, Message, Order } from '@keeper/agent'
+import { Changes } from '../../base/change-flag.js'
+import { encodeText } from '../../base/codec.js'
+import { watchRecords } from '../../node/events/record-watch.js'
+import type { Member } from '../../node/types.js'
+import type { CallStream } from '../../session/stream/calls.js'
+import type { PlacementRecord } from '../../store/records/deploy-records.js'
+import { readRecord, readRecords } from '../../store/records/read.js'
+import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../store/records/records.js'
+import { roleFileName } from '../../store/records/rollout-records.js'
+import type { StoreReader } from '../../store/types.js'
+import { type Name, readName } from './fleet.js'
+import { defaults, fits, type Role, readRoles, roleOf } from './roles.js'
+
+const watched = ['placement', 'instance', 'life', 'stopped', 'config', 'rollout', 'host'] as const
+
+/** Sends until the stream ends. Only the newest order of a name counts, so a slow agent needs no queue. */
+export async function sendOrders(member: Member, host: string, stream: CallStream): Promise<never> {
+  // A member that lags behind must not take an agent back to older orders.
+  await member.linearizableRead({ signal: stream.signal })
+  const { store } = member
+  const placedHere = (): Set<string> =>
+    new Set(
+      readRecords(store, namespace, 'placement').flatMap(({ path, record }) => (record.host === host ? [path] : [])),
+    )
+  let paths = placedHere()
+  const changes = new Changes(stream.signal)
+  const unwatch = watchRecords(member, namespace, watched, ({ kind, path, deleted, kv }) => {
+    const wasHere = paths.has(path)
+    if (kind === '') paths = placedHere()
+    if (kind === 'placement') {
+      if (kv && !deleted && decodeRecord('placement', kv.value).host === host) paths.add(path)
+      else paths.delete(path)
+    }
+    const isForAll = kind === '' || kind === 'rollout' || kind === 'stopped' || path.startsWith(roleFileName(''))
+    if (isForAll || wasHere || paths.has(path) || path === host) changes.note()
+  })
+  try {
+    for (let sent = new Set<string>(); ; await changes.wait()) {
+      const texts = messagesFor(store, host, [...paths]).map((message) => JSON.stringify(message))
+      for (const text of texts) if (!sent.has(text) && !stream.send(encodeText(text))) await stream.writable()
+      sent = new Set(texts)
+    }
+  } finally {
+    unwatch()
+  }
+}
+
+function messagesFor(store: StoreReader, name: string, paths: readonly string[]): Message[] {
+  const roles = readRoles(store)
+  const host = readRecord(store, namespace, 'host', name)?.record
+  const orders = paths.flatMap((path) => {
+    const role = roles.get(roleOf(path))
+    return orderOf(readName(store, path, role), role) ?? []
+  })
+  const here = new Set(paths.map(roleOf))
+  const fetch = [...roles.values()]
+    .filter((role) => here.has(role.name) || (host && fits(role, name, host)))
+    .flatMap(({ coming, going }) => [coming ?? [], going ?? []].flat())
+  const inventory: Inventory = { paths, roles: [...roles.keys()], fetch }
+  return [...orders.map((order) => ({ order })), { inventory }]
+}
+
+function orderOf({ path, placement, holder, stopped }: Name, role: Role | undefined): Order | undefined {
+  if (!placement) return undefined
+  const { generation, program, revision, job } = placement
+  const { startMs, stopMs } = role ?? defaults
+  const settings = { isJob: job !== undefined, hasSlots: role?.hasSlots === true, startMs, stopMs }
+  return {
+    path,
+    generation,
+    program,
+    revision,
+    ...settings,
+    ...wishOf(placement, stopped, role),
+    ...(holder && { holder }),
+  }
+}
+
+function wishOf(
+  { leaving, job, why }: PlacementRecord,
+  stopped: Name['stopped'],
+  role: Role | undefined,
+): Pick<Order, 'want' | 'why'> {
+  if (stopped)
+    return {
+      want: stopped.atOnce ? 'kill' : 'stop',
+      why: `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`,
+    }
+  if (leaving) return { want: 'stop', why }
+  if (job && !job.isDue) return { want: 'stop', why: 'it waits for its time' }
+  return role ? { want: 'run', why } : { want: 'leave', why: 'its role has no deploy' }
+}

@@ -1,0 +1,80 @@
+import type { Message, Question } from '@keeper/agent'
+import { decodeText, encodeText } from '../../base/codec.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import type { CallStream } from '../../session/stream/calls.js'
+import { AGENT_ROLE } from '../../store/records/deploy-records.js'
+import { readRecord } from '../../store/records/read.js'
+import { DEFAULT_NAMESPACE as namespace } from '../../store/records/records.js'
+import type { Platform } from '../feature.js'
+
+const TOPIC = 'deploy.ask'
+
+type Reply = Readonly<Record<string, unknown>>
+
+/** Asks agents for what never enters the log: logs and usage. A question goes by the member that has the agent's stream. */
+export class Questions {
+  readonly #platform: Platform
+  readonly #streams = new Map<string, CallStream>()
+  /** By `host/id`. */
+  readonly #waiting = new Map<string, (reply: Reply) => void>()
+
+  constructor(platform: Platform) {
+    this.#platform = platform
+  }
+
+  /** Returns how to stop it. */
+  start(): () => void {
+    return this.#platform.member.onAsk(TOPIC, async (body) => {
+      const { host, question } = JSON.parse(decodeText(body))
+      return encodeText(JSON.stringify(await this.#askHere(host, question)))
+    })
+  }
+
+  attach(host: string, stream: CallStream): void {
+    this.#streams.set(host, stream)
+    stream.signal.addEventListener('abort', () => this.#streams.get(host) === stream && this.#streams.delete(host))
+  }
+
+  answered(host: string, reply: Reply): void {
+    this.#waiting.get(`${host}/${reply.id}`)?.(reply)
+  }
+
+  /** Rejects E_HOST_SILENT, E_TOO_MANY, and E_NOT_FOUND with the agent's words. */
+  async ask<Answer>(host: string, question: Question): Promise<Answer> {
+    const { member } = this.#platform
+    const session = readRecord(member.store, namespace, 'instance', AGENT_ROLE, host)?.record.session
+    const at = session && readRecord(member.store, namespace, 'session', session)?.record.member
+    const body = encodeText(JSON.stringify({ host, question }))
+    const { answer, error }: Reply =
+      !at || at === member.status().identity.memberId
+        ? await this.#askHere(host, question)
+        : await member.ask(at, TOPIC, body, { timeoutMs: limits.agentAnswerMs }).then(
+            (bytes) => JSON.parse(decodeText(bytes)),
+            () => ({}),
+          )
+    if (error !== undefined) throw new KeeperError('E_NOT_FOUND', String(error))
+    if (!answer) throw new KeeperError('E_HOST_SILENT', `the agent of ${host} does not answer`)
+    return answer as Answer
+  }
+
+  /** Resolves with an empty reply when the agent gives none. */
+  async #askHere(host: string, question: Question): Promise<Reply> {
+    const { clock, random } = this.#platform
+    const stream = this.#streams.get(host)
+    if (!stream) return {}
+    if (this.#waiting.size >= limits.agentQuestionsMax)
+      throw new KeeperError('E_TOO_MANY', `${limits.agentQuestionsMax} questions to agents wait already`)
+    const id = Buffer.from(random.bytes(8)).toString('hex')
+    return new Promise((resolve) => {
+      const end = (reply: Reply): void => {
+        cancel()
+        this.#waiting.delete(`${host}/${id}`)
+        resolve(reply)
+      }
+      const cancel = clock.setTimer(limits.agentAnswerMs, () => end({}))
+      this.#waiting.set(`${host}/${id}`, end)
+      stream.send(encodeText(JSON.stringify({ ask: { id, question } } satisfies Message)))
+    })
+  }
+}

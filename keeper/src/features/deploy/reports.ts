@@ -1,0 +1,135 @@
+/** `agent.report` and `agent.drain`. An agent is heard only about the names that are placed on its own host. */
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Fetched, Report, RunState } from '@keeper/agent'
+import { Changes } from '../../base/change-flag.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { watchRecords } from '../../node/events/record-watch.js'
+import type { RunRecord } from '../../store/records/deploy-records.js'
+import { readRecord } from '../../store/records/read.js'
+import { DEFAULT_NAMESPACE as namespace } from '../../store/records/records.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Platform } from '../feature.js'
+import { instanceOf, roleOf } from './roles.js'
+import { transact, type Update } from './update.js'
+
+type Body = Readonly<Record<string, unknown>>
+
+const isPlacedOn = (store: StoreReader, host: string, path: string): boolean =>
+  readRecord(store, namespace, 'placement', path)?.record.host === host
+
+/** Rejects E_INVALID_ARGUMENT. A report about a name that is not on the host is dropped: it may just have moved. */
+export async function takeReports({ member, clock }: Platform, host: string, body: Body): Promise<true> {
+  const reports = new Map(listOf(body.runs, isReport).map((report) => [report.path, report]))
+  const artefacts = listOf(body.fetched, isFetched)
+  await transact(member, 'system', (update) => {
+    for (const report of reports.values())
+      if (isPlacedOn(update.store, host, report.path)) writeReport(update, host, report, clock.wall())
+    if (!isDeepStrictEqual(artefacts, readRecord(update.store, namespace, 'fetched', host)?.record.artefacts ?? []))
+      update.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
+  })
+  return true
+}
+
+function writeReport(update: Update, host: string, { path, ended, ...report }: Report, wallMs: number): void {
+  const { store } = update
+  const before = readRecord(store, namespace, 'run', path)?.record
+  const run: RunRecord = { ...report, v: 1 }
+  update.dependOn('placement', path)
+  if (!isDeepStrictEqual(run, before)) update.set('run', path, run)
+  if (run.credential !== before?.credential) {
+    if (run.credential && readRecord(store, namespace, 'credential', run.credential)) throw invalid()
+    if (before?.credential) update.set('credential', before.credential, undefined)
+    if (run.credential) update.set('credential', run.credential, { v: 1, process: path })
+  }
+  const instance = readRecord(store, namespace, 'instance', path)?.record
+  const exit = run.exits.at(-1)
+  if (instance && instance.session === ended?.session) {
+    const { identity } = instance
+    const why = ended.wasAsked ? 'left' : 'expired'
+    update.dependOn('instance', path)
+    update.set('lastword', path, { v: 1, identity, endedWallMs: wallMs, why, reason: ended.reason, applied: {} })
+    update.revokes.push({ kind: 'leaseRevoke', id: BigInt(instance.session) })
+  } else if (
+    exit &&
+    exit.wallMs !== before?.exits.at(-1)?.wallMs &&
+    exit.reason !== readRecord(store, namespace, 'lastword', path)?.record.reason
+  ) {
+    const text = `${instanceOf(path)} of ${roleOf(path)} ended on ${host}`
+    update.tell(namespace, wallMs, {
+      kind: 'left',
+      text,
+      reason: exit.reason,
+      names: [instanceOf(path)],
+      about: roleOf(path),
+    })
+  }
+}
+
+/**
+ * Drains and stops the process of one session, and resolves when it has done so or is gone. The stop is bound to the session's
+ * lease, so the next process of the name is not stopped.
+ */
+export async function drain({ member, clock }: Platform, host: string, body: Body, signal: AbortSignal): Promise<void> {
+  const [path, session, reason] = [
+    String(body.path),
+    String(body.session),
+    String(body.why).slice(0, limits.reasonBytesMax),
+  ]
+  const isDrained = (update: Update): boolean => {
+    const life = readRecord(update.store, namespace, 'life', path)?.record
+    if (life?.session !== session || !isPlacedOn(update.store, host, path)) return true
+    if (readRecord(update.store, namespace, 'stopped', path)) return life.state === 'standby' || life.state === 'joined'
+    const stop = { v: 1, author: `agent ${host}`, reason, wallMs: clock.wall(), byAgent: true } as const
+    update.dependOn('instance', path)
+    update.putLeased(update.dependOn('stopped', path), 'stopped', stop, BigInt(session))
+    return false
+  }
+  const changes = new Changes(signal)
+  const unwatch = watchRecords(member, namespace, ['life', 'stopped'], (change) => {
+    if (change.kind === '' || change.path === path) changes.note()
+  })
+  try {
+    while (!(await transact(member, 'system', isDrained))) await changes.wait()
+  } finally {
+    unwatch()
+  }
+}
+
+const invalid = (): KeeperError =>
+  new KeeperError('E_INVALID_ARGUMENT', 'the report of the agent is malformed or too large')
+
+function listOf<Item>(given: unknown, isItem: (item: Item) => boolean): Item[] {
+  const isSound = (item: Item): boolean =>
+    Boolean(item) && JSON.stringify(item).length <= limits.reportBytesMax && isItem(item)
+  if (!Array.isArray(given) || given.length > limits.reportsPerCallMax || !given.every(isSound)) throw invalid()
+  return given
+}
+
+const isText = (value: unknown): boolean => typeof value === 'string'
+const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0
+
+const states: readonly RunState[] = [
+  'placed',
+  'fetching',
+  'failed',
+  'launching',
+  'running',
+  'backoff',
+  'stopping',
+  'stopped',
+  'done',
+]
+
+const isReport = (one: Report): boolean =>
+  states.includes(one.state) &&
+  [one.path, one.reason, one.version, one.credential, one.ended ? one.ended.reason : ''].every(isText) &&
+  [one.generation, one.sinceWallMs, one.pid, one.restarts].every(isCount) &&
+  /^(?:[0-9a-f]{64})?$/.test(one.credential) &&
+  one.addresses instanceof Object &&
+  Object.values(one.addresses).every(isText) &&
+  Array.isArray(one.exits) &&
+  one.exits.every((exit) => isCount(exit?.wallMs) && isText(exit.reason))
+
+const isFetched = ({ artefact, error = '' }: Fetched): boolean => isText(artefact?.from) && isText(error)

@@ -1,0 +1,78 @@
+/** Records of deployments: hosts, where each name shall run, and what agents report. All lie in the default namespace. */
+
+import type { Fetched, Program, Report } from '@keeper/agent'
+import type { StoreReader } from '../types.js'
+import type { Verdict } from './config-records.js'
+import { readRecord, readRecords } from './read.js'
+import { DEFAULT_NAMESPACE } from './records.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** An older leader would schedule nothing. */
+export const agentsSince = 5
+
+/** The role as which agents join; the instance is the name of the host. */
+export const AGENT_ROLE = '_keeper/agent'
+
+/** `/default/host/<name>`: a host whose agent has joined. It stays until an operator forgets it. */
+export interface HostRecord {
+  readonly v: 1
+  readonly labels: Labels
+  /** Its host name as the kernel has it. */
+  readonly machine: string
+  /** `no agent`: only its processes answer. `lost`: silent for so long that processes were replaced. */
+  readonly state: 'up' | 'no agent' | 'silent' | 'lost'
+  /** Of a lost host: since when it is silent. */
+  readonly sinceWallMs: number
+  /** Its silence has set the brake, and does not set it again. */
+  readonly braked?: true
+  readonly drained?: Verdict | undefined
+}
+
+/** `/default/placement/<cluster>/<role>/<instance>`: where a name shall run, and with which program. */
+export interface PlacementRecord {
+  readonly v: 1
+  /** Empty: no host fits. */
+  readonly host: string
+  /** Grows with each planned start or stop. A report of an older generation says nothing about this one. */
+  readonly generation: number
+  /** When the generation began, and why. */
+  readonly wallMs: number
+  readonly why: string
+  readonly program: Program
+  /** Of the role file that has this program. */
+  readonly revision: number
+  /** It stops, and then leaves its host. */
+  readonly leaving?: true | undefined
+  /** An operator asked for a restart that has not begun: who and why. */
+  readonly restart?: string | undefined
+  /** `isDue` holds from a firing to exit code 0. The next firing is the first after `afterWallMs`. */
+  readonly job?: { readonly isDue: boolean; readonly afterWallMs: number } | undefined
+}
+
+/** `/default/run/<cluster>/<role>/<instance>`: the newest report of the agent on the name's host. */
+export interface RunRecord extends Omit<Report, 'path' | 'ended'> {
+  readonly v: 1
+}
+
+/** `/default/fetched/<host>`: the artefacts that an agent has fetched ahead of rollouts. */
+export interface FetchedRecord {
+  readonly v: 1
+  readonly artefacts: readonly Fetched[]
+}
+
+export interface Placed {
+  /** `cluster/role/instance` */
+  readonly path: string
+  readonly instance: string
+  /** Those of its host, and `host`, `cluster`, `role` and `instance`. */
+  readonly labels: Labels
+}
+
+/** The deployed names of a role, or of all roles, running or not. */
+export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'placement', ...role).map(({ path, record: { host } }) => {
+    const [cluster = '', role = '', instance = ''] = path.split('/')
+    const ofHost = readRecord(store, DEFAULT_NAMESPACE, 'host', host)?.record.labels
+    return { path, instance, labels: { ...ofHost, host, cluster, role, instance } }
+  })
