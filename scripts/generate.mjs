@@ -15,6 +15,7 @@ const files = [
   'keeper/v1/secrets.proto',
   'keeper/v1/access.proto',
   'keeper/v1/control.proto',
+  'keeper/v1/deploy.proto',
   'keeper/v1/operations.proto',
   'keeper/v1/telemetry.proto',
   'keeper/v1/zookeeper.proto',

@@ -37,7 +37,7 @@ const packageFolders: Record<string, readonly string[]> = {
   pino: ['base/json-logger.ts'],
   'prom-client': ['http'],
   commander: ['cli'],
-  croner: ['features/control'],
+  croner: ['features/config', 'features/control', 'features/deploy'],
   'jsonc-parser': ['features/config', 'cli'],
 }
 
@@ -132,7 +132,7 @@ describe('the modules', () => {
     const table: Record<string, RegExp> = {
       sdk: /^(?:\.|node:|@keeper\/proto\/wire$)/,
       proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$)/,
-      agent: /^(?:\.|node:|@keeper\/sdk$)/,
+      agent: /^(?:\.|node:|@keeper\/sdk$|tar$)/,
     }
     // they are built into no package
     const ownTests = new Set(['sdk/src/testing/wire-server.ts'])

@@ -16,6 +16,7 @@ import { version } from './base/version.js'
 import { accessFeature } from './features/access/feature.js'
 import { configFeature } from './features/config/feature.js'
 import { controlFeature } from './features/control/feature.js'
+import { deployFeature } from './features/deploy/feature.js'
 import type { Feature, Platform } from './features/feature.js'
 import { kvFeature } from './features/kv/feature.js'
 import { createRequestExecutor } from './features/kv/requests.js'
@@ -138,6 +139,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const agreement = new Agreement({ member, logger, name: options.name, settings: settingsOf(options) })
   const timeline = timelineFeature(platform)
   const hub = new SessionHub({ ...platform, executeRequests: createRequestExecutor(member, logger) })
+  const deploy = deployFeature(platform)
   const config = configFeature(platform, {
     ...options,
     hub,
@@ -153,6 +155,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const features: readonly Feature[] = [
     access,
     config,
+    deploy,
     kvFeature(platform),
     zooKeeper,
     secretsFeature(platform, {

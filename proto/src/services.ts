@@ -20,6 +20,7 @@ export const services = {
   changes: service('keeper.v1.Changes'),
   rollouts: service('keeper.v1.Rollouts'),
   control: service('keeper.v1.Control'),
+  deploy: service('keeper.v1.Deploy'),
   cluster: service('keeper.v1.Cluster'),
   members: service('keeper.v1.Members'),
   access: service('keeper.v1.Access'),

@@ -2,6 +2,7 @@ import { checkFunction, checkName, checkObject, checkWait, namesOf, shown, wrong
 import { type ChangeCallback, onChange } from './change-set.js'
 import { Config, type ConfigOptions, type ConfigValue, type KnownName } from './config.js'
 import type { CommandHandler, CommandOptions } from './control/commands.js'
+import type { CallParts } from './control/control.js'
 import type {
   Answer,
   AskedPeers,
@@ -286,6 +287,11 @@ export class Keeper {
   onSchedule(cron: string, options: { readonly timeZone?: string }, handler: (firing: Firing) => unknown): () => void {
     this.#use.check()
     return this.#use.untilEnd(this.#parts.client.control.handlers.onSchedule(cron, options, handler))
+  }
+
+  /** For Keeper's own agent: a call on this session. Services do not need it, and its methods may change. */
+  call<Value>(method: `agent.${string}`, body: unknown, parts?: CallParts): Promise<Value> {
+    return this.#parts.client.control.call(method, body, parts)
   }
 
   /** Says goodbye, saves the last good values and lets go of everything. Never rejects; calling it again is the same. */

@@ -104,8 +104,8 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     cluster: segment('cluster', options.cluster ?? env.KEEPER_CLUSTER),
     role: segment('role', options.role ?? env.KEEPER_ROLE),
     instance: instanceOf(options.instance ?? env.KEEPER_INSTANCE),
-    labels: texts('labels', options.labels ?? pairs('KEEPER_LABELS', env.KEEPER_LABELS)),
-    addresses: texts('addresses', options.addresses ?? pairs('KEEPER_ADDRESSES', env.KEEPER_ADDRESSES)),
+    labels: mapOf('labels', options, env),
+    addresses: mapOf('addresses', options, env),
     profiling: options.profiling ?? env.KEEPER_PROFILING !== 'off',
     program: options.program,
     version: String(options.version ?? env.KEEPER_VERSION ?? ''),
@@ -129,6 +129,13 @@ const tokenOf = ({ token, tokenFile }: JoinOptions, env: NodeJS.ProcessEnv): Tok
   token === undefined && tokenFile === undefined
     ? { token: env.KEEPER_TOKEN || undefined, tokenFile: env.KEEPER_TOKEN_FILE || undefined }
     : { token, tokenFile }
+
+/** The option replaces its variable. Under an agent the two are merged. */
+function mapOf(option: 'labels' | 'addresses', options: JoinOptions, env: NodeJS.ProcessEnv): Record<string, string> {
+  const variable = `KEEPER_${option.toUpperCase()}`
+  const inherited = options[option] && !env.KEEPER_PROCESS ? {} : pairs(variable, env[variable])
+  return { ...inherited, ...texts(option, options[option] ?? {}) }
+}
 
 const tlsFrom = ({ KEEPER_CACERT: ca, KEEPER_CERT: cert, KEEPER_KEY: key }: NodeJS.ProcessEnv): TlsFiles | undefined =>
   ca || cert || key ? { ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) } : undefined

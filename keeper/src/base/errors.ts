@@ -300,6 +300,7 @@ export const errorKinds = {
     'failedPrecondition',
     'Make the folder of the --render file, let this user write to it, or render elsewhere.',
   ),
+  E_HOST_SILENT: kind('failedPrecondition', 'See `keeper host list`, and start the agent of that host.'),
   E_CHILD: kind('failedPrecondition', 'Check the command after `--`: its path and its permissions.'),
   E_CONNECTION: kind(
     'unavailable',

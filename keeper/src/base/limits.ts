@@ -1,5 +1,6 @@
 import { accessLimits } from './limits/access.js'
 import { clientLimits } from './limits/clients.js'
+import { deployLimits } from './limits/deploy.js'
 import { fileLimits } from './limits/files.js'
 import { rolloutLimits } from './limits/rollouts.js'
 import { storeLimits } from './limits/store.js'
@@ -15,6 +16,7 @@ export const limits = {
   ...fileLimits,
   ...storeLimits,
   ...clientLimits,
+  ...deployLimits,
   ...rolloutLimits,
   ...telemetryLimits,
   ...zookeeperLimits,

@@ -36,9 +36,12 @@ const entries: readonly Entry[] = [
   one('status', async () => (await import('./commands/status.js')).statusCommand()),
   one('instances', async () => (await import('./commands/instances.js')).instancesCommand()),
   {
-    names: ['ps', 'stop', 'start', 'discover'],
+    names: ['ps', 'stop', 'start', 'restart', 'discover'],
     load: async () => (await import('./commands/processes.js')).processCommands(),
   },
+  one('logs', async () => (await import('./commands/logs.js')).logsCommand()),
+  one('host', async () => (await import('./commands/host.js')).hostCommand()),
+  one('agent', async () => (await import('./commands/agent.js')).agentCommand()),
   one('profile', async () => (await import('./commands/profile.js')).profileCommand()),
   one('control', async () => (await import('./commands/control.js')).controlCommand()),
   one('cmd', async () => (await import('./commands/cmd.js')).cmdCommand()),

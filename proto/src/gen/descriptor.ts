@@ -4422,6 +4422,325 @@ export const descriptor: object = {
         }
        }
       },
+      "Deploy": {
+       "methods": {
+        "Hosts": {
+         "requestType": "HostsRequest",
+         "responseType": "HostsResponse"
+        },
+        "ChangeHost": {
+         "requestType": "ChangeHostRequest",
+         "responseType": "ChangeHostResponse"
+        },
+        "Placements": {
+         "requestType": "PlacementsRequest",
+         "responseType": "PlacementsResponse"
+        },
+        "Restart": {
+         "requestType": "RestartRequest",
+         "responseType": "RestartResponse"
+        },
+        "Logs": {
+         "requestType": "LogsRequest",
+         "responseType": "LogsResponse"
+        }
+       }
+      },
+      "HostsRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
+      "HostsResponse": {
+       "fields": {
+        "hosts": {
+         "rule": "repeated",
+         "type": "HostView",
+         "id": 1
+        },
+        "brake": {
+         "type": "string",
+         "id": 2
+        },
+        "brakeMs": {
+         "type": "uint64",
+         "id": 3
+        }
+       }
+      },
+      "HostView": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "state": {
+         "type": "string",
+         "id": 2
+        },
+        "sinceMs": {
+         "type": "uint64",
+         "id": 3
+        },
+        "labels": {
+         "keyType": "string",
+         "type": "string",
+         "id": 4
+        },
+        "processes": {
+         "type": "uint32",
+         "id": 5
+        },
+        "up": {
+         "type": "uint32",
+         "id": 6
+        },
+        "drainedBy": {
+         "type": "string",
+         "id": 7
+        },
+        "drainedMs": {
+         "type": "uint64",
+         "id": 8
+        },
+        "drainedReason": {
+         "type": "string",
+         "id": 9
+        }
+       }
+      },
+      "ChangeHostRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "action": {
+         "type": "string",
+         "id": 3
+        },
+        "author": {
+         "type": "string",
+         "id": 4
+        },
+        "reason": {
+         "type": "string",
+         "id": 5
+        }
+       }
+      },
+      "ChangeHostResponse": {
+       "fields": {
+        "processes": {
+         "type": "uint32",
+         "id": 1
+        }
+       }
+      },
+      "PlacementsRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        },
+        "withUsage": {
+         "type": "bool",
+         "id": 3
+        },
+        "after": {
+         "type": "string",
+         "id": 4
+        }
+       }
+      },
+      "PlacementsResponse": {
+       "fields": {
+        "placements": {
+         "rule": "repeated",
+         "type": "PlacementView",
+         "id": 1
+        },
+        "next": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "PlacementView": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "host": {
+         "type": "string",
+         "id": 3
+        },
+        "state": {
+         "type": "string",
+         "id": 4
+        },
+        "sinceMs": {
+         "type": "uint64",
+         "id": 5
+        },
+        "reason": {
+         "type": "string",
+         "id": 6
+        },
+        "up": {
+         "type": "bool",
+         "id": 7
+        },
+        "restartDue": {
+         "type": "bool",
+         "id": 8
+        },
+        "pid": {
+         "type": "uint32",
+         "id": 9
+        },
+        "version": {
+         "type": "string",
+         "id": 10
+        },
+        "restarts": {
+         "type": "uint32",
+         "id": 11
+        },
+        "exits": {
+         "rule": "repeated",
+         "type": "ExitView",
+         "id": 12
+        },
+        "labels": {
+         "keyType": "string",
+         "type": "string",
+         "id": 13
+        },
+        "addresses": {
+         "keyType": "string",
+         "type": "string",
+         "id": 14
+        },
+        "usage": {
+         "type": "PlacementUsage",
+         "id": 15
+        }
+       }
+      },
+      "ExitView": {
+       "fields": {
+        "wallMs": {
+         "type": "uint64",
+         "id": 1
+        },
+        "reason": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "PlacementUsage": {
+       "fields": {
+        "cpu": {
+         "type": "uint32",
+         "id": 1
+        },
+        "rssBytes": {
+         "type": "uint64",
+         "id": 2
+        },
+        "descriptors": {
+         "type": "uint32",
+         "id": 3
+        }
+       }
+      },
+      "RestartRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        },
+        "author": {
+         "type": "string",
+         "id": 3
+        },
+        "reason": {
+         "type": "string",
+         "id": 4
+        },
+        "dryRun": {
+         "type": "bool",
+         "id": 5
+        }
+       }
+      },
+      "RestartResponse": {
+       "fields": {
+        "processes": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
+      "LogsRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        },
+        "lines": {
+         "type": "uint32",
+         "id": 3
+        },
+        "cursor": {
+         "type": "string",
+         "id": 4
+        }
+       }
+      },
+      "LogsResponse": {
+       "fields": {
+        "text": {
+         "type": "bytes",
+         "id": 1
+        },
+        "cursor": {
+         "type": "string",
+         "id": 2
+        },
+        "more": {
+         "type": "bool",
+         "id": 3
+        }
+       }
+      },
       "Operations": {
        "methods": {
         "Processes": {

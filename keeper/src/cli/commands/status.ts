@@ -14,6 +14,7 @@ import { withContext } from '../client/context.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { cut } from '../output/published.js'
+import { deployTroubles } from './host.js'
 
 /** `keeper status`: what a keeper is and holds, and how far its processes are. */
 export function statusCommand(): Command {
@@ -39,8 +40,10 @@ export function statusCommand(): Command {
         if (listed instanceof KeeperError) return tellAlone(output, status, listed)
         const slow = (usage?.processes ?? []).filter((one) => one.slow).map(({ role, name }) => `${role}/${name}`)
         const automation = control && { ...control, profilingOff: usage?.profilingOff }
+        const deploy = isLost ? [] : await deployTroubles({ client, namespace })
+        if (!output.json) for (const line of deploy) output.line(paint(output, 'red', line))
         if (output.json)
-          output.value(plain({ ...status, configs: listed.configs, slow, ...(automation && { automation }) }))
+          output.value(plain({ ...status, configs: listed.configs, slow, deploy, ...(automation && { automation }) }))
         else printStatus(output, status, listed.configs, { automation, slow })
         return isLost ? ExitCode.failed : ExitCode.done
       }),

@@ -4,11 +4,10 @@ import type { Operation__Output, Request__Output, TxnRequest__Output } from '@ke
 import { KeeperError } from '../../base/errors.js'
 import { id64 } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
-import { targetPath, targetsOf } from '../../session/targets.js'
+import { pathsOfTarget, targetPath } from '../../session/targets.js'
 import type { Permission } from '../../store/records/access-records.js'
 import { inAudience } from '../../store/records/audience.js'
 import { readRecord } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** The client that a rule is applied to. */
@@ -40,7 +39,7 @@ export function lacks({ principal }: Pick<Rights, 'principal'>, permission: Perm
 export function requireTarget(asker: Asker, permission: Permission, target: string | Labels): void {
   if (asker.may(permission, '')) return
   const named = typeof target === 'string' ? targetPath(target) : undefined
-  const paths = named ? [named] : targetsOf(asker.store, DEFAULT_NAMESPACE, target).map(({ path }) => path)
+  const paths = named ? [named] : pathsOfTarget(asker.store, target)
   if (paths.length === 0 || !paths.every((path) => asker.may(permission, path)))
     throw lacks(asker, permission, typeof target === 'string' ? target : JSON.stringify(target))
 }

@@ -4,7 +4,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { proposeBody } from '../../node/writes/propose.js'
 import type { Calls } from '../../session/grpc/calls.js'
-import { targetPath, targetsOf } from '../../session/targets.js'
+import { pathsOfTarget, targetPath, targetsOf } from '../../session/targets.js'
 import type { AnswerEntry, CommandRecord, LifeStateName } from '../../store/records/control-records.js'
 import { readRecord, readRecords } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../store/records/records.js'
@@ -182,7 +182,7 @@ async function setStopped(
   const before = answered()
   if (before) return before
   const { target, stopped, atOnce, author, reason } = request
-  const found = targetsOf(store, namespace, target).map(({ path }) => path)
+  const found = pathsOfTarget(store, target)
   const named = targetPath(target)
   const isKnown = named !== undefined && readRecord(store, namespace, 'stopped', named) !== undefined
   if (found.length === 0 && !isKnown)

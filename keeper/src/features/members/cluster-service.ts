@@ -63,13 +63,15 @@ function status(context: ClusterContext, namespace: string): StatusResponse {
     warnings: [...context.warnings()],
     noLeaderSinceMs: context.quorum.lostSince,
     waitsFor: raft.leader === 0 ? context.quorum.silent().map((id) => context.hub.nameOf(id)) : [],
-    stopped: readRecords(store, namespace, 'stopped').map(({ path, record: { author, reason, wallMs } }) => ({
-      name: path,
-      action: 'stop',
-      author,
-      reason,
-      wallMs,
-    })),
+    stopped: readRecords(store, namespace, 'stopped')
+      .filter(({ record }) => !record.byAgent)
+      .map(({ path, record: { author, reason, wallMs } }) => ({
+        name: path,
+        action: 'stop',
+        author,
+        reason,
+        wallMs,
+      })),
     zookeeper: store.tree.zxid > 0 ? { ...store.tree.size(), zxid: store.tree.zxid } : null,
     logBytes: raft.logBytes,
     bytesInUse: store.bytesInUse(),

@@ -61,8 +61,11 @@ function joined({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined 
 
 const leftBy = { left: 'left', expired: 'fell silent', replaced: 'gave way to a newer process' } as const
 
-function left({ kv }: Event): Omit<NewEntry, 'namespace'> {
-  const { identity, why, reason } = decodeRecord('lastword', kv.value)
+function left({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
+  const { identity, why, reason, endedWallMs } = decodeRecord('lastword', kv.value)
+  // An agent reports an exit with its reason. The process' keeper then adds its configs to the record.
+  if (reason && prevKv && decodeRecord('lastword', prevKv.value).endedWallMs === endedWallMs) return undefined
+  if (reason && why === 'expired') return ofProcess('left', 'exited', identity, reason)
   return ofProcess('left', leftBy[why] ?? 'left', identity, reason)
 }
 

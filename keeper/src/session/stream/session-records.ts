@@ -122,7 +122,13 @@ export class SessionLog {
 
   /** Keeps the final state of a session that the log ended. */
   async writeFinalState(namespace: string, finalState: FinalStateRecord): Promise<void> {
-    await this.#member.propose({ principal: 'system', body: txnBody([], [putFinalState(namespace, finalState)]) })
+    const { cluster, role, instance, incarnation } = finalState.identity
+    const kv = this.#get(recordKey(namespace, 'lastword', cluster, role, instance))
+    const told = kv && decodeRecord('lastword', kv.value)
+    // An agent has said why the process ended. Only this member knows its configs.
+    const state =
+      told?.reason && told.identity.incarnation === incarnation ? { ...told, applied: finalState.applied } : finalState
+    await this.#member.propose({ principal: 'system', body: txnBody([], [putFinalState(namespace, state)]) })
   }
 
   #planOpen(joining: JoiningSession, ttlSeconds: number, secret: Uint8Array, secretHash: string): Attempt<Opened> {

@@ -36,6 +36,8 @@ export interface StoppedRecord {
   readonly wallMs: number
   /** Without draining. */
   readonly atOnce?: true
+  /** An agent drains one process before it ends it. The record is bound to the lease of that process. */
+  readonly byAgent?: true
 }
 
 /** `/<ns>/profiling/off`: nobody takes profiles until it is gone. */

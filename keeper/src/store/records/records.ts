@@ -29,6 +29,7 @@ import type {
   StoppedRecord,
   TaskRecord,
 } from './control-records.js'
+import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './deploy-records.js'
 import type { MemberSettings } from './member-settings.js'
 import type { FinalStateRecord, InstanceRecord, SessionRecord } from './process-records.js'
 import type { RequestRecord } from './request-records.js'
@@ -42,7 +43,7 @@ export const timelineKinds = [
   ...(['held', 'released', 'takeover', 'source', 'secret', 'token'] as const),
   ...(['published', 'refused', 'parked', 'rejected', 'superseded', 'expired', 'rollout'] as const),
   ...(['joined', 'left', 'process-rejected', 'process-failed'] as const),
-  ...(['member', 'leader', 'gap'] as const),
+  ...(['host', 'member', 'leader', 'gap'] as const),
   ...(['active', 'draining', 'lost', 'slot', 'stopped', 'started', 'slow'] as const),
 ]
 export type TimelineKind = (typeof timelineKinds)[number]
@@ -114,6 +115,10 @@ export interface RecordTypes {
   secret: SecretRecord
   token: TokenRecord
   credential: CredentialRecord
+  host: HostRecord
+  placement: PlacementRecord
+  run: RunRecord
+  fetched: FetchedRecord
   life: LifeRecord
   slot: SlotRecord
   stopped: StoppedRecord

@@ -4,6 +4,7 @@ import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
 import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
 import { accessSchema } from './access-file.js'
+import { deployProperties } from './deploy-schema.js'
 import type { GroupFile } from './group.js'
 
 export const rolesFolder = '_keeper/roles/'
@@ -26,6 +27,7 @@ const schema = {
       maximum: limits.slotsMax,
       description: 'How many instances hold a slot; the others stand by. Without it every instance is active.',
     },
+    ...deployProperties,
     whenCutOff: {
       enum: ['stop', 'keep'],
       description: 'What the holder of a slot does that reaches no keeper. Default: stop.',

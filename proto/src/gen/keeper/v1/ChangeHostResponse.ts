@@ -1,0 +1,10 @@
+// Original file: proto/keeper/v1/deploy.proto
+
+
+export interface ChangeHostResponse {
+  'processes'?: (number);
+}
+
+export interface ChangeHostResponse__Output {
+  'processes': (number);
+}

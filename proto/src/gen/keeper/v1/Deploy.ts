@@ -1,0 +1,83 @@
+// Original file: proto/keeper/v1/deploy.proto
+
+import type * as grpc from '@grpc/grpc-js'
+import type { MethodDefinition } from '@grpc/proto-loader'
+import type { ChangeHostRequest as _keeper_v1_ChangeHostRequest, ChangeHostRequest__Output as _keeper_v1_ChangeHostRequest__Output } from '../../keeper/v1/ChangeHostRequest.js';
+import type { ChangeHostResponse as _keeper_v1_ChangeHostResponse, ChangeHostResponse__Output as _keeper_v1_ChangeHostResponse__Output } from '../../keeper/v1/ChangeHostResponse.js';
+import type { HostsRequest as _keeper_v1_HostsRequest, HostsRequest__Output as _keeper_v1_HostsRequest__Output } from '../../keeper/v1/HostsRequest.js';
+import type { HostsResponse as _keeper_v1_HostsResponse, HostsResponse__Output as _keeper_v1_HostsResponse__Output } from '../../keeper/v1/HostsResponse.js';
+import type { LogsRequest as _keeper_v1_LogsRequest, LogsRequest__Output as _keeper_v1_LogsRequest__Output } from '../../keeper/v1/LogsRequest.js';
+import type { LogsResponse as _keeper_v1_LogsResponse, LogsResponse__Output as _keeper_v1_LogsResponse__Output } from '../../keeper/v1/LogsResponse.js';
+import type { PlacementsRequest as _keeper_v1_PlacementsRequest, PlacementsRequest__Output as _keeper_v1_PlacementsRequest__Output } from '../../keeper/v1/PlacementsRequest.js';
+import type { PlacementsResponse as _keeper_v1_PlacementsResponse, PlacementsResponse__Output as _keeper_v1_PlacementsResponse__Output } from '../../keeper/v1/PlacementsResponse.js';
+import type { RestartRequest as _keeper_v1_RestartRequest, RestartRequest__Output as _keeper_v1_RestartRequest__Output } from '../../keeper/v1/RestartRequest.js';
+import type { RestartResponse as _keeper_v1_RestartResponse, RestartResponse__Output as _keeper_v1_RestartResponse__Output } from '../../keeper/v1/RestartResponse.js';
+
+export interface DeployClient extends grpc.Client {
+  ChangeHost(argument: _keeper_v1_ChangeHostRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
+  ChangeHost(argument: _keeper_v1_ChangeHostRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
+  ChangeHost(argument: _keeper_v1_ChangeHostRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
+  ChangeHost(argument: _keeper_v1_ChangeHostRequest, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
+  changeHost(argument: _keeper_v1_ChangeHostRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
+  changeHost(argument: _keeper_v1_ChangeHostRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
+  changeHost(argument: _keeper_v1_ChangeHostRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
+  changeHost(argument: _keeper_v1_ChangeHostRequest, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
+  
+  Hosts(argument: _keeper_v1_HostsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
+  Hosts(argument: _keeper_v1_HostsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
+  Hosts(argument: _keeper_v1_HostsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
+  Hosts(argument: _keeper_v1_HostsRequest, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
+  hosts(argument: _keeper_v1_HostsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
+  hosts(argument: _keeper_v1_HostsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
+  hosts(argument: _keeper_v1_HostsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
+  hosts(argument: _keeper_v1_HostsRequest, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
+  
+  Logs(argument: _keeper_v1_LogsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
+  Logs(argument: _keeper_v1_LogsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
+  Logs(argument: _keeper_v1_LogsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
+  Logs(argument: _keeper_v1_LogsRequest, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
+  logs(argument: _keeper_v1_LogsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
+  logs(argument: _keeper_v1_LogsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
+  logs(argument: _keeper_v1_LogsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
+  logs(argument: _keeper_v1_LogsRequest, callback: grpc.requestCallback<_keeper_v1_LogsResponse__Output>): grpc.ClientUnaryCall;
+  
+  Placements(argument: _keeper_v1_PlacementsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
+  Placements(argument: _keeper_v1_PlacementsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
+  Placements(argument: _keeper_v1_PlacementsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
+  Placements(argument: _keeper_v1_PlacementsRequest, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
+  placements(argument: _keeper_v1_PlacementsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
+  placements(argument: _keeper_v1_PlacementsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
+  placements(argument: _keeper_v1_PlacementsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
+  placements(argument: _keeper_v1_PlacementsRequest, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
+  
+  Restart(argument: _keeper_v1_RestartRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
+  Restart(argument: _keeper_v1_RestartRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
+  Restart(argument: _keeper_v1_RestartRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
+  Restart(argument: _keeper_v1_RestartRequest, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
+  restart(argument: _keeper_v1_RestartRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
+  restart(argument: _keeper_v1_RestartRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
+  restart(argument: _keeper_v1_RestartRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
+  restart(argument: _keeper_v1_RestartRequest, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
+  
+}
+
+export interface DeployHandlers extends grpc.UntypedServiceImplementation {
+  ChangeHost: grpc.handleUnaryCall<_keeper_v1_ChangeHostRequest__Output, _keeper_v1_ChangeHostResponse>;
+  
+  Hosts: grpc.handleUnaryCall<_keeper_v1_HostsRequest__Output, _keeper_v1_HostsResponse>;
+  
+  Logs: grpc.handleUnaryCall<_keeper_v1_LogsRequest__Output, _keeper_v1_LogsResponse>;
+  
+  Placements: grpc.handleUnaryCall<_keeper_v1_PlacementsRequest__Output, _keeper_v1_PlacementsResponse>;
+  
+  Restart: grpc.handleUnaryCall<_keeper_v1_RestartRequest__Output, _keeper_v1_RestartResponse>;
+  
+}
+
+export interface DeployDefinition extends grpc.ServiceDefinition {
+  ChangeHost: MethodDefinition<_keeper_v1_ChangeHostRequest, _keeper_v1_ChangeHostResponse, _keeper_v1_ChangeHostRequest__Output, _keeper_v1_ChangeHostResponse__Output>
+  Hosts: MethodDefinition<_keeper_v1_HostsRequest, _keeper_v1_HostsResponse, _keeper_v1_HostsRequest__Output, _keeper_v1_HostsResponse__Output>
+  Logs: MethodDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsResponse, _keeper_v1_LogsRequest__Output, _keeper_v1_LogsResponse__Output>
+  Placements: MethodDefinition<_keeper_v1_PlacementsRequest, _keeper_v1_PlacementsResponse, _keeper_v1_PlacementsRequest__Output, _keeper_v1_PlacementsResponse__Output>
+  Restart: MethodDefinition<_keeper_v1_RestartRequest, _keeper_v1_RestartResponse, _keeper_v1_RestartRequest__Output, _keeper_v1_RestartResponse__Output>
+}

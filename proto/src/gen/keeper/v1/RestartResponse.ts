@@ -1,0 +1,10 @@
+// Original file: proto/keeper/v1/deploy.proto
+
+
+export interface RestartResponse {
+  'processes'?: (string)[];
+}
+
+export interface RestartResponse__Output {
+  'processes': (string)[];
+}
