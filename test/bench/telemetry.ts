@@ -1,24 +1,24 @@
-import { spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
-import { Keeper } from '@keeper/sdk'
+import { parseArgs, promisify } from 'node:util'
 import { table } from '../../keeper/src/cli/output/output.js'
 import { captureCpu } from '../../sdk/src/edge/cpu-profile.js'
-import { KeeperProcess, withFolder } from '../harness/keeper-process.js'
+import { cpuSeconds, KeeperProcess, residentBytes, withFolder } from '../harness/keeper-process.js'
+import { ServiceProcess, type ServiceScope } from '../harness/service-process.js'
+import { writeTree } from '../harness/tree.js'
 import { commonOptions, give, median, pause, positive, progress } from './report.js'
 
 const help = `npm run bench -- telemetry [OPTIONS]
 
-What samples and profiles cost a process: CPU of a process at rest, CPU of a busy HTTP server with and without a profile in
-turns, and memory over many captures.
+What samples and profiles cost: a process at rest, a keeper with many processes of 16 metrics, and a busy HTTP server with and
+without a profile in turns.
 
-  --seconds N       at rest (60)
+  --seconds N       for the process and for the keeper (60)
   --turns N         with a profile, and as many without (10)
-  --captures N      one after the other (500)
+  --processes N     at the keeper (3000)
   --output json     the figures as JSON instead of the table`
 
 export async function telemetryBench(argv: readonly string[]): Promise<void> {
@@ -27,42 +27,119 @@ export async function telemetryBench(argv: readonly string[]): Promise<void> {
     options: {
       seconds: { type: 'string', default: '60' },
       turns: { type: 'string', default: '10' },
-      captures: { type: 'string', default: '500' },
+      processes: { type: 'string', default: '3000' },
       json: commonOptions.json,
       output: commonOptions.output,
       help: commonOptions.help,
     },
   })
   if (values.help) return console.log(help)
-  const restCores = await atRest(positive('seconds', values.seconds))
+  const processes = positive('processes', values.processes)
+  const { sdk, keeper } = await withFolder((folder) => samples(folder, positive('seconds', values.seconds), processes))
   const profileShare = await underProfile(positive('turns', values.turns))
-  const grownBytes = await manyCaptures(positive('captures', values.captures))
-  const rows = [
-    ['process at rest, with samples', `${(restCores * 100).toFixed(2)} % of a core`],
-    ['a profile of a busy HTTP server', `${(profileShare * 100).toFixed(1)} % more CPU a request`],
-    [`memory from capture 10 to ${values.captures}`, `${(grownBytes / 1e6).toFixed(1)} MB`],
+  const cells = ({ cores, bytes }: Cost) => [
+    `${(cores * 100).toFixed(2)} % of a core`,
+    `${(bytes / 1e6).toFixed(1)} MB`,
   ]
-  await give(values, table(['WHAT', 'COST'], rows), { restCores, profileShare, grownBytes })
+  const rows = [
+    ['the SDK at rest', ...cells(sdk)],
+    [`a keeper with ${processes} processes`, ...cells(keeper)],
+    ['a profile of a busy HTTP server', `${(profileShare * 100).toFixed(1)} % more a request`, ''],
+  ]
+  await give(values, table(['WHAT', 'CPU', 'MORE RESIDENT MEMORY'], rows), { sdk, keeper, profileShare })
 }
 
-const atRest = (seconds: number): Promise<number> =>
-  withFolder(async (folder) => {
-    const server = await KeeperProcess.start({ dataDir: join(folder, 'data') })
-    const who = { cluster: 'push', role: 'room', instance: 'room-1' }
-    const keeper = await Keeper.join({ ...who, endpoints: [server.endpoint], stateDir: false })
-    await pause(5_000)
+interface Cost {
+  readonly cores: number
+  readonly bytes: number
+}
+
+/** An HTTP server that has answered a request, and then loads the SDK. */
+const resting = `
+  import { once } from 'node:events'
+  import { createServer, get } from 'node:http'
+  import { setTimeout as sleep } from 'node:timers/promises'
+  const [endpoint, seconds] = process.argv.slice(1)
+  const server = createServer((_, response) => response.end()).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  await once(get('http://127.0.0.1:' + server.address().port), 'response')
+  const rss = process.memoryUsage.rss()
+  const { Keeper } = await import('@keeper/sdk')
+  await Keeper.join({ cluster: 'push', role: 'rest', endpoints: [endpoint], stateDir: false })
+  await sleep(10_000)
+  const before = process.cpuUsage()
+  await sleep(seconds * 1_000)
+  const { user, system } = process.cpuUsage(before)
+  console.log(JSON.stringify({ cores: (user + system) / 1e6 / seconds, bytes: process.memoryUsage.rss() - rss }))
+  process.exit()`
+
+async function samples(folder: string, seconds: number, processes: number): Promise<{ sdk: Cost; keeper: Cost }> {
+  const configDir = join(folder, 'config')
+  await writeTree(configDir, { 'push/room.yaml': 'max: 1\n' })
+  const server = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir })
+  const endpoints = [server.endpoint]
+  await pause(3_000)
+  const idleBytes = await residentBytes(server.pid)
+  const fleet = ServiceProcess.start({ cluster: 'push', role: 'fleet', endpoints }, joinMany, { endpoints, processes })
+  try {
+    progress(`${processes} processes join`)
+    await fleet.says('all joined', 1, 300_000)
     progress(`at rest for ${seconds} s`)
-    const before = process.cpuUsage()
+    const rest = promisify(execFile)(process.execPath, [
+      '--input-type=module',
+      '-e',
+      resting,
+      server.endpoint,
+      `${seconds}`,
+    ])
+    await pause(20_000)
+    const before = await cpuSeconds(server.pid)
     await pause(seconds * 1_000)
-    const { user, system } = process.cpuUsage(before)
-    await keeper.leave()
+    const cores = ((await cpuSeconds(server.pid)) - before) / seconds
+    const bytes = (await residentBytes(server.pid)) - idleBytes
+    return { sdk: JSON.parse((await rest).stdout), keeper: { cores, bytes } }
+  } finally {
+    await fleet.kill()
     await server.kill('SIGTERM')
-    return (user + system) / 1e6 / seconds
+  }
+}
+
+/** Each session has a config, a version, 15 gauges and a histogram. */
+async function joinMany({
+  Keeper,
+  say,
+  given,
+}: ServiceScope<{ endpoints: string[]; processes: number }>): Promise<void> {
+  const program = { usage: () => ({ cores: Math.random(), rssBytes: 1e8, lagMs: 1 }) }
+  const bounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, '+Inf']
+  const get = () => ({
+    type: 'histogram',
+    values: bounds.map((le, at) => ({ labels: { le }, value: at * Date.now() })),
   })
+  const histogram = { name: 'request_seconds', get }
+  let joined = 0
+  const joinNext = async () => {
+    while (joined < given.processes) {
+      const identity = { cluster: 'push', role: 'room', instance: `room-${joined++}`, version: '1.9.0' }
+      const one = await Keeper.join({
+        ...identity,
+        endpoints: given.endpoints,
+        program,
+        stateDir: false,
+        joinTimeoutMs: 60_000,
+      })
+      await one.config<unknown>('push/room')
+      for (let at = 0; at < 15; at++) one.metric(`metric_${at}`, Math.random)
+      one.metric(histogram)
+    }
+  }
+  await Promise.all(Array.from({ length: 50 }, joinNext))
+  say('all joined')
+}
 
 /** A client of its own process: five requests at a time, for ever. */
 const client = `const http = require('node:http'); const agent = new http.Agent({ keepAlive: true });
-const ask = () => http.get({ port: process.argv[1], agent }, (answer) => answer.resume().on('end', ask)).on('error', () => process.exit());
+const ask = () => http.get({ host: '127.0.0.1', port: process.argv[1], agent }, (answer) => answer.resume().on('end', ask)).on('error', () => process.exit());
 for (let at = 0; at < 5; at++) ask()`
 
 /** Runs `body` while this process serves requests; `served` counts them. */
@@ -91,27 +168,11 @@ const underProfile = (turns: number): Promise<number> =>
     for (let turn = 0; turn < turns * 2; turn++) {
       progress(`turn ${turn + 1} of ${turns * 2}`)
       const capture = turn % 2 === 1 ? captureCpu(3, new AbortController().signal) : undefined
-      const [before, count] = [await mainThreadTicks(), served()]
+      const [before, count] = [process.cpuUsage(), served()]
       await pause(2_800)
-      costs[turn % 2 === 1 ? 1 : 0].push(((await mainThreadTicks()) - before) / (served() - count))
+      const { user, system } = process.cpuUsage(before)
+      costs[turn % 2 === 1 ? 1 : 0].push((user + system) / (served() - count))
       await capture
     }
     return median(costs[1]) / median(costs[0]) - 1
-  })
-
-async function mainThreadTicks(): Promise<number> {
-  const stat = await readFile(`/proc/self/task/${process.pid}/stat`, 'utf8')
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-  return Number(fields[11]) + Number(fields[12])
-}
-
-const manyCaptures = (captures: number): Promise<number> =>
-  withLoad(async () => {
-    let early = 0
-    for (let at = 1; at <= captures; at++) {
-      await captureCpu(0.05, new AbortController().signal)
-      if (at === Math.min(10, captures)) early = process.memoryUsage.rss()
-      if (at % 100 === 0) progress(`${at} captures, ${Math.round(process.memoryUsage.rss() / 1e6)} MB`)
-    }
-    return process.memoryUsage.rss() - early
   })

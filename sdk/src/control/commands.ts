@@ -1,5 +1,5 @@
 import type { Command__Output, CommandAck, CommandInfo } from '@keeper/proto/wire'
-import { checkFunction, checkObject, wrong } from '../arguments.js'
+import { checkFunction, checkObject, shown, wrong } from '../arguments.js'
 import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
@@ -54,13 +54,14 @@ export class Commands {
   /** Returns how to stop serving it. Throws E_INVALID_ARGUMENT. */
   serve(name: string, handler: CommandHandler, options: CommandOptions = {}): () => void {
     if (typeof name !== 'string' || !/^[\w.:-]{1,128}$/.test(name))
-      throw wrong(`command name: expected letters, digits, "_", "-", "." or ":", got ${JSON.stringify(name)}`)
+      throw wrong(`command name: expected letters, digits, "_", "-", "." or ":", got ${shown(name)}`)
     checkFunction('the handler', handler)
     checkObject('options', options)
     if (options.schema !== undefined) checkObject('schema', options.schema)
     if (this.#served.has(name)) throw wrong(`command ${name} has a handler already`)
-    const schemaJson = options.schema ? JSON.stringify(options.schema) : ''
-    const served = { handler, info: { name, description: String(options.description ?? ''), schemaJson } }
+    const schemaJson = options.schema ? checkedJson('schema', options.schema) : ''
+    const served = { handler, info: { name, description: cutReason(String(options.description ?? '')), schemaJson } }
+    checkedJson('the list of commands', [...this.served, served.info], limits.sentFrameBytes)
     this.#served.set(name, served)
     this.#deps.changed()
     return () => {
@@ -158,14 +159,15 @@ function ackOf(outcome: Exclude<Outcome, { kind: 'late' }>): CommandAck {
   }
 }
 
-/** Throws E_INVALID_ARGUMENT or E_TOO_LARGE for arguments that cannot travel. */
-export function checkArguments(args: unknown): void {
-  let bytes: number
+/** A value as JSON. Throws E_INVALID_ARGUMENT or E_TOO_LARGE when it cannot travel. */
+export function checkedJson(what: string, value: unknown, bytesMax: number = limits.commandBytesMax): string {
+  let json: string
   try {
-    bytes = Buffer.byteLength(JSON.stringify(args) ?? '')
+    json = JSON.stringify(value) ?? ''
   } catch (error) {
-    throw wrong(`the arguments are no JSON: ${messageOf(error)}`)
+    throw wrong(`${what} is no JSON: ${messageOf(error)}`)
   }
-  if (bytes > limits.commandBytesMax)
-    throw new KeeperClientError('E_TOO_LARGE', `the arguments have ${bytes} bytes: at most ${limits.commandBytesMax}`)
+  const bytes = Buffer.byteLength(json)
+  if (bytes > bytesMax) throw new KeeperClientError('E_TOO_LARGE', `${what} has ${bytes} bytes: at most ${bytesMax}`)
+  return json
 }

@@ -8,7 +8,7 @@ import type { CancelTimer, Runtime } from '../runtime.js'
 import { Metrics } from '../telemetry/metrics.js'
 import { type CaptureCpu, Profiler } from '../telemetry/profiler.js'
 import { Sampler, type Usage } from '../telemetry/sampler.js'
-import { Commands, checkArguments } from './commands.js'
+import { Commands, checkedJson } from './commands.js'
 import { Discovery } from './discovery.js'
 import { Handlers } from './handlers.js'
 import { Lifecycle } from './lifecycle.js'
@@ -200,6 +200,8 @@ export class Control {
       if (signal?.aborted) return reject(signal.reason)
       if (this.#closed) return reject(this.#closed)
       if (this.#live && !this.#serves) return reject(tooOld())
+      // A keeper ends the stream at a frame that is too large, and the call would be sent again for ever.
+      checkedJson(`the call ${method}`, bodyOf(body), limits.sentFrameBytes)
       const id = ++this.#ids
       const onAbort = () => {
         this.#settle(id)?.reject(signal?.reason)
@@ -230,8 +232,10 @@ export class Control {
     to: string | Labels,
     name: string,
     args: unknown,
-    { id = newId(this.#deps.runtime), atOnce, timeoutMs }: CommandCallOptions,
+    options: CommandCallOptions,
   ): Promise<readonly Answer<Result>[]> {
+    checkObject('options', options)
+    const { id = newId(this.#deps.runtime), atOnce, timeoutMs } = options
     if (typeof to !== 'string') checkObject('to', to)
     if (typeof name !== 'string' || name === '') throw wrong('command: its name is missing')
     for (const [option, value] of Object.entries({ atOnce, timeoutMs }))
@@ -239,7 +243,7 @@ export class Control {
         throw wrong(`${option}: expected a whole number above 0, got ${String(value)}`)
     const call = newId(this.#deps.runtime)
     const handler = this.handlers.current
-    checkArguments(args)
+    checkedJson('args', args)
     // Answers come in numbered parts, because together they may exceed a frame. A repeated call sends them again.
     const parts: Answer<Result>[][] = []
     const onPart = (value: Buffer) => {
@@ -316,7 +320,7 @@ export class Control {
   #send(id: number, { method, body, cancelRepeat }: PendingCall): void {
     cancelRepeat?.()
     this.#deps.send({
-      calls: { calls: [{ id, method, body: Buffer.from(JSON.stringify(typeof body === 'function' ? body() : body)) }] },
+      calls: { calls: [{ id, method, body: Buffer.from(JSON.stringify(bodyOf(body))) }] },
     })
   }
 
@@ -337,6 +341,8 @@ export class Control {
     return call
   }
 }
+
+const bodyOf = (body: unknown): unknown => (typeof body === 'function' ? body() : body)
 
 const newId = (runtime: Runtime): string => Buffer.from(runtime.randomBytes(12)).toString('hex')
 

@@ -1,4 +1,5 @@
 import type { ClientFrame, Presence__Output } from '@keeper/proto/wire'
+import { shown } from '../arguments.js'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
@@ -98,8 +99,8 @@ export class Discovery {
 
   /** The list of a role, once it is known; it is kept up to date from now on. */
   async list(role: string): Promise<PeerList> {
-    if (typeof role !== 'string' || !/^[^/]+\/[^/]+$/.test(role))
-      throw new KeeperClientError('E_BAD_NAME', `role ${JSON.stringify(role)}: expected CLUSTER/ROLE, e.g. push/room`)
+    if (typeof role !== 'string' || role.length > limits.nameBytesMax || !/^[^/]+\/[^/]+$/.test(role))
+      throw new KeeperClientError('E_BAD_NAME', `role ${shown(role)}: expected CLUSTER/ROLE, e.g. push/room`)
     const { list, first } = this.#followed.get(role) ?? this.#open(role)
     const { runtime, remembered } = this.#deps
     if (!this.#live && remembered.has(role)) return list

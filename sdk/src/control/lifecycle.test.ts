@@ -206,3 +206,50 @@ describe('a process that needs a slot', () => {
     expect(calls).toEqual(['start 1/7', 'stop'])
   })
 })
+
+describe('a callback under way', () => {
+  const hanging = (task) =>
+    new Promise(() => {
+      given = task
+    })
+
+  async function assign(...assignments) {
+    for (const assignment of assignments) {
+      lifecycle.assigned(assignment)
+      await runtime.settle()
+    }
+  }
+
+  test.each([
+    ['stop --now', holds(5, { stopped: true, atOnce: true })],
+    ['the loss of the slot', holds(0)],
+  ])('drain is cut short by %s', async (_, next) => {
+    lifecycle.run({ ...life, drain: hanging }, true)
+    await assign(holds(5), holds(5, { stopped: true }), next)
+    expect([given.signal.aborted, calls.at(-1)]).toEqual([true, 'stop'])
+  })
+
+  test.each([
+    ['stop', holds(5, { stopped: true })],
+    ['the loss of the slot', holds(0)],
+  ])('start has its signal aborted by %s', async (_, next) => {
+    lifecycle.run({ start: hanging }, true)
+    await assign(holds(5), next)
+    expect(given.signal.aborted).toBe(true)
+  })
+
+  test('progress after start has resolved starts no time limit', async () => {
+    lifecycle.run(life, false)
+    await assign(none)
+    given.progress(1)
+    await runtime.advance(120_000)
+    expect(given.signal.aborted).toBe(false)
+  })
+})
+
+test('a process that is stopped before it starts gives its slot back', async () => {
+  lifecycle.run(life, true)
+  lifecycle.assigned(holds(5, { stopped: true }))
+  await runtime.settle()
+  expect([calls, states.at(-1)]).toEqual([[], 'standby 5'])
+})

@@ -66,3 +66,10 @@ test('what fails, hangs or is no number is left out, and what holds the process 
   expect([reads, warnings.length]).toEqual([1, 1])
   expect(() => all.add('bad name', () => 1)).toThrow(expect.objectContaining({ code: 'E_INVALID_ARGUMENT' }))
 })
+
+test('an async metric of a million series is read once', async () => {
+  const { warnings, all } = metrics()
+  let reads = 0
+  all.add('large', async () => ({ type: 'gauge', values: new Array(1e6).fill({ value: ++reads }) }))
+  expect([await all.read(), await all.read(), reads, warnings.length]).toEqual([{}, {}, 1, 1])
+})

@@ -66,22 +66,23 @@ export class Metrics {
     const began = this.#runtime.monotonicMs()
     try {
       const read = metric.read()
-      this.#judge(metric, began)
-      return readingOf(metric, await withDeadline(this.#runtime, read), seconds)
+      const tookMs = this.#runtime.monotonicMs() - began
+      if (tookMs > limits.metricReadMsMax)
+        this.#giveUp(metric, `reading it held the process for ${Math.round(tookMs)} ms`)
+      const value = await withDeadline(this.#runtime, read)
+      // An async reader does its work later, where its time cannot be told from that of the program.
+      const series = (value as { values?: readonly unknown[] } | undefined)?.values?.length ?? 0
+      if (series <= limits.metricSeriesMax) return readingOf(metric, value, seconds)
+      this.#giveUp(metric, `it has ${series} series, more than ${limits.metricSeriesMax}`)
+      return undefined
     } catch {
       return undefined
     }
   }
 
-  /** The time until the reader gave something: until then it held the process. */
-  #judge(metric: Registered, began: number): void {
-    const tookMs = this.#runtime.monotonicMs() - began
-    if (tookMs <= limits.metricReadMsMax) return
+  #giveUp(metric: Registered, why: string): void {
+    if (!metric.isSlow) this.#log.warn({ metric: metric.name }, `keeper: metric ${metric.name} is read no more: ${why}`)
     metric.isSlow = true
-    this.#log.warn(
-      { metric: metric.name, tookMs },
-      `keeper: metric ${metric.name} is read no more: reading it held the process for ${Math.round(tookMs)} ms`,
-    )
   }
 }
 

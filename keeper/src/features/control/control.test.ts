@@ -1,49 +1,16 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
-import { Keeper } from '@keeper/sdk'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { startKeeper } from '../../main.js'
+import { startTestServer } from './testing/test-server.js'
 
-/** A real keeper on free ports, and processes that join it by the SDK. */
-
-const folder = mkdtempSync(join(tmpdir(), 'keeper-control-'))
-const loopback = { host: '127.0.0.1', port: 0 }
 let server
-const joined = []
-
-function write(path, text) {
-  const file = join(folder, 'config', path)
-  mkdirSync(dirname(file), { recursive: true })
-  writeFileSync(file, text)
-}
 
 beforeAll(async () => {
-  write('_keeper/roles/push/register.yaml', 'slots: 1\ndrain: 5s\n')
-  server = await startKeeper({
-    name: 'n1',
-    dataDir: join(folder, 'data'),
-    configDir: join(folder, 'config'),
-    listenPeer: loopback,
-    listenClient: loopback,
-    listenHttp: loopback,
-  })
-  await server.ready()
-  await server.published()
+  server = await startTestServer({ '_keeper/roles/push/register.yaml': 'slots: 1\ndrain: 5s\n' })
 })
 
-afterAll(async () => {
-  await Promise.all(joined.map((keeper) => keeper.leave()))
-  await server?.close()
-  rmSync(folder, { recursive: true, force: true })
-})
+afterAll(() => server?.close())
 
-async function joinAs(role, instance) {
-  const endpoints = [server.addresses.client]
-  const keeper = await Keeper.join({ cluster: 'push', role, instance, endpoints, stateDir: false, ttlMs: 3_000 })
-  joined.push(keeper)
-  return keeper
-}
+const joinAs = (role, instance) => server.join(role, instance)
+const write = (path, text) => server.write(path, text)
 
 /** Callbacks that note what is called. */
 function life(calls = []) {
@@ -246,4 +213,42 @@ test('a watch tells each change of its keys once, in order, and pauses for a slo
     if (next === 1) await new Promise((resolve) => setTimeout(resolve, 300))
     if (next > 12_000) break
   }
+})
+
+test('the holder of a slot that its role no longer has drains and stands by', async () => {
+  write('_keeper/roles/push/shard.yaml', 'slots: 2\n')
+  const calls = []
+  for (const name of ['shard-1', 'shard-2']) (await joinAs('shard', name)).run({ needsSlot: true, ...life(calls) })
+  await expect.poll(() => calls.length, { timeout: 10_000 }).toBe(2)
+  write('_keeper/roles/push/shard.yaml', 'slots: 1\n')
+  await expect.poll(() => calls.slice(2), { timeout: 10_000 }).toEqual(['drain', 'stop'])
+})
+
+test('a process that is started again does not get the command that its predecessor ran', async () => {
+  const calls = []
+  async function worker() {
+    const keeper = await joinAs('mover', 'mover-1')
+    keeper.onCommand('hang', () => new Promise(() => calls.push('hang')))
+    keeper.run()
+    return keeper
+  }
+  const [first, sender] = [await worker(), await joinAs('boss', 'boss-1')]
+  const answers = sender.command('mover-1', 'hang')
+  await expect.poll(() => calls, { timeout: 10_000 }).toEqual(['hang'])
+  await first.leave()
+  await worker()
+  expect(await answers).toMatchObject([{ state: 'unknown' }])
+  await sender.command('mover-1', 'other')
+  expect(calls).toEqual(['hang'])
+})
+
+test('a command is refused for a reserved name, the id of another command, and arguments that cannot travel', async () => {
+  const sender = await joinAs('boss', 'boss-2')
+  const codeOf = (...args) => sender.command('push/nobody', ...args).catch(({ code }) => code)
+  expect(await codeOf('one', 1, { id: 'shared' })).toEqual([])
+  expect(await codeOf('two', 1, { id: 'shared' })).toBe('E_CONFLICT')
+  expect(await codeOf('keeper:profile')).toBe('E_INVALID_ARGUMENT')
+  expect(await codeOf('one', 1n)).toBe('E_INVALID_ARGUMENT')
+  expect(await codeOf('one', 'x'.repeat(1e5))).toBe('E_TOO_LARGE')
+  expect(await codeOf('x'.repeat(5e6))).toBe('E_TOO_LARGE')
 })

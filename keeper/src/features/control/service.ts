@@ -6,7 +6,7 @@ import { proposeBody } from '../../node/writes/propose.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { pathsOfTarget, targetPath, targetsOf } from '../../session/targets.js'
 import type { AnswerEntry, CommandRecord, LifeStateName } from '../../store/records/control-records.js'
-import { readRecord, readRecords } from '../../store/records/read.js'
+import { readRecords } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../store/records/records.js'
 import { answerOf, type ClientRequest } from '../../store/records/request-records.js'
 import { Writes } from '../../store/records/writes.js'
@@ -142,7 +142,7 @@ async function processes(context: OperationsContext, target: string): Promise<Pr
       away: life?.away === true,
       load: loads.get(role)?.[instance] ?? 0,
       slot: life?.slot ?? 0,
-      epoch: (life?.state !== 'standby' && life?.epoch) || 0,
+      epoch: (life?.state !== 'standby' && life?.state !== 'joined' && life?.epoch) || 0,
       reason: stopped?.reason ?? life?.reason ?? '',
       stoppedBy: stopped?.author ?? '',
       stoppedMs: stopped?.wallMs ?? 0,
@@ -184,16 +184,15 @@ async function setStopped(
   const { target, stopped, atOnce, author, reason } = request
   const found = pathsOfTarget(store, target)
   const named = targetPath(target)
-  const isKnown = named !== undefined && readRecord(store, namespace, 'stopped', named) !== undefined
-  if (found.length === 0 && !isKnown)
+  const lifted = stopped ? [] : stopsOf(store, target, found)
+  if (found.length === 0 && lifted.length === 0)
     throw new KeeperError('E_NOT_FOUND', `nobody is ${target}: \`keeper ps\` lists processes`)
   const answer = { processes: found, revision: store.revision('system') }
   if (request.dryRun) return answer
   const writes = new Writes()
   const wallMs = clock.wall()
-  const below = (path: string) => readRecords(store, namespace, 'stopped', ...path.split('/')).map((one) => one.path)
-  // To start a role starts each of its instances.
-  const paths = named ? [named, ...(stopped ? [] : below(named))] : found
+  const stops = named ? [named] : found
+  const paths = stopped ? stops : [...new Set([...stops, ...lifted])]
   for (const path of paths) {
     const key = recordKey(namespace, 'stopped', path)
     if (stopped) writes.put(key, 'stopped', { v: 1, author, reason, wallMs, ...(atOnce && { atOnce }) })
@@ -210,6 +209,18 @@ async function setStopped(
   const txn = { compares: writes.compares, success: [...writes.puts, ...writes.deletes], failure: [] }
   const { revision } = await proposeBody(member, author, { kind: 'txn', keyspace: 'system', txn })
   return answered() ?? { processes: found, revision }
+}
+
+/**
+ * The stops that starting a target lifts, also of processes that have ended since. Throws E_CONFLICT when a process would stay
+ * stopped with its role.
+ */
+function stopsOf(store: Platform['member']['store'], target: string, found: readonly string[]): string[] {
+  const all = readRecords(store, namespace, 'stopped').map(({ path }) => path)
+  const role = all.find((stop) => stop !== target && found.some((path) => path.startsWith(`${stop}/`)))
+  if (role) throw new KeeperError('E_CONFLICT', `the whole role ${role} is stopped: \`keeper start ${role}\` starts it`)
+  if (targetPath(target)) return all.filter((path) => `${path}/`.startsWith(`${target}/`))
+  return found.length > 0 ? [] : all.filter((path) => path.split('/')[2] === target)
 }
 
 function viewOf(record: CommandRecord, states: readonly AnswerEntry['state'][]): CommandView {

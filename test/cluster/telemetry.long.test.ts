@@ -1,0 +1,151 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Keeper, silentLogger } from '@keeper/sdk'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
+import { keeperCommand } from '../harness/command-line.js'
+import { KeeperCluster } from '../harness/keeper-cluster.js'
+import { until } from '../harness/keeper-process.js'
+import { ServiceProcess } from '../harness/service-process.js'
+import { writeTree } from '../harness/tree.js'
+
+/** Three real keepers. Commands go to the first, and processes join the last. */
+
+let folder
+let cluster
+const ends = []
+const timeout = 90_000
+
+const keeper = (...args) => keeperCommand(args, { KEEPER_ENDPOINTS: cluster.endpoints[0] })
+const json = async (...args) => JSON.parse((await keeper(...args, '--output', 'json')).stdout.split('\n')[0])
+const identity = (instance) => ({
+  cluster: 'push',
+  role: 'room',
+  instance,
+  endpoints: [cluster.endpoints[2]],
+  ttlMs: 15_000,
+})
+
+async function publish(presence) {
+  await writeTree(join(folder, 'config'), { 'push/room.yaml': `presence: ${presence}\n` })
+  expect((await keeper('apply', join(folder, 'config'), '--wait', '100%')).code).toBe(0)
+}
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'keeper-telemetry-'))
+  cluster = await KeeperCluster.begin(folder, 3)
+  await publish(false)
+}, timeout)
+
+afterEach(() => Promise.all(ends.splice(0).map((end) => end())))
+
+afterAll(async () => {
+  await cluster?.end()
+  await rm(folder, { recursive: true, force: true })
+})
+
+async function start(instance, body) {
+  const service = ServiceProcess.start(identity(instance), body)
+  ends.push(() => service.kill())
+  await service.says('ready')
+  return service
+}
+
+async function joinAs(instance, options = {}) {
+  const joined = await Keeper.join({ ...identity(instance), stateDir: false, logger: silentLogger, ...options })
+  ends.push(() => joined.leave())
+  return joined
+}
+
+/** A process whose captures run until they are aborted. */
+function endless(instance, signals) {
+  const profile = (_seconds, signal) =>
+    new Promise((_, reject) => {
+      signals.push(signal)
+      signal.addEventListener('abort', () => reject(signal.reason))
+    })
+  return joinAs(instance, { program: { usage: () => undefined, profile } })
+}
+
+test('profile --before puts the function first that a revision made dear', { timeout }, async () => {
+  await start('dear', async ({ keeper, say }) => {
+    const config = await keeper.config('push/room')
+    function encodePresence() {
+      for (let at = 0; config.value.presence && at < 2e6; at++) globalThis.sum = ((globalThis.sum + at) % 7) | 0
+    }
+    setInterval(encodePresence, 20)
+    say('ready')
+  })
+  expect((await keeper('profile', 'dear', '--seconds', '1')).stdout).toMatch(/1 process, .* paused for \d+ ms/)
+  await publish(true)
+  const { revision } = await json('history', 'push/room')
+  const { functions } = await json('profile', 'dear', '--seconds', '2', '--before', `r${revision}`)
+  expect(functions[0].name).toBe('encodePresence')
+  expect(functions[0].now).toBeGreaterThan(functions[0].before)
+})
+
+test('a heap profile names the function that leaks, and needs --yes for a large heap', { timeout }, async () => {
+  await start('leaking', ({ say }) => {
+    globalThis.kept = Array.from({ length: 15 }, () => new Array(1e6).fill(1))
+    setInterval(function rememberAll() {
+      globalThis.kept.push(new Array(10_000))
+    }, 20)
+    say('ready')
+  })
+  const refused = await keeper('profile', 'leaking', '--heap')
+  expect([refused.code, refused.stderr]).toEqual([2, expect.stringMatching(/pauses it for about \d+ ms.*--yes/)])
+  const { functions } = await json('profile', 'leaking', '--heap', '--yes', '--seconds', '1')
+  expect(functions[0].name).toBe('rememberAll')
+})
+
+test('profile off ends running captures, and stands in status until profile on', { timeout }, async () => {
+  const signals = []
+  await Promise.all(['a', 'b'].map((name) => endless(name, signals)))
+  const running = ['a', 'b'].map((name) => keeper('profile', name, '--seconds', '60'))
+  await until('both captures run', () => signals.length === 2)
+  await keeper('profile', 'off', '--reason', 'load test')
+  await until('no capture runs', () => signals.every(({ aborted }) => aborted))
+  for (const ended of await Promise.all(running))
+    expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining('load test') })
+  expect((await keeper('status')).stdout).toMatch(/profiles +switched off .*load test +keeper profile on/)
+  await keeper('profile', 'on')
+  expect((await keeper('status')).stdout).not.toContain('switched off')
+})
+
+test('a process whose name was taken stands in instances and ledger as fenced', { timeout }, async () => {
+  const first = await start('twice', async ({ keeper, say }) => {
+    await keeper.config('push/room')
+    await keeper.ready()
+    await keeper.kv.get('-')
+    say('ready')
+  })
+  await joinAs('twice')
+  await first.says('connection fenced')
+  await until('it is listed', async () => /twice +push +room +fenced/.test((await keeper('instances')).stdout))
+  expect((await keeper('ledger', 'push/room')).stdout).toMatch(/twice .* fenced .*a newer process has its name/)
+})
+
+test('start finds a stopped process that has ended, and refuses one whose role is stopped', { timeout }, async () => {
+  const ended = await joinAs('ended')
+  await keeper('stop', 'ended')
+  await ended.leave()
+  expect((await keeper('start', 'ended')).code).toBe(0)
+  await joinAs('saver-1', { role: 'saver' })
+  await keeper('stop', 'push/saver')
+  expect(await keeper('start', 'saver-1')).toMatchObject({
+    code: 4,
+    stderr: expect.stringContaining('keeper start push/saver'),
+  })
+  expect((await json('status')).stopped.map(({ name }) => name)).toEqual(['push/saver'])
+})
+
+test('a keeper that dies ends its captures, and history says that its part is unknown', { timeout }, async () => {
+  const signals = []
+  await endless('orphan', signals)
+  const running = keeper('profile', 'orphan', '--seconds', '1')
+  await until('the capture runs', () => signals.length === 1)
+  await cluster.kill(cluster.names[2], 'SIGKILL')
+  await until('the capture ends', () => signals[0].aborted)
+  expect((await running).code).toBe(1)
+  expect((await keeper('history', 'push/room')).stderr).toContain(`${cluster.names[2]} did not answer`)
+})
