@@ -93,13 +93,14 @@ const ofEntry: Readonly<Record<string, (names: readonly string[], code?: string)
 }
 
 /** Events that follow from entries of the timeline. */
-function told({ kv }: Event): Found[] {
+function told({ kv }: Event, _path: string, store: StoreReader): Found[] {
   const revision = kv.modRevision
   return decodeRecord('event', kv.value).entries.flatMap(({ kind, names = [], code }, at): Found[] => {
     const details = names.length > 0 ? ofEntry[kind]?.(names, code) : undefined
     if (!details) return []
     const { host } = details
-    const event = { ...details, id: `${details.kind}:${revision}:${at}`, revision, labels: {} }
+    const labels = (host && readRecord(store, DEFAULT_NAMESPACE, 'host', host)?.record.labels) || {}
+    const event = { ...details, id: `${details.kind}:${revision}:${at}`, revision, labels }
     return [{ subject: host === undefined ? `config/${revision}-${at}` : `host/${host}`, event }]
   })
 }
