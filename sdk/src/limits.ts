@@ -80,6 +80,7 @@ export const limits = {
   metricsMax: 16,
   /** A metric whose reading holds the process for longer is not read again. */
   metricReadMsMax: 10,
+  metricSeriesMax: 20_000,
   metricWaitMs: 1_000,
   profileSecondsMax: 60,
   profilePartBytes: 48 * 1024,

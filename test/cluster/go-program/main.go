@@ -7,6 +7,7 @@ import (
 	"net/http"
 	_ "net/http/pprof"
 	"os"
+	"runtime"
 	"time"
 )
 
@@ -20,7 +21,17 @@ func encodePresence(until time.Time) (sum int) {
 	return sum
 }
 
+var sessions []byte
+
+//go:noinline
+func remember() {
+	sessions = make([]byte, 12<<20)
+	// A heap profile shows the state of the last collection.
+	runtime.GC()
+}
+
 func main() {
+	remember()
 	listener, err := net.Listen("tcp", os.Args[1])
 	if err != nil {
 		panic(err)
