@@ -35,7 +35,9 @@ export async function telemetryBench(argv: readonly string[]): Promise<void> {
   })
   if (values.help) return console.log(help)
   const processes = positive('processes', values.processes)
-  const { sdk, keeper } = await withFolder((folder) => samples(folder, positive('seconds', values.seconds), processes))
+  const { sdk, sessions, keeper } = await withFolder((folder) =>
+    samples(folder, positive('seconds', values.seconds), processes),
+  )
   const profileShare = await underProfile(positive('turns', values.turns))
   const cells = ({ cores, bytes }: Cost) => [
     `${(cores * 100).toFixed(2)} % of a core`,
@@ -43,10 +45,11 @@ export async function telemetryBench(argv: readonly string[]): Promise<void> {
   ]
   const rows = [
     ['the SDK at rest', ...cells(sdk)],
-    [`a keeper with ${processes} processes`, ...cells(keeper)],
+    [`a keeper with ${processes} processes, no samples`, ...cells(sessions)],
+    ['the same with samples', ...cells(keeper)],
     ['a profile of a busy HTTP server', `${(profileShare * 100).toFixed(1)} % more a request`, ''],
   ]
-  await give(values, table(['WHAT', 'CPU', 'MORE RESIDENT MEMORY'], rows), { sdk, keeper, profileShare })
+  await give(values, table(['WHAT', 'CPU', 'MORE RESIDENT MEMORY'], rows), { sdk, sessions, keeper, profileShare })
 }
 
 interface Cost {
@@ -73,13 +76,24 @@ const resting = `
   console.log(JSON.stringify({ cores: (user + system) / 1e6 / seconds, bytes: process.memoryUsage.rss() - rss }))
   process.exit()`
 
-async function samples(folder: string, seconds: number, processes: number): Promise<{ sdk: Cost; keeper: Cost }> {
+async function samples(
+  folder: string,
+  seconds: number,
+  processes: number,
+): Promise<{ sdk: Cost; sessions: Cost; keeper: Cost }> {
   const configDir = join(folder, 'config')
   await writeTree(configDir, { 'push/room.yaml': 'max: 1\n' })
   const server = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir })
   const endpoints = [server.endpoint]
   await pause(3_000)
   const idleBytes = await residentBytes(server.pid)
+  async function keeperCost(): Promise<Cost> {
+    await pause(20_000)
+    const before = await cpuSeconds(server.pid)
+    await pause(seconds * 1_000)
+    const cores = ((await cpuSeconds(server.pid)) - before) / seconds
+    return { cores, bytes: (await residentBytes(server.pid)) - idleBytes }
+  }
   const fleet = ServiceProcess.start({ cluster: 'push', role: 'fleet', endpoints }, joinMany, { endpoints, processes })
   try {
     progress(`${processes} processes join`)
@@ -92,25 +106,26 @@ async function samples(folder: string, seconds: number, processes: number): Prom
       server.endpoint,
       `${seconds}`,
     ])
-    await pause(20_000)
-    const before = await cpuSeconds(server.pid)
-    await pause(seconds * 1_000)
-    const cores = ((await cpuSeconds(server.pid)) - before) / seconds
-    const bytes = (await residentBytes(server.pid)) - idleBytes
-    return { sdk: JSON.parse((await rest).stdout), keeper: { cores, bytes } }
+    const sessions = await keeperCost()
+    fleet.signal('SIGUSR2')
+    return { sessions, keeper: await keeperCost(), sdk: JSON.parse((await rest).stdout) }
   } finally {
     await fleet.kill()
     await server.kill('SIGTERM')
   }
 }
 
-/** Each session has a config, a version, 15 gauges and a histogram. */
+/** Each session has a config, a version, 15 gauges and a histogram. Samples begin at SIGUSR2. */
 async function joinMany({
   Keeper,
   say,
   given,
 }: ServiceScope<{ endpoints: string[]; processes: number }>): Promise<void> {
-  const program = { usage: () => ({ cores: Math.random(), rssBytes: 1e8, lagMs: 1 }) }
+  let isSampling = false
+  process.on('SIGUSR2', () => {
+    isSampling = true
+  })
+  const program = { usage: () => (isSampling ? { cores: Math.random(), rssBytes: 1e8, lagMs: 1 } : undefined) }
   const bounds = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, '+Inf']
   const get = () => ({
     type: 'histogram',
