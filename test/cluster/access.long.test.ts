@@ -197,6 +197,7 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
     await done('oncall', 'undo', 'push/room', '--reason', 'too many')
     await cli('oncall', 'cmd', 'push/room', 'flush', '--timeout', '100ms')
     expect(await done('oncall', 'history', 'push/room')).toContain('li (token:ci)')
+    expect(await done('oncall', 'history', 'push/room', '--output', 'json')).toContain('"principal":"token:ci"')
     expect(await done('oncall', 'status')).toMatch(/push\/room.*\(token:oncall\)/)
     expect(await done('oncall', 'cmd', 'list')).toMatch(/flush.*\(token:oncall\)/)
     const events = (await done('admin', 'events', '--by', 'token:ci', '--output', 'json')).trim().split('\n')

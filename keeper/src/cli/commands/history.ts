@@ -59,7 +59,7 @@ async function listRevisions(context: Context, request: object & { name: string;
   if (output.json) {
     for (const entry of entries) {
       const usage = used.json(entry.revision, entry === entries[0])
-      output.value({ ...entry, revision: Number(entry.revision), wallMs: Number(entry.wallMs), ...usage })
+      output.value({ ...(plain(entry) as object), ...usage })
     }
     return
   }
