@@ -1,7 +1,9 @@
+import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { readdirSync } from 'node:fs'
-import { mkdir, readdir, realpath, rm, stat } from 'node:fs/promises'
+import { mkdir, readdir, realpath, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { type AllowList, readAllowList } from './allow-list.js'
 import { Artefacts } from './artefacts.js'
 import { AgentError, codeOf, reasonOf } from './errors.js'
@@ -9,7 +11,7 @@ import type { AgentOptions, Host } from './host.js'
 import { limits } from './limits.js'
 import { Link } from './link.js'
 import { type LocalProcess, type LocalRequest, serveLocally } from './local.js'
-import { descriptorsOf } from './proc.js'
+import { descriptorsOf, readMarkers } from './proc.js'
 import type { Artefact, Fetched, Inventory, Message, Question, Report, Reports, Used } from './protocol.js'
 import { folderOf, newState, readState, type Saved } from './state-file.js'
 import { Supervisor } from './supervisor.js'
@@ -27,7 +29,7 @@ export async function runAgent(options: AgentOptions, signal: AbortSignal): Prom
   await mkdir(join(options.dataDir, 'processes'), { recursive: true }).catch((error: unknown) => {
     throw new AgentError('E_INVALID_ARGUMENT', `--data-dir: ${reasonOf(error)}`)
   })
-  const agent = new Agent({ ...options, dataDir: await realpath(options.dataDir) }, allowed)
+  const agent = new Agent({ ...options, dataDir: await realpath(options.dataDir) }, allowed, await readMarkers())
   await serveLocally(options.dataDir, (request) => agent.answer(request))
   await Promise.race([agent.run(), stopped]).finally(() => agent.close())
 }
@@ -44,16 +46,17 @@ class Agent {
   #reporting: Promise<void> = Promise.resolve()
   #tellInformed: () => void = () => {}
 
-  constructor(options: AgentOptions, allowed: AllowList) {
+  constructor(options: AgentOptions, allowed: AllowList, survivors: ReadonlySet<string>) {
     this.#link = new Link(options)
     this.#host = {
       ...options,
       allowed,
+      survivors,
       artefacts: new Artefacts(join(options.dataDir, 'artefacts'), allowed),
       informed: new Promise((resolve) => {
         this.#tellInformed = resolve
       }),
-      ask: (method, body, signal) => this.#link.ask(method, body, signal),
+      drain: (request, signal) => this.#link.ask('agent.drain', request, signal, limits.awayMs),
       report: () => this.#report(),
     }
   }
@@ -202,7 +205,8 @@ class Agent {
       const folder = join(dataDir, 'processes', name)
       const isOld = Date.now() - (await stat(folder)).mtimeMs > limits.leftoverMs
       if (isOld && ![...this.#supervisors.keys()].some((path) => folderOf(dataDir, path) === folder))
-        await rm(folder, { recursive: true, force: true })
+        // The program's user owns a part of the folder. Unlike Node's, this rm follows no link that appears meanwhile.
+        await promisify(execFile)('rm', ['-rf', '--', folder])
     }
   }
 }

@@ -198,6 +198,8 @@ async function unpack(file: string, to: string, room: Room): Promise<void> {
       }
       return !refusal
     },
+  }).catch((error: unknown) => {
+    refusal ??= error
   })
   if (refusal) throw refusal
 }

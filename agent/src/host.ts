@@ -28,10 +28,12 @@ export interface AgentOptions {
 export interface Host extends AgentOptions {
   readonly allowed: AllowList
   readonly artefacts: Artefacts
+  /** The markers of the processes that lived when the agent started. */
+  readonly survivors: ReadonlySet<string>
   /** Resolves when the keepers have sent their orders, or cannot be reached. Nothing starts before. */
   readonly informed: Promise<void>
-  /** Asks the keepers. Resolves with undefined when they cannot be reached. */
-  ask<Answer>(method: `agent.${string}`, body: object, signal?: AbortSignal): Promise<Answer | undefined>
+  /** Resolves when the process of a session has drained and stopped, or the keepers cannot tell it to. */
+  drain(request: { path: string; session: string; why: string }, signal: AbortSignal): Promise<void>
   /** Sends the reports that have changed. Resolves when the keepers have them, or cannot be reached. */
   report(): Promise<void>
 }

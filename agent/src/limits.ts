@@ -10,6 +10,8 @@ export const limits = {
   joinedMs: 2_000,
   /** Adopted processes are no children: their end is seen by looking. */
   lookMs: 250,
+  /** After so many looks the agent checks that the pid has not gone to another process. */
+  quickLooks: 20,
   usageMs: 5_000,
   memoryMs: 1_000,
   probeMs: 2_000,
@@ -19,6 +21,10 @@ export const limits = {
   firstOrdersMs: 5_000,
   /** A drain goes on while the agent changes keepers, but waits no longer for keepers that are down. */
   awayMs: 3_000,
+  /** A program without the SDK has this time for requests of clients that have just picked it. */
+  lastRequestsMs: 1_000,
+  /** A start waits so long for the keepers to store its credential. */
+  credentialMs: 10_000,
   retryMs: 500,
   tidyMs: 60_000,
   reportsPerCall: 100,

@@ -9,6 +9,7 @@ import type { Message } from './protocol.js'
 /** Refusals that another attempt does not change. */
 const final: ReadonlySet<string> = new Set([
   'E_PERMISSION',
+  'E_UNAUTHENTICATED',
   'E_INVALID_ARGUMENT',
   'E_NOT_FOUND',
   'E_BAD_NAME',
@@ -33,19 +34,8 @@ export class Link {
    * the keepers refuse the agent, and when another agent takes its name.
    */
   async follow(onStream: () => void, onMessage: (message: Message) => void): Promise<never> {
-    const { name, labels, connection, tell } = this.#options
-    const say = (_fields: object, line: string): void => tell(line.replace(/^keeper: /, ''))
-    const keeper = await Keeper.join({
-      ...connection,
-      cluster: '_keeper',
-      role: 'agent',
-      instance: name,
-      labels,
-      stateDir: false,
-      profiling: false,
-      joinTimeoutMs: Number.POSITIVE_INFINITY,
-      logger: { info: say, warn: say },
-    })
+    const { tell } = this.#options
+    const keeper = await this.#join()
     this.#keeper = keeper
     this.#reached()
     const fenced = new AbortController()
@@ -68,14 +58,24 @@ export class Link {
     }
   }
 
-  /** Asks until the keepers answer. Resolves with undefined when they are out of reach. Rejects with their refusal. */
-  async ask<Answer>(method: `agent.${string}`, body: object, signal?: AbortSignal): Promise<Answer | undefined> {
+  /**
+   * Asks until the keepers answer. Resolves with undefined when they are out of reach, or fail for `patienceMs` as they do
+   * without a quorum. Rejects with their refusal.
+   */
+  async ask<Answer>(
+    method: `agent.${string}`,
+    body: object,
+    signal?: AbortSignal,
+    patienceMs = Number.POSITIVE_INFINITY,
+  ): Promise<Answer | undefined> {
     const over = signal ? AbortSignal.any([signal, this.#reach.signal]) : this.#reach.signal
-    while (!over.aborted) {
+    let failedMs: number | undefined
+    while (!over.aborted && (failedMs === undefined || performance.now() - failedMs < patienceMs)) {
       try {
         return await this.#keeper?.call<Answer>(method, body, { signal: over })
       } catch (error) {
         if (final.has(codeOf(error))) throw error
+        failedMs ??= performance.now()
         if (!over.aborted) await sleep(limits.retryMs)
       }
     }
@@ -84,6 +84,28 @@ export class Link {
 
   async leave(): Promise<void> {
     await this.#keeper?.leave('the agent stops; its processes run on')
+  }
+
+  /** Tries for ever, and says why it fails. */
+  async #join(): Promise<Keeper> {
+    const { name, labels, connection, tell } = this.#options
+    const say = (_fields: object, line: string): void => tell(line.replace(/^keeper: /, ''))
+    const identity = { cluster: '_keeper', role: 'agent', instance: name, labels }
+    for (let told = ''; ; await sleep(limits.retryMs)) {
+      try {
+        return await Keeper.join({
+          ...connection,
+          ...identity,
+          stateDir: false,
+          profiling: false,
+          logger: { info: say, warn: say },
+        })
+      } catch (error) {
+        if (final.has(codeOf(error))) throw error
+        if (codeOf(error) !== told) tell(`cannot join, and tries on: ${reasonOf((error as Error).cause ?? error)}`)
+        told = codeOf(error)
+      }
+    }
   }
 
   #reached(): void {

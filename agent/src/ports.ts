@@ -1,7 +1,4 @@
-import { get } from 'node:http'
-import { connect, createServer, type ListenOptions, type Server } from 'node:net'
-import { reasonOf } from './errors.js'
-import { limits } from './limits.js'
+import { createServer, type ListenOptions, type Server } from 'node:net'
 import type { Program } from './protocol.js'
 
 export type PortNumbers = Readonly<Record<string, number>>
@@ -72,20 +69,4 @@ export function portNamed(key: string, name: string, ports: PortNumbers): number
   const port = Object.hasOwn(ports, name) ? ports[name] : undefined
   if (port === undefined) throw new Error(`deploy.${key} names the port ${name}, which is not in deploy.ports`)
   return port
-}
-
-/** Asks a program on loopback whether it is up. Resolves with the reason why not, or undefined. */
-export function probe(up: string, ports: PortNumbers): Promise<string | undefined> {
-  const [name = '', path] = up.split(/(\/.*)/s)
-  return new Promise<string | undefined>((resolve, reject) => {
-    const to = { host: '127.0.0.1', port: portNamed('up', name, ports), signal: AbortSignal.timeout(limits.probeMs) }
-    const answered = (status = 200): void => {
-      asking.destroy()
-      resolve(status >= 200 && status < 300 ? undefined : `${up} answers ${status}`)
-    }
-    const asking = path
-      ? get({ ...to, path, agent: false }, ({ statusCode }) => answered(statusCode))
-      : connect(to, answered)
-    asking.on('error', reject)
-  }).catch((error: unknown) => `${up} does not answer: ${reasonOf(error)}`)
 }

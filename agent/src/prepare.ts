@@ -35,7 +35,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   if (saved.token === '') {
     saved.token = host.newToken()
     preparation.say('launching')
-    await whileWanted(host.report())
+    await whileWanted(Promise.race([host.report(), sleep(limits.credentialMs)]))
   }
   const stateDir = join(folder, `state-${user.name}`)
   // On a full disk the process runs without the folder.

@@ -1,6 +1,6 @@
 /** Linux's processes, by /proc. Reads are synchronous, because they never wait for a disk. */
 
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 
@@ -57,34 +57,50 @@ export function isAlive(id: ProcessId): boolean {
   return stat !== undefined && stat.startTicks === id.startTicks && stat.session === id.pid
 }
 
-export function signal(pid: number, name: string): void {
+/** A quick look: true if some process with this pid runs. False says nothing, because a process may hide its program. */
+export const seemsAlive = (pid: number): boolean => existsSync(`/proc/${pid}/exe`)
+
+/** False when the process is gone, or this user may not signal it. */
+export function signal(pid: number, name: string): boolean {
   try {
-    process.kill(pid, name)
+    return process.kill(pid, name)
   } catch {
-    // It ended meanwhile.
+    return false
   }
 }
 
-/** Is `pid` in the session of `leader`, or does it have the marker as its KEEPER_PROCESS? */
-export async function belongs(pid: number, marker: string, leader?: number): Promise<boolean> {
-  const stat = statOf(pid)
-  // Threads of the kernel have session 0.
-  if (!stat || stat.session === 0) return false
-  if (stat.session === leader) return true
-  // This read alone can block: it needs the memory of the other process.
+const otherPids = (): number[] =>
+  list('')
+    .map(Number)
+    .filter((pid) => pid > 1 && pid !== process.pid)
+
+/** Its KEEPER_PROCESS. This read alone can block, because it needs the memory of the other process. */
+async function markerOf(pid: number): Promise<string | undefined> {
   const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => '')
-  return `\0${environment}`.includes(`\0KEEPER_PROCESS=${marker}\0`)
+  return /(?:^|\0)KEEPER_PROCESS=([^\0]*)/.exec(environment)?.[1]
+}
+
+/** The markers of all living processes. */
+export async function readMarkers(): Promise<Set<string>> {
+  const markers = new Set<string>()
+  for (const pid of otherPids()) markers.add((await markerOf(pid)) ?? '')
+  return markers
+}
+
+/** Is `pid` in the session of `leader`, or does it have its marker? */
+export async function belongs(pid: number, marker: string, leader?: ProcessId): Promise<boolean> {
+  const stat = statOf(pid)
+  if (!stat || stat.startTicks < (leader?.startTicks ?? 0)) return false
+  // Once a session is empty, its number may go to another process.
+  if (stat.session === leader?.pid && (isAlive(leader) || !exists(leader.pid))) return true
+  return (await markerOf(pid)) === marker
 }
 
 /** Kills all that belongs to a process, also what it forks meanwhile. Resolves when nothing is left. */
-export async function killAll(marker: string, leader?: number): Promise<void> {
+export async function killAll(marker: string, leader?: ProcessId): Promise<void> {
   for (let pauseMs = 5; ; pauseMs = Math.min(1_000, pauseMs * 2)) {
     let isAnyLeft = false
-    for (const pid of list('').map(Number)) {
-      if (!(pid > 1) || pid === process.pid || !(await belongs(pid, marker, leader))) continue
-      signal(pid, 'SIGKILL')
-      isAnyLeft = true
-    }
+    for (const pid of otherPids()) if ((await belongs(pid, marker, leader)) && signal(pid, 'SIGKILL')) isAnyLeft = true
     if (!isAnyLeft) return
     await sleep(pauseMs)
   }

@@ -1,11 +1,13 @@
 import { randomUUID } from 'node:crypto'
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
-import { type Config, Keeper, silentLogger } from '@keeper/sdk'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Config, Keeper, type Life, silentLogger, type Task } from '@keeper/sdk'
 import { openBelow, pathOf, type User } from './allow-list.js'
 import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { expand, identityOf, type Launch } from './launch.js'
+import { limits } from './limits.js'
 import { portNamed } from './ports.js'
 import type { Program } from './protocol.js'
 import type { Running } from './running.js'
@@ -88,7 +90,7 @@ export class ProxySession {
     this.#keeper = keeper
     await this.#keepFiles(keeper)
     this.#become('standby')
-    keeper.run({
+    const life: Life<Task> = {
       start: ({ signal }) =>
         new Promise<void>((resolve, reject) => {
           this.#closed.signal.throwIfAborted()
@@ -97,8 +99,12 @@ export class ProxySession {
           signal.addEventListener('abort', () => this.#become('over'))
           this.#become('wanted')
         }),
+      drain: () => running() && sleep(limits.lastRequestsMs),
       stop: () => running()?.gone,
-    })
+    }
+    // Without `needsSlot` the program would start alone while the keepers are down.
+    if (launch.order.hasSlots) keeper.run({ ...life, needsSlot: true })
+    else keeper.run(life)
   }
 
   /** Writes the files, and again after each change. The ledger shows a change as failed when a file cannot be written. */

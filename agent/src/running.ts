@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import type { Launch } from './launch.js'
 import { limits } from './limits.js'
-import { isAlive, killAll, type ProcessId, signal, spentBy } from './proc.js'
+import { isAlive, killAll, type ProcessId, seemsAlive, signal, spentBy } from './proc.js'
 
 /** What an agent must remember of a process to adopt it. */
 export interface Started {
@@ -25,6 +25,7 @@ export class Running {
   readonly #isAdopted: boolean
   readonly #beganMs: number
   #measured = { cpuSeconds: 0, atMs: performance.now() }
+  #looks = 0
   #peakBytes = 0
   #killedFor: string | undefined
   #tellEnded: () => void = () => {}
@@ -37,7 +38,7 @@ export class Running {
     if (!child) this.#measured.cpuSeconds = spentBy(this.pid).cpuSeconds
     this.gone = new Promise<void>((resolve) => {
       this.#tellEnded = resolve
-    }).then(() => killAll(started.launch.marker, this.pid))
+    }).then(() => killAll(started.launch.marker, started.id))
     child?.once('exit', (code, name) =>
       code === null ? this.#end(`killed by ${name}`) : this.#end(`exit code ${code}`, code),
     )
@@ -55,7 +56,8 @@ export class Running {
   look(): void {
     if (this.exit) return
     const memory = this.started.launch.order.program.limits?.memory
-    if (this.#isAdopted && !isAlive(this.started.id)) this.#end('ended with an unknown exit code')
+    const isInDoubt = this.#isAdopted && (++this.#looks % limits.quickLooks === 0 || !seemsAlive(this.pid))
+    if (isInDoubt && !isAlive(this.started.id)) this.#end('ended with an unknown exit code')
     else this.measure(memory !== undefined || this.ageMs < limits.usageMs ? limits.memoryMs : limits.usageMs)
     if (memory !== undefined && this.usage.rssBytes > memory) this.kill(`its memory limit of ${megabytes(memory)}`)
   }

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { reasonOf } from './errors.js'
+import { limits } from './limits.js'
 import type { PortNumbers } from './ports.js'
 import type { Order, Report } from './protocol.js'
 import type { Started } from './running.js'
@@ -18,6 +19,8 @@ export interface Saved {
   started?: Started | undefined
   /** The newest session of a process that this agent started. */
   session?: string | undefined
+  /** The last command whose process joined by itself, as JSON. */
+  sdkCommand?: string
   /** By `keeper agent stop`. */
   isStoppedHere?: boolean
   /** The generation of a job that has ended well. */
@@ -61,6 +64,8 @@ export class StateFile {
   #writing: Promise<void> = Promise.resolve()
   #isDue = false
   #isRemoved = false
+  /** Set while writes fail. */
+  #retry: NodeJS.Timeout | undefined
 
   constructor(folder: string, saved: Saved, tell: (line: string) => void) {
     this.#folder = folder
@@ -82,13 +87,17 @@ export class StateFile {
 
   async #write(): Promise<void> {
     this.#isDue = false
+    clearTimeout(this.#retry)
+    if (this.#isRemoved) return
     const draft = join(this.#folder, 'state.new')
     try {
       mkdirSync(this.#folder, { recursive: true })
       await writeFile(draft, JSON.stringify(this.#saved), { mode: 0o600, flush: true })
       if (!this.#isRemoved) renameSync(draft, join(this.#folder, 'state.json'))
+      this.#retry = undefined
     } catch (error) {
-      this.#tell(`${this.#saved.order.path}: its state is not saved: ${reasonOf(error)}`)
+      if (!this.#retry) this.#tell(`${this.#saved.order.path}: its state is not saved: ${reasonOf(error)}`)
+      this.#retry = setTimeout(() => void this.save(), limits.retryMs)
     }
   }
 }

@@ -6,13 +6,14 @@ import type { Host } from './host.js'
 import { addressesOf, type Launch, spawnProgram, versionOf } from './launch.js'
 import { limits } from './limits.js'
 import { Log } from './log.js'
-import { Ports, probe } from './ports.js'
+import { Ports } from './ports.js'
 import { prepare } from './prepare.js'
 import { belongs, exists, identify, isAlive, killAll } from './proc.js'
 import type { Holder, Order, Report, RunState } from './protocol.js'
 import { needsProxy, ProxySession } from './proxy.js'
 import { Running } from './running.js'
 import { folderOf, type Saved, StateFile } from './state-file.js'
+import { whyNotUp } from './up.js'
 
 /** Why a process is stopped. A fault counts as an exit, and a backoff follows. */
 interface Stop {
@@ -96,7 +97,7 @@ export class Supervisor {
       return this.#watch(new Running(started))
     }
     // An earlier agent may have died between starting a process and saving its pid.
-    await killAll(this.#folder)
+    if (this.#host.survivors.has(this.#folder)) await killAll(this.#folder)
     if (started) this.#ended(started.launch.order, { reason: 'ended while no agent ran' })
   }
 
@@ -119,8 +120,9 @@ export class Supervisor {
     return holder.machine === hostname() && (holder.pid === process.pid || !exists(holder.pid)) ? undefined : holder
   }
 
-  #holds({ generation }: Order): boolean {
-    return this.saved.order.generation === generation && !this.#reasonToRest()
+  #holds({ generation, hasSlots }: Order): boolean {
+    const { order } = this.saved
+    return order.generation === generation && order.hasSlots === hasSlots && !this.#reasonToRest()
   }
 
   /** One start, the life of its process, and the backoff after it. */
@@ -219,17 +221,21 @@ export class Supervisor {
       await this.#closeProxy(this.#proxy.reason)
       await this.#nextChange(limits.steadyMs)
     }
-    if (!this.#proxy) this.#openProxy(started.launch)
+    const { holder } = this.saved.order
+    // A second session would take the name from a program that has the SDK after all.
+    const hasOwnSession = holder && holder.pid !== process.pid && exists(holder.pid)
+    if (!this.#proxy && !hasOwnSession) this.#openProxy(started.launch)
     if (this.saved.report.state !== 'running') return
     this.#proxy?.up()
     if (this.#proxy?.state === 'wanted') this.#say('running')
   }
 
   /** Notes the session of the name if it is that of this process. */
-  async #recognise({ pid }: Running): Promise<void> {
+  async #recognise({ pid, started }: Running): Promise<void> {
     const { holder } = this.saved.order
     if (!holder || holder.session === this.saved.session || holder.machine !== hostname()) return
-    if (holder.pid !== pid && holder.pid !== process.pid && !(await belongs(holder.pid, this.#folder, pid))) return
+    if (holder.pid !== pid && holder.pid !== process.pid && !(await belongs(holder.pid, this.#folder, started.id)))
+      return
     this.saved.session = holder.session
     this.#say(this.saved.report.state, this.saved.report.reason, {})
   }
@@ -239,6 +245,8 @@ export class Supervisor {
     const { generation, program, startMs } = started.launch.order
     if (isStoppedHere) return { why: 'stopped on its host' }
     if (order.want === 'stop' || order.want === 'kill' || order.generation !== generation) return { why: order.why }
+    // An earlier agent has drained it already.
+    if (report.state === 'stopping') return { why: report.reason }
     // A process that lost its name is fenced for good: only a new one can have the name again.
     if (session && this.#otherHolder()) return { why: 'another process took its name' }
     const isOver = this.#proxy?.state === 'over'
@@ -250,38 +258,25 @@ export class Supervisor {
   }
 
   async #checkUp(running: Running): Promise<void> {
-    const {
-      order: { program, isJob },
-      ports,
-    } = running.started.launch
-    const { holder } = this.saved.order
-    const joined = !this.#proxy && holder?.session === this.saved.session ? holder : undefined
-    const reason = program.up ? await probe(program.up, ports) : undefined
-    if (joined) running.joinedAtMs ??= running.ageMs
-    const hasOnlyJoined = joined?.state === 'joined' && running.ageMs - (running.joinedAtMs ?? 0) >= limits.joinedMs
-    const isUp = joined ? joined.state === 'ready' || hasOnlyJoined : isJob || running.ageMs >= limits.steadyMs
+    const reason = await whyNotUp(running, this.saved)
     if (running.exit) return
-    if (program.up ? reason === undefined : isUp) {
-      this.#say('running')
-      this.#proxy?.up()
-    } else this.#say('launching', reason)
+    this.#say(reason === undefined ? 'running' : 'launching', reason)
+    if (reason === undefined) this.#proxy?.up()
   }
 
   /** Drain, SIGTERM, SIGKILL. */
   async #stop(running: Running, { why, isFault }: Stop): Promise<void> {
     const { session, order, report } = this.saved
-    // The session of a program without the SDK cannot drain before the program is up.
-    const mayDrain = session && !isFault && (!this.#proxy || report.state === 'running')
+    // The session of a program without the SDK cannot drain before the program is up, or after its agent has ended.
+    const mayDrain =
+      session && !isFault && exists(order.holder?.pid ?? 0) && (!this.#proxy || report.state === 'running')
     this.#say('stopping', why)
     this.#tell(`stops: ${why}`)
     if (mayDrain) {
       const over = new AbortController()
       const isDraining = (): boolean =>
         !running.exit && this.saved.order.want !== 'kill' && this.#proxy?.state !== 'over'
-      await this.#while(
-        isDraining,
-        this.#host.ask('agent.drain', { path: order.path, session, why }, over.signal),
-      ).catch(() => {})
+      await this.#while(isDraining, this.#host.drain({ path: order.path, session, why }, over.signal)).catch(() => {})
       over.abort()
     }
     await running.terminate(order.stopMs)

@@ -14,5 +14,7 @@ export const deployLimits = {
   schedulePauseMs: 20,
   /** Placing waits for so long after a host came up, so that agents that start together share the processes. */
   hostSettleMs: 2_000,
+  /** No process is late sooner: one that neither joins nor has `up` is up only after 10 s. */
+  launchMsMin: 15_000,
   brakeWindowMs: 60_000,
 } as const

@@ -109,7 +109,7 @@ export async function deployTroubles(context: Pick<Context, 'client' | 'namespac
     if (host.drainedBy) return `host ${host.name}: ${drainedText(host)} · keeper host resume ${host.name}`
     return host.state === 'up'
       ? []
-      : `host ${host.name}: ${host.state} since ${ago(Number(host.sinceMs), Date.now())} · keeper ps host=${host.name}`
+      : `host ${host.name}: ${host.state} for ${ago(Number(host.sinceMs), Date.now()).replace(' ago', '')} · keeper ps host=${host.name}`
   })
   return [...(answer.brake ? [brakeText(answer)] : []), ...roles, ...hosts]
 }

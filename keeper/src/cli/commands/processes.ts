@@ -1,6 +1,7 @@
-import type { ProcessesResponse__Output, SetStoppedResponse__Output } from '@keeper/proto'
+import type { PlacementView__Output, ProcessesResponse__Output, SetStoppedResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
+import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
 import { placementsOf, untilFinished } from '../client/placements.js'
 import { parseDuration, parseLabels } from '../input/arguments.js'
@@ -103,12 +104,23 @@ async function restart(context: Context, [target]: [string], options: RestartOpt
   else output.line(`${target} restarts · ${processes.length} ${processes.length === 1 ? 'process' : 'processes'}`)
   if (!options.wait) return ExitCode.done
   const asked = new Set(processes)
-  const unfinished = async () =>
-    (await placementsOf(context, target)).filter(
+  let broken: PlacementView__Output | undefined
+  const unfinished = async (): Promise<PlacementView__Output[]> => {
+    const left = (await placementsOf(context, target)).filter(
       ({ role, name, restartDue, up, state }) =>
         asked.has(`${role}/${name}`) && (restartDue || !(up || state === 'scheduled')),
     )
+    broken = left.find(({ restartDue, state, restarts }) => !restartDue && (state === 'failed' || restarts >= 2))
+    return broken ? [] : left
+  }
   const code = await untilFinished(context, unfinished, timeoutMs)
+  if (broken) {
+    const reason = broken.state === 'failed' ? broken.reason : broken.exits.at(-1)?.reason
+    output.error(
+      oneLine(`${broken.name} does not come up, and its agent tries on: ${reason} · keeper logs ${broken.name}`),
+    )
+    return ExitCode.failed
+  }
   if (code === ExitCode.done && !output.json) output.line(`${target} has restarted`)
   return code
 }

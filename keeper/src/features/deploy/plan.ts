@@ -206,6 +206,14 @@ class RolePlanner {
       waits.set(path, typeof firing === 'number' ? `runs at ${new Date(firing).toISOString()}` : firing)
   }
 
+  /** A process that only reconnects is missing, but may still serve: all of a host do so when it returns. */
+  #isUnhealthy(name: Placed): boolean {
+    const { placement, holder, life, stopped } = name
+    const hostUpMs = this.#fleet.nowMs - (this.#fleet.hosts.get(placement.host)?.sinceWallMs ?? 0)
+    if (stopped || currentRun(name)?.state !== 'running' || life?.reason !== undefined) return true
+    return !holder && hostUpMs > limits.sessionTtlMs
+  }
+
   /** One budget for moves, new programs and restarts. Moves go first; standbys go before the holders of slots. */
   #disrupt(names: readonly Name[]): void {
     const { away, hasSlots } = this.#role
@@ -217,7 +225,7 @@ class RolePlanner {
     const standbys = names.filter((name) => !holds(name) && !missing.has(name) && !due.has(name))
     let spare = standbys.length - [...missing].filter(holds).length
     for (const { name, next } of this.#disruptions.sort((a, b) => rank(a) - rank(b))) {
-      const isFree = missing.has(name) || isUnmanaged(name)
+      const isFree = isUnmanaged(name) || (missing.has(name) && (missing.size <= away || this.#isUnhealthy(name)))
       const lacksSuccessor = holds(name) && spare <= 0 && missing.size > 0
       if (!isFree && (missing.size >= away || lacksSuccessor)) {
         const [first] = missing

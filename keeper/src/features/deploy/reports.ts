@@ -35,7 +35,10 @@ export async function takeReports({ member, clock }: Platform, host: string, bod
 function writeReport(update: Update, host: string, { path, ended, ...report }: Report, wallMs: number): void {
   const { store } = update
   const before = readRecord(store, namespace, 'run', path)?.record
-  const run: RunRecord = { ...report, v: 1 }
+  // By the keeper's clock, because a rollout judges by this time and the host's clock may be wrong.
+  const isSameState =
+    before?.state === report.state && before.pid === report.pid && before.generation === report.generation
+  const run: RunRecord = { ...report, v: 1, sinceWallMs: isSameState ? before.sinceWallMs : wallMs }
   update.dependOn('placement', path)
   if (!isDeepStrictEqual(run, before)) update.set('run', path, run)
   if (run.credential !== before?.credential) {

@@ -1,6 +1,7 @@
 /** The fleet as the command line and rollouts see it. */
 
 import type { HostsResponse, PlacementView } from '@keeper/proto'
+import { limits } from '../../base/limits.js'
 import { readRecord } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../store/records/records.js'
 import type { Platform } from '../feature.js'
@@ -105,9 +106,13 @@ function deployed(name: Name, role: Role, hosts: Fleet['hosts'], nowMs: number):
   const run = currentRun(name)
   const lastExit = run?.restarts ? run.exits.at(-1)?.reason : undefined
   // The SDK tries a failed `start` again, and one that makes progress may take any time.
-  const isLate = run?.state === 'launching' && life?.reason !== undefined && nowMs - run.sinceWallMs > role.startMs
+  const isLate =
+    run?.state === 'launching' &&
+    (!name.holder || life?.reason !== undefined) &&
+    run.pid > 0 &&
+    nowMs - run.sinceWallMs > Math.max(role.startMs, limits.launchMsMin)
   const fault = isLate
-    ? `not up within ${role.startMs / 1_000} s: ${life.reason}`
+    ? `not up within ${role.startMs / 1_000} s: ${life?.reason ?? run.reason}`
     : run?.state === 'failed' && run.reason
   return {
     instance: instanceOf(path),

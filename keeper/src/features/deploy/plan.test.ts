@@ -1,0 +1,193 @@
+import { describe, expect, test } from 'vitest'
+import { isUp } from './fleet.js'
+import { brakeOf, changedHosts } from './hosts.js'
+import { plan } from './plan.js'
+import { pathsOf } from './roles.js'
+
+const MINUTE = 60_000
+
+/** One role on hosts h0, h1, … with these zones. All its processes run. */
+function world(zones, settings) {
+  let release = { program: { command: ['one'] }, revision: 1 }
+  const role = {
+    name: 'push/room',
+    away: 1,
+    hasSlots: false,
+    hosts: {},
+    apart: ['zone', 'host'],
+    hostLostMs: 10 * MINUTE,
+    meantFor: () => release,
+    ...settings,
+  }
+  const names = pathsOf(role).map((path) => ({ path }))
+  const hosts = new Map(
+    [...zones].map((zone, at) => [
+      `h${at}`,
+      { v: 1, labels: { zone }, machine: `m${at}`, state: 'up', sinceWallMs: 0 },
+    ]),
+  )
+  const fleet = {
+    nowMs: 60 * MINUTE,
+    hosts,
+    agents: new Map(),
+    roles: new Map([[role.name, role]]),
+    names: new Map([[role.name, names]]),
+  }
+  /** Writes the next steps, and gives the numbers of their names. */
+  const step = () =>
+    [...plan(fleet).steps].map(([path, placement]) => {
+      const at = names.findIndex((name) => name.path === path)
+      names[at].placement = placement
+      return at
+    })
+  const obey = (name) => {
+    const { generation, leaving, host } = name.placement
+    if (host) name.run = { generation, state: leaving ? 'stopped' : 'running' }
+  }
+  const settle = () => {
+    do names.filter(({ placement }) => placement).forEach(obey)
+    while (step().length > 0)
+  }
+  const update = () => {
+    release = { program: { command: ['two'] }, revision: 2 }
+  }
+  const silence = (name, minutes) =>
+    Object.assign(hosts.get(name), { state: 'silent', sinceWallMs: fleet.nowMs - minutes * MINUTE })
+  settle()
+  return {
+    fleet,
+    role,
+    names,
+    hosts,
+    step,
+    obey,
+    settle,
+    update,
+    silence,
+    places: () => names.map(({ placement }) => placement?.host),
+  }
+}
+
+describe('placing', () => {
+  test('processes are apart by zone, then by host', () => {
+    expect(world('aab', { count: 4 }).places()).toEqual(['h0', 'h2', 'h1', 'h2'])
+  })
+
+  test('a name that lives without an agent is placed on its machine', () => {
+    const { names, step, places } = world('aaa', { count: 1 })
+    names[0] = { path: names[0].path, holder: { machine: 'm2' } }
+    step()
+    expect(places()).toEqual(['h2'])
+  })
+
+  test('a smaller count stops the last names, and a removed deploy stops none', () => {
+    const { fleet, role, settle, step, places } = world('a', { count: 3 })
+    role.count = 1
+    settle()
+    expect(places()).toEqual(['h0', undefined, undefined])
+    fleet.roles.clear()
+    expect(step()).toEqual([])
+  })
+
+  test('the last host keeps its processes when it is drained', () => {
+    const { fleet, hosts, step } = world('a', { count: 1 })
+    hosts.get('h0').drained = {}
+    expect(step()).toEqual([])
+    expect(plan(fleet).waits.get('push/room/room-0')).toContain('cannot leave h0')
+  })
+})
+
+describe('the budget', () => {
+  test.each([1, 7, 11, 29])('a drained host and a new program never take more than away (stride %i)', (stride) => {
+    const { names, hosts, step, obey, update, places } = world('aabb', { count: 30, away: 3 })
+    update()
+    hosts.get('h3').drained = {}
+    expect(step().map((at) => places()[at])).toEqual(['h3', 'h3', 'h3'])
+    for (let turn = 0; turn < 600; turn++) {
+      obey(names[(turn * stride) % 30])
+      step()
+      expect(names.filter((name) => !isUp(name, hosts)).length).toBeLessThanOrEqual(3)
+    }
+    expect(places()).not.toContain('h3')
+    expect(names.map(({ placement }) => placement.revision)).toEqual(Array(30).fill(2))
+  })
+
+  test('unhealthy processes restart beyond it, and those that only reconnect do not', () => {
+    const { names, step, update } = world('a', { count: 5 })
+    for (const at of [1, 2]) names[at].run.state = 'backoff'
+    for (const at of [3, 4])
+      Object.assign(names[at], { holder: { state: 'ready' }, life: { state: 'active', away: true } })
+    update()
+    expect(step()).toEqual([1, 2])
+  })
+
+  test('a holder of a slot restarts only when a restarted standby can take the slot', () => {
+    const { names, step, obey, update } = world('a', { count: 3, away: 3, hasSlots: true })
+    for (const at of [0, 1]) names[at].life = { state: 'active', epoch: 1 }
+    update()
+    expect([step(), step()]).toEqual([[2], []])
+    obey(names[2])
+    expect([step(), step()]).toEqual([[0], []])
+  })
+
+  test('nothing restarts while control is paused', () => {
+    const { fleet, step, update } = world('a', { count: 1 })
+    fleet.isPaused = true
+    update()
+    expect(step()).toEqual([])
+  })
+})
+
+describe('silent hosts', () => {
+  test('a host without its agent is not silent while one of its processes answers', () => {
+    const { fleet, names } = world('aa', { count: 2 })
+    names[0].holder = { state: 'ready' }
+    expect([...changedHosts(fleet).values()].map(({ state }) => state)).toEqual(['no agent', 'silent'])
+  })
+
+  test('one process of four is replaced after hostLost, but not by a leader that has just begun', () => {
+    const { fleet, step, settle, silence, places } = world('aaaa', { count: 4 })
+    silence('h3', 9)
+    expect(step()).toEqual([])
+    silence('h3', 10)
+    expect(brakeOf(fleet).reason).toBeUndefined()
+    expect(plan(fleet, 1_000).steps.size).toBe(0)
+    settle()
+    expect(places()).toEqual(['h0', 'h1', 'h2', 'h0'])
+  })
+
+  test.each([
+    [14, [20, 20, 19], true],
+    [15, [20, 20, 19], false],
+    [14, [20, 20, 18], false],
+    [3, [20, 20], false],
+  ])('of %i hosts, silences of %j minutes set the brake: %s', (count, minutes, isOn) => {
+    const { fleet, silence } = world('a'.repeat(count), { count })
+    for (const [at, age] of minutes.entries()) silence(`h${at}`, age)
+    expect(brakeOf(fleet).reason !== undefined).toBe(isOn)
+  })
+
+  test('the brake replaces nothing, stays off after resume, and ends when fewer are silent', () => {
+    const { fleet, hosts, step, silence } = world('aaaaa', { count: 5 })
+    for (const name of ['h0', 'h1', 'h2']) silence(name, 20).braked = true
+    expect(brakeOf(fleet).reason).toBeUndefined()
+    fleet.brake = {}
+    expect([brakeOf(fleet).reason, step()]).toEqual(['3 of 5 hosts are silent', []])
+    hosts.get('h0').state = 'up'
+    expect(brakeOf(fleet).reason).toBeUndefined()
+  })
+})
+
+test('a job runs once at its time, and skips the firings during its run', () => {
+  const { fleet, names, step, obey } = world('a', { count: 1, schedule: { cron: '30 * * * *', timeZone: 'UTC' } })
+  const isDueAfter = (minutes) => {
+    fleet.nowMs += minutes * MINUTE
+    step()
+    return names[0].placement.job.isDue
+  }
+  expect([isDueAfter(29), isDueAfter(1)]).toEqual([false, true])
+  obey(names[0])
+  expect(isDueAfter(70)).toBe(true)
+  names[0].run.state = 'done'
+  expect([isDueAfter(0), isDueAfter(49), isDueAfter(1)]).toEqual([false, false, true])
+})
