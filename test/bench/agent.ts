@@ -1,0 +1,121 @@
+import { cp } from 'node:fs/promises'
+import { loadavg } from 'node:os'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { Keeper, silentLogger } from '@keeper/sdk'
+import { startTraffic } from '../../examples/deployment/src/traffic.js'
+import { table } from '../../keeper/src/cli/output/output.js'
+import { Deployment } from '../harness/deployment.js'
+import { cpuSeconds, residentBytes, until } from '../harness/keeper-process.js'
+import { writeTree } from '../harness/tree.js'
+import { commonOptions, give, median, pause, positive, progress, UsageError } from './report.js'
+
+const help = `npm run bench -- agent [OPTIONS]
+
+One keeper and one agent: the agent's cost with 50 processes at rest, the time from kill -9 to the next process and to the next
+holder of its slot, and the requests that are refused while 30 processes restart for a new version.
+
+  --only NAMES      of rest, crash, update, separated by commas (all)
+  --seconds N       at rest (20)
+  --output json     the figures as JSON instead of the table`
+
+type Figures = Record<string, number>
+
+const parts: Readonly<Record<string, (site: Deployment, seconds: number) => Promise<Figures>>> = { rest, crash, update }
+
+export async function agentBench(argv: readonly string[]): Promise<void> {
+  const { only, json, output, help: wantsHelp } = commonOptions
+  const options = { only, json, output, help: wantsHelp, seconds: { type: 'string', default: '20' } } as const
+  const { values } = parseArgs({ args: [...argv], options })
+  if (values.help) return console.log(help)
+  const seconds = positive('seconds', values.seconds)
+  const figures: Figures = {}
+  for (const name of values.only?.split(',') ?? Object.keys(parts)) {
+    const part = parts[name]
+    if (!part) throw new UsageError(`--only: expected rest, crash or update, got "${name}"`)
+    progress(name)
+    const site = await Deployment.begin(1)
+    try {
+      await cp(join(import.meta.dirname, '../../examples/deployment/dist/web.js'), join(site.folder, 'srv/web.mjs'))
+      await writeTree(site.folder, { 'srv/page.txt': 'Hello' })
+      await site.startAgent('h1')
+      Object.assign(figures, await part(site, seconds))
+    } finally {
+      await site.end()
+    }
+  }
+  figures['load of the machine'] = loadavg()[0] ?? 0
+  const rows = Object.entries(figures).map(([what, value]) => [what, String(Number(value.toFixed(2)))])
+  await give(values, table(['WHAT', 'FIGURE'], rows), figures)
+}
+
+const web = { command: ['node', 'web.mjs'], ports: { http: '22000-22999' } }
+
+async function rest(site: Deployment, seconds: number): Promise<Figures> {
+  const measure = async (kind: string): Promise<Figures> => {
+    const pid = site.agents.get('h1')?.pid ?? 0
+    await pause(2_000)
+    const before = await cpuSeconds(pid)
+    await pause(seconds * 1_000)
+    return {
+      [`agent with 50 ${kind} processes, % of a core`]: (((await cpuSeconds(pid)) - before) * 100) / seconds,
+      [`agent with 50 ${kind} processes, MB`]: (await residentBytes(pid)) / 1e6,
+    }
+  }
+  await site.apply({ idle: { deploy: { count: 50, command: ['sleep', 86_400] } } })
+  await site.until('shop/idle')
+  const started = await measure('started')
+  await site.killAgent('h1', 'SIGTERM')
+  await site.startAgent('h1')
+  return { ...started, ...(await measure('adopted')) }
+}
+
+/** Each process is killed once, so that each backoff is the first. */
+async function crash(site: Deployment): Promise<Figures> {
+  await site.apply({ web: { slots: 1, deploy: { ...web, count: 5 } } })
+  const { endpoints } = site.cluster
+  const keeper = await Keeper.join({ cluster: 'shop', role: 'bench', endpoints, stateDir: false, logger: silentLogger })
+  const peers = await keeper.discover('shop/web')
+  const rounds: number[][] = []
+  const starts = (): number => site.said.split('started pid').length
+  while (rounds.length < 5) {
+    const all = await site.until('shop/web')
+    const { name, pid } = await until('a holder', () => all.find((one) => one.name === peers.pick()?.name))
+    const [killedMs, startsBefore] = [performance.now(), starts()]
+    const timeTo = (what: string, isSo: () => boolean): Promise<number> =>
+      until(what, () => isSo() && performance.now() - killedMs, 60_000)
+    process.kill(pid, 'SIGKILL')
+    rounds.push(
+      await Promise.all([
+        timeTo('the next holder', () => peers.all.some((one) => one.name !== name && one.state === 'active')),
+        timeTo('the next process', () => starts() > startsBefore),
+        timeTo('its session', () => peers.all.some((one) => one.name === name && one.state === 'standby')),
+      ]),
+    )
+  }
+  await keeper.leave()
+  const names = ['the next holder is active', 'the next process runs', 'that process has joined']
+  return Object.fromEntries(
+    names.map((what, at) => [`kill -9 until ${what}, median ms`, median(rounds.map((round) => round[at] ?? 0))]),
+  )
+}
+
+async function update(site: Deployment): Promise<Figures> {
+  const role = (version: number): object => ({
+    rollout: { watch: '1s' },
+    deploy: { ...web, count: 30, version, env: { version } },
+  })
+  await site.apply({ web: role(1) })
+  await site.until('shop/web')
+  const stop = await startTraffic(site.cluster.endpoints, 200)
+  const beganMs = performance.now()
+  const { code, stderr } = await site.apply({ web: role(2) }, '--wait', '100%')
+  const { answered, refused } = await stop()
+  if (code !== 0) throw new Error(stderr)
+  await site.until('shop/web', ({ up, version }) => up && version === '2')
+  return {
+    '30 restarts, s': (performance.now() - beganMs) / 1_000,
+    'requests answered': answered,
+    'requests refused': refused,
+  }
+}
