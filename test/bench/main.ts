@@ -1,5 +1,6 @@
 import { plainly, wrongUsage } from '../harness/tool-options.js'
 import { accessBench } from './access.js'
+import { agentBench } from './agent.js'
 import { compileBench } from './compile.js'
 import { controlBench } from './control.js'
 import { editBench } from './edit.js'
@@ -21,6 +22,7 @@ import { zooKeeperBench } from './zookeeper.js'
 const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   push: pushBench,
   access: accessBench,
+  agent: agentBench,
   polls: pollsBench,
   reconnect: reconnectBench,
   compile: compileBench,
@@ -47,6 +49,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   failover   the longest gap in writes when the leader is killed, hangs or is stopped; --calm: none without a fault
   push       fan-out of a config to real sockets, beside etcd's watch; --busy: on a busy machine; --idle: sessions at rest
   access     the permission check of one request
+  agent      an agent at rest, a process that crashes, and 30 that restart under requests
   polls      thousands of HTTP long polls, answered by one change
   reconnect  thousands of sessions whose member dies
   compile    10,000 configs with overlays and references: all of them, and one changed file
