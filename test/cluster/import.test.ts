@@ -1,9 +1,10 @@
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { ZooKeeperClient } from '../bench/clients/zookeeper.js'
 import type { Blueprint } from '../bench/subjects/cluster.js'
 import { etcdBlueprint, etcdVersion } from '../bench/subjects/etcd.js'
@@ -60,6 +61,8 @@ describe.skipIf(!zooKeeperVersion())('a real ZooKeeper (skipped where there is n
       '/push/register/redis': '10.0.0.1:6379',
       '/push/register/shards': '16',
       '/push/blob': Buffer.of(0xac, 0xed, 0x00, 0x05),
+      '/push/register/empty': '',
+      '/push/register/jdbc': 'jdbc:mysql://db/a?b=c',
       '/push/a@b': '{}',
     }
     for (const [path, value] of Object.entries(nodes)) await client.create(path, Buffer.from(value))
@@ -74,6 +77,7 @@ describe.skipIf(!zooKeeperVersion())('a real ZooKeeper (skipped where there is n
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
     expect(files).toEqual(['_import/skipped.jsonl', 'push/register.yaml', 'push/room.json', 'push/room/timeouts.yaml'])
     expect(await text('zk/push/register.yaml')).toContain('redis: 10.0.0.1:6379\nshards: 16\n')
+    expect(await text('zk/push/register.yaml')).toContain('empty: ""\njdbc: jdbc:mysql://db/a?b=c\n')
     expect(stdout).toContain('push/blob: binary, or not UTF-8')
     expect(stdout).toContain('push/a@b: a name with @')
     expect(stdout).toContain('ok · 3 configs')
@@ -95,7 +99,7 @@ describe.skipIf(!zooKeeperVersion())('a real ZooKeeper (skipped where there is n
       code: 1,
       stderr: expect.stringContaining('E_DATA_EXISTS'),
     })
-    expect(await imported('away', 'zookeeper', '127.0.0.1:1')).toMatchObject({
+    expect(await imported('away', 'zookeeper', await freeAddress())).toMatchObject({
       code: 1,
       stderr: expect.stringContaining('E_CONNECTION'),
     })
@@ -107,22 +111,17 @@ describe.skipIf(!etcdVersion())('a real etcd (skipped where there is none)', () 
 
   beforeAll(async () => {
     endpoint = await start(await etcdBlueprint(folder, 1))
-    const put = (key: string, value: string, ...more: string[]) =>
-      execFileSync('etcdctl', ['--endpoints', endpoint, 'put', key, value, ...more], {
-        env: { ...process.env, ETCDCTL_API: '3' },
-      })
-    put('/push/room', '{"max": 1}')
-    put('/push/room-2', '{"max": 2}')
-    put('/push/room/limits', 'a: 1\n')
-    put('/pushed/x', '{"no": 1}')
-    put('/push//odd', '1')
-    for (let at = 0; at < 20; at++) put(`/push/flags/f${at}`, String(at))
-    const granted = String(
-      execFileSync('etcdctl', ['--endpoints', endpoint, 'lease', 'grant', '600'], {
-        env: { ...process.env, ETCDCTL_API: '3' },
-      }),
-    )
-    put('/push/live', '{}', `--lease=${granted.split(' ')[1]}`)
+    const post = (path: string, body: object) =>
+      fetch(`http://${endpoint}/v3/${path}`, { method: 'POST', body: JSON.stringify(body) }).then((one) => one.text())
+    const put = (key: string, value: string, lease = 0) => post('kv/put', { key: btoa(key), value: btoa(value), lease })
+    await put('/push/room', '{"max": 1}')
+    await put('/push/room-2', '{"max": 2}')
+    await put('/push/room/limits', 'a: 1\nb: 2\n')
+    await put('/pushed/x', '{"no": 1}')
+    await put('/push//odd', '1')
+    for (let at = 0; at < 20; at++) await put(`/push/flags/f${at}`, String(at))
+    await post('lease/grant', { TTL: 600, ID: 7 })
+    await put('/push/live', '{}', 7)
   }, 40_000)
 
   test('becomes a directory that compiles, page by page', async () => {
@@ -145,9 +144,28 @@ describe.skipIf(!etcdVersion())('a real etcd (skipped where there is none)', () 
       code: 1,
       stderr: expect.stringContaining('E_NOT_FOUND'),
     })
-    expect(await imported('away', 'etcd', '127.0.0.1:1')).toMatchObject({
+    expect(await imported('away', 'etcd', await freeAddress())).toMatchObject({
       code: 1,
       stderr: expect.stringContaining('E_CONNECTION'),
     })
+  })
+
+  test('that wants a login says so, and lets in a user who may read only the prefix', async () => {
+    for (const [path, body] of [
+      ['user/add', { name: 'root', password: 'r' }],
+      ['user/grant', { user: 'root', role: 'root' }],
+      ['user/add', { name: 'ops', password: 'a:b' }],
+      ['role/add', { name: 'push' }],
+      ['role/grant', { name: 'push', perm: { key: btoa('/push/'), range_end: btoa('/push0') } }],
+      ['user/grant', { user: 'ops', role: 'push' }],
+      ['enable', {}],
+    ]) {
+      const answer = await fetch(`http://${endpoint}/v3/auth/${path}`, { method: 'POST', body: JSON.stringify(body) })
+      expect(answer.ok, await answer.text()).toBe(true)
+    }
+    expect((await imported('shut', 'etcd', `${endpoint}/push`)).stderr).toMatch(/--user.*E_PERMISSION/)
+    expect((await imported('login', 'etcd', `${endpoint}/push`, '--user', 'ops:a:b')).stdout).toContain(
+      'ok · 4 configs',
+    )
   })
 })

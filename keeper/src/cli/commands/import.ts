@@ -9,6 +9,7 @@ import { openApollo } from '../import/apollo.js'
 import { ConfigWriter, type ImportBounds, type ImportCounts, skippedFile } from '../import/config-writer.js'
 import { openConsul } from '../import/consul.js'
 import { openEtcd } from '../import/etcd.js'
+import type { Login } from '../import/http.js'
 import { type ImportSource, isSkipped, type Skipped } from '../import/item.js'
 import { openNacos } from '../import/nacos.js'
 import { parsePlace } from '../import/place.js'
@@ -16,7 +17,7 @@ import { openZooKeeper } from '../import/zookeeper.js'
 import { type Output, paint } from '../output/output.js'
 import { printDiagnostics } from '../output/published.js'
 
-interface Options {
+interface Options extends Login {
   out: string
   cluster: string
   auth?: string
@@ -35,20 +36,38 @@ interface Kind {
 
 const schemeOf = (from: string): 'http' | 'https' => (from.startsWith('https://') ? 'https' : 'http')
 
+/** The options, or else the variables of the system's own tools. A user may be given as `name:password`. */
+function loginOf(options: Options, variables: Login = {}): Login {
+  const [user, password] = (options.user ?? options.auth ?? variables.user)?.split(/:(.*)/s) ?? []
+  const token = (options.token ?? variables.token)?.trim()
+  if (token && /[^ -~]/.test(token)) throw new KeeperError('E_INVALID_ARGUMENT', '--token: expected one line of ASCII')
+  return { user, password: options.password ?? password ?? variables.password, token }
+}
+
+function digestOf(options: Options): string | undefined {
+  const { user, password = '' } = loginOf(options)
+  return user && `${user}:${password}`
+}
+
 const kinds: readonly Kind[] = [
   {
     name: 'zookeeper',
     from: '<host[:port][,host…][/path]>',
     what: 'the znodes below a path; ephemeral ones are left out',
     example: 'zk1:2181,zk2:2181/push --out ./config',
-    open: (from, { auth }) => openZooKeeper(parsePlace(from, 2181), auth),
+    open: (from, options) => openZooKeeper(parsePlace(from, 2181), digestOf(options)),
   },
   {
     name: 'etcd',
     from: '<host[:port][,host…][/prefix]>',
     what: 'the keys with a prefix, as they are at one revision; keys with a lease are left out',
     example: 'http://etcd1:2379/config/ --out ./config',
-    open: (from) => openEtcd(parsePlace(from, 2379), schemeOf(from)),
+    open: (from, options) =>
+      openEtcd(
+        parsePlace(from, 2379),
+        schemeOf(from),
+        loginOf(options, { user: process.env.ETCDCTL_USER, password: process.env.ETCDCTL_PASSWORD }),
+      ),
   },
   {
     name: 'apollo',
@@ -69,7 +88,8 @@ const kinds: readonly Kind[] = [
     from: '<host[:port][/prefix] | file>',
     what: 'keys of a running Consul, or the file of `consul kv export`',
     example: 'consul-export.json --out ./config',
-    open: (from) => openConsul(from),
+    open: (from, options) =>
+      openConsul(from, loginOf(options, { user: process.env.CONSUL_HTTP_AUTH, token: process.env.CONSUL_HTTP_TOKEN })),
   },
 ]
 
@@ -97,6 +117,12 @@ function kindCommand({ name, from, what, example, open }: Kind): Command {
     .requiredOption('--out <dir>', 'the directory to write, empty or not there yet')
     .option('--cluster <name>', 'folder for what lies in none', 'imported')
   if (name === 'zookeeper') command.option('--auth <user:password>', 'for znodes with a digest ACL')
+  if (name === 'zookeeper' || name === 'etcd' || name === 'consul')
+    command
+      .option('--user <name[:password]>', `the user to log in as${name === 'etcd' ? ' (env ETCDCTL_USER)' : ''}`)
+      .option('--password <password>', `of that user${name === 'etcd' ? ' (env ETCDCTL_PASSWORD)' : ''}`)
+  if (name === 'etcd') command.option('--token <token>', 'a token of etcd, in place of a user')
+  if (name === 'consul') command.option('--token <token>', 'an ACL token (env CONSUL_HTTP_TOKEN)')
   if (name === 'apollo') command.option('--env <name>', 'the environment to take where the archive has several')
   return command
     .addHelpText('after', `\nExamples:\n  keeper import ${name} ${example}\n${rules}`)
@@ -146,11 +172,11 @@ function tell(
     for (const { path, reason } of examples) output.line(`  ${path}: ${reason}`)
     if (skipped > examples.length) output.line(`  … and ${skipped - examples.length} more`)
   }
-  const errors = diagnostics.filter(({ severity }) => severity === 'error')
+  const problems = diagnostics.filter(({ severity }) => severity !== 'note')
   const place = ({ line = 0, column = 0, pointer = '' }: Diagnostic) => ({ line, column, pointer })
   printDiagnostics(
     output,
-    errors.map((one) => ({ ...one, ...place(one) })),
+    problems.map((one) => ({ ...one, ...place(one) })),
     out,
   )
   const some = `${configs.length} ${configs.length === 1 ? 'config' : 'configs'}`

@@ -13,7 +13,11 @@ export async function openArchive(from: string): Promise<ArchivedFile[]> {
   })
   if (stats.isDirectory()) return folderFiles(from)
   if (stats.size > limits.importFileBytesMax)
-    throw new KeeperError('E_TOO_LARGE', `${from} has more than ${limits.importFileBytesMax} bytes`, { from })
+    throw new KeeperError(
+      'E_TOO_LARGE',
+      `${from} has more than ${limits.importFileBytesMax} bytes: unpack it, and name the folder`,
+      { from },
+    )
   const bytes = await readFile(from)
   if (bytes.subarray(0, 2).toString('latin1') !== 'PK') return [{ path: basename(from), read: () => bytes }]
   return readZip(bytes, limits.fileBytesMax).sort(byPath)
@@ -30,14 +34,11 @@ async function folderFiles(folder: string): Promise<ArchivedFile[]> {
 
 const byPath = (a: ArchivedFile, b: ArchivedFile): number => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0)
 
-/** A file's bytes, or that they cannot be read. */
-export function* readOr(file: ArchivedFile, use: (bytes: Buffer) => Iterable<ImportEntry>): Iterable<ImportEntry> {
-  let bytes: Buffer
+/** What `use` makes of a file's bytes, or the reason why reading or using them failed. */
+export function readOr(file: ArchivedFile, use: (bytes: Buffer) => ImportEntry): ImportEntry {
   try {
-    bytes = file.read()
+    return use(file.read())
   } catch (error) {
-    yield { path: file.path, reason: (error as Error).message }
-    return
+    return { path: file.path, reason: (error as Error).message }
   }
-  yield* use(bytes)
 }

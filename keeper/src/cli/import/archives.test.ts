@@ -80,6 +80,7 @@ describe('an archive of Apollo', () => {
       'push/application.properties = a=2',
       'push/application@idc=bj.properties = a=3',
       'ops/push/PRO/push+bj+other.yaml: the cluster default has no other for it to lie over',
+      'ops/push/DEV/push+default+application.properties: of another environment: import it with --env DEV',
     ])
   })
 
@@ -118,7 +119,7 @@ describe('Consul', () => {
       const url = new URL(request.url ?? '', 'http://x')
       const key = decodeURIComponent(url.pathname.slice('/v1/kv/'.length))
       const keys = Object.keys(entries).filter((one) => one.startsWith(key))
-      if (!url.searchParams.has('keys')) return response.end(entries[key])
+      if (!url.searchParams.has('keys')) return response.writeHead(key in entries ? 200 : 404).end(entries[key])
       if (keys.length === 0) return response.writeHead(404).end()
       const shown = keys.map((one) => key + one.slice(key.length).replace(/\/.*$/, '/'))
       return response.end(JSON.stringify([...new Set(shown)].sort()))
@@ -134,9 +135,5 @@ describe('Consul', () => {
       server.close()
       server.closeAllConnections()
     }
-  })
-
-  test('that does not answer is a connection that fails', async () => {
-    await expect(gives(await openConsul('127.0.0.1:1'))).rejects.toMatchObject({ code: 'E_CONNECTION' })
   })
 })

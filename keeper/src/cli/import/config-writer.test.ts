@@ -50,7 +50,7 @@ const skipped = async () =>
 test('structured values become files, the plain ones of a folder one file, and the directory compiles', async () => {
   const { counts } = await imported({
     'push/common': '{"redis": {"addr": "a:1"}}',
-    'push/room': 'max: 1\n',
+    'push/room': 'max: 1\nmin: 0\n',
     'push/room/limits': '{"a": [1]}',
     'push/room/timeout': '300',
     'push/register/addr': '10.0.0.1:6379',
@@ -58,7 +58,7 @@ test('structured values become files, the plain ones of a folder one file, and t
     lonely: '{"a": 1}',
   })
   expect(await text('push/common.json')).toBe('{"redis": {"addr": "a:1"}}')
-  expect(await text('push/room.yaml')).toBe('max: 1\n')
+  expect(await text('push/room.yaml')).toBe('max: 1\nmin: 0\n')
   expect(await text('push/room/values.yaml')).toBe('timeout: 300\n')
   expect(await text('push/register.yaml')).toBe('addr: 10.0.0.1:6379\nversion: "1.10"\n')
   expect(await text('imported/lonely.json')).toBe('{"a": 1}')

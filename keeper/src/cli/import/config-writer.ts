@@ -7,9 +7,16 @@ import { limits } from '../../base/limits.js'
 import { makeFolder } from '../../base/make-folder.js'
 import { formats } from '../../features/config/compile/formats/parse.js'
 import { printValue } from '../../features/config/compile/formats/print.js'
-import { badPath, keeperFolder, looksLikeConfig, whyIgnored } from '../../features/config/compile/source/naming.js'
-import type { Json } from '../../features/config/compile/text/json.js'
-import { contentOf } from './content.js'
+import { foldedName, prefixesOf } from '../../features/config/compile/source/group.js'
+import {
+  badPath,
+  keeperFolder,
+  looksLikeConfig,
+  settingsPath,
+  whyIgnored,
+} from '../../features/config/compile/source/naming.js'
+import { type Json, keyProblem } from '../../features/config/compile/text/json.js'
+import { type Content, contentOf } from './content.js'
 import type { Item, Skipped } from './item.js'
 
 export interface ImportCounts {
@@ -20,17 +27,10 @@ export interface ImportCounts {
   skipped: number
 }
 
-/** A folder of the source while its content comes. */
-interface Folder {
-  readonly path: readonly string[]
-  readonly plain: Map<string, Json>
-  plainBytes: number
-  /** Lower-case names of the configs written in it. */
-  readonly names: Set<string>
-  /** Lower-case name → name of the folders in it. */
-  readonly folders: Map<string, string>
-  /** The folder exists on disk. */
-  exists: boolean
+/** The plain values of one folder. */
+interface PlainValues {
+  readonly values: Map<string, Json>
+  bytes: number
 }
 
 /** What a directory may have, files and folders together, and bytes of its files. */
@@ -39,10 +39,7 @@ export type ImportBounds = Readonly<Record<'treeFilesMax' | 'treeBytesMax', numb
 /** Where the list of what was left out stands: below a name that is no config. */
 export const skippedFile = '_import/skipped.jsonl'
 
-/**
- * Writes what comes as a config directory. It keeps one folder per level in memory, and of each its names and plain
- * values, not the files.
- */
+/** Writes what comes as a config directory. Plain values are written last, because their files take the names that are left. */
 export class ConfigWriter {
   readonly counts: ImportCounts = { items: 0, plain: 0, files: 0, skipped: 0 }
   /** The first few of what was left out. */
@@ -51,7 +48,15 @@ export class ConfigWriter {
   readonly #cluster: string
   /** The writer created the directory. */
   readonly #isNew: boolean
-  readonly #folders: Folder[] = [folderAt([])]
+  /** By the path of their folder. */
+  readonly #plain = new Map<string, PlainValues>()
+  #plainBytes = 0
+  /** Folded name → name, of the configs and folders that were written. */
+  readonly #spellings = new Map<string, string>()
+  readonly #configs = new Set<string>()
+  readonly #folders = new Set<string>()
+  /** Configs whose properties cannot be nested by their dots. */
+  readonly #flat = new Set<string>()
   readonly #bounds: ImportBounds
   #list: WriteStream | undefined
   /** Files and folders so far; the list of left-out values counts as one file. */
@@ -76,23 +81,13 @@ export class ConfigWriter {
     return new ConfigWriter(out, cluster, bounds, isNew)
   }
 
-  async add({ path: given, bytes, extension, isOverlay }: Item): Promise<void> {
+  /** Every value ends up in a file or in the list of those left out. */
+  async add({ path: given, bytes, extension = '', isOverlay = false }: Item): Promise<void> {
     this.counts.items++
-    if (bytes.length === 0) return
     const path = given.length === 1 ? [this.#cluster, ...given] : given
-    const why = unfitPath(path, isOverlay)
-    if (why !== undefined) return this.skip({ path: path.join('/'), reason: why })
-    const name = path.at(-1) ?? ''
-    const ending = extensionOf(name)
-    const content = contentOf(bytes, extension ?? ending)
-    const folder = await this.#enter(path.slice(0, -1))
-    if (!folder) return this.skip({ path: path.join('/'), reason: 'its folder differs from another one only by case' })
-    if (content.kind === 'unfit') await this.skip({ path: path.join('/'), reason: content.reason })
-    else if (content.kind === 'plain') await this.#keep(folder, name, content.value, bytes.length)
-    else {
-      const stem = ending === '' ? name : name.slice(0, -ending.length - 1)
-      await this.#write(folder, stem, content.extension, bytes)
-    }
+    const content = contentOf(bytes, formats.has(extension) ? extension : extensionOf(path.at(-1) ?? ''))
+    const reason = await this.#take(path, content, bytes, isOverlay)
+    if (reason !== undefined) await this.skip({ path: path.join('/'), reason })
   }
 
   async skip(skipped: Skipped): Promise<void> {
@@ -112,108 +107,95 @@ export class ConfigWriter {
 
   /** Called after the last value. */
   async finish(): Promise<void> {
-    while (this.#folders.length > 0) await this.#leave()
+    for (const [folder, { values }] of this.#plain) await this.#writePlain(folder, values)
+    if (this.#flat.size > 0) {
+      await makeFolder(join(this.#out, keeperFolder))
+      await writeFile(join(this.#out, settingsPath), printValue('yaml', { flatProperties: [...this.#flat] }))
+    }
     if (!this.#list) return
     this.#list.end()
     await once(this.#list, 'close')
   }
 
-  /** The folder at `path`, with those closed that it does not lie in; undefined for a twin by case. */
-  async #enter(path: readonly string[]): Promise<Folder | undefined> {
-    const isAbove = ({ path: other }: Folder) => other.every((segment, at) => segment === path[at])
-    while (!isAbove(this.#top())) await this.#leave()
-    while (this.#top().path.length < path.length) {
-      const { folders, path: above } = this.#top()
-      const name = path[above.length] ?? ''
-      const known = folders.get(name.toLowerCase())
-      if (known !== undefined && known !== name) return undefined
-      if (folders.size < limits.treeFilesMax) folders.set(name.toLowerCase(), name)
-      this.#folders.push(folderAt([...above, name]))
-    }
-    return this.#top()
+  /** Returns the reason when the value is left out, as do the methods below. */
+  async #take(
+    path: readonly string[],
+    content: Content,
+    bytes: Uint8Array,
+    isOverlay: boolean,
+  ): Promise<string | undefined> {
+    if (content.kind === 'unfit') return content.reason
+    if (content.kind === 'plain')
+      return isOverlay ? 'a plain text cannot be an overlay' : this.#keep(path, content.value, bytes.length)
+    const whole = path.join('/')
+    const name = extensionOf(path.at(-1) ?? '') === '' ? whole : whole.slice(0, whole.lastIndexOf('.'))
+    const config = name.replace(/@.*/, '')
+    if (isOverlay && !this.#configs.has(config)) return `${config}, which it lies over, was left out`
+    // The settings and their folder count with the first flat config.
+    if (content.isFlat && this.#flat.size === 0) this.#entries += 2
+    const reason = unfitPath(path, isOverlay) ?? (await this.#write(name, content.extension, bytes))
+    if (reason === undefined && content.isFlat) this.#flat.add(config)
+    return reason
   }
 
-  #top(): Folder {
-    return this.#folders.at(-1) ?? folderAt([])
+  /** The name of a plain value becomes a key, so it need not be a file name. */
+  #keep(path: readonly string[], value: Json, valueBytes: number): string | undefined {
+    const [above, key = ''] = [path.slice(0, -1), path.at(-1)]
+    const reason = unfitPath([...above, 'values']) ?? keyProblem(key)
+    if (reason !== undefined) return reason
+    if (key === '$delete') return meansSomething
+    const folder = this.#plain.get(above.join('/')) ?? { values: new Map<string, Json>(), bytes: 0 }
+    const bytes = valueBytes + key.length
+    if (folder.values.has(key)) return 'another value has this name'
+    if (folder.bytes + bytes > limits.fileBytesMax / 2 || folder.values.size >= limits.importPlainMax)
+      return 'its folder has too many plain values for one file'
+    if (this.#plainBytes + bytes > this.#bounds.treeBytesMax) return full(`${this.#bounds.treeBytesMax} bytes`)
+    this.#plainBytes += bytes
+    folder.bytes += bytes
+    folder.values.set(key, value)
+    this.#plain.set(above.join('/'), folder)
+    return undefined
   }
 
-  async #keep(folder: Folder, name: string, value: Json, bytes: number): Promise<void> {
-    folder.plainBytes += bytes + name.length
-    if (folder.plainBytes > limits.fileBytesMax / 2 || folder.plain.size >= limits.importPlainMax)
-      return this.skip({
-        path: [...folder.path, name].join('/'),
-        reason: 'its folder has too many plain values for one file',
-      })
-    folder.plain.set(name, value)
+  /** A folder's plain values become the config of its name; `common` of a cluster; `values` below it where that is taken. */
+  async #writePlain(folder: string, values: ReadonlyMap<string, Json>): Promise<void> {
+    let name = folder.includes('/') ? folder : `${folder}/common`
+    const isTaken = (): boolean => this.#configs.has(name) || (name !== folder && this.#plain.has(name))
+    while (isTaken() || unfitPath(name.split('/')) === meansSomething) name += '/values'
+    const reason = await this.#write(name, 'yaml', Buffer.from(printValue('yaml', Object.fromEntries(values))))
+    if (reason === undefined) this.counts.plain += values.size
+    else for (const key of values.keys()) await this.skip({ path: `${folder}/${key}`, reason })
   }
 
-  /** A folder's plain values become the config of its name; `common` of a cluster; `values` where that is taken. */
-  async #leave(): Promise<void> {
-    const folder = this.#folders.pop()
-    if (!folder || folder.plain.size === 0) return
-    const bytes = Buffer.from(printValue('yaml', Object.fromEntries(folder.plain)))
-    const above = this.#folders.at(-1)
-    const name = folder.path.at(-1) ?? ''
-    const isWritten =
-      above && folder.path.length > 1 && !above.names.has(name.toLowerCase())
-        ? await this.#write(above, name, 'yaml', bytes)
-        : await this.#write(folder, folder.path.length > 1 ? 'values' : 'common', 'yaml', bytes)
-    if (isWritten) this.counts.plain += folder.plain.size
-  }
-
-  /** False when it was left out, and why is listed. */
-  async #write(folder: Folder, stem: string, extension: string, bytes: Uint8Array): Promise<boolean> {
-    const path = [...folder.path, stem].join('/')
-    const why = folder.names.has(stem.toLowerCase())
-      ? 'another config has this name, or one that differs only by case'
-      : this.#takeSpace(folder, bytes.length)
-    if (why !== undefined) return this.#leaveOut(path, why)
-    folder.names.add(stem.toLowerCase())
-    const file = join(this.#out, ...folder.path, `${stem}.${extension}`)
-    await makeFolder(dirname(file))
-    const isNew = await writeFile(file, bytes, { flag: 'wx' }).then(
-      () => true,
-      (error: NodeJS.ErrnoException) => {
-        if (error.code !== 'EEXIST') throw error
-        return false
-      },
-    )
-    if (!isNew) return this.#leaveOut(path, 'another config has this name')
-    this.counts.files++
-    return true
-  }
-
-  async #leaveOut(path: string, reason: string): Promise<false> {
-    await this.skip({ path, reason })
-    return false
-  }
-
-  /** Counts a file and its new folders. Returns the reason when the directory would exceed a keeper's limits. */
-  #takeSpace(folder: Folder, bytes: number): string | undefined {
+  async #write(name: string, extension: string, bytes: Uint8Array): Promise<string | undefined> {
     const { treeFilesMax, treeBytesMax } = this.#bounds
-    const above = this.#folders.filter(({ path }) => path.length < folder.path.length)
-    const fresh = [...above, folder].filter(({ exists, path }) => !exists && path.length > 0)
-    if (this.#entries + fresh.length + 1 > treeFilesMax)
-      return `a directory has at most ${treeFilesMax} files and folders: import a part of it, into a directory of its own`
-    if (this.#bytes + bytes > treeBytesMax)
-      return `a directory has at most ${treeBytesMax} bytes: import a part of it, into a directory of its own`
-    for (const one of fresh) one.exists = true
+    const path = `${name}.${extension}`
+    const prefixes = prefixesOf(name)
+    const fresh = prefixes.slice(0, -1).filter((folder) => !this.#folders.has(folder))
+    const twin = prefixes.find((prefix) => (this.#spellings.get(foldedName(prefix)) ?? prefix) !== prefix)
+    if (twin !== undefined) return `${twin} differs from another name only by case`
+    if (this.#configs.has(name)) return 'another config has this name'
+    if (this.#entries + fresh.length + 1 > treeFilesMax) return full(`${treeFilesMax} files and folders`)
+    if (this.#bytes + bytes.length > treeBytesMax) return full(`${treeBytesMax} bytes`)
+    const bad = badPath(path)
+    if (bad !== undefined) return bad
+    await makeFolder(dirname(join(this.#out, path)))
+    await writeFile(join(this.#out, path), bytes, { flag: 'wx' })
+    for (const prefix of prefixes) this.#spellings.set(foldedName(prefix), prefix)
+    for (const folder of fresh) this.#folders.add(folder)
+    this.#configs.add(name)
     this.#entries += fresh.length + 1
-    this.#bytes += bytes
+    this.#bytes += bytes.length
+    this.counts.files++
     return undefined
   }
 }
 
 const examplesMax = 10
+const meansSomething = 'a name that means something here'
 
-const folderAt = (path: readonly string[]): Folder => ({
-  path,
-  plain: new Map(),
-  plainBytes: 0,
-  names: new Set(),
-  folders: new Map(),
-  exists: false,
-})
+const full = (most: string): string =>
+  `a directory has at most ${most}: import a part of it, into a directory of its own`
 
 /** The extension of a name when it is one of a config file, else ''. */
 function extensionOf(name: string): string {
@@ -228,11 +210,11 @@ function unfitPath(path: readonly string[], isOverlay = false): string | undefin
   if (bad !== undefined) return bad
   for (const [at, segment] of path.entries()) {
     if (segment === '.') return 'a name that is no file name'
-    if (at === 0 && segment === keeperFolder) return 'a name that means something here'
+    if (at === 0 && segment === keeperFolder) return meansSomething
     const why = whyIgnored(segment, at === 0)
     if (why !== undefined) return why
     if (/[@\\:]/.test(segment) && !isOverlay) return 'a name with @, \\ or :'
     if (at < path.length - 1 && looksLikeConfig(segment)) return 'a folder that is named like a config file'
   }
-  return /\.(?:schema|overlays)(?:\.[^.]*)?$/.test(path.at(-1) ?? '') ? 'a name that means something here' : undefined
+  return /\.(?:schema|overlays)(?:\.[^.]*)?$/i.test(path.at(-1) ?? '') ? meansSomething : undefined
 }

@@ -1,7 +1,7 @@
 import { readFile, stat } from 'node:fs/promises'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { ask, askJson } from './http.js'
+import { type HttpAnswer, HttpServers, jsonOf, type Login } from './http.js'
 import { type ImportEntry, type ImportSource, segmentsOf } from './item.js'
 import { type Place, parsePlace } from './place.js'
 
@@ -11,27 +11,29 @@ interface Exported {
 }
 
 /** `consul kv export`'s file, or a running Consul. Rejects E_INVALID_ARGUMENT. */
-export async function openConsul(from: string): Promise<ImportSource> {
+export async function openConsul(from: string, { user, password = '', token }: Login = {}): Promise<ImportSource> {
   const file = await stat(from).catch(() => undefined)
   if (file?.isFile()) return { title: `consul ${from}`, items: () => exported(from, file.size), close: () => {} }
+  if (/^[./]|^[^:/]*\.json$/.test(from))
+    throw new KeeperError('E_INVALID_ARGUMENT', `cannot read ${from}: there is no such file`, { from })
   const scheme = from.startsWith('https://') ? 'https' : 'http'
   const place = parsePlace(from, 8500)
-  return {
-    title: `consul ${place.text}`,
-    items: () =>
-      walk(
-        place.hosts.map((host) => `${scheme}://${host}/v1/kv/`),
-        place,
-      ),
-    close: () => {},
-  }
+  const origins = place.hosts.map((host) => `${scheme}://${host}`)
+  const servers = new HttpServers(
+    origins,
+    'Consul wants a --token that may read these keys, or its proxy --user and --password',
+  )
+  if (token) servers.headers['x-consul-token'] = token
+  if (user) servers.headers.authorization = `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}`
+  return { title: `consul ${place.text}`, items: () => walk(servers, place), close: () => {} }
 }
 
 async function* exported(file: string, size: number): AsyncIterable<ImportEntry> {
   if (size > limits.importFileBytesMax)
-    throw new KeeperError('E_TOO_LARGE', `${file} has more than ${limits.importFileBytesMax} bytes`)
-  const all = parseExport(file, await readFile(file, 'utf8'))
-  // By folders: an export is sorted by bytes, and then a folder's content need not stand together.
+    throw new KeeperError('E_TOO_LARGE', `${file} has more than ${limits.importFileBytesMax} bytes: export it in parts`)
+  const bytes = await readFile(file)
+  // PowerShell redirects into UTF-16.
+  const all = parseExport(file, new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes))
   for (const { key, value } of all.toSorted((a, b) => (a.key < b.key ? -1 : 1)))
     yield* foundAt(key, Buffer.from(value ?? '', 'base64'), 0)
 }
@@ -47,34 +49,52 @@ function parseExport(file: string, text: string): Exported[] {
   throw new KeeperError('E_INVALID_ARGUMENT', `${file} is no export of \`consul kv export\``, { file })
 }
 
-async function* walk(base: readonly string[], { path, isContent }: Place): AsyncIterable<ImportEntry> {
+async function* walk(servers: HttpServers, { path, isContent, text }: Place): AsyncIterable<ImportEntry> {
+  const dropped = isContent ? path.length : path.length - 1
   const prefix = path.map((segment) => `${segment}/`).join('')
-  yield* folder(base, prefix, isContent ? path.length : Math.max(0, path.length - 1))
+  const names = await read(servers, prefix, keysQuery)
+  const own = isContent
+    ? undefined
+    : await read(servers, path.join('/'), 'raw').catch((error: KeeperError) => {
+        // A token for the folder need not cover the key of the folder's name.
+        if (error.code !== 'E_PERMISSION' || !names) throw error
+      })
+  if (!names && !own)
+    throw new KeeperError('E_NOT_FOUND', `Consul has no key below ${text}, or shows them only to another --token`)
+  if (own) yield* foundAt(path.join('/'), own.bytes, dropped)
+  if (names) yield* folder(servers, prefix, names, dropped)
 }
+
+const keysQuery = 'keys&separator=/'
 
 /** One folder's keys at a time: names first, then values. */
-async function* folder(base: readonly string[], prefix: string, dropped: number): AsyncIterable<ImportEntry> {
-  const query = `${encoded(prefix)}?keys&separator=/`
-  const names = (await askJson(base.map((url) => url + query))) as readonly string[]
-  for (const name of names)
-    if (name.endsWith('/') && name !== prefix) yield* folder(base, name, dropped)
-    else if (name !== prefix) yield* value(base, name, dropped)
-}
-
-async function* value(base: readonly string[], name: string, dropped: number): AsyncIterable<ImportEntry> {
-  try {
-    yield* foundAt(name, await ask(base.map((url) => `${url}${encoded(name)}?raw`)), dropped)
-  } catch (error) {
-    if (!(error instanceof KeeperError && error.code === 'E_NOT_FOUND')) throw error
-    yield { path: name, reason: 'it went away meanwhile' }
+async function* folder(
+  servers: HttpServers,
+  prefix: string,
+  names: HttpAnswer,
+  dropped: number,
+): AsyncIterable<ImportEntry> {
+  if (names.headers.get('x-consul-results-filtered-by-acls') === 'true')
+    yield { path: prefix, reason: 'Consul hides some of its keys from this --token' }
+  for (const name of jsonOf(names) as readonly string[]) {
+    const isFolder = name.endsWith('/') && name !== prefix
+    const answer = await read(servers, name, isFolder ? keysQuery : 'raw')
+    if (!answer) yield { path: name, reason: 'it went away meanwhile' }
+    else yield* isFolder ? folder(servers, name, answer, dropped) : foundAt(name, answer.bytes, dropped)
   }
 }
+
+/** Undefined when there is no such key. */
+const read = (servers: HttpServers, key: string, query: string): Promise<HttpAnswer | undefined> =>
+  servers
+    .ask(`/v1/kv/${encoded(key)}?${query}`)
+    .catch((error: KeeperError) => (error.code === 'E_NOT_FOUND' ? undefined : Promise.reject(error)))
 
 const encoded = (key: string): string => key.split('/').map(encodeURIComponent).join('/')
 
 function* foundAt(key: string, bytes: Uint8Array, dropped: number): Iterable<ImportEntry> {
   // A key that ends with a slash is a folder.
-  if (key.endsWith('/')) return
+  if (key.endsWith('/') && bytes.length === 0) return
   const segments = segmentsOf(key)
   if ('reason' in segments) yield segments
   else yield { path: segments.slice(dropped), bytes }

@@ -1,41 +1,79 @@
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 
-export type Ask = (body: object) => Promise<unknown>
+/** What the user gave to log in with. */
+export interface Login {
+  readonly user?: string | undefined
+  readonly password?: string | undefined
+  readonly token?: string | undefined
+}
 
-/** The JSON that the first of `urls` answers; `body` makes it a POST. Rejects E_CONNECTION, E_NOT_FOUND, E_PERMISSION, E_UNSUPPORTED, E_TOO_LARGE. */
-export async function askJson(urls: readonly string[], body?: object): Promise<unknown> {
-  const bytes = await ask(urls, body)
-  try {
-    return JSON.parse(bytes.toString('utf8'))
-  } catch (cause) {
-    throw new KeeperError('E_UNSUPPORTED', `${urls[0]} answers no JSON`, {}, { cause })
+export interface HttpAnswer {
+  readonly bytes: Buffer
+  readonly headers: Headers
+}
+
+/** The servers of one cluster. A request goes to the server that answered last, and to the next when that one fails. */
+export class HttpServers {
+  /** Sent with each request. */
+  readonly headers: Record<string, string> = {}
+  #origins: readonly string[]
+  readonly #howToLogIn: string
+
+  constructor(origins: readonly string[], howToLogIn: string) {
+    this.#origins = origins
+    this.#howToLogIn = howToLogIn
+  }
+
+  /** `body` makes it a POST. Rejects E_CONNECTION, E_NOT_FOUND, E_PERMISSION, E_INVALID_ARGUMENT, E_TOO_LARGE. */
+  async ask(path: string, body?: object): Promise<HttpAnswer> {
+    const failures: string[] = []
+    for (const origin of this.#origins) {
+      try {
+        const answer = await this.#askOne(origin + path, body)
+        this.#origins = [origin, ...this.#origins.filter((other) => other !== origin)]
+        return answer
+      } catch (error) {
+        if (error instanceof KeeperError) throw error
+        const { message, cause } = error as Error & { cause?: Error }
+        failures.push(`${origin}: ${cause?.message || message}`)
+      }
+    }
+    throw new KeeperError('E_CONNECTION', `no server answers: ${failures.join('; ')}`)
+  }
+
+  /** Rejects with a KeeperError when another server would answer the same. */
+  async #askOne(url: string, body: object | undefined): Promise<HttpAnswer> {
+    const response = await fetch(url, {
+      signal: AbortSignal.timeout(limits.importTimeoutMs),
+      redirect: 'error',
+      headers: { 'content-type': 'application/json', ...this.headers },
+      ...(body && { method: 'POST', body: JSON.stringify(body) }),
+    })
+    const { ok, status, headers } = response
+    const bytes = await bytesOf(url, response)
+    if (ok) return { bytes, headers }
+    const said = `${status} ${bytes.toString('utf8', 0, 200).replace(/\s+/g, ' ')}`.trim()
+    const message = `${url} answers ${said}`
+    // etcd refuses a login with 400, older Consuls with 500.
+    if (
+      status === 401 ||
+      status === 403 ||
+      /user name is empty|authentication failed|ACL not found|permission denied/i.test(said)
+    )
+      throw new KeeperError('E_PERMISSION', `${this.#howToLogIn}: ${message}`, { url })
+    if (status >= 500 || status === 408 || status === 429) throw new Error(said)
+    throw new KeeperError(status === 404 ? 'E_NOT_FOUND' : 'E_INVALID_ARGUMENT', message, { url })
   }
 }
 
-/** The bytes that the first of `urls` answers. Rejects as `askJson`. */
-export async function ask(urls: readonly string[], body?: object): Promise<Buffer> {
-  let last = new KeeperError('E_CONNECTION', 'no address given')
-  for (const url of urls) {
-    const asked = fetch(url, {
-      signal: AbortSignal.timeout(limits.importTimeoutMs),
-      redirect: 'error',
-      ...(body && { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }),
-    })
-    try {
-      return await bytesOf(url, await asked)
-    } catch (error) {
-      if (error instanceof KeeperError) throw error
-      const { message, cause } = error as Error & { cause?: Error }
-      last = new KeeperError(
-        'E_CONNECTION',
-        `${url} does not answer: ${cause?.message || message}`,
-        { url },
-        { cause: error },
-      )
-    }
+/** Throws E_INVALID_ARGUMENT. */
+export function jsonOf({ bytes }: HttpAnswer): unknown {
+  try {
+    return JSON.parse(bytes.toString('utf8'))
+  } catch (cause) {
+    throw new KeeperError('E_INVALID_ARGUMENT', 'the server answers no JSON: is this its client port?', {}, { cause })
   }
-  throw last
 }
 
 async function bytesOf(url: string, response: Response): Promise<Buffer> {
@@ -44,16 +82,11 @@ async function bytesOf(url: string, response: Response): Promise<Buffer> {
   for await (const chunk of response.body ?? []) {
     size += chunk.length
     if (size > limits.importAnswerBytesMax)
-      throw new KeeperError('E_TOO_LARGE', `${url} answers more than ${limits.importAnswerBytesMax} bytes`)
+      throw new KeeperError(
+        'E_TOO_LARGE',
+        `${url} answers more than ${limits.importAnswerBytesMax} bytes: import a part`,
+      )
     chunks.push(chunk)
   }
-  const bytes = Buffer.concat(chunks)
-  if (response.ok) return bytes
-  throw refused(url, response.status, bytes.toString('utf8').slice(0, 200).trim())
-}
-
-function refused(url: string, status: number, text: string): KeeperError {
-  const message = `${url} answers ${status}${text === '' ? '' : `: ${text}`}`
-  if (status === 401 || status === 403) return new KeeperError('E_PERMISSION', message, { url })
-  return new KeeperError(status === 404 ? 'E_NOT_FOUND' : 'E_UNSUPPORTED', message, { url })
+  return Buffer.concat(chunks)
 }

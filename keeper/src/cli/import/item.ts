@@ -1,4 +1,4 @@
-/** What every source of an import gives, in an order in which a folder's content stands together. */
+/** What every source of an import gives. */
 
 /** One value. */
 export interface Item {
@@ -34,3 +34,9 @@ export function segmentsOf(key: string): readonly string[] | Skipped {
   const segments = key.replace(/^\/+/, '').split('/')
   return segments.includes('') ? { path: key, reason: 'a name with empty parts' } : segments
 }
+
+/** The value at the very path whose content is imported. */
+export const nameless = (path: string): Skipped => ({
+  path,
+  reason: 'the value of the imported folder itself has no name: import the path without a slash at its end',
+})

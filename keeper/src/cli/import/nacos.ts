@@ -23,7 +23,7 @@ async function* items(files: readonly ArchivedFile[]): AsyncIterable<ImportEntry
     const [group = '', ...rest] = file.path.split('/')
     const dataId = rest.join('/')
     const type = types.get(`${group}\0${dataId}`)
-    yield* readOr(file, (bytes) => [item([group, ...rest], bytes, type)])
+    yield readOr(file, (bytes) => item([group, ...rest], bytes, type))
   }
 }
 
@@ -37,7 +37,7 @@ const item = (path: readonly string[], bytes: Buffer, type: string | undefined):
 function typesOf(file: ArchivedFile | undefined): Map<string, string> {
   const types = new Map<string, string>()
   if (!file) return types
-  const read: unknown = parseYaml(file.read().toString('utf8'))
+  const read: unknown = parseYaml(file.read().toString('utf8'), { schema: 'failsafe', logLevel: 'silent' })
   const list = (read as { metadata?: unknown } | null)?.metadata
   if (!Array.isArray(list)) return types
   for (const { group, dataId, type } of list as Record<string, unknown>[])

@@ -15,9 +15,11 @@ export interface Place {
 
 /** `HOST[:PORT][,HOST…][/path]`. Throws E_INVALID_ARGUMENT. */
 export function parsePlace(text: string, defaultPort: number): Place {
-  const bare = text.replace(/^[a-z]+:\/\//, '')
+  const bare = text.replace(/(^|,)[a-z]+:\/\//g, '$1')
   const at = bare.indexOf('/')
   const [hosts, path] = at < 0 ? [bare, ''] : [bare.slice(0, at), bare.slice(at + 1)]
+  if (hosts.includes('@'))
+    throw new KeeperError('E_INVALID_ARGUMENT', 'an address takes no login: give --user and --password')
   const all = hosts.split(',').map((host) => (/:\d+$/.test(host) ? host : `${host}:${defaultPort}`))
   for (const host of all) parseHostPort(host)
   const segments = path.split('/').filter((segment) => segment !== '')

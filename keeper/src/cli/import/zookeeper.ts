@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { ImportEntry, ImportSource } from './item.js'
+import { type ImportEntry, type ImportSource, nameless } from './item.js'
 import { type Place, startOf } from './place.js'
 import { NodeError, ZooKeeperReader } from './zookeeper-client.js'
 import { ErrorCode, type Stat } from './zookeeper-wire.js'
@@ -48,7 +48,8 @@ class Walk {
     const { path, data, stat } = node
     const shown = [...this.#shown, ...path.slice(this.#root.length)]
     if (stat.isEphemeral) yield { path: absolute(path), reason: 'ephemeral: it belongs to a process that runs' }
-    else if (data.length > 0 && shown.length > 0) yield { path: shown, bytes: data }
+    else if (shown.length > 0 && (data.length > 0 || stat.children === 0)) yield { path: shown, bytes: data }
+    else if (data.length > 0) yield nameless(absolute(path))
     if (stat.children > 0) yield* this.#below(path)
   }
 
