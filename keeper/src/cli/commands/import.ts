@@ -1,4 +1,4 @@
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { CompileOutput, Diagnostic } from '../../features/config/compile/types.js'
@@ -14,6 +14,7 @@ import { type ImportSource, isSkipped, type Skipped } from '../import/item.js'
 import { openNacos } from '../import/nacos.js'
 import { parsePlace } from '../import/place.js'
 import { openZooKeeper } from '../import/zookeeper.js'
+import { importTree } from '../import/zookeeper-tree.js'
 import { type Output, paint } from '../output/output.js'
 import { printDiagnostics } from '../output/published.js'
 
@@ -22,6 +23,8 @@ interface Options extends Login {
   cluster: string
   auth?: string
   env?: string
+  tree?: boolean
+  replace?: boolean
 }
 
 type Open = (from: string, options: Options) => ImportSource | Promise<ImportSource>
@@ -54,7 +57,8 @@ const kinds: readonly Kind[] = [
     name: 'zookeeper',
     from: '<host[:port][,host…][/path]>',
     what: 'the znodes below a path; ephemeral ones are left out',
-    example: 'zk1:2181,zk2:2181/push --out ./config',
+    example:
+      'zk1:2181,zk2:2181/push --out ./config\n  keeper import zookeeper zk1:2181,zk2:2181 --tree --endpoints k1:7400',
     open: (from, options) => openZooKeeper(parsePlace(from, 2181), digestOf(options)),
   },
   {
@@ -114,9 +118,21 @@ function kindCommand({ name, from, what, example, open }: Kind): Command {
   const command = new Command(name)
     .description(what)
     .argument(from)
-    .requiredOption('--out <dir>', 'the directory to write, empty or not there yet')
+    .addOption(
+      new Option('--out <dir>', 'the directory to write, empty or not there yet').makeOptionMandatory(
+        name !== 'zookeeper',
+      ),
+    )
     .option('--cluster <name>', 'folder for what lies in none', 'imported')
-  if (name === 'zookeeper') command.option('--auth <user:password>', 'for znodes with a digest ACL')
+  if (name === 'zookeeper')
+    command
+      .option('--auth <user:password>', 'for znodes with a digest ACL')
+      .addOption(
+        new Option('--tree', 'copy the znodes into the keepers’ tree, for ZooKeeper’s clients').conflicts('out'),
+      )
+      .addOption(
+        new Option('--replace', 'with --tree: first delete what the keepers have at this path').conflicts('out'),
+      )
   if (name === 'zookeeper' || name === 'etcd' || name === 'consul')
     command
       .option('--user <name[:password]>', `the user to log in as${name === 'etcd' ? ' (env ETCDCTL_USER)' : ''}`)
@@ -124,13 +140,17 @@ function kindCommand({ name, from, what, example, open }: Kind): Command {
   if (name === 'etcd') command.option('--token <token>', 'a token of etcd, in place of a user')
   if (name === 'consul') command.option('--token <token>', 'an ACL token (env CONSUL_HTTP_TOKEN)')
   if (name === 'apollo') command.option('--env <name>', 'the environment to take where the archive has several')
-  return command
-    .addHelpText('after', `\nExamples:\n  keeper import ${name} ${example}\n${rules}`)
-    .action(
-      withContext<Options, [string]>(async (context, [place], options) =>
-        importFrom(context, await open(place, options), options),
-      ),
-    )
+  return command.addHelpText('after', `\nExamples:\n  keeper import ${name} ${example}\n${rules}`).action(
+    withContext<Options, [string]>(async (context, [place], options) => {
+      if (options.tree) return importTree(context, place, { auth: digestOf(options), replace: options.replace })
+      if (options.out === undefined)
+        throw new KeeperError(
+          'E_INVALID_ARGUMENT',
+          'give --out DIR for config files, or --tree for ZooKeeper’s clients',
+        )
+      return importFrom(context, await open(place, options), options)
+    }),
+  )
 }
 
 async function importFrom({ output, signal }: Context, source: ImportSource, options: Options): Promise<number> {
