@@ -9,6 +9,7 @@ import { hasSecret, secretsOf } from '../refs/placeholders.js'
 import type { BoundRefs, Resolved } from '../refs/resolve.js'
 import type { SchemaFault } from '../schema/messages.js'
 import type { ConfigSchema, SchemaCompiler } from '../schema/schema.js'
+import { deployFaults } from '../source/deploy-schema.js'
 import { filesOf } from '../source/group.js'
 import type { Settings } from '../source/settings.js'
 import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
@@ -128,6 +129,7 @@ class Variants {
     const known = faults
       .filter((fault) => fault.rule === 'schema/type' || !hasSecret(at(value, fault.pointer)))
       .flatMap((fault) => (resolved ? this.#throughRef(fault, resolved, set) : fault))
+    if (known.length === 0) known.push(...deployFaults(this.#reader.group.name, value))
     this.#findings.push(...this.#blame(set, known))
     return value
   }

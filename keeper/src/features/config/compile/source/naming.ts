@@ -16,7 +16,7 @@ export type Naming =
   | { readonly kind: 'overlays'; readonly name: string; readonly format: Format }
   | { readonly kind: 'schema'; readonly name: string }
   | { readonly kind: 'settings' }
-  /** Belongs to somebody else: `_keeper/tests/` and the like. */
+  /** Belongs to somebody else: `_keeper/tests/`. */
   | { readonly kind: 'other' }
   | { readonly kind: 'ignored'; readonly why: string }
   | { readonly kind: 'refused'; readonly remark: Remark }
@@ -37,7 +37,8 @@ export function whyIgnored(segment: string, isTop: boolean): string | undefined 
 /** Where everything lives that is not data. */
 export const keeperFolder = '_keeper'
 export const settingsPath = `${keeperFolder}/settings.yaml`
-const othersOfKeeper: ReadonlySet<string> = new Set(['tests', 'rules', 'deployments', 'roles.yaml', 'profiling.yaml'])
+/** Files here look as if they had an effect, and have none. */
+export const likeRoleFiles = /^_keeper\/(?:rules|deployments|roles\.yaml|profiling\.yaml)(?:\/|$)/
 
 /** Would a file of this name be a config, so that a directory of this name is a mistake? */
 export const looksLikeConfig = (segment: string): boolean => formatOf(segment) !== undefined
@@ -64,12 +65,14 @@ const extensions = [...formats.keys()].map((extension) => `.${extension}`).join(
 
 function nameOfKeeper(path: string, segment: string): Naming {
   if (path === settingsPath) return { kind: 'settings' }
-  if (othersOfKeeper.has(segment)) return { kind: 'other' }
+  if (segment === 'tests') return { kind: 'other' }
+  if (likeRoleFiles.test(path))
+    return { kind: 'ignored', why: `ignored: role files are ${keeperFolder}/roles/CLUSTER/ROLE.yaml` }
   if (segment === 'roles') return nameOfRole(path)
   if (/^access[.@]/i.test(segment)) return nameOfAccess(path)
   return {
     kind: 'ignored',
-    why: `${keeperFolder} has settings.yaml, access.yaml, roles, ${[...othersOfKeeper].join(', ')}`,
+    why: `${keeperFolder} has settings.yaml, access.yaml, roles, tests`,
   }
 }
 

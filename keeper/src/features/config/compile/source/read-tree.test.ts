@@ -180,3 +180,8 @@ test('a large directory says now and then how far the reading is', async () => {
   await readTree(dir, (files) => said.push(files))
   expect(said).toEqual([200, 400])
 })
+
+test('a file that looks like a role file and has no effect gets a warning', async () => {
+  write('_keeper/roles.yaml', 'a: 1')
+  expect(await said()).toEqual([expect.stringMatching(/^warning _keeper\/roles.yaml: .*role files are/)])
+})

@@ -64,11 +64,16 @@ test('a schema with a catastrophic pattern ends at the deadline, is named, and t
 })
 
 test('a large file gets more time than the deadline of a small one', async () => {
-  // four times as fast, because the deadline of a megabyte is long
+  // Time passes only while the large file is compiled.
+  let now = 0
   const clock: Clock = {
     ...systemClock,
-    monotonic: () => (systemClock.monotonic() * 4) as MonotonicMs,
-    setTimer: (ms, fire) => systemClock.setTimer(ms / 4, fire),
+    monotonic: () => now as MonotonicMs,
+    setTimer: (ms, fire) =>
+      systemClock.setTimer(1, () => {
+        if (compiler.worksOn === 'push/room.yaml') now += ms
+        fire()
+      }),
   }
   const compiler = worker({ deadlineMs: 4_000, clock, cpuMs: clock.monotonic })
   const files = endless.files.map(({ path, bytes }) =>
@@ -79,7 +84,7 @@ test('a large file gets more time than the deadline of a small one', async () =>
   const began = clock.monotonic()
   const { diagnostics } = await compiler.compile({ files, problems: [] })
   const deadlineMs = 4_000 + limits.compileMegabyteMs
-  expect(clock.monotonic() - began).toBeGreaterThan(deadlineMs)
+  expect(clock.monotonic() - began).toBeGreaterThanOrEqual(deadlineMs)
   expect(diagnostics[0]?.message).toContain(`more than ${deadlineMs} ms`)
 })
 
