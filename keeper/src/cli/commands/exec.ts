@@ -90,7 +90,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     ...joinOptions(options, parseDuration('--timeout', options.timeout), signal, tell),
     program: {
       usage: () => usage?.take(),
-      ...(pprof && { profile: (seconds, aborted) => goProfile(pprof, seconds, aborted) }),
+      ...(pprof && { profile: (...asked) => goProfile(pprof, ...asked) }),
     },
   }
   const { Keeper } = await import('@keeper/sdk')
