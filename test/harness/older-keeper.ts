@@ -34,7 +34,7 @@ export async function buildKeeper(commit: string, folder: string): Promise<strin
   return join(folder, 'keeper/bin/keeper.js')
 }
 
-/** All but our own, which are those of the commit. */
+/** All but our own, which are those of the commit. chokidar is a development dependency because the commit needs it. */
 function sharePackages(folder: string): void {
   const modules = join(folder, 'node_modules')
   mkdirSync(join(modules, '@keeper'), { recursive: true })

@@ -91,6 +91,8 @@ export class KeeperClient {
       } catch (error) {
         this.#failed(endpoint, error as KeeperError)
         last = await this.#explained(error as KeeperError, endpoint)
+        // The caller must know that a keeper got the request, before the next one is asked.
+        if (endpoint === quick && last.code !== 'E_TLS') throw last
         if (last.code !== 'E_CONNECTION' && last.code !== 'E_STOPPED' && last.code !== 'E_TLS') throw last
       }
     }

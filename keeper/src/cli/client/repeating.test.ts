@@ -15,6 +15,14 @@ test('when no keeper says what became of a request in time, its outcome is uncer
   await expect(untilAnswered(lost, { patienceMs: 0 })).rejects.toMatchObject({ code: 'E_UNCERTAIN' })
 })
 
+test('a request that no leader ever took fails as that, not as uncertain', async () => {
+  const dropped = async (reached: () => void) => {
+    reached()
+    throw failure('E_PROPOSAL_DROPPED')
+  }
+  await expect(untilAnswered(dropped, { patienceMs: 0 })).rejects.toMatchObject({ code: 'E_PROPOSAL_DROPPED' })
+})
+
 /** Streams that each give these answers and then fail or end. */
 function followed(streams: readonly { readonly answers: readonly number[]; readonly error?: ErrorCode }[]) {
   const asked: object[] = []

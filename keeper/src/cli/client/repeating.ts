@@ -8,10 +8,12 @@ import type { Context } from './context.js'
 /** Sent with a request; a keeper carries out a request once, however often it comes. */
 export const newRequestId = (): string => randomUUID()
 
-/** After these the request may have been carried out. */
+/** The request or its answer was lost, so the same keeper may answer the next time. */
 const lost: ReadonlySet<string> = new Set(['E_CONNECTION', 'E_STOPPED', 'E_UNCERTAIN', 'E_PROPOSAL_DROPPED'])
 /** Of a keeper that hangs, has no leader or cannot write. */
 const unable: ReadonlySet<string> = new Set(['E_TIMEOUT', 'E_UNAVAILABLE', 'E_NOT_LEADER', 'E_DISK', 'E_HALTED'])
+/** After these the request was not carried out. */
+const refused: ReadonlySet<string> = new Set(['E_PROPOSAL_DROPPED', 'E_UNAVAILABLE', 'E_NOT_LEADER'])
 
 /** Is it this keeper's failure, so that another keeper may answer the request? */
 export const isKeeperFailure = ({ code }: KeeperError): boolean => lost.has(code) || unable.has(code)
@@ -37,6 +39,7 @@ export async function untilAnswered<Answer>(
   { signal, client, patienceMs = PATIENCE_MS, onRepeat = () => {} }: Patience = {},
 ): Promise<Answer> {
   let isReached = false
+  let isInDoubt = false
   let deadline: number | undefined
   for (;;) {
     try {
@@ -46,12 +49,13 @@ export async function untilAnswered<Answer>(
     } catch (thrown) {
       const error = asKeeperError(thrown)
       if (!isReached || !isKeeperFailure(error) || signal?.aborted) throw thrown
+      isInDoubt ||= !refused.has(error.code)
       if (deadline === undefined) {
         if (unable.has(error.code) && !(await client?.hasAnother())) throw thrown
         onRepeat(error)
         // Without a quorum each keeper is asked once, and the last one's refusal is the answer.
         if (error.code !== 'E_UNAVAILABLE') deadline = Date.now() + patienceMs
-      } else if (Date.now() >= deadline) throw uncertain(error)
+      } else if (Date.now() >= deadline) throw isInDoubt ? uncertain(error) : thrown
       await pause()
     }
   }

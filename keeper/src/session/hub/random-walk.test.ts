@@ -140,6 +140,8 @@ function stale(walker: Walker, live: Live): string[] {
   return names.filter((name) => walker.hash(name) !== wanted(name)).map((name) => `${name} is not the newest`)
 }
 
-test('whatever streams do, each process gets the newest of each it lacks, once, and never an older one', async () => {
-  for (let seed = 1; seed <= 60; seed++) expect({ seed, ...(await walk(seed)) }).toMatchObject({ seed, broken: [] })
+const seeds = Array.from({ length: 60 }, (_, at) => at + 1)
+
+test.each(seeds)('seed %i: each process gets the newest values once, and never an older one', async (seed) => {
+  expect((await walk(seed)).broken).toEqual([])
 })
