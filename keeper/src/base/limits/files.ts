@@ -26,6 +26,8 @@ export const fileLimits = {
   compileHeavyBytes: 1024 * 1024,
   compileHeavyFilesMax: 20,
   compileRestMs: 5_000,
+  /** The results of a watched directory are saved for the next start after the compiler began so many files. */
+  compileSaveSteps: 200,
   settleOneMs: 30,
   settleManyMs: 300,
   settleCutMs: 1_500, // wait for the rest of a watched file that is empty, gone, or ends in the middle of a line

@@ -9,7 +9,7 @@ import { canonicalJson, hashOf, sha256 } from '../text/canonical.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
 import type { ConfigContext } from './config.js'
 import { type ConfigResult, outputOf, type TreeResult, treeResult } from './result.js'
-import { ConfigUnit } from './unit.js'
+import { ConfigUnit, type SavedUnit } from './unit.js'
 
 export interface CompileOptions {
   /**
@@ -20,6 +20,9 @@ export interface CompileOptions {
   /** Called with a file's path before work on it begins. */
   readonly onProgress?: (path: string) => void
 }
+
+/** By the names of their configs. */
+export type SavedUnits = ReadonlyMap<string, SavedUnit>
 
 /** Compiles a whole tree, or nothing when a config has an error. Pure, and without a deadline (see CompileWorker). */
 export const compileTree = (tree: SourceTree, options: CompileOptions = {}): CompileOutput =>
@@ -36,9 +39,21 @@ export class IncrementalCompiler {
   #settings: ReadSettings | undefined
   /** By the names of their configs. */
   readonly #units = new Map<string, ConfigUnit>()
+  #saved: SavedUnits | undefined
 
-  constructor(options: CompileOptions = {}) {
+  /** `saved`: from `save` of a compiler of the same code. The first tree takes the results that still hold. */
+  constructor(options: CompileOptions = {}, saved?: SavedUnits) {
     this.#options = options
+    this.#saved = saved
+  }
+
+  save(): SavedUnits {
+    const all = new Map<string, SavedUnit>()
+    for (const [name, unit] of this.#units) {
+      const saved = unit.save()
+      if (saved) all.set(name, saved)
+    }
+    return all
   }
 
   /** A config that did not change is the same object as before. */
@@ -48,6 +63,7 @@ export class IncrementalCompiler {
     const { context, diagnostics, config } = this.#settings
     const { groups, names, findings } = this.#groups.update(files, context.settings.flatProperties)
     this.#compileAll(groups, context)
+    this.#saved = undefined
     this.#schemas.turn()
     const results = names.map((name) => this.#units.get(name)?.result as ConfigResult)
     return treeResult(config ? [config, ...results] : results, [
@@ -64,7 +80,7 @@ export class IncrementalCompiler {
     for (const group of groups) {
       const known = units.get(group.name)
       if (known?.group === group && known.accepts(context)) continue
-      const unit = new ConfigUnit(group, context)
+      const unit = ConfigUnit.restore(group, context, this.#saved?.get(group.name)) ?? ConfigUnit.read(group, context)
       if (unit.refNames.length === 0) unit.compile(units)
       units.set(group.name, unit)
     }

@@ -1,10 +1,25 @@
 import { rankOf } from '../overlays/overlays.js'
 import type { SchemaResult } from '../schema/schema.js'
-import type { ConfigGroup } from '../source/group.js'
+import { type ConfigGroup, filesOf } from '../source/group.js'
+import { hashOf } from '../text/canonical.js'
 import { type ConfigContext, compileConfig } from './config.js'
 import { ConfigReader, type WrittenRef } from './read-config.js'
 import { targetOf } from './references.js'
 import type { ConfigResult, ConfigResults } from './result.js'
+
+/** A compiled config with all that its result depends on, as plain data. */
+export interface SavedUnit {
+  readonly files: string
+  readonly settings: string
+  readonly targets: string
+  readonly refs: readonly WrittenRef[]
+  readonly labels: ReadonlySet<string>
+  /** Without the blobs of its files. */
+  readonly result: ConfigResult
+}
+
+const filesKey = (group: ConfigGroup): string =>
+  JSON.stringify(filesOf(group).map(({ file, format }) => [file.path, format, hashOf(file.bytes)]))
 
 /**
  * One config, kept from tree to tree. It is compiled again only when its files, the settings for it, or a value that it
@@ -26,14 +41,45 @@ export class ConfigUnit {
   /** Names the targets that the result was compiled with. */
   #targets = ''
 
-  constructor(group: ConfigGroup, context: ConfigContext) {
+  private constructor(group: ConfigGroup, context: ConfigContext, read: ConfigReader | SavedUnit) {
     this.group = group
     this.#context = context
-    this.#reader = new ConfigReader(group, context)
-    this.#refs = this.#reader.refs
-    this.#labels = this.#reader.labels
-    this.#schema = this.#refs.length > 0 ? this.#reader.schemaResult : undefined
+    this.#reader = read instanceof ConfigReader ? read : undefined
+    this.#refs = read.refs
+    this.#labels = read.labels
+    this.#schema = this.#refs.length > 0 ? this.#reader?.schemaResult : undefined
     this.refNames = [...new Set(this.#refs.map(({ ref }) => ref.name))]
+  }
+
+  /** Parses the files of a config. */
+  static read(group: ConfigGroup, context: ConfigContext): ConfigUnit {
+    return new ConfigUnit(group, context, new ConfigReader(group, context))
+  }
+
+  /** Undefined when files or settings differ from the saved ones. */
+  static restore(group: ConfigGroup, context: ConfigContext, saved: SavedUnit | undefined): ConfigUnit | undefined {
+    if (!saved || saved.files !== filesKey(group)) return undefined
+    const unit = new ConfigUnit(group, context, saved)
+    if (unit.#settingsIn(context) !== saved.settings) return undefined
+    const files = filesOf(group).map(({ file }) => [hashOf(file.bytes), file.bytes] as const)
+    unit.#result = { ...saved.result, blobs: new Map([...saved.result.blobs, ...files]) }
+    unit.#targets = saved.targets
+    return unit
+  }
+
+  /** Undefined for a config with errors. */
+  save(): SavedUnit | undefined {
+    if (!this.#result?.config) return undefined
+    const blobs = new Map(this.#result.blobs)
+    for (const { hash } of this.#result.config.files) blobs.delete(hash)
+    return {
+      files: filesKey(this.group),
+      settings: this.#settingsIn(this.#context),
+      targets: this.#targets,
+      refs: this.#refs,
+      labels: this.#labels,
+      result: { ...this.#result, blobs },
+    }
   }
 
   /** Undefined until it is compiled. */
@@ -58,8 +104,8 @@ export class ConfigUnit {
   compile(results: ConfigResults, circle: readonly string[] = []): void {
     const targets = this.#refs.map(({ ref }) => targetOf(ref, results))
     const names = [...circle, ...targets.map((target) => (typeof target === 'object' ? target.key : target))].join()
-    // A diagnostic names the line of a referenced value, which may have moved.
-    if (this.#targets === names && this.#result?.diagnostics.length === 0) return
+    // An error names the line of a referenced value, which may have moved.
+    if (this.#targets === names && this.#result?.diagnostics.every(({ severity }) => severity !== 'error')) return
     // If compiling throws, no result of older targets may stay.
     this.#result = undefined
     this.#targets = names

@@ -1,24 +1,45 @@
 /** The thread of a CompileWorker. It keeps the files and the compiler's caches from one request to the next. */
 
 import { parentPort, workerData } from 'node:worker_threads'
+import { limits } from '../../../../base/limits.js'
 import { IncrementalCompiler } from '../config/compiler.js'
 import type { ConfigWithBlobs } from '../config/result.js'
 import type { SourceFile } from '../types.js'
+import { readCache, writeCache } from './cache-file.js'
 import { type CompileRequest, type CompileResponse, changesBetween, type ThreadData, withChanges } from './messages.js'
 
-const { labels, progress } = workerData as ThreadData
+const { labels, progress, cacheFile } = workerData as ThreadData
 const current = new Int32Array(progress)
 let files: ReadonlyMap<string, SourceFile> = new Map()
 let indexOf: ReadonlyMap<string, number> = new Map()
 let sent: ReadonlyMap<string, ConfigWithBlobs> = new Map()
 
-const compiler = new IncrementalCompiler({
-  ...(labels && { labels }),
-  onProgress: (path) => {
-    Atomics.store(current, 0, indexOf.get(path) ?? -1)
-    Atomics.add(current, 1, 1)
+const compiler = new IncrementalCompiler(
+  {
+    ...(labels && { labels }),
+    onProgress: (path) => {
+      Atomics.store(current, 0, indexOf.get(path) ?? -1)
+      Atomics.add(current, 1, 1)
+    },
   },
-})
+  cacheFile === undefined ? undefined : readCache(cacheFile),
+)
+
+/** The number of files begun when the cache was written. */
+let savedSteps = Atomics.load(current, 1)
+
+/** Saving takes time for every config, so it waits until many were compiled. */
+function saveIfWorth(): void {
+  const steps = Atomics.load(current, 1)
+  if (
+    cacheFile === undefined ||
+    files.size <= limits.compileHeavyFilesMax ||
+    steps - savedSteps < limits.compileSaveSteps
+  )
+    return
+  savedSteps = steps
+  writeCache(cacheFile, compiler.save())
+}
 
 function compile(request: CompileRequest): CompileResponse {
   files = withChanges(files, request.files)
@@ -27,6 +48,7 @@ function compile(request: CompileRequest): CompileResponse {
     files: [...files.values()],
     problems: request.problems,
   })
+  saveIfWorth()
   if (!ok) return { ok, diagnostics }
   const before = sent
   sent = new Map(configs.map((one) => [one.config.name, one]))

@@ -50,6 +50,7 @@ export type CompileResponse =
 
 export interface ThreadData {
   readonly labels?: Readonly<Record<string, string>>
+  readonly cacheFile: string | undefined
   /** Two Int32: the index of the file that is compiled, −1 for none; and the number of files begun so far. */
   readonly progress: SharedArrayBuffer
 }

@@ -11,6 +11,7 @@ export type EndReason = 'deadline' | 'memory' | 'closed'
 
 export interface ThreadOptions {
   readonly heapMegabytes: number
+  readonly cacheFile?: string
   /** As of CompileOptions. */
   readonly labels?: Readonly<Record<string, string>>
 }
@@ -51,9 +52,10 @@ export class CompileThread {
   readonly started: Promise<void>
   hasEnded = false
 
-  constructor({ heapMegabytes, labels }: ThreadOptions) {
+  constructor({ heapMegabytes, labels, cacheFile }: ThreadOptions) {
     const workerData: ThreadData = {
       ...(labels && { labels }),
+      cacheFile,
       progress: this.#progress.buffer as SharedArrayBuffer,
     }
     const resourceLimits = { maxOldGenerationSizeMb: heapMegabytes, stackSizeMb: 4 }

@@ -9,6 +9,8 @@ import { CompileThread, ThreadEnd } from './thread.js'
 export interface CompileWorkerOptions {
   /** As of CompileOptions. */
   readonly labels?: Readonly<Record<string, string>>
+  /** Where the results of a large directory are kept from one start to the next. */
+  readonly cacheFile?: string
   /** Default limits.compileDeadlineMs. */
   readonly deadlineMs?: number
   /** Default limits.compileHeapMegabytes. */
@@ -31,7 +33,7 @@ interface Job {
  * E_TOO_LARGE that names the file; the next compile gets a fresh thread.
  */
 export class CompileWorker {
-  readonly #options: Required<Omit<CompileWorkerOptions, 'labels'>> & CompileWorkerOptions
+  readonly #options: Required<Omit<CompileWorkerOptions, 'labels' | 'cacheFile'>> & CompileWorkerOptions
   readonly #queue: Job[] = []
   #thread: CompileThread | undefined
   #isBusy = false
