@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { configTable } from './config-table.js'
+
+test('of 10,000 configs, status lists those in trouble and counts the others', () => {
+  const configs = Array.from({ length: 10_000 }, (_, at) => ({
+    name: `push/c${at}`,
+    revision: '1',
+    held: at === 5,
+    applied: at === 9_000 ? 9 : 10,
+    processes: 10,
+    audience: {},
+  })) as Parameters<typeof configTable>[0]
+  expect(configTable(configs, false)).toMatch(
+    /^CONFIG.*\npush\/c9000 .*\npush\/c5 .*\n10000 configs · 1 not applied everywhere · 1 held.*$/,
+  )
+  expect(configTable(configs, true).split('\n')).toHaveLength(10_001)
+})
