@@ -175,7 +175,8 @@ export const clientLimits = {
   descriptorsKept: 256, // of the files and sockets that a keeper may open (`ulimit -n`), those that clients never get
   /** Connections that wait to be accepted. The kernel drops further ones, and TCP repeats them after 1 s or 3 s. */
   acceptBacklog: 4_096,
-  streamsPerConnectionMax: 4_096, // open calls on one connection
+  /** Above watchersMax, because a client queues the calls beyond this limit in silence and so gets no refusal. */
+  streamsPerConnectionMax: 12_288, // open calls on one connection
   tlsHandshakeTimeoutMs: 10_000,
   keepalivePingIntervalMs: 30_000,
   drainMs: 5_000,

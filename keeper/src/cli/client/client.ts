@@ -214,6 +214,7 @@ export class KeeperClient {
     const client = new grpc.Client(endpoint, credentials, {
       ...options,
       'grpc.max_receive_message_length': limits.treeBytesMax,
+      'grpc.enable_http_proxy': 0,
       'grpc.initial_reconnect_backoff_ms': 100,
       'grpc.max_reconnect_backoff_ms': 1_000,
       // A host that lost its power closes no connection.

@@ -11,6 +11,7 @@ import { Command } from 'commander'
 import { asKeeperError, ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { withContext } from '../client/context.js'
+import { configTable } from '../output/config-table.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { cut } from '../output/published.js'
@@ -20,9 +21,10 @@ import { deployTroubles } from './host.js'
 export function statusCommand(): Command {
   return new Command('status')
     .description('what this keeper is, what it holds, and how far its processes are')
+    .option('--all', 'list every config, also of many')
     .addHelpText('after', '\nExamples:\n  keeper status\n  keeper status --output json')
     .action(
-      withContext<object, []>(async ({ client, output, namespace }) => {
+      withContext<{ all?: boolean }, []>(async ({ client, output, namespace }, _, { all = false }) => {
         const status = await client.call<StatusResponse__Output>('cluster', 'Status', { namespace })
         const isLost = status.noLeaderSinceMs !== '0'
         const [listed, control, usage] = await Promise.all([
@@ -44,7 +46,7 @@ export function statusCommand(): Command {
         if (!output.json) for (const line of deploy) output.line(paint(output, 'red', line))
         if (output.json)
           output.value(plain({ ...status, configs: listed.configs, slow, deploy, ...(automation && { automation }) }))
-        else printStatus(output, status, listed.configs, { automation, slow })
+        else printStatus(output, status, configTable(listed.configs, all), { automation, slow })
         return isLost ? ExitCode.failed : ExitCode.done
       }),
     )
@@ -76,22 +78,13 @@ function tellAlone(output: Output, status: StatusResponse__Output, why: KeeperEr
 function printStatus(
   output: Output,
   status: StatusResponse__Output,
-  configs: ListConfigsResponse__Output['configs'],
+  configs: string,
   { automation, slow }: { readonly automation: AutomationView__Output | undefined; readonly slow: readonly string[] },
 ): void {
   printSelf(output, status, automation)
   if (slow.length > 0) output.line(paint(output, 'yellow', `slow: ${some(slow)} · keeper ps --sort lag`))
   output.line('')
-  const rows = configs.map((config) => [
-    config.name,
-    `r${config.revision}`,
-    config.removed ? 'removed' : config.held ? 'held' : 'live',
-    `${config.applied}/${config.processes}`,
-    Object.entries(config.audience)
-      .map(([label, value]) => `${label}=${value}`)
-      .join(',') || 'nobody',
-  ])
-  output.line(table(['CONFIG', 'REVISION', 'STATE', 'APPLIED', 'AUDIENCE'], rows, 'no configs yet: keeper apply DIR'))
+  output.line(configs)
 }
 
 /** What comes first: what is wrong, then what stands still. */

@@ -134,7 +134,10 @@ export class Calls {
     call.on('error', () => {})
     const run = async () => {
       if (this.#streams > this.#streamsMax) {
-        throw new KeeperError('E_TOO_MANY', `${this.#streamsMax} watches and other streams are open already`)
+        throw new KeeperError(
+          'E_TOO_MANY',
+          `${this.#streamsMax} watches and other streams are open already: watch a prefix in place of many keys`,
+        )
       }
       await handle(this.#callerOf(call, gone.signal))
     }

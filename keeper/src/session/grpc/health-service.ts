@@ -24,6 +24,7 @@ const known = new Set([
 export class Health {
   readonly #ready: () => boolean
   readonly #watches = new Set<Changes>()
+  #isClosed = false
 
   constructor(ready: () => boolean) {
     this.#ready = ready
@@ -32,6 +33,12 @@ export class Health {
   /** Readiness may have changed: tells the clients that watch. */
   refresh(): void {
     for (const watch of this.#watches) watch.note()
+  }
+
+  /** Says NOT_SERVING and ends the watches, which would hold up the keeper's stop. */
+  close(): void {
+    this.#isClosed = true
+    this.refresh()
   }
 
   service(calls: Calls): HealthHandlers {
@@ -49,6 +56,7 @@ export class Health {
           const response = this.#status(service)
           if (response.status !== sent) sink.send(response)
           sent = response.status
+          if (this.#isClosed) return
           await changes.wait()
         }
       }),
@@ -57,6 +65,6 @@ export class Health {
 
   #status(service: string): Response {
     if (!known.has(service)) return { status: 'SERVICE_UNKNOWN' }
-    return { status: this.#ready() ? 'SERVING' : 'NOT_SERVING' }
+    return { status: !this.#isClosed && this.#ready() ? 'SERVING' : 'NOT_SERVING' }
   }
 }

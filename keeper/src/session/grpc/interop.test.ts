@@ -175,6 +175,14 @@ describe('node:http2', () => {
     return stream
   }
 
+  test.each([0, 100])(
+    'with an HPACK table of %i is told that sessions take no compression',
+    async (headerTableSize) => {
+      const [headers] = await once(request(connect({ headerTableSize })), 'response')
+      expect(headers).toMatchObject({ ':status': 200, 'grpc-accept-encoding': 'identity' })
+    },
+  )
+
   test.each([1, 100, 65_535, 1_000_000])(
     'with a window of %i gets every message in order',
     async (initialWindowSize) => {

@@ -46,7 +46,7 @@ export class PartialMessage {
 
 /**
  * Hands whole messages to `take`, without a copy where a message lies whole in `chunk`, until `take` gives false. Takes
- * the unfinished message of the call before and gives that of this call. Throws E_FRAME_GARBAGE (compressed),
+ * the unfinished message of the call before and gives that of this call. Throws E_UNSUPPORTED (compressed), E_FRAME_GARBAGE,
  * E_TOO_LARGE (limits.messageBytesMax).
  */
 export function readMessages(
@@ -74,7 +74,9 @@ export function readMessages(
 }
 
 function lengthAt(bytes: Buffer, at: number): number {
-  if (bytes[at] !== 0) throw new KeeperError('E_FRAME_GARBAGE', 'a message is marked as compressed; none is here')
+  if (bytes[at] === 1)
+    throw new KeeperError('E_UNSUPPORTED', 'a session takes no compressed messages: turn compression off')
+  if (bytes[at] !== 0) throw new KeeperError('E_FRAME_GARBAGE', 'a message has flags that gRPC does not have')
   const length = bytes.readUInt32BE(at + 1)
   if (length > limits.messageBytesMax) {
     const message = `a message of ${length} bytes; the limit is ${limits.messageBytesMax}`

@@ -232,6 +232,14 @@ describe('health and reflection', () => {
     watch.cancel()
   })
 
+  test('a watch of health does not hold up a stop', async () => {
+    const watch = fixture.stream('health', 'Watch', { service: '' })
+    await watch.next()
+    const closed = fixture.api.close({ drainMs: 3_600_000 })
+    expect(await watch.next()).toEqual({ status: 'NOT_SERVING' })
+    await closed
+  })
+
   test('reflection names our services', async () => {
     const bytes = (value: Buffer) => value
     const call = fixture.client.makeBidiStreamRequest(

@@ -7,7 +7,7 @@ import { type PartialMessage, prefixed, readMessages } from './messages.js'
 import type { StreamHandler } from './types.js'
 import { statusTrailers } from './wire-status.js'
 
-const RESPONSE_HEADERS = { ':status': 200, 'content-type': 'application/grpc' }
+const RESPONSE_HEADERS = { ':status': 200, 'grpc-accept-encoding': 'identity', 'content-type': 'application/grpc' }
 const OK_TRAILERS = { 'grpc-status': '0' }
 
 /** What a stream needs of its listener. */

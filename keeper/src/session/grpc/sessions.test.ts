@@ -131,7 +131,7 @@ test('a content type that is not gRPC is answered with 415', async () => {
 })
 
 test.each([
-  ['a compressed message', () => framed(hello('room-1'), 1), '3', 'compressed'],
+  ['a compressed message', () => framed(hello('room-1'), 1), '12', 'compressed'],
   ['garbage', () => framed(Buffer.from('ffffffffffff', 'hex')), '3', ''],
   ['an empty message', () => framed(Buffer.alloc(0)), '3', ''],
   ['a frame before hello', () => framed(clientFrame.encode({ heartbeat: { sequence: 1 } })), '9', 'hello'],

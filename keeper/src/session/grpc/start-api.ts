@@ -52,8 +52,7 @@ export interface Api {
  */
 export async function startApi(options: ApiOptions): Promise<Api> {
   const { hub, clock, logger, address, tls, insecure = false } = options
-  let closing = false
-  const health = new Health(() => !closing && options.ready())
+  const health = new Health(options.ready)
   const calls = new Calls(logger, (call) => listener.rightsOf(call), options.watchersMax)
   const server = makeServer(options, calls, health)
   const listener: GrpcListener = new GrpcListener({
@@ -73,9 +72,8 @@ export async function startApi(options: ApiOptions): Promise<Api> {
     stats: () => ({ connections: listener.connections, streams: listener.streams }),
     refreshHealth: () => health.refresh(),
     async close({ drainMs = limits.drainMs, reconnectAfterMs = limits.drainReconnectMs } = {}) {
-      closing = true
       listener.refuse()
-      health.refresh()
+      health.close()
       hub.drain({ reconnectAfterMs })
       await listener.close(drainMs)
       server.forceShutdown()

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { Agent, createServer, request as httpRequest } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { limits } from '../../../base/limits.js'
 import { type ApiFixture, openApi } from '../../../session/grpc/testing/api-fixture.js'
 import { effective } from '../service/effective.js'
@@ -56,6 +56,23 @@ test('a value comes as JSON with its revision and tag, and 304 when it is known'
 test('a revision of another history is no reason to wait', async () => {
   await fixture.publish({ 'b/room.yaml': 'max: 1\n' })
   expect((await get('b/room?after=900000&wait=30s')).status).toBe(200)
+})
+
+test('after a restore, a revision or tag that the config does not have is no reason to wait', async () => {
+  const revision = await fixture.publish({ 'r/room.yaml': 'max: 1\n' })
+  const later = await fixture.publish({ 'r/room.yaml': 'max: 1\n', 'r/gate.yaml': 'max: 1\n' })
+  const before = await get(`r/room?after=${later}`)
+  expect(before.status).toBe(304)
+  const status = fixture.member.status()
+  const spy = vi
+    .spyOn(fixture.member, 'status')
+    .mockReturnValue({ ...status, identity: { ...status.identity, storeEpoch: 2 } })
+  onTestFinished(() => spy.mockRestore())
+  expect((await get(`r/room?after=${later}`)).status).toBe(200)
+  expect((await get(`r/room?after=${revision}`)).status).toBe(304)
+  expect((await get(`r/room?after=${revision}`, { 'if-none-match': before.headers.get('etag') ?? '' })).status).toBe(
+    200,
+  )
 })
 
 test('a namespace that can be none is refused, in a question and in an ack', async () => {

@@ -176,12 +176,16 @@ export class ConfigsHttp implements Route {
 
 /** Tells whether a look differs from what the client has. An error always does. */
 function newsFor({ after }: Question, tags: readonly string[], { member }: ConfigContext): (look: Look) => boolean {
-  // A revision above the newest is from before a restore.
-  const isForeign = after !== undefined && after > member.store.revision('system')
+  const { storeEpoch } = member.status().identity
+  // A revision above the newest, or a tag of another epoch, is from before a restore.
+  const isForeign =
+    (after !== undefined && after > member.store.revision('system')) ||
+    (tags.length > 0 && tags.every((tag) => revisionOfTag(tag) > 0 && !tag.startsWith(`"${storeEpoch}.`)))
   return (look) => {
     if ('error' in look || isForeign) return true
     if (tags.includes(look.etag) || tags.includes('*')) return false
-    return after === undefined || look.revision > after
+    // A restored cluster gives out the revisions of the lost history again, to other configs.
+    return after === undefined || look.revision > after || (storeEpoch > 1 && look.revision < after)
   }
 }
 
