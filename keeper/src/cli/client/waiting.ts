@@ -34,7 +34,7 @@ export const waitingOptions = (command: Command): Command =>
       '--selector <labels>',
       'wait only for processes with these labels (zone=bj,role=room); the change is for all',
     )
-    .option('--timeout <duration>', 'how long to wait (default: 30s, and the spread)')
+    .option('--timeout <duration>', 'how long to wait (default: 30s, and the spread; for a rollout, to its end)')
 
 /** What to wait for; undefined: nothing. Throws E_INVALID_ARGUMENT. */
 export interface Wait {
@@ -42,6 +42,8 @@ export interface Wait {
   readonly count: number
   readonly selector: Readonly<Record<string, string>>
   readonly timeoutMs: number
+  /** No `--timeout` was given. */
+  readonly isPatient?: boolean
 }
 
 export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): Wait | undefined {
@@ -53,7 +55,7 @@ export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): 
       output.error('note · --selector says whom --wait waits for: without --wait it does nothing, and everyone gets it')
     return undefined
   }
-  return { ...parseHowMany(options.wait), selector, timeoutMs }
+  return { ...parseHowMany(options.wait), selector, timeoutMs, isPatient: options.timeout === undefined }
 }
 
 export const parseSpread = ({ spread }: WaitOptions): number =>
@@ -73,7 +75,7 @@ export function parseHowMany(text: string): { share: number; count: number } {
   )
 }
 
-interface Changed {
+export interface Changed {
   readonly names: readonly string[]
   readonly revision: string | number
 }
@@ -98,7 +100,7 @@ export async function waitForProcesses(context: Context, changed: Changed, wait:
 
 const counted = (processes: number): string => (processes === 1 ? '1 process' : `${processes} processes`)
 
-const neededOf = ({ processes }: FollowView__Output, { share, count }: Wait): number =>
+export const neededOf = ({ processes }: { processes: number }, { share, count }: Wait): number =>
   count > 0 ? count : Math.ceil(processes * share - 1e-9)
 
 /** Goes on at another keeper when one dies. */
@@ -120,7 +122,11 @@ function viewsOf(
   return following(context, 'changes', 'Follow', request, () => Date.now() < deadline)
 }
 
-async function firstView(context: Context, changed: Changed, wait: Wait): Promise<FollowView__Output | undefined> {
+export async function firstView(
+  context: Context,
+  changed: Changed,
+  wait: Wait,
+): Promise<FollowView__Output | undefined> {
   for await (const view of viewsOf(context, changed, wait, Date.now() + PATIENCE_MS)) return view
   return undefined
 }

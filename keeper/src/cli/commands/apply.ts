@@ -8,7 +8,8 @@ import { placeOf } from '../../base/host.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type Context, withContext } from '../client/context.js'
 import { sendTree } from '../client/send-tree.js'
-import { parseSpread, parseWait, type WaitOptions, waitForProcesses, waitOptions } from '../client/waiting.js'
+import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
+import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
 import { authorOf, commitOf } from '../input/author.js'
@@ -56,9 +57,8 @@ export function applyCommand(): Command {
         const result = await publish(context, header, tree, path)
         const code = printPublished(context.output, result, header.asPlanned ? '' : path)
         if (!wait || !result.changed) return code
-        const names = result.deltas.map(({ name }) => name)
         // A hold keeps its config out; all others were published.
-        return (await waitForProcesses(context, { names, revision: result.revision }, wait)) || code
+        return (await waitForPublished(context, result, wait)) || code
       }),
     )
 }

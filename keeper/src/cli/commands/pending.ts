@@ -1,13 +1,20 @@
-import type { PendingResponse__Output, PendingSet__Output, PublishResult__Output } from '@keeper/proto'
+import type {
+  PendingResponse__Output,
+  PendingSet__Output,
+  PublishResult__Output,
+  RolloutList__Output,
+} from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
-import { parseWait, type WaitOptions, waitForProcesses, waitingOptions } from '../client/waiting.js'
+import { parseWait, type Wait, type WaitOptions, waitingOptions } from '../client/waiting.js'
+import { waitForPublished, waitForRollout } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { pathChange, printPublished } from '../output/published.js'
+import { printRollouts } from '../output/rollout-view.js'
 
 /** `keeper pending`, `approve` and `reject`: change sets that a guard parked. */
 export const pendingCommands = (): Command[] => [pendingCommand(), approveCommand(), rejectCommand()]
@@ -74,8 +81,8 @@ function printOne(output: Output, set: PendingSet__Output): void {
 
 function approveCommand(): Command {
   const command = new Command('approve')
-    .description('publish a parked change set, just as it was parked')
-    .argument('<id>', 'its id, or how it begins')
+    .description('publish a parked change set, just as it was parked; or send a rollout to all processes now')
+    .argument('<id>', 'its id, or how it begins; the revision (r51) of a rollout')
   return waitingOptions(command)
     .option('--reason <text>', 'why, for the history', '')
     .addHelpText('after', '\nExample:\n  keeper approve 4f2a --reason "agreed with the room team" --wait 100%')
@@ -87,14 +94,25 @@ function approveCommand(): Command {
           'Approve',
           await verdict(context, id, options.reason),
         )
+        if (!result.changed) return approvedRollout(context, id, wait)
         const code = printPublished(context.output, result)
-        if (result.changed && !context.output.json)
+        if (!context.output.json)
           context.output.line(`approved: ${result.changeSet}; \`keeper undo ${result.changeSet}\` takes it back`)
-        if (code !== ExitCode.done || !wait || !result.changed) return code
-        const names = result.deltas.map(({ name }) => name)
-        return waitForProcesses(context, { names, revision: result.revision }, wait)
+        if (code !== ExitCode.done || !wait) return code
+        return waitForPublished(context, result, wait)
       }),
     )
+}
+
+/** The approval of a rollout publishes nothing: it begins the last step. */
+async function approvedRollout(context: Context, target: string, wait: Wait | undefined): Promise<number> {
+  const { client, output, namespace } = context
+  const { rollouts } = await client.call<RolloutList__Output>('rollouts', 'List', { namespace, target })
+  const revision = rollouts[0]?.revision ?? '0'
+  if (!output.json) output.line(`approved: r${revision} goes to all now; \`keeper undo r${revision}\` takes it back`)
+  if (wait) return waitForRollout(context, { names: rollouts.flatMap(({ names }) => names), revision }, wait)
+  if (output.json) printRollouts(output, rollouts)
+  return ExitCode.done
 }
 
 function rejectCommand(): Command {

@@ -9,6 +9,7 @@ import type {
 import { errorKinds, isErrorCode } from '../../base/errors.js'
 import { ago, type Output, paint } from './output.js'
 import { pathChange } from './published.js'
+import { plannedLines } from './rollout-view.js'
 
 const namesShown = 3
 const pathsShown = 20
@@ -21,6 +22,7 @@ export interface Plan {
 export function printPlan(output: Output, { summary, configs }: Plan, what: string): void {
   output.line(headline(output, summary, configs, what))
   for (const config of configs) for (const line of configLines(output, config)) output.line(line)
+  for (const planned of summary.rollouts) for (const line of plannedLines(output, planned)) output.line(line)
   for (const line of [...obstacles(output, summary), ...unknownLines(output, summary)]) output.line(line)
 }
 
@@ -114,7 +116,8 @@ function obstacles(output: Output, { holds, guards, refusals }: PlanSummary__Out
         `${paint(output, 'red', 'held')} · ${name} stays as it is, by ${author}, ${ago(Number(wallMs), now)}${reason ? `: ${reason}` : ''}; let go with --release ${name}`,
     ),
     ...guards.map(
-      ({ message }) => `${paint(output, 'yellow', 'guard')} · ${message}: an apply waits for \`keeper approve\``,
+      ({ kind, message }) =>
+        `${paint(output, 'yellow', 'guard')} · ${kind === 'rollout' || kind === 'hold' ? `an apply ${message}` : `${message}: an apply waits for \`keeper approve\``}`,
     ),
     ...refusals.map(({ code, message }) => `${paint(output, 'red', 'refused')} · ${message} (${code})${remedy(code)}`),
   ]

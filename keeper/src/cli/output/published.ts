@@ -3,6 +3,7 @@ import { ExitCode, errorKinds, isErrorCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Output, paint } from './output.js'
 import { plain } from './plain.js'
+import { wayOf } from './rollout-view.js'
 
 /** `config/push/room.yaml:4:11 /maxConnections: expected integer, got "lots"`. */
 export function diagnosticLine(
@@ -46,10 +47,11 @@ export function printPublished(output: Output, result: PublishResult__Output, fo
       changeSet: result.changeSet,
       deltas: plain(result.deltas),
       ...(result.held.length > 0 && { held: plain(result.held) }),
+      ...(result.rollouts.length > 0 && { rollouts: plain(result.rollouts) }),
       ...(result.parked && { parked: result.parked }),
     })
   else if (result.deltas.length === 0 && result.held.length === 0) output.line('nothing to change')
-  else for (const line of deltaLines(output, result)) output.line(line)
+  else for (const line of [...deltaLines(output, result), ...wayLines(output, result)]) output.line(line)
   if (!output.json) for (const line of heldLines(output, result)) output.error(line)
   if (!output.json && result.parked) for (const line of parkedLines(output, result.parked)) output.error(line)
   return result.parked || result.held.length > 0 ? ExitCode.conflict : ExitCode.done
@@ -85,6 +87,13 @@ function deltaLines(output: Output, result: PublishResult__Output): string[] {
     return [`${paint(output, 'bold', when)} ${delta.name}  ${what}${more}  ${paint(output, 'dim', reach)}`]
   })
 }
+
+const wayLines = (output: Output, { rollouts, changed, revision }: PublishResult__Output): string[] =>
+  rollouts.map((planned) =>
+    changed
+      ? `${paint(output, 'bold', `r${revision}`)} ${planned.role}  on its way: ${wayOf(planned)}`
+      : `${planned.role} would get it by steps: ${wayOf(planned)}`,
+  )
 
 /** What to do, on a line of its own, where the diagnostics do not say it already. */
 const remedy = (code: string): string =>

@@ -23,7 +23,7 @@ import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
 import { configStatus } from './service/status.js'
-import type { ConfigStatus, Published, SourceOutcome } from './types.js'
+import type { ConfigStatus, Published, RolloutConfigs, SourceOutcome } from './types.js'
 import { BlobCollector } from './upkeep/blob-collector.js'
 import { Sweeper, type SweeperOptions } from './upkeep/sweeper.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
@@ -45,6 +45,7 @@ export interface ConfigFeature extends Feature {
   /** What this member knows of the processes: which config each runs. */
   readonly ledger: ConfigPush['ledger']
   readonly onLedgerChange: ConfigPush['onLedgerChange']
+  readonly forRollouts: RolloutConfigs
   /** Each change set published through this member. Returns how to stop it. */
   onPublished(listener: (published: Published) => void): () => void
   /** Each tree of the watched directory, and what became of it. Returns how to stop it. */
@@ -60,7 +61,13 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
   const compiler = new CompileWorker({ labels: hereLabels(options.labels ?? {}) })
   const { hub, sealingKeys, onRefused, refusedHere, checkChange } = options
   const push = new ConfigPush({ ...platform, hub, onRefused, ...(sealingKeys && { sealingKeys }) })
-  const publisher = new Publisher({ ...platform, refusedHere, checkChange, onPublished: (one) => published.call(one) })
+  const publisher = new Publisher({
+    ...platform,
+    refusedHere,
+    checkChange,
+    onPublished: (one) => published.call(one),
+    readers: () => push.cluster.readers(),
+  })
   const source = watchedSource({ ...platform, publisher, compiler, outcomes }, options)
   const context: ConfigContext = {
     ...platform,
@@ -99,6 +106,11 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     onPublished: (listener) => published.add(listener),
     onOutcome: (listener) => outcomes.add(listener),
     firstOutcome,
+    forRollouts: {
+      revert: (id, reason, guardedBy) => publisher.revert(id, reason, guardedBy),
+      resume: (id, guardedBy) => publisher.resume(id, guardedBy),
+      readerRows: (name) => push.readers.entries(DEFAULT_NAMESPACE, name, new Set()),
+    },
     start() {
       collector.start()
       sweeper.start()

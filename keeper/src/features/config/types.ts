@@ -3,6 +3,7 @@
 import type { StatusResponse } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import type { Rights } from '../../session/rights.js'
+import type { LedgerEntry } from '../../session/types.js'
 import type {
   ChangeSetRecord,
   ConfigRecord,
@@ -17,6 +18,7 @@ import type {
 import type { Doomed } from '../../store/records/doomed.js'
 import type { Stored } from '../../store/records/read.js'
 import type { ClientRequest } from '../../store/records/request-records.js'
+import type { RoleRollout, Rollout } from '../../store/records/rollout-records.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from './compile/types.js'
 
@@ -68,6 +70,16 @@ export interface PublishView {
   hasSecret(name: string): boolean
   /** All labels of every live process, cluster, role and instance among them. */
   processes(): readonly Readonly<Record<string, string>>[]
+  /** The programs that read by HTTP, once for each config. Empty unless the members were asked. */
+  readonly readers: readonly { readonly name: string; readonly labels: Readonly<Record<string, string>> }[]
+  readonly clusterVersion: number
+  /** Newest first, ended ones too. */
+  rollouts(): readonly Rollout[]
+  /** The config names of all role files. */
+  roleFiles(): readonly string[]
+  slotHolders(role: string): ReadonlySet<string>
+  /** The instances that agents run, with the labels of their hosts. */
+  placed(role: string): readonly { readonly instance: string; readonly labels: Readonly<Record<string, string>> }[]
 }
 
 /** One path of a base value that changed. */
@@ -119,6 +131,8 @@ export interface PublishOptions {
   readonly seen?: Owners
   /** Of a parked change set. */
   readonly approved?: Verdict
+  /** It was approved while it waited for a rollout: it reaches everybody at once, beside that rollout. */
+  readonly beside?: boolean
 }
 
 /** A config as it shall be, and as the plan read it. */
@@ -155,6 +169,10 @@ export interface ChangeSetPlan {
   readonly guards: readonly Guard[]
   /** Of a rollback, an undo or an edit. */
   readonly intervention?: ParkedIntervention
+  /** The roles that get it step by step. */
+  readonly rollouts?: readonly RoleRollout[]
+  /** The plan would differ if the view had its `readers`. */
+  readonly wantsReaders?: boolean
   /** Blobs to write before the step. */
   readonly blobsNeeded: readonly string[]
   /** Why it is refused: E_INVALID_CONFIG, E_NOT_OWNER, E_TAKEN_OVER, E_STALE_SOURCE, E_TOO_LARGE; empty when it may be proposed. */
@@ -256,6 +274,18 @@ export interface PublishResult {
   readonly held?: readonly HeldName[]
   /** Nothing moved: it waits for approval. Of a dry run without an id. */
   readonly parked?: { readonly id: string; readonly guards: readonly Guard[] }
+  /** The roles that get it step by step. */
+  readonly rollouts?: readonly RoleRollout[]
+}
+
+/** What the leader needs of configs to carry rollouts out. */
+export interface RolloutConfigs {
+  /** Takes a rollout back. Rejects E_NOT_FOUND if it has ended. */
+  revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<unknown>
+  /** Plans a parked change set again whose wait is over: it is published, parked anew, or rejected with the reason. */
+  resume(id: string, guardedBy: readonly Compare[]): Promise<unknown>
+  /** Ledger rows of the programs that read a config by HTTP at this member. */
+  readerRows(name: string): readonly LedgerEntry[]
 }
 
 /** A change set that was published through this member. */

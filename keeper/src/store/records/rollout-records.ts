@@ -5,6 +5,7 @@ import type { KeyValue, StoreReader } from '../types.js'
 import type { ConfigRecord, Verdict } from './config-records.js'
 import { everything, readRecord, type Stored } from './read.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange, revisionSuffix } from './records.js'
+import type { Writes } from './writes.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -29,11 +30,17 @@ export interface RoleRollout {
   readonly watchMs: number
   /** A process that takes longer to apply its configs is late. */
   readonly startMs: number
-  /** Set if the program changes: how many processes restart, how many at a time, and how long each may drain. */
-  readonly restarts?: { readonly count: number; readonly atOnce: number; readonly drainMs: number }
+  /** Set if the program changes. */
+  readonly restarts?: {
+    readonly count: number
+    readonly atOnce: number
+    readonly drainMs: number
+    /** Earlier revisions of the role file with the same program. A process that still runs one does not restart. */
+    readonly sameAs: readonly number[]
+  }
   readonly paused?: Verdict
-  /** How often an operator resumed it. Each time the brake forgets the processes that are silent then. */
-  readonly resumes?: number
+  /** So many silent processes do not count for the brake, because an operator said so. */
+  readonly passedOver?: number
 }
 
 /** `/<ns>/rollout/<change set>`: written with its change set. The newest few stay after their end. */
@@ -45,8 +52,14 @@ export interface RolloutRecord {
   readonly author: string
   readonly reason: string
   readonly wallMs: number
+  /** All configs of the change set. */
+  readonly names: readonly string[]
   readonly roles: readonly RoleRollout[]
-  readonly ended?: Verdict & { readonly as: 'done' | 'reverted' }
+  readonly ended?: RolloutEnd
+}
+
+export interface RolloutEnd extends Verdict {
+  readonly as: 'done' | 'reverted'
 }
 
 /** A rollout as stored, with an index of its turns. */
@@ -84,8 +97,13 @@ export class Rollout implements Stored<RolloutRecord> {
     if (labels.cluster === undefined || labels.role === undefined)
       return this.record.roles.every((part) => isAtLastStep(part) || !part.names.includes(name))
     const role = `${labels.cluster}/${labels.role}`
-    const runsOldProgram = this.part(role)?.restarts !== undefined && Number(labels[DEPLOYED_LABEL]) < this.revision
-    return !runsOldProgram && this.hasTurn(role, labels.instance ?? '')
+    const deployed = Number(labels[DEPLOYED_LABEL]) || this.revision
+    return this.isNewProgram(role, deployed) && this.hasTurn(role, labels.instance ?? '')
+  }
+
+  /** Has this revision of the role file the program that the role has after the rollout? */
+  isNewProgram(role: string, revision: number): boolean {
+    return revision >= this.revision || (this.part(role)?.restarts?.sameAs.includes(revision) ?? true)
   }
 }
 
@@ -118,6 +136,37 @@ export const readRollouts = (store: StoreReader, namespace: string): Rollout[] =
     .range('system', { ...everything, ...recordRange(namespace, 'rollout') })
     .kvs.map((kv) => rolloutOf(store, kv))
     .sort((a, b) => b.revision - a.revision)
+
+/** Replaces some roles of a rollout, if it is still as it was read, and tells the timeline `what` each of them does. */
+export function writeRollout(
+  writes: Writes,
+  rollout: Rollout,
+  parts: readonly RoleRollout[],
+  what: string,
+  by: Verdict | RolloutEnd,
+): void {
+  const { record, revision } = rollout
+  const key = recordKey(DEFAULT_NAMESPACE, 'rollout', record.id)
+  const roles = record.roles.map((part) => parts.find(({ role }) => role === part.role) ?? part)
+  writes.expect(key, rollout)
+  writes.put(key, 'rollout', { ...record, roles, ...('as' in by && { ended: by }) })
+  for (const { role, names } of parts)
+    writes.tell(DEFAULT_NAMESPACE, by.wallMs, {
+      kind: 'rollout',
+      text: `r${revision} of ${role} ${what}`,
+      about: role,
+      names: [role, ...names],
+      changeSet: record.id,
+      author: by.author,
+      ...(by.reason !== '' && { reason: by.reason }),
+      ...('as' in by && { code: by.as }),
+    })
+}
+
+export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd): void {
+  const parts = rollout.record.roles.map((part) => ({ ...part, turns: part.turns.map(() => []) }))
+  writeRollout(writes, rollout, parts, end.as === 'done' ? 'is done' : 'went back', end)
+}
 
 /** The rollout that brings a config, and the config before it; `before` is undefined for a new config. */
 export interface Staged {

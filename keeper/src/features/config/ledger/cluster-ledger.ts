@@ -3,15 +3,18 @@
 import { type Clock, delay } from '../../../base/clock.js'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import type { Member } from '../../../node/types.js'
-import { ClusterRows, type Gathered, otherMembers } from '../../../session/hub/cluster-rows.js'
+import { ClusterRows, type Gathered, otherMembers, type Placed } from '../../../session/hub/cluster-rows.js'
 import type { LedgerEntry, LedgerQuery } from '../../../session/types.js'
+import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import { ChangePolls } from './changes.js'
+import { processKey, type Reader, type Readers } from './http-readers.js'
 import type { Ledger } from './ledger.js'
 
 export interface ClusterLedgerOptions {
   readonly member: Member
   readonly clock: Clock
   readonly ledger: Ledger
+  readonly readers: Readers
   readonly limits: {
     readonly ledgerAskMs: number
     readonly ledgerPageBytes: number
@@ -25,6 +28,7 @@ const CHANGE_TOPIC = 'push.ledger-change'
 export class ClusterLedger {
   readonly #options: ClusterLedgerOptions
   readonly #rows: ClusterRows<LedgerEntry>
+  readonly #readers: ClusterRows<Placed & Reader>
   readonly #changes: ChangePolls
   readonly #stop: () => void
 
@@ -36,6 +40,12 @@ export class ClusterLedger {
       rows: (query) => ledger.query(query),
       keyOf: ({ name, cluster, role, instance }) => [name, cluster, role, instance].join('\0'),
     })
+    const here = { member: member.status().identity.memberId, connected: true }
+    this.#readers = new ClusterRows(options, {
+      topic: 'push.readers',
+      rows: () => options.readers.heard(DEFAULT_NAMESPACE).map((reader) => ({ ...here, ...reader })),
+      keyOf: ({ name, labels }) => `${name}\0${processKey(labels)}`,
+    })
     this.#changes = new ChangePolls(ledger, clock, limits.ledgerPollMs)
     this.#stop = member.onAsk(CHANGE_TOPIC, (body) => this.#changes.answer(body))
   }
@@ -43,6 +53,11 @@ export class ClusterLedger {
   /** Rows of one config, or of all. */
   query(query: LedgerQuery = {}): Promise<Gathered<LedgerEntry>> {
     return this.#rows.gather(query)
+  }
+
+  /** The programs that read the default namespace by HTTP. */
+  async readers(): Promise<readonly Reader[]> {
+    return (await this.#readers.gather({})).rows
   }
 
   /** Calls `note` when rows of `names` (all when absent) may have changed anywhere, until `signal` aborts. */
@@ -66,6 +81,7 @@ export class ClusterLedger {
 
   close(): void {
     this.#rows.close()
+    this.#readers.close()
     this.#stop()
     this.#changes.close()
   }

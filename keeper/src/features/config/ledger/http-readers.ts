@@ -6,7 +6,7 @@
 import type { Clock, MonotonicMs } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { LedgerEntry } from '../../../session/types.js'
-import { decodeRecord, recordKey } from '../../../store/records/records.js'
+import { meantConfig } from '../../../store/records/rollout-records.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey } from '../push/interest.js'
 import type { SecretValues } from '../push/secret-values.js'
@@ -103,6 +103,20 @@ export class Readers {
     return entries
   }
 
+  /** The processes that were heard lately, once for each config that they read. */
+  heard(namespace: string): Reader[] {
+    const { clock, limits } = this.#options
+    const since = clock.monotonic() - limits.httpReaderSilentMs
+    const prefix = configKey(namespace, '')
+    return [...this.#rows]
+      .filter(([config]) => config.startsWith(prefix))
+      .flatMap(([config, rows]) =>
+        [...rows.values()]
+          .filter(({ heardAt }) => heardAt >= since)
+          .map(({ labels }) => ({ namespace, name: config.slice(prefix.length), labels })),
+      )
+  }
+
   #entry(reader: Reader, row: Row, silentMs: number): LedgerEntry[] {
     const target = this.#target(reader)
     if (target.kind !== 'value') return []
@@ -135,15 +149,14 @@ export class Readers {
     return this.#options.secrets.redact(reader.namespace, names, text)
   }
 
-  #config({ namespace, name }: Reader) {
-    const kv = this.#options.store.get('system', recordKey(namespace, 'config', name))
-    return kv && { record: decodeRecord('config', kv.value), kv }
+  #config({ namespace, name, labels }: Reader) {
+    return meantConfig(this.#options.store, namespace, name)(labels)
   }
 
   #target(reader: Reader): Target {
     const { name, labels } = reader
-    const { record, kv } = this.#config(reader) ?? {}
-    return targetOf(name, groupKey(record, labels), record, kv?.modRevision ?? 0, () => 0)
+    const { record, modRevision = 0 } = this.#config(reader) ?? {}
+    return targetOf(name, groupKey(record, labels), record, modRevision, () => 0)
   }
 
   #find({ namespace, name, labels }: Reader): Row | undefined {

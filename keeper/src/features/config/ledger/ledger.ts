@@ -6,7 +6,8 @@ import type { LedgerChange, LedgerEntry, LedgerQuery } from '../../../session/ty
 import { inAudience } from '../../../store/records/audience.js'
 import { labelsOf } from '../../../store/records/process-records.js'
 import { everything } from '../../../store/records/read.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath, recordRange } from '../../../store/records/records.js'
+import { DEFAULT_NAMESPACE, recordPath, recordRange } from '../../../store/records/records.js'
+import { meantConfig } from '../../../store/records/rollout-records.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey, type InterestIndex } from '../push/interest.js'
 import type { Subscription } from '../push/subscription.js'
@@ -69,14 +70,13 @@ export class Ledger {
 
   /** A row of state `unknown` for each remote session that the config is meant for. */
   *#remote(namespace: string, name: string): Iterable<LedgerEntry> {
-    const kv = this.#options.store.get('system', recordKey(namespace, 'config', name))
-    const config = kv && decodeRecord('config', kv.value)
-    if (!kv || !config || config.removed) return
+    const meantFor = meantConfig(this.#options.store, namespace, name)
     for (const { namespace: own, record, since } of this.#options.remote()) {
       const { identity, member } = record
       const labels = labelsOf(identity)
-      if (own !== namespace || !inAudience(config.audience, labels)) continue
-      const target = targetOf(name, groupKey(config, labels), config, kv.modRevision, () => 0)
+      const { record: config, modRevision = 0 } = meantFor(labels) ?? {}
+      if (own !== namespace || !config || config.removed || !inAudience(config.audience, labels)) continue
+      const target = targetOf(name, groupKey(config, labels), config, modRevision, () => 0)
       yield {
         name,
         cluster: identity.cluster,

@@ -14,9 +14,14 @@ export const everybody: AffectedLimit = { share: 1, atLeast: 1 }
 
 const emptyHashes = new Set(['{}', '[]', '""', 'null'].map((text) => createHash('sha256').update(text).digest('hex')))
 
-/** The reasons to park a change set; empty when it may be published. */
-export function guardsOf(drafts: readonly Draft[], processes: readonly Labels[], limit: AffectedLimit): Guard[] {
-  return [...removals(drafts, processes), ...emptied(drafts), ...reach(drafts, processes, limit)]
+/** The reasons to park a change set; empty when it may be published. `limit` is not for the roles of `staged`. */
+export function guardsOf(
+  drafts: readonly Draft[],
+  processes: readonly Labels[],
+  limit: AffectedLimit,
+  staged: ReadonlySet<string> = new Set(),
+): Guard[] {
+  return [...removals(drafts, processes), ...emptied(drafts), ...reach(drafts, processes, limit, staged)]
 }
 
 /** Names that live processes lose: removed configs, and configs whose audience no longer has these processes. */
@@ -54,9 +59,16 @@ const nameOf = ({ record }: Draft): string => record.name
 const isEmpty = (record: ConfigRecord | undefined): boolean =>
   record === undefined ? true : !record.removed && record.variants.some(({ hash }) => emptyHashes.has(hash))
 
-function reach(drafts: readonly Draft[], processes: readonly Labels[], { share, atLeast }: AffectedLimit): Guard[] {
-  const affected = processes.filter((labels) =>
-    drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels)),
+function reach(
+  drafts: readonly Draft[],
+  processes: readonly Labels[],
+  { share, atLeast }: AffectedLimit,
+  staged: ReadonlySet<string>,
+): Guard[] {
+  const affected = processes.filter(
+    (labels) =>
+      drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels)) &&
+      !staged.has(`${labels.cluster}/${labels.role}`),
   ).length
   if (affected < atLeast || affected <= processes.length * share) return []
   const percent = Math.round((100 * affected) / processes.length)

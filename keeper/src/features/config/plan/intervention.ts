@@ -12,11 +12,13 @@ import type { ChangeSetPlan, Draft, PublishOptions, PublishView } from '../types
 import { deltaOf } from './deltas.js'
 import { everybody, guardsOf } from './guards.js'
 import { removedRecord } from './plan.js'
+import { writeWayBack } from './rollouts.js'
+import { deployGuards, onTheirWay } from './staging.js'
 import { carryRevisions } from './variants.js'
 
 /**
  * The plan that writes `drafts` and sets the holds; empty without drafts. `blobs` has the values that the store
- * lacks.
+ * lacks. No guard stops the undo of a rollout under way. Every other change of its names is refused.
  */
 export function planIntervention(
   view: PublishView,
@@ -27,6 +29,9 @@ export function planIntervention(
 ): ChangeSetPlan {
   const writes = new Writes()
   if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options)
+  const running = view.rollouts().filter(({ record }) => !record.ended)
+  const undone = running.find(({ record }) => record.id === intervention.undoes)
+  if (undone) writeWayBack(writes, view, undone, drafts, options)
   const { puts, deletes, compares } = writes
   const processes = drafts.length > 0 ? view.processes() : []
   const values = { fresh: blobs, stored: view }
@@ -37,8 +42,11 @@ export function planIntervention(
     drafts,
     intervention,
     held: [],
-    problems: [],
-    guards: options.approved ? [] : guardsOf(drafts, processes, options.affected ?? everybody),
+    problems: undone ? [] : onTheirWay(running, drafts),
+    guards:
+      options.approved || undone
+        ? []
+        : [...guardsOf(drafts, processes, options.affected ?? everybody), ...deployGuards(view, { drafts, blobs })],
     deltas: drafts.map(({ record, before }) => deltaOf(before, record, processes, values)),
     blobsNeeded: [...new Set(drafts.flatMap(({ record }) => blobsOf(record)))].filter((hash) => !view.hasBlob(hash)),
   }

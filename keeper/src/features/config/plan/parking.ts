@@ -48,13 +48,13 @@ export function planParking(
     if (options.action === 'watch') throw declined(known.record)
   }
   const record = pendingRecord(content.hash, plan, options)
-  makeRoom(writes, view, known)
+  if (known?.record.id !== record.id) makeRoom(writes, view, known)
   const hashes = new Set([content.hash, ...plan.drafts.flatMap((draft) => blobsOf(draft.record))])
   compareHashes(writes, view, hashes, hashes.size <= BLOBS_COMPARED_MAX)
   writes.expectUnwritten(recordRange(view.namespace, 'pending'), view.revision)
   writes.put(recordKey(view.namespace, 'pending', record.id), 'pending', record)
   const { author, reason, source, changeSet, wallMs } = options
-  const text = `${titleOf(record)} by ${author} waits for approval: ${words(plan.guards)}`
+  const text = `${titleOf(record)} by ${author} ${words(plan.guards)}`
   const names = plan.deltas.map(({ name }) => name)
   writes.tell(view.namespace, wallMs, { kind: 'parked', text, author, reason, source, names, changeSet })
   return { id: record.id, writes, content }
@@ -77,12 +77,19 @@ const isSame = (
   plan: ChangeSetPlan,
   { spreadMs = 0 }: PublishOptions,
 ): boolean =>
-  record.content === content && (record.spreadMs ?? 0) === spreadMs && movedSince(view, record, plan).length === 0
+  record.content === content &&
+  (record.spreadMs ?? 0) === spreadMs &&
+  movedSince(view, record, plan).length === 0 &&
+  (record.rejected !== undefined || awaited(record.guards) === awaited(plan.guards))
 
-const words = (guards: readonly Guard[]): string => guards.map(({ message }) => message).join('; ')
+const awaited = (guards: readonly Guard[]): string => guards.flatMap(({ behind }) => behind ?? []).join()
+
+/** A guard that ends by itself says what it waits for. */
+const words = (guards: readonly Guard[]): string =>
+  `${guards.every(({ behind }) => behind) ? '' : 'waits for approval: '}${guards.map(({ message }) => message).join('; ')}`
 
 export const parkedError = (id: string, guards: readonly Guard[]): KeeperError =>
-  new KeeperError('E_PARKED', `${id} waits for approval: ${words(guards)}`, {
+  new KeeperError('E_PARKED', `${id} ${words(guards)}`, {
     id,
     guards: guards.map((one) => one.kind),
   })
@@ -171,12 +178,31 @@ export function planApproval(
   const { record } = findPending(view, id)
   if (record.rejected) throw declined(record)
   if (record.wallMs < wallMs - limits.pendingAgeMs) throw pendingStale(record, `it is older than ${days} days`)
-  const options = { ...optionsOf(record), wallMs, approved: { author, reason, wallMs } }
+  const beside = record.guards.some(({ kind }) => kind === 'rollout')
+  const options = { ...optionsOf(record), wallMs, beside, approved: { author, reason, wallMs } }
   const plan = planParked(view, record, options)
   const [problem] = plan.problems
-  if (problem) throw pendingStale(record, problem.message)
+  if (problem) throw problem.code === 'E_ROLLING_OUT' ? problem : pendingStale(record, problem.message)
   const others = movedSince(view, record, plan)
   if (others.length > 0) throw pendingStale(record, `${others.slice(0, 5).join(', ')} moved since`, others)
+  return { ...plan, compares: [...plan.compares, stillParked(view, record)] }
+}
+
+/** The options of a parked change set whose wait is over. Its `--release` does not end a hold that is newer than it. */
+export function resumedOptions(
+  view: PublishView,
+  { record, modRevision }: Stored<PendingRecord>,
+  wallMs: number,
+): PublishOptions {
+  const release = record.release.filter((name) => (view.hold(name)?.modRevision ?? 0) < modRevision)
+  return { ...optionsOf(record), release, wallMs }
+}
+
+/** Plans a parked change set as if its source sent it now. Throws E_NOT_FOUND, E_DECLINED, E_SECRET_UNKNOWN. */
+export function planResumption(view: PublishView, options: PublishOptions): ChangeSetPlan {
+  const { record } = findPending(view, options.changeSet)
+  if (record.rejected) throw declined(record)
+  const plan = planParked(view, record, options)
   return { ...plan, compares: [...plan.compares, stillParked(view, record)] }
 }
 

@@ -19,6 +19,8 @@ import { WHOLESALE_CONFIGS, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, Draft, HeldName, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 import { accessGuards, everybody, guardsOf } from './guards.js'
+import { writeBeginning } from './rollouts.js'
+import { type Change, planStaging, type Staging } from './staging.js'
 import { carryRevisions } from './variants.js'
 
 /**
@@ -41,13 +43,18 @@ export function planChangeSet(
     ...staleProblems(view, source?.record, proposal, options),
   ]
   if (problems.length > 0) return refused(...problems)
+  const { drafts } = proposal
+  const change = { ...proposal, processes: drafts.length > 0 ? view.processes() : [], blobs: output.blobs }
+  const staging = planStaging(view, change, options)
+  if (staging.problems.length > 0) return refused(...staging.problems)
   const writes = new Writes()
-  if (proposal.drafts.length > 0) writeDrafts(writes, view, proposal.drafts, options)
+  if (drafts.length > 0) writeDrafts(writes, view, drafts, options, staging.roles.length > 0)
+  if (staging.roles.length > 0) writeBeginning(writes, view, drafts, staging.roles, options)
   writeSources(writes, view, source, proposal, options)
-  expectTargets(writes, view, proposal.drafts)
-  writeReleases(writes, view, proposal.drafts, options)
+  expectTargets(writes, view, drafts)
+  writeReleases(writes, view, drafts, options)
   writeSuperseded(writes, view, options)
-  return checked(view, output, proposal, writes, options)
+  return checked(view, change, staging, writes, options)
 }
 
 /** Configs that the change set references must be unchanged, because their values are compiled into it. */
@@ -88,6 +95,7 @@ interface Proposal {
   readonly drafts: readonly Draft[]
   /** Configs that are left alone because their names are held. */
   readonly held: readonly HeldName[]
+  readonly heldDrafts: readonly Draft[]
   /**
    * Names that the source publishes for the first time or differently, with their digests, also if live is the
    * same.
@@ -124,6 +132,7 @@ function propose(
   return {
     drafts: wanted.filter(({ record }) => !isHeld.has(record.name)),
     held,
+    heldDrafts: wanted.filter(({ record }) => isHeld.has(record.name)),
     claimed: Object.fromEntries(names.map((name) => [name, folder[name] ?? ''])),
     published: publishedAs(folder, before, isHeld),
     tree: treeDigest(folder),
@@ -246,20 +255,21 @@ export const releasedEntry = (name: string, { author }: { author: string }): Tim
 function writeSuperseded(
   writes: Writes,
   view: PublishView,
-  { source, wallMs, approved, author }: PublishOptions,
+  { source, wallMs, changeSet, author }: PublishOptions,
 ): void {
   for (const { record } of view.pending().filter((one) => one.record.source === source && !one.record.intervention)) {
     writes.delete(recordKey(view.namespace, 'pending', record.id))
     const text = `${record.id} of ${source} gave way to what it published since`
-    if (!approved && !record.rejected) writes.tell(view.namespace, wallMs, { kind: 'superseded', text, author, source })
+    if (record.id !== changeSet && !record.rejected)
+      writes.tell(view.namespace, wallMs, { kind: 'superseded', text, author, source })
   }
 }
 
 /** Adds the conditions and deltas, and checks the limit of operations. */
 function checked(
   view: PublishView,
-  output: CompileOutput,
-  { drafts, held }: Proposal,
+  { drafts, held, heldDrafts, processes, blobs }: Proposal & Change,
+  staging: Staging,
   writes: Writes,
   { approved, affected = everybody }: PublishOptions,
 ): ChangeSetPlan {
@@ -270,17 +280,24 @@ function checked(
     const message = `the change set touches ${drafts.length} configs; the store takes ${limits.changeSetOperationsMax} operations at once`
     return refused(new KeeperError('E_TOO_LARGE', message, { limit: limits.changeSetOperationsMax }))
   }
-  const processes = drafts.length > 0 ? view.processes() : []
-  const values = { fresh: output.blobs, stored: view }
+  const values = { fresh: blobs, stored: view }
+  const staged = new Set(staging.roles.map(({ role }) => role))
+  const guards = approved
+    ? []
+    : [...guardsOf(drafts, processes, affected, staged), ...accessGuards(drafts), ...staging.guards]
+  // A hold may end while the change set is parked.
+  const kept = guards.length > 0 ? [...drafts, ...heldDrafts] : drafts
   return {
     puts,
     deletes,
     compares,
     drafts,
     held,
-    guards: approved ? [] : [...guardsOf(drafts, processes, affected), ...accessGuards(drafts)],
+    guards,
+    rollouts: staging.roles,
+    wantsReaders: staging.wantsReaders,
     deltas: drafts.map(({ record, before }) => deltaOf(before, record, processes, values)),
-    blobsNeeded: [...new Set(drafts.flatMap(({ record }) => blobsOf(record)))].filter((hash) => !view.hasBlob(hash)),
+    blobsNeeded: [...new Set(kept.flatMap(({ record }) => blobsOf(record)))].filter((hash) => !view.hasBlob(hash)),
     problems: [],
   }
 }

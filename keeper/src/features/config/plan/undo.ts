@@ -2,6 +2,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { ChangeSetRecord, ConfigRecord } from '../../../store/records/config-records.js'
 import type { Stored } from '../../../store/records/read.js'
+import { type Rollout, roleFileName } from '../../../store/records/rollout-records.js'
 import { digestOf } from '../records/digest.js'
 import type { ChangeSetPlan, Draft, PublishOptions, PublishView } from '../types.js'
 import { planIntervention } from './intervention.js'
@@ -27,17 +28,26 @@ export function planUndo(view: PublishView, changeSet: string, options: PublishO
  * Finds a change set by its id, a unique beginning of it, or `r12`; by the name of a config or role the newest that
  * touched it and was not undone; for '' the newest of all that was not undone. Throws E_NOT_FOUND, E_INVALID_ARGUMENT.
  */
-export function findChangeSet(view: Pick<PublishView, 'changeSets'>, which: string): Stored<ChangeSetRecord> {
-  const known = view.changeSets(limits.undoChangeSetsMax)
-  if (which === '') return newestStanding(known, '')
+export function findChangeSet(
+  view: Pick<PublishView, 'changeSets' | 'rollouts'>,
+  which: string,
+): Stored<ChangeSetRecord> {
+  const newest = view.changeSets(limits.undoChangeSetsMax)
+  const running = view.rollouts().filter(({ record }) => !record.ended)
+  // A rollout can always go back, however many change sets came after it.
+  const older = running.filter(({ revision }) => revision < (newest.at(-1)?.modRevision ?? 0))
+  const known = [...newest, ...older.map(changeSetOf)]
+  if (which === '') return newestStanding(known, '', () => true)
+  const ofRole = running.find((rollout) => rollout.part(which))?.record.id
+  const isMeant = (record: ChangeSetRecord) => record.id === ofRole || touches(record, which)
   const revision = /^r(\d{1,15})$/.exec(which)?.[1]
   const found = known.filter(({ record, modRevision }) =>
     revision === undefined ? record.id.startsWith(which) : modRevision === Number(revision),
   )
   const [only] = found
   if (only?.record.id === which) return only
-  if (known.some(({ record }) => touches(record, which))) {
-    if (!only) return newestStanding(known, which)
+  if (known.some(({ record }) => isMeant(record))) {
+    if (!only) return newestStanding(known, which, isMeant)
     const message = `${which} is a config, and the id of a change set begins with it: give r${only.modRevision}, or more of the id`
     throw new KeeperError('E_INVALID_ARGUMENT', message)
   }
@@ -45,31 +55,37 @@ export function findChangeSet(view: Pick<PublishView, 'changeSets'>, which: stri
   const some = known.slice(0, 5).map(({ record, modRevision }) => `${record.id} (r${modRevision}, ${record.action})`)
   if (found.length > 1)
     throw new KeeperError('E_INVALID_ARGUMENT', `${which} begins several change sets: give more of it`)
-  const newest = some.length > 0 ? `; the newest are ${some.join(', ')}` : ''
+  const hint = some.length > 0 ? `; the newest are ${some.join(', ')}` : ''
   throw new KeeperError(
     'E_NOT_FOUND',
-    `no change set ${which}, and none that touched a config or role of this name${newest}`,
+    `no change set ${which}, and none that touched a config or role of this name${hint}`,
     { changeSet: which },
   )
 }
 
-const ROLES = '_keeper/roles/'
+const changeSetOf = ({ record, revision }: Rollout): Stored<ChangeSetRecord> => ({
+  record: { ...record, removed: [], action: 'apply' },
+  modRevision: revision,
+})
 
 /** Did the change set touch the config, or the file of the role? */
 const touches = ({ names, removed }: ChangeSetRecord, name: string): boolean =>
-  [name, `${ROLES}${name}`].some((one) => names.includes(one) || removed.includes(one))
+  [name, roleFileName(name)].some((one) => names.includes(one) || removed.includes(one))
 
-/** The newest change set that was not undone; with a name, of those that touched it. */
-function newestStanding(known: readonly Stored<ChangeSetRecord>[], name: string): Stored<ChangeSetRecord> {
+/** The newest change set that was not undone, of those that `name` means. */
+function newestStanding(
+  known: readonly Stored<ChangeSetRecord>[],
+  name: string,
+  isMeant: (record: ChangeSetRecord) => boolean,
+): Stored<ChangeSetRecord> {
   const takenBack = new Set<string>()
   for (const changeSet of known) {
     const { id, undoes } = changeSet.record
     if (takenBack.has(id)) continue
     if (undoes !== undefined) takenBack.add(undoes)
-    else if (name === '' || touches(changeSet.record, name)) return changeSet
+    else if (isMeant(changeSet.record)) return changeSet
   }
-  const isUndo = ({ record }: Stored<ChangeSetRecord>) =>
-    record.undoes !== undefined && (name === '' || touches(record, name))
+  const isUndo = ({ record }: Stored<ChangeSetRecord>) => record.undoes !== undefined && isMeant(record)
   const last = known.find(isUndo)?.record.id
   const redo = last === undefined ? '' : `: all were; \`keeper undo ${last}\` takes the last undo back`
   throw new KeeperError('E_NOT_FOUND', `there is no change set${name === '' ? '' : ` of ${name}`} to take back${redo}`)

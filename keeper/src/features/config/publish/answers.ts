@@ -4,6 +4,7 @@ import { inTurns } from '../../../base/in-turns.js'
 import { readRecord } from '../../../store/records/read.js'
 import { revisionSuffix } from '../../../store/records/records.js'
 import { answerOf, type ClientRequest } from '../../../store/records/request-records.js'
+import { type RoleRollout, readRollout } from '../../../store/records/rollout-records.js'
 import type { StoreReader } from '../../../store/types.js'
 import { pendingDeltas } from '../plan/parking.js'
 import { deltaAt } from '../plan/past.js'
@@ -46,8 +47,12 @@ export async function publishAnswerOf(
     ...answer,
     deltas: deltas.map((delta, at) => ({ ...delta, reaches: reaches[at] ?? delta.reaches })),
     diagnostics: [],
+    ...stepsOf(readRollout(store, namespace, answer.changeSet)?.record.roles),
   }
 }
+
+export const stepsOf = (rollouts: readonly RoleRollout[] = []): Pick<PublishResult, 'rollouts'> =>
+  rollouts.length > 0 ? { rollouts } : {}
 
 /** Empty when somebody decided about the change set since. */
 function parkedDeltas(store: StoreReader, namespace: string, id: string): readonly ConfigDelta[] {

@@ -1,6 +1,5 @@
 import type { Clock } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
-import { limits } from '../../../base/limits.js'
 import type { Random } from '../../../base/random.js'
 import type { Member } from '../../../node/types.js'
 import type { Rights } from '../../../session/rights.js'
@@ -9,13 +8,23 @@ import { readRecord } from '../../../store/records/read.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../../store/records/records.js'
 import { answerOf, type ClientRequest } from '../../../store/records/request-records.js'
 import { Writes } from '../../../store/records/writes.js'
+import type { Compare } from '../../../store/types.js'
 import type { CheckChange } from '../../access/types.js'
 import type { Diagnostic } from '../compile/types.js'
 import { editedTree, planEdit, requireBase } from '../plan/edit.js'
 import { parkedContent } from '../plan/intervention.js'
-import { findPending, planApproval, planParking, planRejection } from '../plan/parking.js'
+import {
+  findPending,
+  parkedConfigs,
+  planApproval,
+  planParking,
+  planRejection,
+  planResumption,
+  resumedOptions,
+} from '../plan/parking.js'
 import { idleReleases, planChangeSet, releasedEntry } from '../plan/plan.js'
 import { planRollback } from '../plan/rollback.js'
+import { findRollout, planLastStep } from '../plan/rollouts.js'
 import { staleness } from '../plan/staleness.js'
 import { planUndo } from '../plan/undo.js'
 import { ownersOf } from '../records/owners.js'
@@ -36,6 +45,7 @@ import type {
   VerdictRequest,
 } from '../types.js'
 import { publishAnswerOf } from './answers.js'
+import { checkPublish, checkRelease, checkRollback, checkUndo, checkVerdict } from './request-checks.js'
 import { ChangeSetWriter, type Step } from './transaction.js'
 
 export interface PublisherOptions {
@@ -48,6 +58,8 @@ export interface PublisherOptions {
   readonly onPublished?: (published: Published) => void
   /** Why this member must not publish; undefined when it may. */
   readonly refusedHere?: () => KeeperError | undefined
+  /** The programs that read by HTTP, at any member. */
+  readonly readers?: () => Promise<PublishView['readers']>
 }
 
 /** Fields that all requests have. */
@@ -60,6 +72,8 @@ interface Asking {
   readonly request?: ClientRequest
   readonly dryRun?: boolean
 }
+
+const REASON_CHARS = 250
 
 const noBlobs = (): ReadonlyMap<string, Uint8Array> => new Map<string, Uint8Array>()
 
@@ -76,12 +90,12 @@ export class Publisher {
 
   constructor(options: PublisherOptions) {
     const { member, clock, random, refusedHere = () => undefined } = options
-    const { onPublished = () => {}, checkChange = () => {} } = options
+    const { onPublished = () => {}, checkChange = () => {}, readers = async () => [] } = options
     this.#member = member
     this.#clock = clock
     this.#random = random
     this.refusedHere = refusedHere
-    this.#writer = new ChangeSetWriter({ member, clock, random, onPublished, checkChange })
+    this.#writer = new ChangeSetWriter({ member, clock, random, onPublished, checkChange, readers })
   }
 
   /**
@@ -183,7 +197,8 @@ export class Publisher {
 
   /**
    * Publishes a parked change set exactly as parked. Rejects E_NOT_FOUND, E_DECLINED when it was rejected,
-   * E_PENDING_STALE when live changed or it is too old, and as `publish`.
+   * E_PENDING_STALE when live changed or it is too old, E_ROLLING_OUT, and as `publish`. A rollout under way goes
+   * to all its processes.
    */
   async approve(request: VerdictRequest): Promise<PublishResult> {
     checkVerdict(request)
@@ -191,12 +206,44 @@ export class Publisher {
     const namespace = request.namespace || DEFAULT_NAMESPACE
     const answered = await publishAnswerOf(this.#member.store, namespace, request.request)
     if (answered) return answered
+    if (findRollout(this.#view(namespace), request.id)) return this.#lastStep(request)
     const { record } = findPending(this.#view(namespace), request.id)
     const { source, action, author, reason } = record
     const options = { ...this.#options({ author, reason }, { source, action }), changeSet: record.id }
     const by = { author: request.author, reason: request.reason, wallMs: this.#clock.wall() }
     const plan = (view: PublishView) => planApproval(view, record.id, by)
     return this.#writer.write({ ...this.#step(request, options), permission: 'approve', plan })
+  }
+
+  /** Takes a rollout back because it hurts. Rejects E_NOT_FOUND if it has ended. */
+  revert(id: string, reason: string, guardedBy: readonly Compare[]): Promise<PublishResult> {
+    const options = this.#options({ author: 'keeper', reason }, { source: 'undo', action: 'undo' })
+    const plan = (view: PublishView) => {
+      if (findRollout(view, id)?.record.ended) throw new KeeperError('E_NOT_FOUND', `the rollout ${id} has ended`)
+      return planUndo(view, id, options)
+    }
+    return this.#writer.write({ ...this.#step({}, options), plan, guardedBy })
+  }
+
+  /**
+   * Publishes a change set that waited for a rollout or a hold, or parks it anew. One that can no longer be published
+   * is rejected with the reason, so that `keeper pending` shows it.
+   */
+  async resume(id: string, guardedBy: readonly Compare[]): Promise<void> {
+    const now = this.#view(DEFAULT_NAMESPACE)
+    const parked = findPending(now, id)
+    const options = resumedOptions(now, parked, this.#clock.wall())
+    try {
+      await this.#writer.write({
+        ...this.#step({}, options),
+        plan: (view) => planResumption(view, options),
+        park: (view, plan) => planParking(view, parkedConfigs(view, parked.record), plan, options),
+        guardedBy,
+      })
+    } catch (error) {
+      if (!(error instanceof KeeperError) || error.kind.retry) throw error
+      await this.reject({ id, author: 'keeper', reason: error.message.slice(0, REASON_CHARS) })
+    }
   }
 
   /** Rejects a parked change set. Rejects E_NOT_FOUND, E_DECLINED when it was rejected before, E_CONFLICT. */
@@ -231,6 +278,13 @@ export class Publisher {
     const refused = { code, message, details }
     if (request.request) writes.answer(namespace, wallMs, request.request, { answer: null, refused })
     await this.#writer.propose('system', writes).catch(() => {})
+  }
+
+  #lastStep(request: VerdictRequest): Promise<PublishResult> {
+    const options = this.#options(request, { source: 'approve', action: 'approve' })
+    const { author, reason, wallMs } = options
+    const plan = (view: PublishView) => planLastStep(view, request.id, { author, reason, wallMs })
+    return this.#writer.write({ ...this.#step(request, options), permission: 'approve', plan })
   }
 
   #requireAllowed(): void {
@@ -291,46 +345,3 @@ function reviewed(view: PublishView, plan: ChangeSetPlan, request: PublishReques
   const problems = [...plan.problems, ...[stale, types].flatMap((problem) => problem ?? [])]
   return problems.length > plan.problems.length ? { ...plan, puts: [], deletes: [], problems } : plan
 }
-
-const CONTROL = /\p{Cc}/u
-
-/** Throws E_INVALID_ARGUMENT for text that must not be in a record. */
-function checkPublish(request: PublishRequest): void {
-  checkWord('source', request.source)
-  checkText(request)
-}
-
-function checkRollback(request: Pick<RollbackRequest, 'name' | 'author' | 'reason'>): void {
-  checkWord('name', request.name)
-  checkText(request)
-}
-
-function checkUndo(request: Pick<UndoRequest, 'changeSet' | 'author' | 'reason'>): void {
-  if (request.changeSet !== '') checkWord('change set', request.changeSet)
-  checkText(request)
-}
-
-function checkRelease({ name, author = '' }: ReleaseRequest): void {
-  checkWord('name', name)
-  checkText({ author, reason: '' })
-}
-
-function checkVerdict(request: VerdictRequest): void {
-  checkWord('id', request.id)
-  checkText(request)
-}
-
-function checkWord(what: string, text: string): void {
-  if (text === '') throw new KeeperError('E_INVALID_ARGUMENT', `${what} is empty`)
-  if (Buffer.byteLength(text) > limits.nameBytesMax) throw tooLong(what, limits.nameBytesMax)
-  if (CONTROL.test(text)) throw new KeeperError('E_INVALID_ARGUMENT', `${what} has control characters`)
-}
-
-/** A reason may have several lines, like a commit message. */
-function checkText({ author, reason }: { author: string; reason: string }): void {
-  if (author !== '') checkWord('author', author)
-  if (Buffer.byteLength(reason) > limits.reasonBytesMax) throw tooLong('reason', limits.reasonBytesMax)
-}
-
-const tooLong = (what: string, bytesMax: number): KeeperError =>
-  new KeeperError('E_INVALID_ARGUMENT', `${what} is longer than ${bytesMax} bytes`)

@@ -6,6 +6,7 @@ import type { Member } from '../../../node/types.js'
 import type { Blob } from '../../../node/writes/blob-pieces.js'
 import { BLOBS_IN_FLIGHT, proposeBody, putBlobs } from '../../../node/writes/propose.js'
 import type { ClientRequest } from '../../../store/records/request-records.js'
+import { readRollout } from '../../../store/records/rollout-records.js'
 import { Writes } from '../../../store/records/writes.js'
 import type { Compare } from '../../../store/types.js'
 import type { Change, CheckChange } from '../../access/types.js'
@@ -14,7 +15,7 @@ import { changeSets, deltasOf } from '../plan/past.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
-import { keptAnswer, publishAnswerOf } from './answers.js'
+import { keptAnswer, publishAnswerOf, stepsOf } from './answers.js'
 
 export interface ChangeSetWriterOptions {
   readonly member: Member
@@ -22,6 +23,7 @@ export interface ChangeSetWriterOptions {
   readonly random: Random
   readonly checkChange: CheckChange
   readonly onPublished: (published: Published) => void
+  readonly readers: () => Promise<PublishView['readers']>
 }
 
 /** One change set to write. */
@@ -114,7 +116,9 @@ export class ChangeSetWriter {
 
   async #planAndWrite(step: Step): Promise<PublishResult | undefined> {
     const view = viewOf(this.#options.member.store, step.namespace, this.#labelsOf(step.namespace))
-    const plan = await step.plan(view)
+    const first = await step.plan(view)
+    const readers = first.wantsReaders ? await this.#options.readers() : []
+    const plan = readers.length > 0 ? await step.plan({ ...view, readers }) : first
     const [problem] = plan.problems
     this.#options.checkChange({
       rights: step.rights,
@@ -155,7 +159,14 @@ export class ChangeSetWriter {
     if (!sharesEntry(plan, blobs)) await written
     for (const { hash, bytes } of blobs) member.store.lendBlob(hash, bytes)
     const changed = deltas.length > 0
-    const result = { changed, changeSet: changed ? step.changeSet : '', deltas, diagnostics: [], held }
+    const result = {
+      changed,
+      changeSet: changed ? step.changeSet : '',
+      deltas,
+      diagnostics: [],
+      held,
+      ...stepsOf(plan.rollouts),
+    }
     const answer = new Writes()
     keepAnswer(answer, step, { ...result, revision: 0 })
     const txn = {
@@ -179,7 +190,14 @@ export class ChangeSetWriter {
     const found = changeSets(store, namespace, 100).find(({ record }) => record.id === changeSet)
     if (!found) return undefined
     const deltas = deltasOf(store, namespace, found)
-    return { changed: true, revision: found.modRevision, changeSet, deltas, diagnostics: [] }
+    return {
+      changed: true,
+      revision: found.modRevision,
+      changeSet,
+      deltas,
+      diagnostics: [],
+      ...stepsOf(readRollout(store, namespace, changeSet)?.record.roles),
+    }
   }
 
   #labelsOf(namespace: string): ProcessLabels {
@@ -189,13 +207,14 @@ export class ChangeSetWriter {
   }
 }
 
-const unchanged = ({ revision }: PublishView, { deltas, held }: ChangeSetPlan): PublishResult => ({
+const unchanged = ({ revision }: PublishView, { deltas, held, rollouts }: ChangeSetPlan): PublishResult => ({
   changed: false,
   revision,
   changeSet: '',
   deltas,
   diagnostics: [],
   held,
+  ...stepsOf(rollouts),
 })
 
 function keepAnswer(writes: Writes, { namespace, request, by }: Step, result: PublishResult): void {

@@ -8,6 +8,7 @@ import type { Logger } from '../../../base/logger.js'
 import { inAudience, matches } from '../../../store/records/audience.js'
 import type { ConfigRecord } from '../../../store/records/config-records.js'
 import { decodeRecord, recordKey, revisionSuffix } from '../../../store/records/records.js'
+import { type Staged, stagedOf } from '../../../store/records/rollout-records.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Filled, SecretValues } from './secret-values.js'
 import type { DeliveryWindow } from './staggering.js'
@@ -34,6 +35,9 @@ export interface InterestSource {
   readonly secrets: SecretValues
 }
 
+/** Begins the key of a group whose turn in a rollout has not come. */
+const BEFORE = 'before:'
+
 /** All processes that want one config. */
 export class Interest<S extends Subscriber> {
   /** Text of the record's key: `/default/config/push/room`. */
@@ -48,6 +52,8 @@ export class Interest<S extends Subscriber> {
   window: DeliveryWindow | undefined
   readonly #source: InterestSource
   #record: ConfigRecord | undefined
+  /** Set if a rollout brings the record. */
+  #staged: Staged | undefined
   #modRevision = 0
   #wallMs = 0
   /** Groups with an equal value share one target, and so the bytes made from it. */
@@ -70,9 +76,16 @@ export class Interest<S extends Subscriber> {
     return this.#modRevision
   }
 
+  /** The id of the rollout that brings the newest revision. */
+  get rollout(): string | undefined {
+    return this.#staged?.rollout.record.id
+  }
+
   /** The group of processes with these labels; made if there is none yet. */
   groupFor(labels: Readonly<Record<string, string>>): Group<S> {
-    const key = groupKey(this.#record, labels)
+    const staged = this.#staged
+    const waits = staged !== undefined && !staged.rollout.reaches(labels)
+    const key = waits ? `${BEFORE}${groupKey(staged.before?.record, labels)}` : groupKey(this.#record, labels)
     let group = this.groups.get(key)
     if (!group) {
       group = { key, target: this.#target(key), members: [] }
@@ -101,7 +114,11 @@ export class Interest<S extends Subscriber> {
 
   /** The secrets that any variant names. */
   get secrets(): ReadonlySet<string> {
-    return new Set((this.#record?.secrets ?? []).map(({ name }) => name))
+    return new Set(
+      this.#records()
+        .flatMap(({ secrets = [] }) => secrets)
+        .map(({ name }) => name),
+    )
   }
 
   /** The text of a process without the secrets that it was sent. */
@@ -122,10 +139,11 @@ export class Interest<S extends Subscriber> {
    */
   refresh(wallMs = 0, appliedAt?: MonotonicMs): void {
     const before = this.#record
+    const wasStaged = this.#staged !== undefined
     this.#read(wallMs)
     const spreadMs = this.#record?.spreadMs ?? 0
     this.window = appliedAt !== undefined && spreadMs > 0 ? { startedAt: appliedAt, ms: spreadMs } : undefined
-    if (shapeOf(before) === shapeOf(this.#record)) {
+    if (!wasStaged && !this.#staged && shapeOf(before) === shapeOf(this.#record)) {
       for (const group of this.groups.values()) group.target = this.#target(group.key, group.target)
     } else this.#regroup()
   }
@@ -136,14 +154,22 @@ export class Interest<S extends Subscriber> {
     if (gone && this.#record) this.#record = { ...this.#record, removed: true, variants: [] }
     else this.#record = kv && decodeRecord('config', kv.value)
     this.#modRevision = kv?.modRevision ?? (gone ? this.#source.store.revision('system') : 0)
+    this.#staged = stagedOf(this.#source.store, this.namespace, this.#record)
     this.#wallMs = wallMs
     this.#targets = new Map()
     this.#fill()
   }
 
+  /** The revisions that processes are meant to have. */
+  #records(): ConfigRecord[] {
+    return [this.#record, this.#staged?.before?.record].filter((record) => record !== undefined)
+  }
+
   #fill(): void {
     for (const name of this.secrets) this.#named.add(name)
-    const hashes = new Set(this.#record?.secrets && this.#record.variants.map(({ hash }) => hash))
+    const hashes = new Set(
+      this.#records().flatMap(({ secrets, variants }) => (secrets ? variants.map(({ hash }) => hash) : [])),
+    )
     this.#filled = new Map(
       [...hashes].flatMap((hash) => {
         const filled = this.#source.secrets.fill(this.namespace, hash)
@@ -154,7 +180,11 @@ export class Interest<S extends Subscriber> {
 
   /** Where the store lacks the value, which is a defect, processes keep the last one, and the log gets an error. */
   #target(key: string, before?: Target): Target {
-    const bare = targetOf(this.name, key, this.#record, this.#modRevision, (revision) => this.#committedMs(revision))
+    const meant = key.startsWith(BEFORE)
+      ? this.#staged?.before
+      : { record: this.#record, modRevision: this.#modRevision }
+    const committedMs = (revision: number) => this.#committedMs(revision)
+    const bare = targetOf(this.name, key.replace(BEFORE, ''), meant?.record, meant?.modRevision ?? 0, committedMs)
     const next = this.#opened(bare)
     if (next.refusal) {
       const { code, message } = next.refusal
@@ -176,7 +206,9 @@ export class Interest<S extends Subscriber> {
     const { size } = this.#filled
     if (size === 0) return bare
     const secretsRevision = Math.max(...[...this.#filled.values()].map(({ revision }) => revision))
-    return withSecrets(bare, this.#filled.get(bare.hash), secretsRevision)
+    // A secret that changes during a rollout gives the old value a newer revision than the change set has.
+    const stepRevision = this.#staged?.rollout.modRevision ?? 0
+    return withSecrets(bare, this.#filled.get(bare.hash), Math.max(secretsRevision, stepRevision))
   }
 
   #regroup(): void {

@@ -48,7 +48,7 @@ export function lacks(hash: string, target: Target): boolean {
 
 /** The target as it is sent to a process that has `revision` of the config. */
 export const dueTarget = (target: Target, revision: number): Target =>
-  revision > target.revision && target.late ? target.late : target
+  revision >= target.revision && target.late ? target.late : target
 
 /** The variant with exactly the overlays of a group key (`0,2`); the base if the record has none. */
 export function variantOf(record: ConfigRecord, groupKey: string): ConfigVariant | undefined {

@@ -100,6 +100,8 @@ export class ValueChanges {
     if (kind === 'config') {
       const interest = index.find(namespace, path)
       if (interest) changed.set(interest, 'record')
+    } else if (kind === 'rollout') {
+      for (const interest of index.all()) if (interest.rollout === path) changed.set(interest, 'record')
     } else if (kind === 'secret') {
       for (const interest of index.all()) {
         const isNamed = interest.namespace === namespace && interest.secrets.has(path)

@@ -4,6 +4,7 @@ import type { ChangeSetRecord, HistoryRecord } from '../../../store/records/conf
 import { readDoomed } from '../../../store/records/doomed.js'
 import { everything, readConfigs, readRecord, readRecords, type Stored } from '../../../store/records/read.js'
 import { decodeRecord, recordKey, recordPath, recordRange, revisionSuffix } from '../../../store/records/records.js'
+import { readRollouts } from '../../../store/records/rollout-records.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
 import { ProcessLabels } from './process-labels.js'
@@ -77,5 +78,14 @@ export function viewOf(store: StoreReader, namespace: string, labels = new Proce
     blobBytes: (hash) => store.blobBytes(hash),
     hasSecret: (name) => store.get('system', recordKey(namespace, 'secret', name)) !== undefined,
     processes: () => labels.read(store, namespace),
+    readers: [],
+    clusterVersion: store.clusterVersion(),
+    rollouts: () => readRollouts(store, namespace),
+    roleFiles: () =>
+      store
+        .range('system', { ...everything, ...recordRange(namespace, 'config', '_keeper', 'roles'), keysOnly: true })
+        .kvs.map(({ key }) => recordPath(key).path),
+    slotHolders: (role) => new Set(readRecords(store, namespace, 'slot', role).map(({ record }) => record.instance)),
+    placed: () => [],
   }
 }

@@ -13,15 +13,16 @@ import { historyKey } from './view.js'
 /** Change sets with more configs compare whole key ranges, because each condition counts as an operation. */
 export const WHOLESALE_CONFIGS = 1_000
 
-/** Config, history and change set records for `drafts`, with the history trimmed. */
+/** Config, history and change set records for `drafts`, with the history trimmed. `staged`: a rollout brings them. */
 export function writeDrafts(
   writes: Writes,
   view: PublishView,
   drafts: readonly Draft[],
   options: PublishOptions,
+  staged = false,
 ): void {
   const wholesale = drafts.length > WHOLESALE_CONFIGS
-  for (const draft of drafts) writeDraft(writes, view, draft, options, wholesale)
+  for (const draft of drafts) writeDraft(writes, view, withDelivery(draft, options, staged), options, wholesale)
   if (wholesale) writes.expectUnwritten(recordRange(view.namespace, 'config'), view.revision)
   compareBlobs(writes, view, drafts)
   compareSecrets(writes, view, drafts)
@@ -106,8 +107,7 @@ function writeDraft(
   wholesale: boolean,
 ): void {
   const { author, reason, wallMs, action } = options
-  const { before } = draft
-  const record = withSpread(draft.record, options.spreadMs)
+  const { record, before } = draft
   const source = sourceText(options)
   const key = recordKey(view.namespace, 'config', record.name)
   if (!wholesale) writes.expect(key, before)
@@ -118,9 +118,11 @@ function writeDraft(
     writes.delete(historyKey(view.namespace, record.name, revision))
 }
 
-/** The staggered delivery is that of this change set, not that of an old revision. */
-function withSpread({ spreadMs: _old, ...record }: ConfigRecord, spreadMs = 0): ConfigRecord {
-  return spreadMs > 0 ? { ...record, spreadMs } : record
+/** The delivery is that of this change set, not that of an old revision. */
+function withDelivery({ record, before }: Draft, { spreadMs = 0 }: PublishOptions, staged: boolean): Draft {
+  const { spreadMs: _spread, stagedFrom: _staged, ...content } = record
+  const delivery = { ...(spreadMs > 0 && { spreadMs }), ...(staged && { stagedFrom: before?.modRevision ?? 0 }) }
+  return { record: { ...content, ...delivery }, before }
 }
 
 const approvedBy = ({ approved }: PublishOptions) => (approved ? { approved } : {})

@@ -36,6 +36,7 @@ export function reviewPublish(
     refusals: stale ? [...refusals, stale] : refusals,
     holds: plan.held,
     guards: plan.guards,
+    rollouts: plan.rollouts ?? [],
   }
 }
 
@@ -63,7 +64,7 @@ function reviewDrafts(
   plan: ChangeSetPlan,
   output: Pick<CompileOutput, 'blobs'>,
   processes: readonly LiveProcess[],
-): Omit<Review, 'refusals' | 'holds' | 'guards'> {
+): Omit<Review, 'refusals' | 'holds' | 'guards' | 'rollouts'> {
   const index = new ProcessIndex(processes)
   const affected = new Set<LiveProcess>()
   const configs = plan.drafts.map((draft) =>

@@ -2,6 +2,7 @@
 
 import type { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord, Guard, Selector } from '../../../store/records/config-records.js'
+import type { RoleRollout } from '../../../store/records/rollout-records.js'
 import type { TypeChange } from '../compile/diff/type-changes.js'
 import type { HeldName, PathDelta, PlannedName } from '../types.js'
 
@@ -58,6 +59,7 @@ export interface Review {
   readonly holds: readonly HeldName[]
   /** Guards that would park the change set. */
   readonly guards: readonly Guard[]
+  readonly rollouts: readonly RoleRollout[]
   /**
    * Live processes of the namespace; `affected`: processes whose value changes; `unknown`: affected processes whose
    * member does not answer.

@@ -7,7 +7,10 @@ import { inAudience, variantFor } from '../../../store/records/audience.js'
 import type { ConfigRecord } from '../../../store/records/config-records.js'
 import { labelsOf } from '../../../store/records/process-records.js'
 import { readInstances, readRecord } from '../../../store/records/read.js'
+import { recordKey } from '../../../store/records/records.js'
+import { meantConfig } from '../../../store/records/rollout-records.js'
 import type { StoreReader } from '../../../store/types.js'
+import type { Platform } from '../../feature.js'
 import { historyAt, historyRevisions } from '../records/view.js'
 
 export type Labels = Readonly<Record<string, string>>
@@ -53,7 +56,8 @@ export interface Effective {
 
 /** Throws E_NOT_FOUND (no such config or revision), E_NOT_IN_AUDIENCE. */
 export function effective(store: StoreReader, which: Which, viewer: Viewer): Effective {
-  const { record, revision } = recordAt(store, which)
+  const isNewest = which.revision === 0 && which.stepsBack === 0
+  const { record, revision } = isNewest ? recordFor(store, which, viewer) : recordAt(store, which)
   if (record.removed) return { revision, hash: '', removed: true, overlays: [], namesSecrets: false }
   if (viewer && !inAudience(record.audience, viewer)) {
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${which.name} is not meant for a process with these labels`)
@@ -82,6 +86,43 @@ export function effectiveView(store: StoreReader, which: Which, viewer: Viewer, 
   if (found.removed) return { name, revision: found.revision, removed: true, storeEpoch }
   const valueJson = decodeText(valueBytes(store, name, found))
   return { name, ...found, valueJson, overlays: [...overlays], storeEpoch }
+}
+
+/** The revision that the viewer is meant to have: during a rollout not always the newest. Throws E_NOT_FOUND. */
+function recordFor(
+  store: StoreReader,
+  { namespace, name }: Which,
+  viewer: Viewer,
+): { record: ConfigRecord; revision: number } {
+  const meant = meantConfig(store, namespace, name)(viewer)
+  if (meant) return { record: meant.record, revision: meant.modRevision }
+  const coming = readRecord(store, namespace, 'config', name)
+  const yet = coming ? ` yet: the rollout r${coming.modRevision} brings it` : ''
+  throw new KeeperError('E_NOT_FOUND', `no config ${name}${yet}`, { name })
+}
+
+/** Calls `changed` when a config is published and at each step of its rollout. Returns the way to stop it. */
+export function watchEffective(
+  { member, systemKeys }: Pick<Platform, 'member' | 'systemKeys'>,
+  namespace: string,
+  name: string,
+  changed: () => void,
+): () => void {
+  const followRollout = () => {
+    const record = readRecord(member.store, namespace, 'config', name)?.record
+    if (record?.stagedFrom === undefined) return undefined
+    return systemKeys.listen(recordKey(namespace, 'rollout', record.changeSet), changed)
+  }
+  let stopRollout = followRollout()
+  const stopConfig = systemKeys.listen(recordKey(namespace, 'config', name), () => {
+    stopRollout?.()
+    stopRollout = followRollout()
+    changed()
+  })
+  return () => {
+    stopConfig()
+    stopRollout?.()
+  }
 }
 
 export function recordAt(store: StoreReader, which: Which): { record: ConfigRecord; revision: number } {

@@ -12,6 +12,7 @@ import { limits } from '../../../base/limits.js'
 import { inAudience, variantFor } from '../../../store/records/audience.js'
 import { readRecord } from '../../../store/records/read.js'
 import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
+import { meantConfig, stagedOf } from '../../../store/records/rollout-records.js'
 import type { StoreReader } from '../../../store/types.js'
 import { type ExplainSource, type Explanation, explainValue, type Layer, leavesOf } from '../compile/refs/explain.js'
 import { at } from '../compile/text/json.js'
@@ -24,9 +25,9 @@ export function explain({ member }: ConfigContext, request: ExplainRequest__Outp
   const { store } = member
   const { name, pointer } = request
   const namespace = request.namespace || DEFAULT_NAMESPACE
-  const live = readRecord(store, namespace, 'config', name)
-  if (!live || live.record.removed) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   const labels = viewerOf(store, namespace, request.asInstance, request.asLabels)
+  const live = meantConfig(store, namespace, name)(labels)
+  if (!live || live.record.removed) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   if (labels && !inAudience(live.record.audience, labels))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for a process with these labels`)
   if (pointer !== '' && !pointer.startsWith('/'))
@@ -35,7 +36,8 @@ export function explain({ member }: ConfigContext, request: ExplainRequest__Outp
   const bytes = variant && store.blob(variant.hash)
   const value = bytes && at(JSON.parse(decodeText(bytes)), pointer)
   const pointers = value === undefined ? [pointer] : leavesOf(value, pointer, limits.explainValuesMax)
-  const source = sourceOf(store, namespace)
+  const newest = readRecord(store, namespace, 'config', name)?.modRevision ?? 0
+  const source = sourceOf(store, namespace, newest > live.modRevision ? newest : 0)
   const asked = { name, ...(labels && { labels }) }
   return {
     values: pointers.map((leaf) => wireExplanation(explainValue({ ...asked, pointer: leaf }, source))),
@@ -51,9 +53,12 @@ function sinceOf(store: StoreReader, namespace: string, name: string, revision: 
   return { revision, author, reason, source, action, wallMs }
 }
 
-const sourceOf = (store: StoreReader, namespace: string): ExplainSource => ({
+/** The configs as they were before the rollout of revision `behind`; with 0 the newest. */
+const sourceOf = (store: StoreReader, namespace: string, behind: number): ExplainSource => ({
   config: (name) => {
-    const record = readRecord(store, namespace, 'config', name)?.record
+    const newest = readRecord(store, namespace, 'config', name)
+    const staged = stagedOf(store, namespace, newest?.record)
+    const record = (staged && staged.rollout.revision === behind ? staged.before : newest)?.record
     return record?.removed ? undefined : record
   },
   blob: (hash) => store.blob(hash),

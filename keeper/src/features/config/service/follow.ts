@@ -9,6 +9,7 @@ import { inAudience, matches, variantFor } from '../../../store/records/audience
 import type { ConfigRecord } from '../../../store/records/config-records.js'
 import { readRecord } from '../../../store/records/read.js'
 import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
+import { meantConfig } from '../../../store/records/rollout-records.js'
 import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { ledgerChanges, ledgerEntries, rowOf } from './ledger-view.js'
@@ -20,6 +21,7 @@ type Labels = Readonly<Record<string, string>>
 interface Wanted {
   readonly namespace: string
   readonly names: readonly string[]
+  readonly revision: number
   readonly selector: Labels
   readonly share: number
   readonly count: number
@@ -33,7 +35,7 @@ export async function followChange(
 ): Promise<void> {
   const wanted = wantedOf(request)
   const timeoutMs = Math.min(request.timeoutMs || limits.applyWaitDefaultMs, limits.applyWaitMaxMs)
-  await reached(context, uint('revision', request.revision), signal)
+  await reached(context, wanted.revision, signal)
   const ended = new AbortController()
   const cancel = context.clock.setTimer(timeoutMs, () => ended.abort())
   signal.addEventListener('abort', () => ended.abort(), { once: true })
@@ -60,7 +62,14 @@ function wantedOf(request: FollowRequest__Output): Wanted {
   const { share, count, names, selector } = request
   if (!(share >= 0 && share <= 1)) throw new KeeperError('E_INVALID_ARGUMENT', `share is between 0 and 1, not ${share}`)
   if (names.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'name the configs to follow')
-  return { namespace: request.namespace || DEFAULT_NAMESPACE, names, selector, share, count }
+  return {
+    namespace: request.namespace || DEFAULT_NAMESPACE,
+    revision: uint('revision', request.revision),
+    names,
+    selector,
+    share,
+    count,
+  }
 }
 
 /** Waits until this member applied the change set, so its store has the wanted values. */
@@ -89,14 +98,14 @@ async function look(context: ConfigContext, wanted: Wanted, known: ProcessLabels
   const { rows, unreachable } = await ledgerEntries(context, wanted.namespace, wanted.names)
   const silent = new Set(unreachable)
   const labels = byProcess(known.read(context.member.store, wanted.namespace))
-  const records = new Map(wanted.names.map((name) => [name, liveRecord(context, wanted.namespace, name)]))
+  const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
   const worst = new Map<string, Standing>()
   const missing: Row[] = []
   for (const entry of rows) {
     const key = processKey(entry)
     const own = labels.get(key)
     if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
-    const standing = standingNow(entry, silent, records.get(entry.name), own)
+    const standing = standingNow(entry, silent, records.get(entry.name)?.(own ?? ownLabels(entry)), own)
     worst.set(key, worse(standing, worst.get(key) ?? standing))
     if (standing !== 'applied') missing.push({ entry, standing })
   }
@@ -112,8 +121,16 @@ function verdict({ share, count }: Wanted, processes: readonly Standing[]): Pick
   return { enough: applied >= needed, hopeless: refused > 0 && processes.length - refused < needed }
 }
 
-const liveRecord = (context: ConfigContext, namespace: string, name: string): ConfigRecord | undefined =>
-  readRecord(context.member.store, namespace, 'config', name)?.record
+/** What a process must have. A later rollout counts only for the processes whose turn has come. */
+function awaitedRecord(
+  { member }: ConfigContext,
+  { namespace, revision }: Wanted,
+  name: string,
+): (labels: Labels) => ConfigRecord | undefined {
+  const newest = readRecord(member.store, namespace, 'config', name)
+  const meantFor = meantConfig(member.store, namespace, name)
+  return (labels) => (newest?.modRevision === revision ? newest : meantFor(labels))?.record
+}
 
 /**
  * Compares with what this member's store says is live, because the member of the process may be behind. A process
@@ -126,12 +143,15 @@ function standingNow(
   labels: Labels | undefined,
 ): Standing {
   if (!record || record.removed) return standingOf(entry, silent, true)
-  if (!labels) return standingOf(entry, silent)
+  const isBeforeTurn = record.stagedFrom !== undefined && entry.wantedRevision <= record.stagedFrom
+  if (!labels) return standingOf(entry, silent, entry.current && !(isBeforeTurn && isNew(record, entry.wantedHash)))
   if (!inAudience(record.audience, labels)) return standingOf(entry, silent, true)
   const hash = variantFor(record, labels)?.hash ?? ''
   if (entry.wantedHash !== hash) return standingOf({ ...entry, lacking: true }, silent, false)
   return standingOf(entry, silent)
 }
+
+const isNew = ({ variants }: ConfigRecord, hash: string): boolean => variants.every((variant) => variant.hash !== hash)
 
 const processKey = ({ cluster, role, instance }: Labels | LedgerEntry): string => [cluster, role, instance].join('\0')
 

@@ -14,6 +14,7 @@ import { viewOf } from '../records/view.js'
 import { reviewPublish } from '../review/review.js'
 import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/types.js'
 import { gather, wireDiagnostics } from './apply.js'
+import { wireRollout } from './planned-rollout.js'
 import { checkCluster, publishRequest } from './publish-request.js'
 
 export async function plan(
@@ -31,7 +32,10 @@ export async function plan(
   rights.ask('compiled', { names: output.configs.map(({ name }) => name), takeover: header.takeover })
   const request = publishRequest(header, output, caller)
   await context.member.linearizableRead({ signal })
-  const { processes, unreachable } = await liveProcesses(context, namespace)
+  const [{ processes, unreachable }, readers] = await Promise.all([
+    liveProcesses(context, namespace),
+    context.push.cluster.readers(),
+  ])
   const options = {
     takeover: false,
     release: [],
@@ -41,7 +45,7 @@ export async function plan(
     wallMs: context.clock.wall(),
   }
   const labels = new ProcessLabels()
-  const view = viewOf(context.member.store, namespace, labels)
+  const view = { ...viewOf(context.member.store, namespace, labels), readers }
   const review = reviewPublish(view, output, options, processes, {
     planned: request.planned,
     againstLive: header.againstLive,
@@ -83,6 +87,7 @@ const summaryOf = (output: CompileOutput, review: Review): PlanSummary => ({
   unknown: review.unknown,
   holds: review.holds.map((hold) => ({ ...hold })),
   guards: review.guards.map((guard) => ({ ...guard })),
+  rollouts: review.rollouts.map(wireRollout),
 })
 
 export const wireConfig = (config: ReviewedConfig): PlannedConfig => ({

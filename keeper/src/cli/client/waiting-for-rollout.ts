@@ -1,0 +1,67 @@
+/** `--wait` for a change set that goes by steps. */
+
+import type { PublishResult__Output, RolloutList__Output, RolloutView__Output } from '@keeper/proto'
+import { ExitCode, KeeperError } from '../../base/errors.js'
+import type { Output } from '../output/output.js'
+import { printRollouts, rolloutLine } from '../output/rollout-view.js'
+import type { Context } from './context.js'
+import { following } from './repeating.js'
+import { type Changed, firstView, neededOf, type Wait, waitForProcesses } from './waiting.js'
+
+type Views = readonly RolloutView__Output[]
+
+/** Follows what was published, through its rollout if it has one; returns the exit code. */
+export function waitForPublished(
+  context: Context,
+  { deltas, revision, rollouts }: PublishResult__Output,
+  wait: Wait,
+): Promise<number> {
+  const changed = { names: deltas.map(({ name }) => name), revision }
+  return (rollouts.length > 0 ? waitForRollout : waitForProcesses)(context, changed, wait)
+}
+
+/** `--wait 100%` ends with the rollout, a smaller goal when it is reached. Gives exit code 5 if the rollout went back. */
+export async function waitForRollout(context: Context, changed: Changed, wait: Wait): Promise<number> {
+  const { output, namespace } = context
+  const deadline = wait.isPatient ? Number.POSITIVE_INFINITY : Date.now() + wait.timeoutMs
+  const request = () => ({ namespace, target: `r${changed.revision}` })
+  const lists = following<RolloutList__Output>(context, 'rollouts', 'Watch', request, () => Date.now() < deadline)
+  let before: Views = []
+  for await (const { rollouts: views } of lists) {
+    const state = views[0]?.state
+    if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
+    const isEnough = sum(views, 'have') !== sum(before, 'have') && (await isReached(context, changed, wait, views))
+    if (state === 'reverted' || state === 'done' || isEnough || Date.now() >= deadline) {
+      printRollouts(output, views)
+      if (state === 'reverted') return ExitCode.rejected
+      if (state !== 'done') return isEnough ? ExitCode.done : ExitCode.timedOut
+      if (changed.names.every(isRoleFile)) return ExitCode.done
+      // Roles without steps, and processes that were passed over, may still lack their configs.
+      return waitForProcesses(context, changed, { ...wait, timeoutMs: Math.min(wait.timeoutMs, deadline - Date.now()) })
+    }
+    showProgress(output, views, before)
+    before = views
+  }
+  return ExitCode.failed
+}
+
+const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')
+
+const sum = (views: Views, field: 'have' | 'processes'): number => views.reduce((all, view) => all + view[field], 0)
+
+/** Is a goal reached that is less than all processes? */
+async function isReached(context: Context, changed: Changed, wait: Wait, views: Views): Promise<boolean> {
+  if (Object.keys(wait.selector).length === 0)
+    return wait.share < 1 && sum(views, 'have') >= neededOf({ processes: sum(views, 'processes') }, wait)
+  // The ledger knows the labels, but nothing of programs.
+  return !changed.names.some(isRoleFile) && (await firstView(context, changed, wait))?.enough === true
+}
+
+/** A terminal gets one line that changes, a log one line for each step. */
+function showProgress(output: Output, views: Views, before: Views): void {
+  const stageOf = (view?: RolloutView__Output) => `${view?.step} ${view?.state} ${view?.braked}`
+  if (output.terminal) output.progress(views.map((view) => rolloutLine(output, view)).join(' | '))
+  else if (!output.json)
+    for (const [at, view] of views.entries())
+      if (stageOf(view) !== stageOf(before[at])) output.error(rolloutLine(output, view))
+}

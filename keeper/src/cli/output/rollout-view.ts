@@ -1,0 +1,87 @@
+/** Prints rollouts: the steps that are planned, and how far they are. */
+
+import type { PlannedRollout__Output, RolloutView__Output } from '@keeper/proto'
+import { few } from '../../base/few.js'
+import { oneLine } from '../../base/one-line.js'
+import { ago, type Output, paint } from './output.js'
+import { plain } from './plain.js'
+
+/** Milliseconds and name of the unit in which a time reads best. */
+const unitOf = (ms: number): [number, string] =>
+  ms >= 7_200_000 ? [3_600_000, 'h'] : ms >= 120_000 ? [60_000, 'min'] : ms >= 1_000 ? [1_000, 's'] : [1, 'ms']
+
+function duration(ms: number): string {
+  const [unitMs, unit] = unitOf(ms)
+  return `${Number((ms / unitMs).toFixed(1))} ${unit}`
+}
+
+/** `room-0, then 2, 9 and 18 more · 30 restarts, 3 at a time · about 2 h` */
+export function wayOf({ steps, restarts, restartsAtOnce, estimateMs }: PlannedRollout__Output): string {
+  const [first, ...rest] = steps
+  const counts = rest
+    .map(({ instances }) => instances.length)
+    .join(', ')
+    .replace(/, (\d+)$/, ' and $1')
+  return [
+    `${few(first?.instances ?? [])}${counts && `, then ${counts} more`}`,
+    ...(restarts > 0 ? [restarts === 1 ? '1 restart' : `${restarts} restarts, ${restartsAtOnce} at a time`] : []),
+    ...(Number(estimateMs) > 0 ? [`about ${duration(Number(estimateMs))}`] : []),
+  ].join(' · ')
+}
+
+const NAMES_SHOWN = 20
+
+/** The names of each step, for `keeper plan`. */
+export const plannedLines = (output: Output, planned: PlannedRollout__Output): string[] => [
+  `${paint(output, 'bold', `rollout of ${planned.role}`)}: ${wayOf(planned)}`,
+  ...planned.steps.map(({ instances }, at) => {
+    const more = instances.length > NAMES_SHOWN ? ` and ${instances.length - NAMES_SHOWN} more` : ''
+    return `    step ${at + 1}: ${instances.slice(0, NAMES_SHOWN).join(', ')}${more}`
+  }),
+]
+
+export const isUnderWay = ({ state }: RolloutView__Output): boolean => state === 'running' || state === 'paused'
+
+/** `push/room  r51 "room 1.8.2"  step 2 of 4  3/30  good for 4 of 10 min · exits 0` */
+export function rolloutLine(output: Output, view: RolloutView__Output): string {
+  const { role, revision, reason, step, steps, have, processes, state, stateBy, stateReason } = view
+  const head = `${paint(output, 'bold', role)}  r${revision}${reason && ` "${oneLine(reason)}"`}`
+  const when = ago(Number(view.stateMs), Date.now())
+  const by = `${when}${stateBy === 'keeper' ? '' : ` by ${stateBy}`}${stateReason && `: ${oneLine(stateReason)}`}`
+  const place = step === 0 ? `before step 1 of ${steps}` : `step ${step} of ${steps}`
+  if (state === 'done') return `${head}  ${paint(output, 'green', 'done')} ${when}`
+  if (state === 'reverted') return `${head}  ${place}  ${paint(output, 'red', 'went back')} ${by}`
+  const standing = state === 'paused' ? paint(output, 'yellow', `paused ${by}`) : waitOf(output, view)
+  return `${head}  ${place}  ${have}/${processes}  ${[standing, ...healthOf(view)].join(' · ')}`
+}
+
+function waitOf(output: Output, { braked, waitsFor, goodMs, watchMs }: RolloutView__Output): string {
+  if (braked) return paint(output, 'yellow', `brake: ${waitsFor}`)
+  return waitsFor || `good for ${Math.floor(goodMs / unitOf(watchMs)[0])} of ${duration(watchMs)}`
+}
+
+const percent = (share: number): string => `${Number((share * 100).toFixed(2))} %`
+
+const healthOf = ({ exits, errors, errorsOfOthers, silent, braked }: RolloutView__Output): string[] => [
+  `exits ${exits}`,
+  ...(errors >= 0
+    ? [`errors ${percent(errors)}${errorsOfOthers >= 0 ? `, others ${percent(errorsOfOthers)}` : ''}`]
+    : []),
+  ...(silent > 0 && !braked ? [`${silent} silent`] : []),
+]
+
+/** With the change sets that wait for it, and the command that lets it go on. */
+export const rolloutLines = (output: Output, view: RolloutView__Output): string[] => [
+  rolloutLine(output, view),
+  ...(view.state === 'paused'
+    ? [`  go on: keeper rollout resume ${view.role} · go back: keeper undo r${view.revision}`]
+    : []),
+  ...view.waiting.map(({ id, names, author }) => `  waits behind it: ${id} ${few(names)}, by ${author}`),
+]
+
+export function printRollouts(output: Output, views: readonly RolloutView__Output[]): void {
+  for (const view of views) {
+    if (output.json) output.value(plain(view))
+    else for (const line of rolloutLines(output, view)) output.line(line)
+  }
+}

@@ -1,0 +1,222 @@
+/** Which roles get a change set step by step, and what it must wait for. Without side effects. */
+
+import { decodeText } from '../../../base/codec.js'
+import { KeeperError } from '../../../base/errors.js'
+import { few } from '../../../base/few.js'
+import type { ConfigRecord, Guard } from '../../../store/records/config-records.js'
+import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
+import {
+  programOf,
+  type RoleRollout,
+  type Rollout,
+  roleFileName,
+  rolloutsSince,
+} from '../../../store/records/rollout-records.js'
+import { within } from '../compile/overlays/audience.js'
+import type { Draft, PublishOptions, PublishView } from '../types.js'
+import { hashFor } from './deltas.js'
+import { amountOf, type Step, turnsOf } from './turns.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** What a plan needs of a role file. Its schema has checked it. */
+interface RoleFile {
+  readonly rollout?: { readonly steps?: readonly Step[]; readonly watch?: number }
+  readonly deploy?: { readonly count?: number; readonly at?: string }
+  readonly away?: Step
+  readonly start?: number
+  readonly drain?: number
+}
+
+const defaults = { steps: [1], watchMs: 600_000, startMs: 60_000, away: '10%' } as const
+
+/** What a change set does to one role that has a role file. */
+interface RoleChange {
+  readonly role: string
+  readonly drafts: readonly Draft[]
+  readonly before: RoleFile
+  readonly after: RoleFile
+}
+
+export interface Staging {
+  /** The roles that get the change step by step. */
+  readonly roles: readonly RoleRollout[]
+  /** A role has `rollout`, so programs that read by HTTP may have turns, too. */
+  readonly wantsReaders: boolean
+  readonly guards: readonly Guard[]
+  readonly problems: readonly KeeperError[]
+}
+
+export interface Change {
+  readonly drafts: readonly Draft[]
+  /** What the change set leaves out because the names are held. */
+  readonly heldDrafts: readonly Draft[]
+  readonly processes: readonly Labels[]
+  /** Values that the store may lack. */
+  readonly blobs: ReadonlyMap<string, Uint8Array>
+}
+
+export function planStaging(view: PublishView, change: Change, { approved, beside }: PublishOptions): Staging {
+  const changes = roleChanges(view, change)
+  const running = view.rollouts().filter(({ record }) => !record.ended)
+  const ahead = running.filter((rollout) => isAhead(rollout, change.drafts))
+  const roles = beside && ahead.length > 0 ? [] : changes.flatMap((one) => rolloutOf(view, one, change.processes) ?? [])
+  const guards = [
+    ...ahead.map(behindGuard),
+    ...holdGuards(changes, change.heldDrafts),
+    ...changes.flatMap(shrinkGuards),
+  ]
+  const problems = [
+    ...(approved ? onTheirWay(running, change.drafts) : []),
+    ...(approved && !beside ? ahead.map(beganMeanwhile) : []),
+    ...(roles.length > 0 && view.clusterVersion < rolloutsSince ? [tooOld()] : []),
+  ]
+  return { roles, guards, problems, wantsReaders: changes.some(({ after }) => after.rollout !== undefined) }
+}
+
+function roleChanges(view: PublishView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): RoleChange[] {
+  // Role files count in the default namespace only.
+  if (view.namespace !== DEFAULT_NAMESPACE || drafts.length === 0) return []
+  const prefix = roleFileName('')
+  const drafted = new Map(
+    drafts.flatMap(({ record }) => (record.name.startsWith(prefix) ? [[record.name, record] as const] : [])),
+  )
+  const read = (record: ConfigRecord | undefined) => roleFileOf(record, (hash) => blobs.get(hash) ?? view.blob(hash))
+  return [...new Set([...view.roleFiles(), ...drafted.keys()])].sort().flatMap((name) => {
+    const role = name.slice(prefix.length)
+    const own = drafts.filter(concerns(role))
+    if (own.length === 0) return []
+    const before = read(view.config(name)?.record)
+    return [{ role, drafts: own, before, after: drafted.has(name) ? read(drafted.get(name)) : before }]
+  })
+}
+
+function roleFileOf(record: ConfigRecord | undefined, blob: PublishView['blob']): RoleFile {
+  const hash = record?.variants[0]?.hash
+  const bytes = hash === undefined ? undefined : blob(hash)
+  return (bytes && JSON.parse(decodeText(bytes))) ?? {}
+}
+
+/** The earlier revisions of the role file that have the new program. */
+function revisionsOfProgram(view: PublishView, { role, after }: RoleChange): number[] {
+  const name = roleFileName(role)
+  return view.historyRevisions(name).filter((revision) => {
+    const { deploy = {} } = roleFileOf(view.historyAt(name, revision)?.config, view.blob)
+    return programOf(deploy) === programOf(after.deploy ?? {})
+  })
+}
+
+function roleLabels(path: string): { readonly cluster: string; readonly role: string } {
+  const [cluster = '', role = ''] = path.split('/')
+  return { cluster, role }
+}
+
+/** Tells whether a draft is the file of the role, or a config that the role's processes may get. */
+function concerns(role: string): (draft: Draft) => boolean {
+  const [labels, file] = [roleLabels(role), roleFileName(role)]
+  const isFor = (record: ConfigRecord | undefined) => record !== undefined && !within(record.audience, labels).nobody
+  return ({ record, before }) => record.name === file || isFor(record) || isFor(before?.record)
+}
+
+const countOf = ({ deploy }: RoleFile): number => (deploy ? (deploy.count ?? 1) : 0)
+
+/** How many processes restart. A job does not: its next run has the new program. */
+function restartsOf({ before, after }: RoleChange): number {
+  if (!before.deploy || !after.deploy || before.deploy.at !== undefined || after.deploy.at !== undefined) return 0
+  return programOf(before.deploy) === programOf(after.deploy) ? 0 : Math.min(countOf(before), countOf(after))
+}
+
+/** Undefined if the role gets the change at once, or no process of it would notice. */
+function rolloutOf(view: PublishView, change: RoleChange, live: readonly Labels[]): RoleRollout | undefined {
+  const { role, drafts, after } = change
+  const count = restartsOf(change)
+  if (!after.rollout && count === 0) return undefined
+  const own = roleLabels(role)
+  const hosts = new Map(view.placed(role).map(({ instance, labels }) => [instance, labels]))
+  const restarting = new Set(Array.from({ length: count }, (_, at) => `${own.role}-${at}`))
+  const readable = new Set(drafts.flatMap(({ record }) => (record.removed ? [] : record.name)))
+  const readers = view.readers.filter(({ name }) => readable.has(name)).map(({ labels }) => labels)
+  const known = new Map(
+    [...Array.from(restarting, (instance) => ({ ...hosts.get(instance), ...own, instance })), ...readers, ...live]
+      .filter((labels) => labels.cluster === own.cluster && labels.role === own.role)
+      .map((labels): [string, Labels] => [labels.instance ?? '', labels]),
+  )
+  // A process whose values stay the same would prove nothing in the first step.
+  const notices = (labels: Labels) =>
+    restarting.has(labels.instance ?? '') ||
+    drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels))
+  const processes = [...known.values()].filter(notices)
+  if (processes.length === 0) return undefined
+  const atOnce = Math.max(1, Math.floor(amountOf(after.away ?? defaults.away, countOf(after))))
+  return {
+    role,
+    names: drafts.map(({ record }) => record.name),
+    turns: turnsOf(after.rollout?.steps ?? defaults.steps, processes, view.slotHolders(role)),
+    processes: processes.length,
+    step: 0,
+    watchMs: after.rollout?.watch ?? defaults.watchMs,
+    startMs: after.start ?? defaults.startMs,
+    ...(count > 0 && {
+      restarts: { count, atOnce, drainMs: after.drain ?? 0, sameAs: revisionsOfProgram(view, change) },
+    }),
+  }
+}
+
+const sharedNames = ({ record }: Rollout, drafts: readonly Draft[]): string[] =>
+  drafts.filter(({ before }) => before?.record.changeSet === record.id).map((draft) => draft.record.name)
+
+const isAhead = (rollout: Rollout, drafts: readonly Draft[]): boolean =>
+  sharedNames(rollout, drafts).length > 0 || rollout.record.roles.some(({ role }) => drafts.some(concerns(role)))
+
+const titleOf = ({ revision, record }: Rollout): string =>
+  `the rollout r${revision} of ${few(record.roles.map(({ role }) => role))}`
+
+const behindGuard = (rollout: Rollout): Guard => ({
+  kind: 'rollout',
+  behind: rollout.record.id,
+  message: `waits for the end of ${titleOf(rollout)}`,
+})
+
+/** No program starts without its config. */
+function holdGuards(changes: readonly RoleChange[], heldDrafts: readonly Draft[]): Guard[] {
+  return changes
+    .filter((change) => restartsOf(change) > 0)
+    .flatMap(({ role }) =>
+      heldDrafts.filter(concerns(role)).map(
+        ({ record: { name } }): Guard => ({
+          kind: 'hold',
+          behind: name,
+          message: `waits for \`keeper release ${name}\`, because the new program of ${role} would start without that config`,
+        }),
+      ),
+    )
+}
+
+function shrinkGuards({ role, before, after }: RoleChange): Guard[] {
+  const [from, to] = [countOf(before), countOf(after)]
+  if (to >= from) return []
+  const message = after.deploy
+    ? `lowers the count of ${role} from ${from} to ${to}`
+    : `removes the deploy of ${role}: its processes run on, and no agent starts them again`
+  return [{ kind: 'removes', message }]
+}
+
+/** The guards of a rollback, an undo or an edit that takes processes away from the agents. */
+export const deployGuards = (view: PublishView, change: Pick<Change, 'drafts' | 'blobs'>): Guard[] =>
+  roleChanges(view, change).flatMap(shrinkGuards)
+
+/** E_ROLLING_OUT for each of the rollouts that brings a name of the drafts. */
+export function onTheirWay(rollouts: readonly Rollout[], drafts: readonly Draft[]): KeeperError[] {
+  return rollouts.flatMap((rollout) => {
+    const names = sharedNames(rollout, drafts)
+    if (names.length === 0) return []
+    const message = `${titleOf(rollout)} changes ${few(names)}, too: \`keeper undo r${rollout.revision}\` first`
+    return [new KeeperError('E_ROLLING_OUT', message, { names: names.slice(0, 100), revision: rollout.revision })]
+  })
+}
+
+const beganMeanwhile = (rollout: Rollout): KeeperError =>
+  new KeeperError('E_ROLLING_OUT', `${titleOf(rollout)} began after this change set was parked`)
+
+const tooOld = (): KeeperError =>
+  new KeeperError('E_UNSUPPORTED', 'an older keeper would send this rollout to everybody at once: upgrade all keepers')

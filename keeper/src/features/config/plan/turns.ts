@@ -1,0 +1,40 @@
+/** Who gets a change in which step of a rollout. Pure. */
+
+import { matches } from '../../../store/records/audience.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** `3`, `10%` or `zone=bj,rack=7`, as a role file has it. */
+export type Step = number | string
+
+/** room-2 comes before room-10. */
+const byName = new Intl.Collator('en', { numeric: true })
+
+/**
+ * The instances of each step, and last those that no step names. Numbers and shares count in total. A step that adds
+ * nobody is left out. `holders` of slots come last, so that each slot moves once.
+ */
+export function turnsOf(
+  steps: readonly Step[],
+  processes: readonly Labels[],
+  holders: ReadonlySet<string>,
+): string[][] {
+  let rest = processes
+    .map((labels) => ({ labels, name: labels.instance ?? '' }))
+    .sort((a, b) => Number(holders.has(a.name)) - Number(holders.has(b.name)) || byName.compare(a.name, b.name))
+  const turns: string[][] = []
+  for (const step of [...steps, '100%'].map(String)) {
+    const selector = step.includes('=') ? labelsOf(step) : undefined
+    const more = selector ? 0 : Math.ceil(amountOf(step, processes.length)) - (processes.length - rest.length)
+    const taken = new Set(rest.filter(({ labels }, at) => (selector ? matches(selector, labels) : at < more)))
+    if (taken.size > 0) turns.push(Array.from(taken, ({ name }) => name))
+    rest = rest.filter((process) => !taken.has(process))
+  }
+  return turns
+}
+
+/** A number as it is; a share such as `10%` of `total`, not rounded. */
+export const amountOf = (amount: Step, total: number): number =>
+  String(amount).endsWith('%') ? (Number.parseFloat(String(amount)) * total) / 100 : Number(amount)
+
+const labelsOf = (text: string): Labels => Object.fromEntries(text.split(',').map((pair) => pair.trim().split('=')))

@@ -1,0 +1,15 @@
+import type { PlannedRollout } from '@keeper/proto'
+import type { RoleRollout } from '../../../store/records/rollout-records.js'
+
+/** The steps of a rollout, as `keeper plan` and `keeper apply` show them. */
+export function wireRollout({ role, turns, watchMs, restarts }: RoleRollout): PlannedRollout {
+  const { count = 0, atOnce = 1, drainMs = 0 } = restarts ?? {}
+  return {
+    role,
+    steps: turns.map((instances) => ({ instances: [...instances] })),
+    watchMs,
+    restarts: count,
+    restartsAtOnce: Math.min(count, atOnce),
+    estimateMs: turns.reduce((sum, { length }) => sum + watchMs + Math.ceil(length / atOnce) * drainMs, 0),
+  }
+}

@@ -1,0 +1,150 @@
+/** Where each process stands with a rollout. Each member knows it of its own processes, and the leader asks them all. */
+
+import { limits } from '../../base/limits.js'
+import type { SessionFeature } from '../../session/feature.js'
+import { ClusterRows, otherMembers, type Placed } from '../../session/hub/cluster-rows.js'
+import type { Session } from '../../session/stream/session.js'
+import type { LedgerEntry } from '../../session/types.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import { type Rollout, readRollout } from '../../store/records/rollout-records.js'
+import type { RolloutConfigs } from '../config/types.js'
+import type { Platform } from '../feature.js'
+
+export interface Report extends Placed {
+  /** `cluster/role` */
+  readonly role: string
+  readonly instance: string
+  /** `old`: it is not meant to have the change. `spread`: its time of delivery has not come. `due`: it has not answered. */
+  readonly state: 'old' | 'spread' | 'due' | 'has' | 'refused'
+  /** What it refused, and why. */
+  readonly refusal?: string
+  /** Of `due`: how long it has been silent. Absent for a program that reads by HTTP, which is never late. */
+  readonly silentMs?: number
+  /** What `keeper.errors` gave last. */
+  readonly errors?: number | undefined
+}
+
+export interface Reported {
+  readonly reports: readonly Report[]
+  /** Every member that the leader hears has answered, and knew the newest step. */
+  readonly isComplete: boolean
+}
+
+export interface ReportsOptions extends Pick<Platform, 'member' | 'clock'> {
+  readonly configs: Pick<RolloutConfigs, 'readerRows'>
+  configsOf(session: Session): readonly LedgerEntry[]
+  errorsOf(session: Session): number | undefined
+}
+
+export class Reports implements SessionFeature {
+  readonly #options: ReportsOptions
+  readonly #sessions = new Set<Session>()
+  readonly #rows: ClusterRows<Report>
+
+  constructor(options: ReportsOptions) {
+    this.#options = options
+    this.#rows = new ClusterRows<Report>(
+      { member: options.member, limits },
+      {
+        topic: 'rollout.reports',
+        rows: (query) => this.#here((query as { id: string }).id),
+        keyOf: ({ role, instance }) => `${role}/${instance}`,
+      },
+    )
+  }
+
+  opened(session: Session): object {
+    if (session.namespace === DEFAULT_NAMESPACE) this.#sessions.add(session)
+    return {}
+  }
+
+  ended(session: Session): void {
+    this.#sessions.delete(session)
+  }
+
+  close(): void {
+    this.#rows.close()
+  }
+
+  async gather({ record }: Rollout): Promise<Reported> {
+    const { rows } = await this.#rows.gather({ id: record.id })
+    const reports = rows.filter(({ since }) => since === undefined)
+    return { reports, isComplete: reports.length === rows.length }
+  }
+
+  #here(id: string): Report[] {
+    const { member } = this.#options
+    const rollout = readRollout(member.store, DEFAULT_NAMESPACE, id)
+    if (!rollout) return []
+    // One row stands for each other member. It stays if that member does not answer, or is behind.
+    const asked = { role: '', state: 'old', connected: false, since: rollout.modRevision } as const
+    const others = otherMembers(member).filter(({ active }) => active)
+    // A role without steps matters only when it refuses.
+    const own = [...this.#ofReaders(rollout), ...this.#ofSessions(rollout)].filter(
+      ({ role, state }) => state === 'refused' || rollout.part(role),
+    )
+    return [...own, ...others.map((other) => ({ ...asked, member: other.id, instance: String(other.id) }))]
+  }
+
+  #ofSessions(rollout: Rollout): Report[] {
+    const { clock, configsOf, errorsOf } = this.#options
+    const names = new Set(rollout.record.names)
+    const now = clock.monotonic()
+    return Array.from(this.#sessions, (session): Report => {
+      const { identity, labels, member, connected, heardAt } = session
+      const rows = rollout.reaches(labels) ? configsOf(session).filter(({ name }) => names.has(name)) : undefined
+      const standing = standingOf(rollout, rows)
+      return {
+        role: `${identity.cluster}/${identity.role}`,
+        instance: identity.instance,
+        member,
+        connected,
+        errors: errorsOf(session),
+        ...standing,
+        ...(standing.state === 'due' && { silentMs: Math.ceil(now - heardAt) }),
+      }
+    })
+  }
+
+  #ofReaders(rollout: Rollout): Report[] {
+    const byProcess = new Map<string, [LedgerEntry, ...LedgerEntry[]]>()
+    for (const row of rollout.record.names.flatMap((name) => this.#options.configs.readerRows(name))) {
+      const key = `${row.cluster}/${row.role}/${row.instance}`
+      if (row.connected) byProcess.set(key, [row, ...(byProcess.get(key) ?? [])])
+    }
+    return Array.from(byProcess.values(), (rows): Report => {
+      const [{ cluster, role, instance, member }] = rows
+      const atUnixMs = Math.max(...rows.map((row) => row.atUnixMs))
+      const standing = standingOf(rollout, rollout.reaches({ cluster, role, instance }) ? rows : undefined)
+      return { role: `${cluster}/${role}`, instance, member, connected: true, reader: true, atUnixMs, ...standing }
+    })
+  }
+}
+
+/** `rows` are those of the change set's configs; undefined before the turn of the process. */
+function standingOf(
+  { revision }: Rollout,
+  rows: readonly LedgerEntry[] | undefined,
+): Pick<Report, 'state' | 'refusal'> {
+  if (!rows) return { state: 'old' }
+  // A value that the change set left as it was says nothing about the change.
+  const changed = rows.filter((row) => row.wantedRevision >= revision)
+  const refused = changed.find(isRefused)
+  if (refused) {
+    const refusal = `${refused.state === 'failed' ? 'failed on' : 'refused'} ${refused.name}: ${refused.reason}`
+    return { state: 'refused', refusal: refusal.slice(0, limits.eventTextChars) }
+  }
+  const open = changed.find(
+    (row) => !isSent(row) || (!row.reader && (row.state === 'sent' || row.state === 'received')),
+  )
+  if (!open) return { state: 'has' }
+  return { state: open.dueUnixMs ? 'spread' : 'due' }
+}
+
+const isSent = (row: LedgerEntry): boolean => (row.reader ? row.revision >= row.wantedRevision : !row.lacking)
+
+/** A session that runs the wanted value and says `rejected` speaks of an earlier value. */
+const isRefused = (row: LedgerEntry): boolean =>
+  isSent(row) &&
+  (row.state === 'failed' ||
+    (row.state === 'rejected' && (row.reader === true || row.hash !== row.wantedHash || row.hash === '')))

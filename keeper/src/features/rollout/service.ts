@@ -1,0 +1,138 @@
+import type {
+  PauseRolloutRequest__Output,
+  RolloutList,
+  RolloutsHandlers,
+  RolloutsRequest__Output,
+  RolloutView,
+} from '@keeper/proto'
+import { delay } from '../../base/clock.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { proposeBody } from '../../node/writes/propose.js'
+import type { Caller, Calls } from '../../session/grpc/calls.js'
+import { readRecord, readRecords } from '../../store/records/read.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import { answerOf } from '../../store/records/request-records.js'
+import { type RoleRollout, type Rollout, readRollouts, writeRollout } from '../../store/records/rollout-records.js'
+import { Writes } from '../../store/records/writes.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Platform } from '../feature.js'
+import type { Progress } from './role-watch.js'
+
+export interface ServiceContext extends Pick<Platform, 'member' | 'clock'> {
+  /** What the leader sees, by `id role`; empty if it does not answer. */
+  progress(): Promise<Record<string, Progress | undefined>>
+}
+
+/** keeper.v1.Rollouts */
+export const rolloutsService = (context: ServiceContext, calls: Calls): RolloutsHandlers => ({
+  List: calls.unary((request, caller) => list(context, request, caller)),
+  Watch: calls.serverStream(async (request, sink, caller) => {
+    while (!caller.signal.aborted) {
+      sink.send(await list(context, request, caller))
+      await sink.writable()
+      await delay(context.clock, limits.rolloutLookMs, caller.signal).catch(() => {})
+    }
+  }),
+  Pause: calls.unary(async (request, caller) => {
+    await pause(context, request, caller)
+    return list(context, request, caller)
+  }),
+})
+
+/** The rollouts that a request means, each with the roles that it means. */
+function matching(
+  store: StoreReader,
+  { namespace, target }: RolloutsRequest__Output,
+): { rollout: Rollout; parts: RoleRollout[] }[] {
+  return readRollouts(store, namespace || DEFAULT_NAMESPACE).flatMap((rollout) => {
+    const isWhole = ['', `r${rollout.revision}`, rollout.record.id].includes(target)
+    const parts = rollout.record.roles.filter(({ role }) => isWhole || role === target)
+    return parts.length > 0 ? [{ rollout, parts }] : []
+  })
+}
+
+async function list(
+  context: ServiceContext,
+  request: RolloutsRequest__Output,
+  { signal }: Caller,
+): Promise<RolloutList> {
+  const { store } = context.member
+  await context.member.linearizableRead({ signal })
+  const found = matching(store, request)
+  const progress = found.some(({ rollout }) => !rollout.record.ended) ? await context.progress() : {}
+  const rollouts = found.flatMap(({ rollout, parts }) =>
+    parts.map((part) => viewOf(store, rollout, part, progress[`${rollout.record.id} ${part.role}`])),
+  )
+  return { rollouts }
+}
+
+function viewOf(
+  store: StoreReader,
+  { record, revision }: Rollout,
+  part: RoleRollout,
+  progress: Progress | undefined,
+): RolloutView {
+  const { id, author, reason, wallMs, ended } = record
+  const { role, step, turns, processes, watchMs, paused } = part
+  const by = ended ?? paused
+  const view = {
+    role,
+    revision,
+    changeSet: id,
+    author,
+    reason,
+    wallMs,
+    step,
+    steps: turns.length,
+    processes,
+    watchMs,
+    names: part.names.slice(0, limits.eventNamesMax),
+    state: ended?.as ?? (paused ? 'paused' : 'running'),
+    errors: -1,
+    errorsOfOthers: -1,
+    ...(by && { stateBy: by.author, stateReason: by.reason, stateMs: by.wallMs }),
+  }
+  if (ended) return { ...view, have: ended.as === 'done' ? processes : 0 }
+  const waiting = readRecords(store, DEFAULT_NAMESPACE, 'pending')
+    .map((pending) => pending.record)
+    .filter(({ guards, rejected }) => !rejected && guards.some(({ behind }) => behind === id))
+    .map((one) => ({
+      id: one.id,
+      author: one.author,
+      names: one.changes.slice(0, limits.eventNamesMax).map(({ name }) => name),
+    }))
+  const isHalted = readRecord(store, DEFAULT_NAMESPACE, 'paused', 'control') !== undefined
+  const waitsFor = isHalted ? 'waits for `keeper control resume`' : (progress?.waitsFor ?? 'waits for the leader')
+  return { ...view, ...progress, waitsFor, waiting }
+}
+
+/** Resuming also tells the brake to pass over the processes that are silent. Rejects E_NOT_FOUND, E_PERMISSION. */
+async function pause(context: ServiceContext, request: PauseRolloutRequest__Output, caller: Caller): Promise<void> {
+  const { member, clock } = context
+  const { target, paused, reason } = request
+  const by = { author: request.author || caller.principal, reason, wallMs: clock.wall() }
+  if (target === '') throw new KeeperError('E_INVALID_ARGUMENT', 'name a role (push/room) or a revision (r51)')
+  if (Buffer.byteLength(by.author + reason) > limits.reasonBytesMax)
+    throw new KeeperError('E_INVALID_ARGUMENT', `author and reason are longer than ${limits.reasonBytesMax} bytes`)
+  for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
+    const progress = await context.progress()
+    await member.linearizableRead({ signal: caller.signal })
+    if (answerOf(member.store, DEFAULT_NAMESPACE, caller.request)) return
+    const found = matching(member.store, request).find(({ rollout }) => !rollout.record.ended)
+    if (!found)
+      throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is under way: see \`keeper rollout --all\``)
+    const parts = found.parts.map(({ paused: before, ...part }): RoleRollout => {
+      caller.rights.require('undo', part.role)
+      if (paused) return { ...part, paused: before ?? by }
+      const seen = progress[`${found.rollout.record.id} ${part.role}`]
+      return seen?.braked && !before ? { ...part, passedOver: seen.silent } : part
+    })
+    const writes = new Writes()
+    writeRollout(writes, found.rollout, parts, `is ${paused ? 'paused' : 'resumed'} by ${by.author}`, by)
+    if (caller.request) writes.answer(DEFAULT_NAMESPACE, by.wallMs, caller.request, { answer: true })
+    const txn = { compares: writes.compares, success: writes.puts, failure: [] }
+    if ((await proposeBody(member, caller.principal, { kind: 'txn', keyspace: 'system', txn })).succeeded) return
+  }
+  throw new KeeperError('E_CONFLICT', `the rollout of ${target} moved ${limits.publishAttemptsMax} times meanwhile`)
+}
