@@ -7,7 +7,7 @@ import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import { inAudience, matches, variantFor } from '../../../store/records/audience.js'
 import type { ConfigRecord } from '../../../store/records/config-records.js'
-import { readRecord } from '../../../store/records/read.js'
+import { readRecord, type Stored } from '../../../store/records/read.js'
 import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import { meantConfig } from '../../../store/records/rollout-records.js'
 import type { ConfigContext } from '../context.js'
@@ -126,10 +126,10 @@ function awaitedRecord(
   { member }: ConfigContext,
   { namespace, revision }: Wanted,
   name: string,
-): (labels: Labels) => ConfigRecord | undefined {
+): (labels: Labels) => Stored<ConfigRecord> | undefined {
   const newest = readRecord(member.store, namespace, 'config', name)
   const meantFor = meantConfig(member.store, namespace, name)
-  return (labels) => (newest?.modRevision === revision ? newest : meantFor(labels))?.record
+  return (labels) => (newest?.modRevision === revision ? newest : meantFor(labels))
 }
 
 /**
@@ -139,19 +139,21 @@ function awaitedRecord(
 function standingNow(
   entry: LedgerEntry,
   silent: ReadonlySet<number>,
-  record: ConfigRecord | undefined,
+  awaited: Stored<ConfigRecord> | undefined,
   labels: Labels | undefined,
 ): Standing {
-  if (!record || record.removed) return standingOf(entry, silent, true)
-  const isBeforeTurn = record.stagedFrom !== undefined && entry.wantedRevision <= record.stagedFrom
-  if (!labels) return standingOf(entry, silent, entry.current && !(isBeforeTurn && isNew(record, entry.wantedHash)))
-  if (!inAudience(record.audience, labels)) return standingOf(entry, silent, true)
-  const hash = variantFor(record, labels)?.hash ?? ''
-  if (entry.wantedHash !== hash) return standingOf({ ...entry, lacking: true }, silent, false)
-  return standingOf(entry, silent)
+  if (!awaited || awaited.record.removed) return standingOf(entry, silent, true)
+  const { record, modRevision } = awaited
+  if (labels && !inAudience(record.audience, labels)) return standingOf(entry, silent, true)
+  // The labels of a program that reads by HTTP are not known here, so any variant may be its own.
+  const variants = labels ? [variantFor(record, labels) ?? []].flat() : record.variants
+  // A value with its secrets in place has another hash than its variant.
+  const isWanted = variants.some(
+    ({ hash, revision }) =>
+      hash === entry.wantedHash || (record.secrets && entry.wantedRevision >= (revision || modRevision)),
+  )
+  return isWanted ? standingOf(entry, silent) : standingOf({ ...entry, lacking: true }, silent, false)
 }
-
-const isNew = ({ variants }: ConfigRecord, hash: string): boolean => variants.every((variant) => variant.hash !== hash)
 
 const processKey = ({ cluster, role, instance }: Labels | LedgerEntry): string => [cluster, role, instance].join('\0')
 
