@@ -123,7 +123,7 @@ async function pause(context: ServiceContext, request: PauseRolloutRequest__Outp
     if (!found)
       throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is under way: see \`keeper rollout --all\``)
     const parts = found.parts.map(({ paused: before, ...part }): RoleRollout => {
-      caller.rights.require('undo', part.role)
+      if (!caller.rights.may('undo', part.role)) caller.rights.require('publish', part.role)
       if (paused) return { ...part, paused: before ?? by }
       const seen = progress[`${found.rollout.record.id} ${part.role}`]
       return seen?.braked && !before ? { ...part, passedOver: seen.silent } : part
