@@ -25,7 +25,6 @@ afterAll(async () => {
 
 async function keeper(...args: string[]) {
   const { code, stdout, stderr } = await keeperCommand(args, { KEEPER_ENDPOINTS: cluster.endpoints.join(',') })
-  if (process.env.SHOW) console.log(`$ ${args.join(' ')}\n${stdout}${stderr}`)
   return { code, stdout, text: stdout + stderr }
 }
 
@@ -58,7 +57,7 @@ async function role(name: string, count: number, rollout: string, more = '') {
         },
       })
       const seen = [config.value.n]
-      config.onChange(({ n }) => void seen.push(n))
+      config.onUpdate(({ n }) => void seen.push(n))
       return { room, config, seen }
     }),
   )

@@ -137,7 +137,7 @@ describe('during a rollout', () => {
     await apply({ room: 2 })
     await expect(approve((await apply({ room: 3 })).parked?.id)).rejects.toMatchObject({ code: 'E_ROLLING_OUT' })
     await approve((await apply({ room: 2, common: 2 })).parked?.id)
-    await fleet.pass(100)
+    await fleet.pass(1_000)
     expect([values(), rooms.map(({ value }) => value?.common).join('')]).toEqual(['2111', '2222'])
   })
 

@@ -89,8 +89,8 @@ export class Room {
       if (this.seen.at(-1) !== own.value.n) this.seen.push(own.value.n)
       await this.onValue(own.value.n, common.value.n)
     }
-    own.onChange(note)
-    common.onChange(note)
+    own.onUpdate(note)
+    common.onUpdate(note)
     await note()
   }
 

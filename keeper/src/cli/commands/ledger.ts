@@ -7,7 +7,7 @@ import { following } from '../client/repeating.js'
 import { markOld } from '../output/old.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain, stateWord } from '../output/plain.js'
-import { ledgerSummary } from '../output/published.js'
+import { fencedIn, ledgerSummary } from '../output/published.js'
 
 /** `keeper ledger`: which process runs which revision since when, and the reasons of refusals. */
 export function ledgerCommand(): Command {
@@ -41,7 +41,7 @@ export function ledgerCommand(): Command {
 function standingWords({ standing, state, connected, dueUnixMs }: LedgerRow__Output, now: number): string {
   if (standing === 'waiting') return `waiting (in ${Math.max(0, Math.ceil((Number(dueUnixMs) - now) / 1000))} s)`
   if (standing === 'not yet' && stateWord(state) === 'received') return 'not yet (callbacks run)'
-  return connected || standing === 'away' || standing === 'unknown' ? standing : `${standing} (away)`
+  return connected || ['away', 'unknown', 'fenced'].includes(standing) ? standing : `${standing} (away)`
 }
 
 function printLedger(output: Output, view: LedgerView__Output): void {
@@ -62,6 +62,6 @@ function printLedger(output: Output, view: LedgerView__Output): void {
     ]
   })
   output.line(table(['INSTANCE', 'CONFIG', 'RUNS', 'WANTED', 'STATE', 'SINCE', 'REASON'], rows, 'no process concerned'))
-  output.line(paint(output, view.rejected + view.failed > 0 ? 'red' : 'dim', ledgerSummary(view)))
+  output.line(paint(output, view.rejected + view.failed + fencedIn(view) > 0 ? 'red' : 'dim', ledgerSummary(view)))
   for (const member of view.unreachableMembers) output.line(`${member} did not answer: its processes are unknown`)
 }

@@ -111,4 +111,7 @@ function printRefused(output: Output, result: PublishResult__Output): number {
 
 /** `187/200 applied, 1 rejected` for a progress line. */
 export const ledgerSummary = (view: LedgerView__Output): string =>
-  `${view.current}/${view.processes} applied${view.rejected > 0 ? `, ${view.rejected} rejected` : ''}${view.failed > 0 ? `, ${view.failed} failed` : ''}`
+  `${view.current}/${view.processes} applied${view.rejected > 0 ? `, ${view.rejected} rejected` : ''}${view.failed > 0 ? `, ${view.failed} failed` : ''}${fencedIn(view) > 0 ? `, ${fencedIn(view)} fenced` : ''}`
+
+export const fencedIn = ({ rows }: LedgerView__Output): number =>
+  rows.filter(({ standing }) => standing === 'fenced').length

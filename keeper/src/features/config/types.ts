@@ -165,6 +165,8 @@ export interface ChangeSetPlan {
   readonly drafts: readonly Draft[]
   /** Names that are left as they are: everything else goes on. */
   readonly held: readonly HeldName[]
+  /** Of a change set that begins by itself later: the held configs, which may come with it then. */
+  readonly heldDrafts?: readonly Draft[]
   /** Why the change set must be parked; none: it may be proposed. */
   readonly guards: readonly Guard[]
   /** Of a rollback, an undo or an edit. */

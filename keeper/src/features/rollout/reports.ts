@@ -131,7 +131,9 @@ function standingOf(
   const changed = rows.filter((row) => row.wantedRevision >= revision)
   const refused = changed.find(isRefused)
   if (refused) {
-    const refusal = `${refused.state === 'failed' ? 'failed on' : 'refused'} ${refused.name}: ${refused.reason}`
+    // A push is refused as a whole, and the SDK's reason begins with the config that caused it.
+    const isNamed = changed.some(({ name }) => refused.reason.startsWith(`${name}: `))
+    const refusal = `${refused.state === 'failed' ? 'failed on' : 'refused'} ${isNamed ? '' : `${refused.name}: `}${refused.reason}`
     return { state: 'refused', refusal: refusal.slice(0, limits.eventTextChars) }
   }
   const open = changed.find(

@@ -24,6 +24,8 @@ export interface Observed {
 
 /** The fields of `RolloutView` that only the leader knows. */
 export interface Progress {
+  /** The step that it is about. */
+  readonly step: number
   readonly have: number
   readonly processes: number
   readonly silent: number
@@ -97,6 +99,7 @@ export class RoleWatch {
         (nowMs - (this.#worseSinceMs ?? nowMs) >= limits.rolloutErrorsMs ? worse : undefined),
       isStepOver: waitsFor === '' && (part.step === 0 || goodMs >= part.watchMs),
       progress: {
+        step: part.step,
         have: have.length,
         processes: all.filter(({ state, isSilent }) => state !== 'absent' || isSilent).length,
         silent: all.filter(({ isSilent }) => isSilent).length,

@@ -104,7 +104,8 @@ function viewOf(
     }))
   const isHalted = readRecord(store, DEFAULT_NAMESPACE, 'paused', 'control') !== undefined
   const waitsFor = isHalted ? 'waits for `keeper control resume`' : (progress?.waitsFor ?? 'waits for the leader')
-  return { ...view, ...progress, waitsFor, waiting }
+  const goodMs = progress?.step === step ? Math.min(progress.goodMs, watchMs) : 0
+  return { ...view, ...progress, step, goodMs, waitsFor, waiting }
 }
 
 /** Resuming also tells the brake to pass over the processes that are silent. Rejects E_NOT_FOUND, E_PERMISSION. */

@@ -52,7 +52,7 @@ export interface RolloutRecord {
   readonly author: string
   readonly reason: string
   readonly wallMs: number
-  /** All configs of the change set. */
+  /** The configs that go back with it: all of the change set but the access file. */
   readonly names: readonly string[]
   readonly roles: readonly RoleRollout[]
   readonly ended?: RolloutEnd

@@ -285,14 +285,15 @@ function checked(
   const guards = approved
     ? []
     : [...guardsOf(drafts, processes, affected, staged), ...accessGuards(drafts), ...staging.guards]
-  // A hold may end while the change set is parked.
-  const kept = guards.length > 0 ? [...drafts, ...heldDrafts] : drafts
+  const later = guards.some(({ behind }) => behind) ? heldDrafts : []
+  const kept = [...drafts, ...later]
   return {
     puts,
     deletes,
     compares,
     drafts,
     held,
+    heldDrafts: later,
     guards,
     rollouts: staging.roles,
     wantsReaders: staging.wantsReaders,

@@ -2,6 +2,7 @@
 
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { ACCESS_CONFIG } from '../../../store/records/access-records.js'
 import type { Verdict } from '../../../store/records/config-records.js'
 import { recordKey, recordRange } from '../../../store/records/records.js'
 import { type RoleRollout, type Rollout, writeEnd, writeRollout } from '../../../store/records/rollout-records.js'
@@ -19,7 +20,8 @@ export function writeBeginning(
   { changeSet: id, source, author, reason, wallMs }: PublishOptions,
 ): void {
   const { namespace } = view
-  const names = drafts.map(({ record }) => record.name)
+  // The access file counts at once and does not go back, or a process that refuses a config could open the cluster.
+  const names = drafts.map(({ record }) => record.name).filter((name) => name !== ACCESS_CONFIG)
   writes.expectUnwritten(recordRange(namespace, 'rollout'), view.revision)
   writes.put(recordKey(namespace, 'rollout', id), 'rollout', { v: 1, id, source, author, reason, wallMs, names, roles })
   const ended = view.rollouts().filter(({ record }) => record.ended)

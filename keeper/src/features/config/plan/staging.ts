@@ -162,8 +162,10 @@ function rolloutOf(view: PublishView, change: RoleChange, live: readonly Labels[
   }
 }
 
-const sharedNames = ({ record }: Rollout, drafts: readonly Draft[]): string[] =>
-  drafts.filter(({ before }) => before?.record.changeSet === record.id).map((draft) => draft.record.name)
+function sharedNames(rollout: Rollout, drafts: readonly Draft[]): string[] {
+  const names = new Set(rollout.record.names)
+  return drafts.map(({ record }) => record.name).filter((name) => names.has(name))
+}
 
 const isAhead = (rollout: Rollout, drafts: readonly Draft[]): boolean =>
   sharedNames(rollout, drafts).length > 0 || rollout.record.roles.some(({ role }) => drafts.some(concerns(role)))

@@ -17,7 +17,8 @@ import { requireBlobs, restored } from './rollback.js'
 export function planUndo(view: PublishView, changeSet: string, options: PublishOptions): ChangeSetPlan {
   const target = findChangeSet(view, changeSet)
   const { id, names, removed } = target.record
-  const all = [...names, ...removed].sort()
+  const rollout = view.rollouts().find(({ record }) => record.id === id && !record.ended)
+  const all = (rollout?.record.names ?? [...names, ...removed]).toSorted()
   requireUnmoved(view, target, all)
   const drafts = all.flatMap((name) => draftOf(view, target, name, options.changeSet))
   const holds = drafts.map(({ record }) => record.name)

@@ -124,7 +124,7 @@ export class ChangeSetWriter {
       rights: step.rights,
       namespace: step.namespace,
       permission: step.dryRun ? 'read' : step.permission,
-      records: plan.drafts.map(({ record }) => record),
+      records: [...plan.drafts, ...(plan.heldDrafts ?? [])].map(({ record }) => record),
       blob: (hash) => step.blobs().get(hash) ?? view.blob(hash),
     })
     if (problem) throw problem

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { turnsOf } from './turns.js'
+
+const rooms = (count: number) =>
+  Array.from({ length: count }, (_, at) => ({ instance: `room-${at}`, zone: at % 3 === 0 ? 'bj' : 'sh' })).reverse()
+
+test.each([
+  [[1, '10%', 'zone=bj'], 30, [1, 2, 9, 18]],
+  [['7%'], 100, [7, 93]],
+  [[5, 2, 'zone=gz', '100%'], 8, [5, 3]],
+  [['zone=bj, instance=room-3', '1%'], 4, [1, 3]],
+  [[1], 1, [1]],
+  [[], 3, [3]],
+])('the steps %j of %i rooms add %j', (steps, count, sizes) => {
+  expect(turnsOf(steps, rooms(count), new Set()).map(({ length }) => length)).toEqual(sizes)
+})
+
+test('standbys come first, in the order of their numbers', () => {
+  expect(turnsOf([2], rooms(12), new Set(['room-0', 'room-1']))[0]).toEqual(['room-2', 'room-3'])
+})
