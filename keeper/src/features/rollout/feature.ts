@@ -12,13 +12,10 @@ import type { Deployments } from './types.js'
 
 export interface RolloutOptions extends Pick<ReportsOptions, 'configsOf' | 'errorsOf'> {
   readonly configs: RolloutConfigs
-  /** Without it no role has agents. */
-  readonly deployments?: Deployments
+  readonly deployments: Deployments
 }
 
 const PROGRESS = 'rollout.progress'
-
-const noAgents: Deployments = { processes: () => [], fetching: () => ({ missing: [] }), brake: () => undefined }
 
 /** Change sets that reach a role step by step, and go back by themselves when they hurt. */
 export function rolloutFeature(
@@ -32,7 +29,7 @@ export function rolloutFeature(
   let stops: (() => void)[] = []
   const lead = (leading: boolean, term: number) => {
     stopped = Promise.all([stopped, controller?.stop()]).then(() => {})
-    controller = leading ? new Controller({ ...platform, deployments: noAgents, ...options, reports }, term) : undefined
+    controller = leading ? new Controller({ ...platform, ...options, reports }, term) : undefined
   }
   const progress: ServiceContext['progress'] = async () =>
     controller?.progress() ??

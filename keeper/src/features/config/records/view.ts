@@ -1,6 +1,7 @@
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import type { ChangeSetRecord, HistoryRecord } from '../../../store/records/config-records.js'
+import { readPlaced } from '../../../store/records/deploy-records.js'
 import { readDoomed } from '../../../store/records/doomed.js'
 import { everything, readConfigs, readRecord, readRecords, type Stored } from '../../../store/records/read.js'
 import { decodeRecord, recordKey, recordPath, recordRange, revisionSuffix } from '../../../store/records/records.js'
@@ -86,6 +87,6 @@ export function viewOf(store: StoreReader, namespace: string, labels = new Proce
         .range('system', { ...everything, ...recordRange(namespace, 'config', '_keeper', 'roles'), keysOnly: true })
         .kvs.map(({ key }) => recordPath(key).path),
     slotHolders: (role) => new Set(readRecords(store, namespace, 'slot', role).map(({ record }) => record.instance)),
-    placed: () => [],
+    placed: (role) => readPlaced(store, role),
   }
 }
