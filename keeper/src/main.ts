@@ -24,6 +24,7 @@ import { Agreement } from './features/members/agreement.js'
 import { membersFeature } from './features/members/feature.js'
 import { takePlace } from './features/members/place.js'
 import { WaitingFor } from './features/members/waiting.js'
+import { rolloutFeature } from './features/rollout/feature.js'
 import { secretsFeature } from './features/secrets/feature.js'
 import { telemetryFeature } from './features/telemetry/feature.js'
 import { timelineFeature } from './features/timeline/feature.js'
@@ -152,6 +153,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const localCalls = new LocalCalls()
   const streams = () => hub.stats().streams
   const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams })
+  const control = controlFeature(platform)
   const features: readonly Feature[] = [
     access,
     config,
@@ -171,7 +173,13 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
       warnings: () => [...shown.flatMap((one) => one.ending() ?? []), ...access.warnings()],
     }),
     timeline,
-    controlFeature(platform),
+    control,
+    rolloutFeature(platform, {
+      configs: config.forRollouts,
+      configsOf: (session) => hub.configsOf(session),
+      errorsOf: control.errorsOf,
+      deployments: deploy.deployments,
+    }),
     telemetryFeature(platform, {
       file: join(options.dataDir, 'telemetry.json'),
       profilesFolder: join(options.dataDir, 'profiles'),

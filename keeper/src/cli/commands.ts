@@ -32,6 +32,7 @@ const entries: readonly Entry[] = [
     names: ['pending', 'approve', 'reject'],
     load: async () => (await import('./commands/pending.js')).pendingCommands(),
   },
+  one('rollout', async () => (await import('./commands/rollout.js')).rolloutCommand()),
   one('events', async () => (await import('./commands/events.js')).eventsCommand()),
   one('status', async () => (await import('./commands/status.js')).statusCommand()),
   one('instances', async () => (await import('./commands/instances.js')).instancesCommand()),

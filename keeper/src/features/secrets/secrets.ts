@@ -10,6 +10,7 @@ import { proposeBody } from '../../node/writes/propose.js'
 import { readConfigs, readRecord, readRecords, type Stored } from '../../store/records/read.js'
 import { recordKey, recordRange } from '../../store/records/records.js'
 import { type Answered, answerOf, type ClientRequest } from '../../store/records/request-records.js'
+import { stagedOf } from '../../store/records/rollout-records.js'
 import { isSecretName, type SecretPlain, type SecretRecord, secretContext } from '../../store/records/secret-records.js'
 import { Writes } from '../../store/records/writes.js'
 import type { StoreReader } from '../../store/types.js'
@@ -225,7 +226,12 @@ function checkValue(value: Uint8Array): string {
 /** Secret → the live configs that name it, sorted. */
 function secretUses(store: StoreReader, namespace: string): ReadonlyMap<string, readonly string[]> {
   const uses = new Map<string, string[]>()
-  for (const { record } of readConfigs(store, namespace))
-    for (const { name } of record.secrets ?? []) uses.set(name, [...(uses.get(name) ?? []), record.name].sort())
+  for (const { record } of readConfigs(store, namespace)) {
+    // Until its rollout ends, the revision before is live, too.
+    const staged = stagedOf(store, namespace, record)
+    const before = staged?.rollout.record.ended ? undefined : staged?.before?.record
+    const names = [...(record.secrets ?? []), ...(before?.secrets ?? [])].map(({ name }) => name)
+    for (const name of new Set(names)) uses.set(name, [...(uses.get(name) ?? []), record.name].sort())
+  }
   return uses
 }

@@ -3,7 +3,7 @@ import { limits } from '../../../base/limits.js'
 import { invalid } from '../../../http/query.js'
 import type { Rights } from '../../../session/rights.js'
 import { inAudience } from '../../../store/records/audience.js'
-import { readRecord } from '../../../store/records/read.js'
+import { meantConfig } from '../../../store/records/rollout-records.js'
 import type { ConfigContext } from '../context.js'
 import type { Reader, ReaderReport } from '../ledger/http-readers.js'
 import { readAs, readNamespace } from './question.js'
@@ -60,7 +60,7 @@ export const isNamed = (labels: Readonly<Record<string, string>>): boolean =>
 
 function check({ member }: ConfigContext, { reader, word }: HttpAck): void {
   const { namespace, name, labels } = reader
-  const live = readRecord(member.store, namespace, 'config', name)
+  const live = meantConfig(member.store, namespace, name)(labels)
   if (!live || live.record.removed) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   if (!inAudience(live.record.audience, labels))
     throw new KeeperError('E_NOT_IN_AUDIENCE', `${name} is not meant for a process with these labels`)

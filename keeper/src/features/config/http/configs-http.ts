@@ -15,11 +15,10 @@ import { LongPolls } from '../../../http/long-polls.js'
 import { invalid } from '../../../http/query.js'
 import { publicError } from '../../../session/grpc/wire-status.js'
 import { allRights, askWhileOpen, type Rights } from '../../../session/rights.js'
-import { recordKey } from '../../../store/records/records.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 import type { Reader } from '../ledger/http-readers.js'
-import { type Effective, effective, valueBytes, viewerOf } from '../service/effective.js'
+import { type Effective, effective, valueBytes, viewerOf, watchEffective } from '../service/effective.js'
 import { isNamed, takeAcks } from './acks.js'
 import { type Question, readQuestion } from './question.js'
 
@@ -168,9 +167,8 @@ export class ConfigsHttp implements Route {
   }
 
   #wanted({ namespace, name, as }: Question, look: () => Look) {
-    const record = recordKey(namespace, 'config', name)
     const key = [namespace, name, as].join('\0')
-    return { key, look, listen: (changed: () => void) => this.#context.systemKeys.listen(record, changed) }
+    return { key, look, listen: (changed: () => void) => watchEffective(this.#context, namespace, name, changed) }
   }
 }
 

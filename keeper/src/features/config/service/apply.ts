@@ -18,6 +18,7 @@ import type { CompileOutput, Diagnostic, SourceTree } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
+import { wireRollout } from './planned-rollout.js'
 import { checkCluster, publishRequest } from './publish-request.js'
 import { diagnosticOf, type TreeBounds, TreeGatherer } from './tree-gatherer.js'
 
@@ -111,6 +112,7 @@ export const wireResult = (result: PublishResult): WirePublishResult => ({
   deltas: result.deltas.map(wireDelta),
   diagnostics: wireDiagnostics(result.diagnostics),
   held: (result.held ?? []).map((one) => ({ ...one })),
+  rollouts: (result.rollouts ?? []).map(wireRollout),
   ...(result.parked && {
     parked: { id: result.parked.id, guards: result.parked.guards.map(({ message }) => message) },
   }),

@@ -17,13 +17,13 @@ import { type Caller, type Calls, type Sink, uint } from '../../../session/grpc/
 import { audienceLabels } from '../../../store/records/audience.js'
 import type { HistoryRecord } from '../../../store/records/config-records.js'
 import { readConfigs, readRecord } from '../../../store/records/read.js'
-import { DEFAULT_NAMESPACE, recordKey } from '../../../store/records/records.js'
+import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import type { ConfigContext } from '../context.js'
 import { deltaAt } from '../plan/past.js'
 import { historyAt, historyRevisions } from '../records/view.js'
 import type { ConfigDelta } from '../types.js'
 import { apply, wirePath, wireResult } from './apply.js'
-import { effectiveView, viewerOf } from './effective.js'
+import { effectiveView, viewerOf, watchEffective } from './effective.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
 import { type Asker, askedBy, spreadOf } from './publish-request.js'
 
@@ -194,7 +194,7 @@ async function watchConfig(
   await member.linearizableRead({ signal })
   const viewer = viewerOf(member.store, namespace, request.asInstance, request.asLabels)
   const changes = new Changes(signal)
-  const stop = context.systemKeys.listen(recordKey(namespace, 'config', request.name), () => changes.note())
+  const stop = watchEffective(context, namespace, request.name, () => changes.note())
   signal.addEventListener('abort', stop, { once: true })
   const which = { namespace, name: request.name, revision: 0, stepsBack: 0 }
   let sent = ''

@@ -6,6 +6,7 @@ import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
 import { accessSchema } from './access-file.js'
 import { deployProperties } from './deploy-schema.js'
 import type { GroupFile } from './group.js'
+import { rolloutSchema } from './rollout-schema.js'
 
 export const rolesFolder = '_keeper/roles/'
 
@@ -28,6 +29,7 @@ const schema = {
       description: 'How many instances hold a slot; the others stand by. Without it every instance is active.',
     },
     ...deployProperties,
+    rollout: rolloutSchema,
     whenCutOff: {
       enum: ['stop', 'keep'],
       description: 'What the holder of a slot does that reaches no keeper. Default: stop.',
