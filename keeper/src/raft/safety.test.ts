@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { describe, expect, test } from 'vitest'
 import type { Random } from '../base/random.js'
 import { seededRandom } from '../base/testing/seeded-random.js'
@@ -108,7 +109,7 @@ class Chaos {
     for (const { id, raw } of this.members) {
       const { role, term } = raw.status()
       if (role !== 'leader') continue
-      expect(this.#leaders.get(term) ?? id).toBe(id)
+      assert.equal(this.#leaders.get(term) ?? id, id)
       this.#leaders.set(term, id)
     }
   }
@@ -116,7 +117,7 @@ class Chaos {
   /** State machine safety and leader completeness: what was committed at an index stays. */
   #checkCommitted({ index, term, data }: Entry): void {
     const what = `${term} ${Buffer.from(data).toString()}`
-    expect(this.#committed.get(index) ?? what).toBe(what)
+    assert.equal(this.#committed.get(index) ?? what, what)
     this.#committed.set(index, what)
   }
 
@@ -129,7 +130,7 @@ class Chaos {
         let same = false
         for (let index = last; index >= first; index--) {
           const equal = a.storage.term(index) === b.storage.term(index)
-          expect(equal || !same).toBe(true)
+          assert.ok(equal || !same, 'logs differ before an entry that they share')
           same = equal
         }
       }
