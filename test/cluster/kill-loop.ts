@@ -51,8 +51,9 @@ export async function killLoop(options: {
     await new Promise((resolve) => setTimeout(resolve, random.below(30)))
     await keeper.kill('SIGKILL')
     stop.abort()
-    await Promise.all(load)
+    // An open client would repeat its writes for as long as it waits for a keeper.
     client.close()
+    await Promise.all(load)
   }
   return { kills: options.kills, acknowledged: acknowledged.size, uncertain, lost }
 }
