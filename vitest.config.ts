@@ -13,7 +13,7 @@ const long = [
   'examples/ci/ci.test.ts',
   'examples/go-service/go-service.test.ts',
   'examples/quickstart/quickstart.test.ts',
-  'test/cluster/!(serve).test.ts',
+  'test/cluster/*.test.ts',
   'keeper/src/session/hub/random-walk.test.ts',
   'test/sim/single-voter.test.ts',
   'test/sim/disk/damaged-leveldb.test.ts',

@@ -32,11 +32,21 @@ export async function* watchKeys(
     options.signal?.addEventListener('abort', end, { once: true })
     let wake = () => {}
     let failure: { readonly error: unknown } | undefined
+    // A large revision comes in several messages. It waits here for the last one, because a new stream repeats all of it.
+    let partial: KvChange[] = []
     const onPart = (value: Buffer) => {
       const response = kvWatchResponse.decode(value)
-      if (response.created) storeEpoch = toSafe(response.storeEpoch)
-      queue.push(...response.events.map(changeOf))
+      if (response.created) {
+        storeEpoch = toSafe(response.storeEpoch)
+        // This message names the newest revision, which a watch of the past has not reached.
+        next ||= toSafe(response.revision) + 1
+        partial = []
+        return
+      }
       next = toSafe(response.revision) + 1
+      const changes = [...partial, ...response.events.map(changeOf)]
+      partial = changes.filter(({ revision }) => revision >= next)
+      for (const change of changes) if (change.revision < next) queue.push(change)
       if (queue.length > limits.watchQueueMax) pause.abort(paused)
       wake()
     }

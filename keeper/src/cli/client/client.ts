@@ -45,6 +45,7 @@ interface Ask {
 export class KeeperClient {
   /** Those that failed last stand at the end. */
   #endpoints: readonly string[]
+  readonly #closed = new AbortController()
   readonly #failing = new Set<string>()
   readonly #clients = new Map<string, grpc.Client>()
   readonly #token: TokenSource
@@ -71,6 +72,7 @@ export class KeeperClient {
     const requestId = newRequestId()
     return untilAnswered((reached) => this.#askEach({ service, method, request, requestId, waitMs }, reached), {
       client: this,
+      signal: this.#closed.signal,
     })
   }
 
@@ -135,7 +137,9 @@ export class KeeperClient {
     this.#endpoints = [...this.#endpoints.filter((each) => each !== endpoint), endpoint]
   }
 
+  /** Calls that are being repeated fail. */
   close(): void {
+    this.#closed.abort()
     for (const client of this.#clients.values()) client.close()
   }
 

@@ -57,6 +57,7 @@ export async function untilAnswered<Answer>(
         if (error.code !== 'E_UNAVAILABLE') deadline = Date.now() + patienceMs
       } else if (Date.now() >= deadline) throw isInDoubt ? uncertain(error) : thrown
       await pause()
+      if (signal?.aborted) throw thrown
     }
   }
 }
