@@ -135,6 +135,9 @@ class Bench {
 
   async fleet(instances: number): Promise<Figure[]> {
     progress(`${instances} instances join`)
+    const pids = this.#cluster.names.map((name) => this.#cluster.process(name).pid)
+    const cpu = async () => (await Promise.all(pids.map(cpuSeconds))).reduce((sum, one) => sum + one, 0)
+    const cpuAtRest = await cpu()
     const count = Math.ceil(instances / FLEETS)
     const fleets = Array.from({ length: FLEETS }, (_, at) =>
       this.#start('loader', `loader-${at}`, joining, { at, count, endpoints: this.#cluster.endpoints }),
@@ -144,8 +147,6 @@ class Bench {
     const joinedMs = Math.max(...ends.map(({ at }) => at)) - Math.min(...begins.map(({ at }) => at))
     progress('a command to half of them')
     const sender = await this.#join('ops')
-    const pids = this.#cluster.names.map((name) => this.#cluster.process(name).pid)
-    const cpu = async () => (await Promise.all(pids.map(cpuSeconds))).reduce((sum, one) => sum + one, 0)
     const [cpuBefore, began] = [await cpu(), performance.now()]
     const answers = await sender.command({ half: 'a' }, 'ping')
     const answeredMs = performance.now() - began
@@ -153,6 +154,7 @@ class Bench {
     if (done !== (count * FLEETS) / 2) throw new Error(`${done} of ${answers.length} answered`)
     return [
       { what: `${instances} instances join`, value: joinedMs, unit: 'ms', wanted: 10_000 },
+      { what: "the keepers' CPU for them", value: (cpuBefore - cpuAtRest) * 1_000, unit: 'ms', wanted: 20_000 },
       { what: `command answered by ${done}`, value: answeredMs, unit: 'ms', wanted: 2_000 },
       { what: "the keepers' CPU for it", value: ((await cpu()) - cpuBefore) * 1_000, unit: 'ms', wanted: 4_000 },
     ]
@@ -201,10 +203,12 @@ async function joining({
 }: ServiceScope<{ at: number; count: number; endpoints: readonly string[] }>) {
   say('begins')
   const { at, count, endpoints } = given
+  // Hundreds of sessions share this process. Each would otherwise watch its event loop with a timer.
+  const program = { usage: () => ({ cores: 0, rssBytes: 0, lagMs: 0 }) }
   const join = async (number: number) => {
     const identity = { cluster: 'push', role: 'fleet', instance: `fleet-${at}-${number}` }
     const labels = { half: number % 2 === 0 ? 'a' : 'b' }
-    const one = await Keeper.join({ ...identity, labels, endpoints, stateDir: false, joinTimeoutMs: 60_000 })
+    const one = await Keeper.join({ ...identity, labels, endpoints, program, stateDir: false, joinTimeoutMs: 60_000 })
     one.onCommand('ping', () => 'pong')
     one.run()
   }

@@ -32,6 +32,8 @@ test('a Go program is measured and profiled, and the timeline tells how it ended
     const profile = await keeperCommand(['profile', 'push/gate', '--seconds', '3', '--output', 'json'], env)
     const { functions } = JSON.parse(profile.stdout)
     expect(functions.map(({ name }) => name)).toContain('main.encodePresence')
+    const heap = await keeperCommand(['profile', 'push/gate', '--heap', '--output', 'json'], env)
+    expect(JSON.parse(heap.stdout).functions[0].name).toBe('main.remember')
     await writeFile(stop, '')
     expect(await program.ended()).toBe(3)
     const events = await keeperCommand(['events', '--last', '1', '--kind', 'left'], env)

@@ -68,3 +68,20 @@ test('a new role is profiled in the next turn, and each of its processes once an
 test('a process that a capture paused for too long has no further turn', async () => {
   expect(await turnsOf([150, 2])).toEqual([[8], [7, 19]])
 })
+
+test('a role file with a share has that share profiled at once', async () => {
+  const { member, enter, publish } = makeShop()
+  for (const name of 'abcd') enter('push', 'room', name)
+  const captured = []
+  const clock = { ...systemClock, wall: () => 0 }
+  const background = new BackgroundProfiles({
+    member,
+    clock,
+    isHere: () => true,
+    capture: async (path) => captured.push(path),
+  })
+  background.start()
+  onTestFinished(() => background.stop())
+  await publish({ '_keeper/roles/push/room.yaml': 'profile: 50%\n' })
+  expect(captured).toEqual(['push/room/a', 'push/room/b'])
+})

@@ -1,6 +1,7 @@
 import type { CancelTimer } from '../../base/clock.js'
 import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
+import { watchRecords } from '../../node/events/record-watch.js'
 import { readRecord, readRecords } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
 import type { StoreReader } from '../../store/types.js'
@@ -22,40 +23,46 @@ export class BackgroundProfiles {
   /** Process id → the first turn in which the process may be profiled again. */
   readonly #restsUntil = new Map<string, number>()
   #cancel: CancelTimer = () => {}
+  #unwatch: () => void = () => {}
   #isStopped = false
-  #turn = -1
 
   constructor(options: BackgroundProfilesOptions) {
     this.#options = options
   }
 
   start(): void {
+    const { member } = this.#options
+    // A role file that names a share takes effect without waiting for the next turn.
+    this.#unwatch = watchRecords(member, DEFAULT_NAMESPACE, ['config'], ({ path }) => {
+      const role = /^_keeper\/roles\/(.+)/.exec(path)?.[1]
+      if (role && shareOf(member.store, role)) void this.round(role)
+    })
     this.#later()
   }
 
   stop(): void {
     this.#isStopped = true
     this.#cancel()
+    this.#unwatch()
   }
 
   /** Profiles the processes whose turn it is and that have their stream here. */
-  async round(): Promise<void> {
+  async round(onlyRole?: string): Promise<void> {
     const { member, clock, isHere } = this.#options
     const { store } = member
     if (readRecord(store, DEFAULT_NAMESPACE, 'profiling', 'off') || member.status().alarms.length > 0) return
     const turn = Math.floor(clock.wall() / limits.profileTurnMs)
-    // A timer may end a moment early.
-    if (turn === this.#turn) return
-    this.#turn = turn
     const roles = rolesOf(store)
     const alive = new Set([...roles.values()].flat().map(({ id }) => id))
     for (const [id, until] of this.#restsUntil) if (until <= turn || !alive.has(id)) this.#restsUntil.delete(id)
     const due = [...roles]
+      .filter(([role]) => onlyRole === undefined || role === onlyRole)
       .flatMap(([role, processes]) => inTurn(processes, turn, shareOf(store, role)))
       .filter(({ path, id }) => isHere(path) && !this.#restsUntil.has(id))
     const taken = due.slice(0, limits.backgroundProfilesMax).map(async ({ path, id }) => {
+      this.#restsUntil.set(id, turn + TURNS_MIN)
       const { pauseMs = 0 } = await this.#options.capture(path)
-      this.#restsUntil.set(id, pauseMs > limits.profilePauseMsMax ? Infinity : turn + TURNS_MIN)
+      if (pauseMs > limits.profilePauseMsMax) this.#restsUntil.set(id, Infinity)
     })
     await Promise.all(taken)
   }
