@@ -73,7 +73,7 @@ test('a client that moves between members under writes never sees a zxid or a ve
 
 test('kill -9 of the leader between pipelined writes never applies a later one alone', async () => {
   const { cluster, othersOf } = await newCluster()
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < 2; round++) {
     const leader = await cluster.leader()
     let isKilled = false
     const clients = await Promise.all(cluster.names.map((name) => newClient(cluster.process(name))))

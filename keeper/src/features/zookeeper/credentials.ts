@@ -7,6 +7,7 @@ import { limits } from '../../base/limits.js'
 import { notTaken } from '../../base/tls.js'
 import { ANONYMOUS, type Gate, type Proof, type Rights } from '../../session/rights.js'
 import { parseNetwork } from '../../store/tree/acl.js'
+import { folderOf } from '../../store/tree/tree.js'
 import type { Acl, AclEntry, Identity } from '../../store/tree/types.js'
 
 export interface CredentialsOptions {
@@ -61,6 +62,11 @@ export class Credentials {
   /** Asks the access file. Curator reads the empty `/zookeeper/config` at each connection, so all may. */
   may(permission: 'read' | 'write', path: string): boolean {
     return this.#rights?.may(permission, `zk:${path}`) || (permission === 'read' && path === '/zookeeper/config')
+  }
+
+  /** Is it an ancestor of a path that the client may read? The recipes of clients ask whether each ancestor exists. */
+  mayPass(path: string): boolean {
+    return this.#rights?.mayBelow('read', `zk:${folderOf(path)}`) ?? false
   }
 
   /** Finds the rights of the certificate and token. Rejects as `Gate.identify`. */

@@ -32,7 +32,7 @@ function modeOf({ member }: WordContext): string {
 
 /** Latency and outstanding requests are not measured, but parsers expect their lines. */
 const summary = (context: WordContext): string[] => [
-  'Latency min/avg/max: 0/0.0/0',
+  'Latency min/avg/max: 0/0/0',
   `Received: ${context.counts.received}`,
   `Sent: ${context.counts.sent}`,
   `Connections: ${context.sockets.length}`,

@@ -58,7 +58,7 @@ function find(path: string, context: ReadContext, watch: number, needed: number 
 function exists(from: JuteReader, { tree, client, watches, watcher }: ReadContext): Answer {
   const [path, isWatched] = [from.text(), from.boolean()]
   if (path.includes('\0')) return Code.badArguments
-  if (!client.may('read', path)) return Code.noAuth
+  if (!client.may('read', path) && (isWatched || !client.mayPass(path))) return Code.noAuth
   if (isWatched && !watches.add(watcher, path, Watch.data)) return Code.badArguments
   const node = tree.node(path)
   return node ? (to) => to.stat(node) : Code.noNode
