@@ -15,6 +15,8 @@ export interface Rights {
   readonly principal: string
   /** `name` is a config, a role, `cluster/role/instance`, `kv:KEY` or `zk:/PATH`; '' stands for all names. */
   may(permission: Permission, name: string): boolean
+  /** Does a line give the permission on a name that begins with `folder`? */
+  mayBelow(permission: Permission, folder: string): boolean
   /** As `may`. Throws E_PERMISSION, E_UNAUTHENTICATED. */
   require(permission: Permission, name: string): void
   /**
@@ -50,6 +52,7 @@ export interface Gate {
 export const allRights: Rights = {
   principal: ANONYMOUS,
   may: () => true,
+  mayBelow: () => true,
   require() {},
   ask() {},
   show: (_operation, response) => response,

@@ -41,6 +41,11 @@ export class Client implements Rights, Asker {
     return !(grants instanceof KeeperError) && grants.lineFor(permission, name) !== undefined
   }
 
+  mayBelow(permission: Permission, folder: string): boolean {
+    const grants = this.#grants()
+    return !(grants instanceof KeeperError) && grants.names(permission).some((name) => name.startsWith(folder))
+  }
+
   maySome(permission: Permission): boolean {
     const grants = this.#grants()
     return !(grants instanceof KeeperError) && grants.hasSome(permission)
