@@ -93,3 +93,12 @@ test('without `rollout` a program goes to one process for ten minutes, and fewer
   for (const text of [roleFile('v1', 2), 'drain: 1s'])
     expect((await plan(text)).parked?.guards).toMatchObject([{ kind: 'removes' }])
 })
+
+test('a program that is approved beside a rollout keeps its config from the old one, too', async () => {
+  const { fleet, restart, after } = await open()
+  await fleet.apply({ ...version(1, roleFile('v1')), 'push/common.json': '{"n":2}' })
+  const { parked } = await fleet.apply(version(2, roleFile('v2')))
+  await fleet.ask((publisher) => publisher.approve({ id: parked?.id ?? '', ...by }))
+  await restart(2)
+  expect(await after(500)).toBe('done: 112')
+})

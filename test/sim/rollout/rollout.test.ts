@@ -96,6 +96,15 @@ describe('a rollout', () => {
     expect([await end(), values()]).toEqual(['done', '2222222'])
   })
 
+  test('that has killed all processes is not done', async () => {
+    const { fleet, rooms, apply } = await open(quick, 2)
+    for (const room of rooms) room.onValue = () => room.kill()
+    await apply({ room: 2 })
+    await fleet.pass(45_000)
+    expect(fleet.rollouts[0]?.record.roles[0]?.step).toBe(2)
+    expect(fleet.rollouts[0]?.record.ended).toBeUndefined()
+  })
+
   test('begins with a process whose value changes', async () => {
     const { apply } = await open(slow)
     const { rollouts } = await apply({ 'room@zone=sh': 2 }, { dryRun: true })

@@ -49,7 +49,8 @@ export function rolloutLine(output: Output, view: RolloutView__Output): string {
   const when = ago(Number(view.stateMs), Date.now())
   const by = `${when}${stateBy === 'keeper' ? '' : ` by ${stateBy}`}${stateReason && `: ${oneLine(stateReason)}`}`
   const place = step === 0 ? `before step 1 of ${steps}` : `step ${step} of ${steps}`
-  if (state === 'done') return `${head}  ${paint(output, 'green', 'done')} ${when}`
+  if (state === 'done')
+    return `${head}  ${paint(output, 'green', 'done')} ${when}${view.silent > 0 ? ` · ${view.silent} silent, passed over` : ''}`
   if (state === 'reverted') return `${head}  ${place}  ${paint(output, 'red', 'went back')} ${by}`
   const standing = state === 'paused' ? paint(output, 'yellow', `paused ${by}`) : waitOf(output, view)
   return `${head}  ${place}  ${have}/${processes}  ${[standing, ...healthOf(view)].join(' · ')}`

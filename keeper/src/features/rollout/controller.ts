@@ -120,7 +120,9 @@ export class Controller {
       await configs.revert(id, fault.slice(0, limits.eventTextChars), [this.#inTerm])
       return 0
     }
-    const over = judged.filter(({ part, isStepOver }) => isStepOver && !part.paused).map(({ part }) => part)
+    const over = judged
+      .filter(({ part, isStepOver }) => isStepOver && !part.paused)
+      .map(({ part, progress }) => ({ ...part, silent: progress.silent }))
     return (await this.#advance(rollout, over)) ? 0 : pauseMs
   }
 
@@ -177,7 +179,7 @@ export class Controller {
     if (next) {
       const step = next.step + 1
       writeRollout(writes, rollout, [{ ...next, step }], `begins step ${step} of ${next.turns.length}`, by)
-    } else if (over.length === rollout.record.roles.length) writeEnd(writes, rollout, { ...by, as: 'done' })
+    } else if (over.length === rollout.record.roles.length) writeEnd(writes, rollout, { ...by, as: 'done' }, over)
     else return false
     const txn = { compares: [this.#inTerm, ...writes.compares], success: writes.puts, failure: [] }
     return (await proposeBody(member, 'system', { kind: 'txn', keyspace: 'system', txn })).succeeded

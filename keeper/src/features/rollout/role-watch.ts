@@ -136,7 +136,8 @@ export class RoleWatch {
           ? `exited ${exits === 2 ? 'twice' : `${exits} times`}${run?.lastExit ? `: ${run.lastExit}` : ''}`
           : undefined
       const fault = exited ?? program?.fault ?? this.#lateness(instance, report, part, observed.nowMs)
-      const state = isAbsent ? 'absent' : has ? 'has' : 'due'
+      const isComingBack = run?.reachable === true && !run.up && exits > 0
+      const state = isAbsent && !isComingBack ? 'absent' : has ? 'has' : 'due'
       return { instance, state, isSilent, errors, exits, fault: fault && `${instance}: ${fault}` }
     })
   }
@@ -176,11 +177,13 @@ function awaitedOf(
 }
 
 /** The brake of a role without agents. */
-function brakeOf({ passedOver = 0 }: RoleRollout, all: readonly Process[]): string | undefined {
+function brakeOf({ role, passedOver = 0 }: RoleRollout, all: readonly Process[]): string | undefined {
   const silent = all.filter(({ isSilent }) => isSilent).map(({ instance }) => instance)
   const counted = silent.length - passedOver
-  if (counted < BRAKE_SILENT_MIN || counted <= all.length * BRAKE_SHARE) return undefined
-  return `${silent.length} of ${all.length} processes are silent: ${few(silent)}`
+  const areMany = counted >= BRAKE_SILENT_MIN && counted > all.length * BRAKE_SHARE
+  // A change that has killed both processes of a role must not count as done.
+  if (!areMany && counted < all.length) return undefined
+  return `${silent.length} of ${all.length} processes are silent (${few(silent)}); \`keeper rollout resume ${role}\` goes on without them`
 }
 
 /** -1 if no process reports its errors. */

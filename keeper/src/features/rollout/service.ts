@@ -74,7 +74,7 @@ function viewOf(
   progress: Progress | undefined,
 ): RolloutView {
   const { id, author, reason, wallMs, ended } = record
-  const { role, step, turns, processes, watchMs, paused } = part
+  const { role, step, turns, processes, watchMs, paused, silent = 0 } = part
   const by = ended ?? paused
   const view = {
     role,
@@ -93,7 +93,7 @@ function viewOf(
     errorsOfOthers: -1,
     ...(by && { stateBy: by.author, stateReason: by.reason, stateMs: by.wallMs }),
   }
-  if (ended) return { ...view, have: ended.as === 'done' ? processes : 0 }
+  if (ended) return ended.as === 'done' ? { ...view, have: Math.max(0, processes - silent), silent } : view
   const waiting = readRecords(store, DEFAULT_NAMESPACE, 'pending')
     .map((pending) => pending.record)
     .filter(({ guards, rejected }) => !rejected && guards.some(({ behind }) => behind === id))

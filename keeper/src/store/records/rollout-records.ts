@@ -25,6 +25,8 @@ export interface RoleRollout {
   readonly turns: readonly (readonly string[])[]
   /** How many instances `turns` named. */
   readonly processes: number
+  /** How many were silent when a step ended last. */
+  readonly silent?: number
   /** How many steps have begun. */
   readonly step: number
   readonly watchMs: number
@@ -163,8 +165,8 @@ export function writeRollout(
     })
 }
 
-export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd): void {
-  const parts = rollout.record.roles.map((part) => ({ ...part, turns: part.turns.map(() => []) }))
+export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd, roles = rollout.record.roles): void {
+  const parts = roles.map((part) => ({ ...part, turns: part.turns.map(() => []) }))
   writeRollout(writes, rollout, parts, end.as === 'done' ? 'is done' : 'went back', end)
 }
 

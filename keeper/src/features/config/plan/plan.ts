@@ -49,7 +49,7 @@ export function planChangeSet(
   if (staging.problems.length > 0) return refused(...staging.problems)
   const writes = new Writes()
   if (drafts.length > 0) writeDrafts(writes, view, drafts, options, staging.roles.length > 0)
-  if (staging.roles.length > 0) writeBeginning(writes, view, drafts, staging.roles, options)
+  if (staging.roles.length > 0) writeBeginning(writes, view, drafts, staging, options)
   writeSources(writes, view, source, proposal, options)
   expectTargets(writes, view, drafts)
   writeReleases(writes, view, drafts, options)
@@ -295,7 +295,7 @@ function checked(
     held,
     heldDrafts: later,
     guards,
-    rollouts: staging.roles,
+    rollouts: staging.isAtOnce ? [] : staging.roles,
     wantsReaders: staging.wantsReaders,
     deltas: drafts.map(({ record, before }) => deltaOf(before, record, processes, values)),
     blobsNeeded: [...new Set(kept.flatMap(({ record }) => blobsOf(record)))].filter((hash) => !view.hasBlob(hash)),

@@ -5,25 +5,36 @@ import { limits } from '../../../base/limits.js'
 import { ACCESS_CONFIG } from '../../../store/records/access-records.js'
 import type { Verdict } from '../../../store/records/config-records.js'
 import { recordKey, recordRange } from '../../../store/records/records.js'
-import { type RoleRollout, type Rollout, writeEnd, writeRollout } from '../../../store/records/rollout-records.js'
+import { type Rollout, writeEnd, writeRollout } from '../../../store/records/rollout-records.js'
 import { Writes } from '../../../store/records/writes.js'
 import { digestOf } from '../records/digest.js'
 import { ownersOf, prefixOf } from '../records/owners.js'
 import type { ChangeSetPlan, Draft, PublishOptions, PublishView } from '../types.js'
+import type { Staging } from './staging.js'
 
 /** Writes the rollout before its first step, which the leader begins. Deletes the oldest ended ones. */
 export function writeBeginning(
   writes: Writes,
   view: PublishView,
   drafts: readonly Draft[],
-  roles: readonly RoleRollout[],
+  { roles, isAtOnce }: Staging,
   { changeSet: id, source, author, reason, wallMs }: PublishOptions,
 ): void {
   const { namespace } = view
   // The access file counts at once and does not go back, or a process that refuses a config could open the cluster.
   const names = drafts.map(({ record }) => record.name).filter((name) => name !== ACCESS_CONFIG)
   writes.expectUnwritten(recordRange(namespace, 'rollout'), view.revision)
-  writes.put(recordKey(namespace, 'rollout', id), 'rollout', { v: 1, id, source, author, reason, wallMs, names, roles })
+  writes.put(recordKey(namespace, 'rollout', id), 'rollout', {
+    v: 1,
+    id,
+    source,
+    author,
+    reason,
+    wallMs,
+    names,
+    roles,
+    ...(isAtOnce && { ended: { as: 'done', author, reason, wallMs } }),
+  })
   const ended = view.rollouts().filter(({ record }) => record.ended)
   for (const { record } of ended.slice(limits.endedRolloutsMax - 1))
     writes.delete(recordKey(namespace, 'rollout', record.id))

@@ -41,6 +41,8 @@ interface RoleChange {
 export interface Staging {
   /** The roles that get the change step by step. */
   readonly roles: readonly RoleRollout[]
+  /** It goes beside another rollout and is done from the start. Its record only keeps its configs from old programs. */
+  readonly isAtOnce: boolean
   /** A role has `rollout`, so programs that read by HTTP may have turns, too. */
   readonly wantsReaders: boolean
   readonly guards: readonly Guard[]
@@ -60,7 +62,9 @@ export function planStaging(view: PublishView, change: Change, { approved, besid
   const changes = roleChanges(view, change)
   const running = view.rollouts().filter(({ record }) => !record.ended)
   const ahead = running.filter((rollout) => isAhead(rollout, change.drafts))
-  const roles = beside && ahead.length > 0 ? [] : changes.flatMap((one) => rolloutOf(view, one, change.processes) ?? [])
+  const planned = changes.flatMap((one) => rolloutOf(view, one, change.processes) ?? [])
+  const isAtOnce = beside === true && ahead.length > 0
+  const roles = isAtOnce ? planned.flatMap((part) => (part.restarts ? { ...part, turns: [[]], step: 1 } : [])) : planned
   const guards = [
     ...ahead.map(behindGuard),
     ...holdGuards(changes, change.heldDrafts),
@@ -71,7 +75,7 @@ export function planStaging(view: PublishView, change: Change, { approved, besid
     ...(approved && !beside ? ahead.map(beganMeanwhile) : []),
     ...(roles.length > 0 && view.clusterVersion < rolloutsSince ? [tooOld()] : []),
   ]
-  return { roles, guards, problems, wantsReaders: changes.some(({ after }) => after.rollout !== undefined) }
+  return { roles, isAtOnce, guards, problems, wantsReaders: changes.some(({ after }) => after.rollout !== undefined) }
 }
 
 function roleChanges(view: PublishView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): RoleChange[] {

@@ -9,7 +9,7 @@ import { inAudience, matches, variantFor } from '../../../store/records/audience
 import type { ConfigRecord } from '../../../store/records/config-records.js'
 import { readRecord, type Stored } from '../../../store/records/read.js'
 import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
-import { meantConfig } from '../../../store/records/rollout-records.js'
+import { meantConfig, readRollouts } from '../../../store/records/rollout-records.js'
 import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { ledgerChanges, ledgerEntries, rowOf } from './ledger-view.js'
@@ -110,6 +110,12 @@ async function look(context: ConfigContext, wanted: Wanted, known: ProcessLabels
     if (standing !== 'applied') missing.push({ entry, standing })
   }
   const processes = [...worst.values()]
+  // After a rollout went back every process has what is live, but not the change.
+  const rollout = readRollouts(context.member.store, wanted.namespace).find(
+    ({ revision }) => revision === wanted.revision,
+  )
+  if (rollout?.record.ended?.as === 'reverted')
+    return { processes, missing, unreachable, enough: false, hopeless: true }
   return { processes, missing, unreachable, ...verdict(wanted, processes) }
 }
 
