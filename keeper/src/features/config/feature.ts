@@ -1,4 +1,4 @@
-import { resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { services } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import { author, placeOf } from '../../base/host.js'
@@ -31,6 +31,7 @@ import { PublisherLease } from './watched-directory/publisher-lease.js'
 
 export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOptions, 'surplusEvents'> {
   readonly hub: SessionHub
+  readonly dataDir: string
   readonly onRefused: NonNullable<ConfigPushOptions['onRefused']>
   readonly checkChange?: CheckChange | undefined
   readonly sealingKeys?: SealingKeys | undefined
@@ -58,7 +59,10 @@ export interface ConfigFeature extends Feature {
 export function configFeature(platform: Platform, options: ConfigFeatureOptions): ConfigFeature {
   const published = new Listeners<[published: Published]>()
   const outcomes = new Listeners<[outcome: SourceOutcome]>()
-  const compiler = new CompileWorker({ labels: hereLabels(options.labels ?? {}) })
+  const labels = hereLabels(options.labels ?? {})
+  const compiler = new CompileWorker({ labels })
+  // The watched directory has its own, because an `apply` of other files would replace what is compiled.
+  const watchedCompiler = new CompileWorker({ labels, cacheFile: join(options.dataDir, 'compiled.cache') })
   const { hub, sealingKeys, onRefused, refusedHere, checkChange } = options
   const push = new ConfigPush({ ...platform, hub, onRefused, ...(sealingKeys && { sealingKeys }) })
   const publisher = new Publisher({
@@ -68,7 +72,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     onPublished: (one) => published.call(one),
     readers: () => push.cluster.readers(),
   })
-  const source = watchedSource({ ...platform, publisher, compiler, outcomes }, options)
+  const source = watchedSource({ ...platform, publisher, compiler: watchedCompiler, outcomes }, options)
   const context: ConfigContext = {
     ...platform,
     hub,
@@ -124,6 +128,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     async close() {
       push.close()
       await compiler.close()
+      await watchedCompiler.close()
     },
   }
 }
