@@ -1,7 +1,7 @@
-import type { RolloutList__Output } from '@keeper/proto'
+import type { RolloutList__Output, RolloutView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
-import { withContext } from '../client/context.js'
+import { type Context, withContext } from '../client/context.js'
 import { authorOf } from '../input/author.js'
 import { isUnderWay, printRollouts } from '../output/rollout-view.js'
 
@@ -54,3 +54,13 @@ const switchCommand = (name: 'pause' | 'resume', description: string): Command =
         return 0
       }),
     )
+
+/** For `keeper status`. Empty if the keeper is older, or cannot say. */
+export const rolloutsUnderWay = ({
+  client,
+  namespace,
+}: Pick<Context, 'client' | 'namespace'>): Promise<RolloutView__Output[]> =>
+  client.call<RolloutList__Output>('rollouts', 'List', { namespace }).then(
+    ({ rollouts }) => rollouts.filter(isUnderWay),
+    () => [],
+  )

@@ -82,7 +82,9 @@ function deltaLines(output: Output, result: PublishResult__Output): string[] {
     const paths = delta.paths.map(pathChange)
     const what = delta.kind === 'changed' ? (paths[0] ?? 'overlays') : delta.kind
     const more = delta.kind === 'changed' && paths.length > 1 ? `  (+${paths.length - 1} more)` : ''
-    const reach = delta.reaches === 1 ? '1 process' : `${delta.reaches} processes`
+    const reaches =
+      result.rollouts.find(({ role }) => delta.name === `_keeper/roles/${role}`)?.restarts ?? delta.reaches
+    const reach = reaches === 1 ? '1 process' : `${reaches} processes`
     const when = result.changed ? `r${result.revision}` : result.parked?.id ? 'waits' : 'would change'
     return [`${paint(output, 'bold', when)} ${delta.name}  ${what}${more}  ${paint(output, 'dim', reach)}`]
   })

@@ -79,6 +79,7 @@ export class RoleWatch {
   judge(rollout: Rollout, part: RoleRollout, observed: Observed): Judgement {
     const { nowMs } = observed
     const all = this.#processes(rollout, part, observed)
+    const named = all.slice(0, part.processes)
     const among = (state: Process['state']) => all.filter((process) => process.state === state)
     const [have, due, others] = [among('has'), among('due'), among('old')]
     const [errors, errorsOfOthers] = [meanErrors(have), meanErrors(others)]
@@ -100,8 +101,8 @@ export class RoleWatch {
       isStepOver: waitsFor === '' && (part.step === 0 || goodMs >= part.watchMs),
       progress: {
         step: part.step,
-        have: have.length,
-        processes: all.filter(({ state, isSilent }) => state !== 'absent' || isSilent).length,
+        have: named.filter(({ state }) => state === 'has').length,
+        processes: named.filter(({ state, isSilent }) => state !== 'absent' || isSilent).length,
         silent: all.filter(({ isSilent }) => isSilent).length,
         exits: all.reduce((sum, { exits }) => sum + exits, 0),
         braked: brake !== undefined,
@@ -113,6 +114,7 @@ export class RoleWatch {
     }
   }
 
+  /** The processes that the turns name come first. */
   #processes(rollout: Rollout, part: RoleRollout, observed: Observed): Process[] {
     const reports = new Map(observed.reports.filter((one) => one.connected).map((one) => [one.instance, one]))
     const deployed = new Map(observed.deployed.map((one) => [one.instance, one]))

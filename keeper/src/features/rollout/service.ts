@@ -103,8 +103,9 @@ function viewOf(
       names: one.changes.slice(0, limits.eventNamesMax).map(({ name }) => name),
     }))
   const isHalted = readRecord(store, DEFAULT_NAMESPACE, 'paused', 'control') !== undefined
-  const waitsFor = isHalted ? 'waits for `keeper control resume`' : (progress?.waitsFor ?? 'waits for the leader')
-  const goodMs = progress?.step === step ? Math.min(progress.goodMs, watchMs) : 0
+  const ofStep = progress?.step === step ? progress : undefined
+  const waitsFor = isHalted ? 'waits for `keeper control resume`' : (ofStep?.waitsFor ?? 'waits for reports')
+  const goodMs = Math.min(ofStep?.goodMs ?? 0, watchMs)
   return { ...view, ...progress, step, goodMs, waitsFor, waiting }
 }
 
