@@ -13,6 +13,7 @@ import { profileTool } from './profile.js'
 import { pushBench } from './push/bench.js'
 import { reconnectBench } from './reconnect/bench.js'
 import { isUsageError } from './report.js'
+import { rolloutBench } from './rollout.js'
 import { scaleBench } from './scale.js'
 import { slowBench } from './slow.js'
 import { telemetryBench } from './telemetry.js'
@@ -29,6 +30,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   edit: editBench,
   large: largeBench,
   plan: planBench,
+  rollout: rolloutBench,
   scale: scaleBench,
   pauses: pausesBench,
   slow: slowBench,
@@ -56,6 +58,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   edit       from saving a file to the callback in a process
   large      a value of megabytes of which a line changes
   plan       a plan, an apply and its wait, with thousands of live processes
+  rollout    the way back after a refusal, and the leader during ten steps
   scale      memory, restart and event-loop delay of a member full of keys, beside etcd
   control    roles, slots, discovery and commands with thousands of instances
   pauses     how long other clients wait while one deletes, reads or compacts many keys

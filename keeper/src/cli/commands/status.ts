@@ -15,7 +15,9 @@ import { configTable } from '../output/config-table.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { cut } from '../output/published.js'
+import { rolloutLines } from '../output/rollout-view.js'
 import { deployTroubles } from './host.js'
+import { rolloutsUnderWay } from './rollout.js'
 
 /** `keeper status`: what a keeper is and holds, and how far its processes are. */
 export function statusCommand(): Command {
@@ -44,9 +46,13 @@ export function statusCommand(): Command {
         const automation = control && { ...control, profilingOff: usage?.profilingOff }
         const deploy = isLost ? [] : await deployTroubles({ client, namespace })
         if (!output.json) for (const line of deploy) output.line(paint(output, 'red', line))
+        const rollouts = isLost ? [] : await rolloutsUnderWay({ client, namespace })
         if (output.json)
-          output.value(plain({ ...status, configs: listed.configs, slow, deploy, ...(automation && { automation }) }))
+          output.value(
+            plain({ ...status, configs: listed.configs, slow, deploy, rollouts, ...(automation && { automation }) }),
+          )
         else printStatus(output, status, configTable(listed.configs, all), { automation, slow })
+        if (!output.json) for (const view of rollouts) output.line(`\n${rolloutLines(output, view).join('\n')}`)
         return isLost ? ExitCode.failed : ExitCode.done
       }),
     )

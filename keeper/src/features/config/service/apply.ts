@@ -14,6 +14,7 @@ import { limits } from '../../../base/limits.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
 import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
+import { readRollout } from '../../../store/records/rollout-records.js'
 import type { CompileOutput, Diagnostic, SourceTree } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
@@ -52,7 +53,15 @@ export async function apply(
   sink.send({ result })
   if (!result.ok || !result.changed || header.waitShare === 0) return
   const names = (result.deltas ?? []).map((delta) => delta.name ?? '')
-  await follow(context, header.namespace || DEFAULT_NAMESPACE, names, header, sink, caller.signal)
+  await follow(
+    context,
+    header.namespace || DEFAULT_NAMESPACE,
+    names,
+    result.changeSet ?? '',
+    header,
+    sink,
+    caller.signal,
+  )
 }
 
 async function gatheredAndPublished(
@@ -139,6 +148,7 @@ async function follow(
   context: ConfigContext,
   namespace: string,
   names: readonly string[],
+  changeSet: string,
   { waitShare, waitTimeoutMs }: ApplyHeader__Output,
   sink: Sink<ApplyResponse>,
   gone: AbortSignal,
@@ -150,7 +160,15 @@ async function follow(
   const changes = ledgerChanges(context, names, ended.signal)
   try {
     for (;;) {
-      const progress = ledgerView(context, await ledgerEntries(context, namespace, names))
+      const entries = await ledgerEntries(context, namespace, names)
+      const rollout = readRollout(context.member.store, namespace, changeSet)
+      if (rollout?.record.ended?.as === 'reverted')
+        throw new KeeperError('E_MOVED', `the rollout went back: ${rollout.record.ended.reason}`)
+      // Before its turn a process has what it is meant to have, but not the change.
+      const rows = entries.rows.map((row) =>
+        rollout?.hasTurn(`${row.cluster}/${row.role}`, row.instance) === false ? { ...row, current: false } : row,
+      )
+      const progress = ledgerView(context, { ...entries, rows })
       sink.send({ progress })
       const { processes = 0, current = 0, rejected = 0, failed = 0 } = progress
       const wanted = Math.ceil(processes * waitShare)
