@@ -1,0 +1,32 @@
+/** The part of `limits` for the web page. */
+export const consoleLimits = {
+  // Console
+  consoleRequestsMax: 500, // requests of the console that one keeper has open
+  consoleRowsPerPage: 50, // processes on one page
+  consoleListedMax: 10, // refusals on the page of a config, and configs in the preview of an action
+  consoleEventsPerPage: 100, // lines of the timeline on one page
+  consoleNamesMax: 200, // configs in the list, and roles in the map of processes
+  consoleZonesMax: 6, // zones in the map of processes; with more, it has one column
+  consoleSquaresMax: 600, // processes that the map draws one by one; with more, it draws bars
+  consoleProblemsMax: 50, // problems that Now lists; it counts all
+  consoleValueChars: 1_000, // one value of a config on the page
+  consoleBeforeMs: 3_600_000, // longest time from a change to a problem for "what changed just before"
+  consoleLostMs: 900_000, // time for which Now lists a process that fell silent and did not return
+  consoleCrashingMs: 60_000, // time after its last exit for which a process that exited repeatedly is a problem
+  consoleBehindMs: 30_000, // time after which a process that has not applied a revision is a problem
+  consoleRowsPerSecond: 1_500, // processes, configs and rows of the ledger that a keeper reads for all its pages
+  /** After a quiet time, the rows of this much time may be read at once. */
+  consoleBurstMs: 15_000,
+  /** Age of a reading at which it is repeated: the shortest right after a change, the longest in a quiet cluster. */
+  consoleAgeMsMin: 200,
+  consoleAgeMsMax: 3_000,
+  /** A waiting request looks for a new reading this often. */
+  consoleLookMs: 100,
+  /** A reading that no request has used for this long is dropped. */
+  consoleUnusedMs: 5_000,
+  consoleReadingsMax: 64, // different pairs of namespace and read permission among open pages
+  consoleReadMs: 6_000,
+  /** Records of the timeline, and change sets, in which Now looks for beginnings and changes. */
+  consoleRecentEvents: 300,
+  consoleRecentChanges: 50,
+} as const

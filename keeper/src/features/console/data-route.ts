@@ -1,0 +1,172 @@
+/** `/v1/console/…`: live views by long poll, details, and actions. */
+
+import { createHash } from 'node:crypto'
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { delay } from '../../base/clock.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import {
+  type Answer,
+  emptyAnswer,
+  errorAnswer,
+  knownTags,
+  methodNotAllowed,
+  sendAnswer,
+  valueAnswer,
+} from '../../http/answer.js'
+import type { Route } from '../../http/listener.js'
+import { checkParameters, readJson, readWait } from '../../http/query.js'
+import type { LocalCaller, LocalCalls } from '../../session/grpc/local-calls.js'
+import { publicError } from '../../session/grpc/wire-status.js'
+import { ANONYMOUS, type Rights } from '../../session/rights.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { Platform } from '../feature.js'
+import { type Action, actions, readActionRequest } from './actions.js'
+import { Client } from './client.js'
+import { type Detail, details } from './details.js'
+import { readFacts } from './facts.js'
+import { type LiveView, liveViews, type Overview, overviewOf, summaryOf } from './live-views.js'
+import type { Query } from './query.js'
+import { Readings } from './readings.js'
+
+const prefix = '/v1/console/'
+const noStore = { 'cache-control': 'no-store' }
+
+const endpoints = new Map<string, LiveView<object> | Detail<object> | Action>([
+  ...Object.entries(liveViews),
+  ...Object.entries(details),
+  ...Object.entries(actions).map(([name, action]) => [`actions/${name}`, action] as const),
+])
+
+interface Exchange extends LocalCaller {
+  readonly request: IncomingMessage
+  readonly namespace: string
+  readonly query: Query
+}
+
+const jsonOf = (data: object): Buffer => Buffer.from(`${JSON.stringify(data)}\n`)
+
+export class DataRoute implements Route {
+  readonly paths = [`${prefix}VIEW`]
+  readonly #platform: Platform
+  readonly #calls: LocalCalls
+  readonly #readings: Readings<Overview>
+  readonly #open = new Set<AbortController>()
+
+  constructor(platform: Platform, calls: LocalCalls) {
+    this.#platform = platform
+    this.#calls = calls
+    this.#readings = new Readings({
+      clock: platform.clock,
+      revision: () => platform.member.store.revision('system'),
+      // The handlers go through all processes and configs, also for a caller that may see few of them.
+      rowsOf: ({ facts: { status, ledger, events, placements } }) =>
+        status.sessions + status.configs + ledger.length + events.length + placements.length,
+    })
+  }
+
+  handle(
+    request: IncomingMessage,
+    response: ServerResponse,
+    refusal: KeeperError | undefined,
+    rights: Rights,
+  ): boolean {
+    const open = new AbortController()
+    this.#open.add(open)
+    response.once('close', () => open.abort(new KeeperError('E_UNAVAILABLE', 'the client is gone')))
+    void (refusal ? Promise.reject(refusal) : this.#answer(request, { rights, signal: open.signal }))
+      .catch((thrown) => errorAnswer(publicError(open.signal.reason ?? thrown, this.#platform.logger)))
+      .then((answer) => {
+        this.#open.delete(open)
+        sendAnswer(request, response, answer, limits.httpStallMs)
+      })
+    return true
+  }
+
+  close(): void {
+    for (const open of this.#open) open.abort(new KeeperError('E_UNAVAILABLE', 'this keeper stops'))
+  }
+
+  async #answer(request: IncomingMessage, caller: LocalCaller): Promise<Answer> {
+    if (this.#open.size > limits.consoleRequestsMax)
+      throw new KeeperError('E_TOO_MANY', `${limits.consoleRequestsMax} requests of the console are open already`)
+    const { pathname, searchParams } = new URL(request.url ?? '', 'http://keeper')
+    const endpoint = endpoints.get(pathname.slice(prefix.length))
+    if (!endpoint)
+      throw new KeeperError(
+        'E_NOT_FOUND',
+        `no such route; below ${prefix} there are ${[...endpoints.keys()].join(', ')}`,
+      )
+    const methods = 'run' in endpoint ? ['POST'] : ['GET', 'HEAD']
+    if (!methods.includes(request.method ?? '')) return methodNotAllowed(methods.join(', '))
+    checkParameters(searchParams, [
+      'namespace',
+      ...('run' in endpoint ? [] : endpoint.parameters),
+      ...('of' in endpoint ? ['wait'] : []),
+    ])
+    const query = Object.fromEntries([...searchParams].filter(([, value]) => value !== ''))
+    const exchange = { ...caller, request, query, namespace: query.namespace ?? DEFAULT_NAMESPACE }
+    if ('run' in endpoint) return this.#act(endpoint, exchange)
+    return 'of' in endpoint ? this.#poll(endpoint, exchange) : this.#detail(endpoint, exchange)
+  }
+
+  /** Answers when the view differs from the one that the client has, or after `wait`. */
+  async #poll(view: LiveView<object>, exchange: Exchange): Promise<Answer> {
+    const { clock, access } = this.#platform
+    const { request, query, rights, signal } = exchange
+    const end = clock.monotonic() + readWait(query.wait ?? null)
+    for (let overview = await this.#overview(exchange); ; ) {
+      const body = jsonOf({
+        summary: summaryOf(overview, this.#loginOf(rights), access.isEnforced),
+        ...view.of(overview, query),
+      })
+      const etag = `"${createHash('sha256').update(body).digest('base64url')}"`
+      const headers = { ...noStore, etag, 'keeper-read-ms': overview.facts.nowMs }
+      if (!knownTags(request).includes(etag)) return valueAnswer(body, headers)
+      for (const seen = overview; overview === seen; overview = await this.#overview(exchange)) {
+        if (clock.monotonic() >= end) return emptyAnswer(304, headers)
+        await delay(clock, limits.consoleLookMs, signal)
+      }
+    }
+  }
+
+  async #detail({ read }: Detail<object>, exchange: Exchange): Promise<Answer> {
+    const client = new Client(this.#calls, exchange, exchange.namespace)
+    const data = await read({ client, query: exchange.query, overview: () => this.#overview(exchange) })
+    if (Buffer.isBuffer(data)) return valueAnswer(data, { ...noStore, 'content-type': 'application/octet-stream' })
+    return valueAnswer(jsonOf(data), noStore)
+  }
+
+  async #act(action: Action, { request, rights, signal, namespace }: Exchange): Promise<Answer> {
+    const asked = readActionRequest(await readJson(request), action)
+    if (action.needs.includes('login') && this.#loginOf(rights) === '')
+      throw new KeeperError(
+        'E_PERMISSION',
+        'the console does this only after a login: set up access, or use the command line',
+      )
+    const result = await action.run(
+      new Client(this.#calls, { rights, signal, requestId: asked.requestId }, namespace),
+      asked,
+    )
+    this.#readings.refill()
+    return valueAnswer(jsonOf(result), noStore)
+  }
+
+  /** Empty without a login. */
+  #loginOf({ principal }: Rights): string {
+    return this.#platform.access.isEnforced && principal !== ANONYMOUS ? principal : ''
+  }
+
+  /** Callers that may read the same names share a reading, so it does not end with the request that began it. */
+  #overview({ rights, namespace }: Exchange): Promise<Overview> {
+    const { clock } = this.#platform
+    return this.#readings.get(JSON.stringify([namespace, rights.readScope()]), async () => {
+      const late = new AbortController()
+      const cancel = clock.setTimer(limits.consoleReadMs, () =>
+        late.abort(new KeeperError('E_TIMEOUT', 'the other keepers did not answer in time')),
+      )
+      const client = new Client(this.#calls, { rights, signal: late.signal }, namespace)
+      return overviewOf(await readFacts(client, clock.wall()).finally(cancel))
+    })
+  }
+}

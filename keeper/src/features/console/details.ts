@@ -1,0 +1,198 @@
+/** The routes that a page asks once, and again only after a change that concerns them. */
+
+import type {
+  ExplainResponse__Output,
+  HistoryResponse__Output,
+  KeptProfileResponse__Output,
+  KeptProfilesResponse__Output,
+  ListConfigsResponse__Output,
+  PendingResponse__Output,
+  PlannedConfig__Output,
+  PublishResult__Output,
+  SeriesResponse__Output,
+} from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { pprofOf } from '../../base/profile/pprof.js'
+import { addProfiles, unpackProfile } from '../../base/profile/profile.js'
+import { readLabels } from '../../http/query.js'
+import { timelineKinds } from '../../store/records/records.js'
+import { changesOfRole } from './changes.js'
+import { type Client, withNumbers } from './client.js'
+import type { Overview } from './live-views.js'
+import { oneOf, type Query, required, searchFor, wholeNumber } from './query.js'
+import type { Change, Details, TimelineEvent } from './types.js'
+
+export interface Question {
+  readonly client: Client
+  readonly query: Query
+  readonly overview: () => Promise<Overview>
+}
+
+export interface Detail<Data> {
+  readonly parameters: readonly string[]
+  readonly read: (question: Question) => Promise<Data>
+}
+
+export const details: { readonly [Name in keyof Details]: Detail<Details[Name]> } & { readonly pprof: Detail<Buffer> } =
+  {
+    configs: { parameters: ['q'], read: configs },
+    value: { parameters: ['name', 'as'], read: value },
+    history: { parameters: ['name'], read: history },
+    diff: { parameters: ['name', 'from', 'to'], read: diff },
+    preview: { parameters: ['action', 'target'], read: preview },
+    events: { parameters: ['kind', 'q', 'process', 'after', 'until'], read: events },
+    series: { parameters: ['name'], read: series },
+    profiles: { parameters: ['target'], read: profiles },
+    profile: { parameters: ['id', 'before'], read: profile },
+    pprof: { parameters: ['id'], read: async (question) => pprofOf(addProfiles([(await profile(question)).profile])) },
+  }
+
+async function configs({ client, query }: Question): Promise<Details['configs']> {
+  const isFound = searchFor(query.q)
+  const listed = await client.call<ListConfigsResponse__Output>('configs', 'List', { orOld: true })
+  const found = listed.configs.filter(({ name }) => isFound(name))
+  return {
+    total: found.length,
+    configs: found
+      .slice(0, limits.consoleNamesMax)
+      .map(({ name, revision, removed }) => ({ name, revision: Number(revision), removed })),
+  }
+}
+
+async function value({ client, query }: Question): Promise<Details['value']> {
+  const { as = '' } = query
+  const viewer = as.includes('=') ? { asLabels: readLabels(as, 'as: expected an instance or ') } : { asInstance: as }
+  const { revision, values } = await client.call<ExplainResponse__Output>('changes', 'Explain', {
+    name: required(query, 'name'),
+    ...viewer,
+  })
+  return {
+    revision: Number(revision),
+    values: values.map(({ pointer, valueJson, layers: [layer] }) => ({
+      pointer,
+      valueJson:
+        valueJson.length > limits.consoleValueChars ? `${valueJson.slice(0, limits.consoleValueChars)}…` : valueJson,
+      origin: layer?.line ? `${layer.file}:${layer.line}` : (layer?.file ?? ''),
+    })),
+    more: values.length >= limits.explainValuesMax,
+  }
+}
+
+async function history({ client, query }: Question): Promise<Details['history']> {
+  const { entries } = await client.call<HistoryResponse__Output>('configs', 'History', {
+    name: required(query, 'name'),
+  })
+  return { entries: entries.map(withNumbers) }
+}
+
+/** Without `to`, the newest revision; without `from`, the one before `to`. */
+async function diff(question: Question): Promise<Details['diff']> {
+  const { client, query } = question
+  const revisions = (await history(question)).entries.map(({ revision }) => revision)
+  const toRevision = wholeNumber(query, 'to') || (revisions[0] ?? 0)
+  const fromRevision = wholeNumber(query, 'from') || (revisions.find((revision) => revision < toRevision) ?? 0)
+  if (fromRevision === 0) return { fromRevision, outcomes: [] }
+  const { outcomes } = await client.call<PlannedConfig__Output>('changes', 'Diff', {
+    name: query.name,
+    fromRevision,
+    toRevision,
+  })
+  return {
+    fromRevision,
+    outcomes: outcomes
+      .filter(({ changed }) => changed)
+      .map(({ overlays, paths, pathsTotal }) => ({ overlays, paths, pathsTotal })),
+  }
+}
+
+async function preview(question: Question): Promise<Details['preview']> {
+  const deltas = await deltasOf(question)
+  return {
+    total: deltas.length,
+    deltas: deltas.slice(0, limits.consoleListedMax).map(({ name, kind, paths }) => ({ name, kind, paths })),
+  }
+}
+
+async function deltasOf({ client, query, overview }: Question): Promise<Details['preview']['deltas']> {
+  const target = required(query, 'target')
+  if (oneOf(query, 'action', ['undo', 'approve']) !== 'approve')
+    return (await client.call<PublishResult__Output>('changes', 'PlanUndo', { changeSet: target })).deltas
+  const rollout = (await overview()).facts.rollouts.find(({ revision }) => `r${revision}` === target)
+  if (rollout) return rollout.names.map((name) => ({ name, kind: 'changed', paths: [] }))
+  return (await client.call<PendingResponse__Output>('control', 'Pending', { id: target })).sets[0]?.deltas ?? []
+}
+
+async function events(question: Question): Promise<Details['events']> {
+  const { client, query } = question
+  const kind = oneOf(query, 'kind', timelineKinds)
+  const after = wholeNumber(query, 'after')
+  const until = wholeNumber(query, 'until') || Number.POSITIVE_INFINITY
+  const isFound = searchFor(query.q)
+  const concerns = await processFilter(question)
+  const isWanted = (event: TimelineEvent): boolean =>
+    event.revision <= until &&
+    (!kind || event.kind === kind) &&
+    concerns(event) &&
+    isFound([event.text, event.author, event.reason, ...event.names].join(' '))
+  const size = limits.consoleEventsPerPage
+  let found = (await client.events({ after, last: size * 2 })).filter(isWanted)
+  if (after === 0 && found.length <= size) found = (await client.events({})).filter(isWanted)
+  // A page ends with a whole revision, because the next page begins before that revision.
+  const end = found[size - 1]?.revision ?? 0
+  const page = found.filter(({ revision }) => revision >= end)
+  return { events: page, more: page.length < found.length, kinds: timelineKinds }
+}
+
+/** Passes the lines that name the process, and the changes of its configs. */
+async function processFilter({
+  query: { process: path },
+  overview,
+}: Question): Promise<(event: TimelineEvent) => boolean> {
+  if (path === undefined) return () => true
+  const process = (await overview()).processes.find(({ row }) => row.path === path)
+  const own = [path, path.split('/').at(-1)]
+  const configs = [`_keeper/roles/${process?.row.role}`, ...(process?.ledger.map(({ name }) => name) ?? [])]
+  return ({ kind, names }) => names.some((name) => (kind === 'published' ? configs : own).includes(name))
+}
+
+const changesOfProcess = async ({ overview }: Question, path: string): Promise<Change[]> =>
+  changesOfRole((await overview()).facts, path.split('/', 2).join('/'))
+
+async function series(question: Question): Promise<Details['series']> {
+  const instance = required(question.query, 'name')
+  const { points, metric } = await question.client.call<SeriesResponse__Output>('telemetry', 'Series', { instance })
+  return {
+    points: points.map((point) => ({
+      wallMs: Number(point.wallMs),
+      cpu: point.cpu / 1_000,
+      rssBytes: Number(point.rssBytes),
+      lagMs: point.lagUs / 1_000,
+      metric: point.metric,
+    })),
+    metric,
+    changes: await changesOfProcess(question, instance),
+  }
+}
+
+async function profiles({ client, query: { target = '' } }: Question): Promise<Details['profiles']> {
+  const kept = await client.call<KeptProfilesResponse__Output>('telemetry', 'KeptProfiles', { target })
+  return { profiles: kept.profiles.map(withNumbers), offBy: kept.offBy }
+}
+
+async function profile(question: Question): Promise<Details['profile']> {
+  const { client, query } = question
+  const id = required(query, 'id')
+  const kept = await client.call<KeptProfileResponse__Output>('telemetry', 'KeptProfile', {
+    id,
+    beforeRevision: wholeNumber(query, 'before'),
+  })
+  if (!kept.info) throw new KeeperError('E_NOT_FOUND', `no profile ${id}`)
+  const info = withNumbers(kept.info)
+  return {
+    info,
+    profile: unpackProfile(kept.profile),
+    before: kept.before.length > 0 ? addProfiles(kept.before.map((one) => unpackProfile(one.profile))) : undefined,
+    changes: (await changesOfProcess(question, info.instance)).filter(({ revision }) => revision <= info.revision),
+  }
+}

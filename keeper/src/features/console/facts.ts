@@ -1,0 +1,124 @@
+import type {
+  AutomationView__Output,
+  ChangeSetsResponse__Output,
+  ChangeSetView__Output,
+  HostsResponse__Output,
+  InstancesResponse__Output,
+  InstanceView__Output,
+  LedgerRow__Output,
+  LedgerView__Output,
+  MemberStatus__Output,
+  MembersResponse__Output,
+  PendingResponse__Output,
+  PendingSet__Output,
+  PlacementView__Output,
+  ProcessesResponse__Output,
+  ProcessUsage__Output,
+  ProcessView__Output,
+  RolloutList__Output,
+  StatusResponse__Output,
+  UsageResponse__Output,
+} from '@keeper/proto'
+import { asKeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import { type Client, withNumbers } from './client.js'
+import type { Rollout, TimelineEvent } from './types.js'
+
+/** The answers from which all live views are made. */
+export interface Facts {
+  readonly nowMs: number
+  readonly status: StatusResponse__Output
+  readonly members: readonly MemberStatus__Output[]
+  /** Members that have processes and did not say how these are. */
+  readonly unreachable: ReadonlySet<string>
+  readonly instances: readonly InstanceView__Output[]
+  readonly lives: readonly ProcessView__Output[]
+  readonly usage: readonly ProcessUsage__Output[]
+  readonly ledger: readonly LedgerRow__Output[]
+  readonly automation: AutomationView__Output | undefined
+  readonly pending: readonly PendingSet__Output[]
+  readonly placements: readonly PlacementView__Output[]
+  readonly fleet: HostsResponse__Output | undefined
+  readonly rollouts: readonly Rollout[]
+  /** Newest first, as are `events`. */
+  readonly changeSets: readonly ChangeSetView__Output[]
+  readonly events: readonly TimelineEvent[]
+  /** The errors of questions that got no answer. */
+  readonly unread: readonly string[]
+}
+
+/** Reads as much as can be read: the page matters most when a part of the cluster is down. */
+export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
+  const status = await client.call<StatusResponse__Output>('cluster', 'Status')
+  const unread: string[] = []
+  const failed = (thrown: unknown): undefined => {
+    const { code, message } = asKeeperError(thrown)
+    // The caller may not see it, or the cluster is too old to have it.
+    if (code !== 'E_PERMISSION' && code !== 'E_UNSUPPORTED') unread.push(message)
+  }
+  const ask = async <Response>(
+    isPossible: boolean,
+    ...call: Parameters<Client['call']>
+  ): Promise<Response | undefined> => (isPossible ? client.call<Response>(...call).catch(failed) : undefined)
+  const hasLeader = status.noLeaderSinceMs === '0'
+  // Roles and samples exist only in the default namespace.
+  const hasRoles = client.namespace === DEFAULT_NAMESPACE
+  const [
+    members,
+    instances,
+    ledger,
+    events,
+    usage,
+    lives,
+    automation,
+    pending,
+    changeSets,
+    rollouts,
+    fleet,
+    placements,
+  ] = await Promise.all([
+    ask<MembersResponse__Output>(true, 'members', 'List', { orOld: true }),
+    ask<InstancesResponse__Output>(true, 'cluster', 'Instances'),
+    ask<LedgerView__Output>(true, 'configs', 'Ledger', { orOld: true }),
+    client.events({ last: limits.consoleRecentEvents }).catch(failed),
+    ask<UsageResponse__Output>(hasRoles, 'telemetry', 'Usage'),
+    ask<ProcessesResponse__Output>(hasLeader && hasRoles, 'operations', 'Processes'),
+    ask<AutomationView__Output>(hasLeader && hasRoles, 'operations', 'Automation'),
+    ask<PendingResponse__Output>(hasLeader, 'control', 'Pending'),
+    ask<ChangeSetsResponse__Output>(hasLeader, 'control', 'ChangeSets', { limit: limits.consoleRecentChanges }),
+    ask<RolloutList__Output>(hasLeader && hasRoles, 'rollouts', 'List'),
+    ask<HostsResponse__Output>(hasLeader && hasRoles, 'deploy', 'Hosts'),
+    hasLeader && hasRoles ? client.placements().catch(failed) : [],
+  ])
+  return {
+    nowMs,
+    status,
+    members: members?.members ?? [],
+    unreachable: new Set([instances, ledger].flatMap((answer) => answer?.unreachableMembers ?? [])),
+    instances: instances?.instances ?? [],
+    lives: lives?.processes ?? [],
+    usage: usage?.processes ?? [],
+    ledger: ledger?.rows ?? [],
+    automation,
+    fleet,
+    placements: placements ?? [],
+    pending: pending?.sets ?? [],
+    rollouts: rollouts?.rollouts.map((one) => ({ ...withNumbers(one), stateMs: Number(one.stateMs) })) ?? [],
+    changeSets: changeSets?.sets ?? [],
+    events: events ?? [],
+    unread,
+  }
+}
+
+/** As `Map.groupBy`, which Node 20 lacks. */
+export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, [T, ...T[]]> {
+  const groups = new Map<string, [T, ...T[]]>()
+  for (const item of items) {
+    const key = keyOf(item)
+    const group = groups.get(key)
+    if (group) group.push(item)
+    else groups.set(key, [item])
+  }
+  return groups
+}

@@ -1,0 +1,262 @@
+/** The views that follow the cluster. Each is a pure function of one overview and the query. */
+
+import type { HeldName__Output, LedgerRow__Output } from '@keeper/proto'
+import { limits } from '../../base/limits.js'
+import { changeOf } from './changes.js'
+import { type Facts, groupBy } from './facts.js'
+import { problemsOf, problemsOfProcess } from './problems.js'
+import { countsOf, type Process, processesOf } from './processes.js'
+import { oneOf, type Query, required, searchFor, wholeNumber } from './query.js'
+import type {
+  ConfigProgress,
+  Health,
+  KeeperRow,
+  LedgerRow,
+  LiveViews,
+  Problem,
+  ProcessRow,
+  Rollout,
+  Standstill,
+  Summary,
+} from './types.js'
+
+/** The facts, and what several views derive from them. */
+export interface Overview {
+  readonly facts: Facts
+  /** By name, as are `rows`. */
+  readonly processes: readonly Process[]
+  readonly rows: readonly ProcessRow[]
+  readonly problems: readonly Problem[]
+}
+
+/** `room-2` comes before `room-10`. */
+const { compare } = new Intl.Collator('en', { numeric: true })
+
+export function overviewOf(facts: Facts): Overview {
+  const processes = processesOf(facts).sort((a, b) => compare(a.row.path, b.row.path))
+  return { facts, processes, rows: processes.map(({ row }) => row), problems: problemsOf(facts, processes) }
+}
+
+export const summaryOf = ({ facts, problems }: Overview, principal: string, hasAccessFile: boolean): Summary => ({
+  keeper: facts.status.memberName,
+  version: facts.status.version,
+  problems: problems.length,
+  hasAccessFile,
+  principal,
+  lastEvent: facts.events[0]?.revision ?? 0,
+  lastChange: Number(facts.changeSets[0]?.revision ?? 0),
+})
+
+export interface LiveView<Data> {
+  readonly parameters: readonly string[]
+  /** Throws E_INVALID_ARGUMENT. */
+  readonly of: (overview: Overview, query: Query) => Data
+}
+
+export const liveViews: { readonly [Name in keyof LiveViews]: LiveView<LiveViews[Name]> } = {
+  summary: { parameters: [], of: () => ({}) },
+  now: { parameters: [], of: now },
+  processes: { parameters: ['role', 'zone', 'health', 'q', 'sort', 'page'], of: processList },
+  process: { parameters: ['name'], of: oneProcess },
+  config: { parameters: ['name'], of: oneConfig },
+  rollouts: { parameters: [], of: rollouts },
+  names: { parameters: ['q'], of: names },
+}
+
+function now({ facts, rows, problems }: Overview): LiveViews['now'] {
+  const [last] = facts.changeSets
+  const { zookeeper } = facts.status
+  return {
+    problems: problems.slice(0, limits.consoleProblemsMax),
+    standstills: standstillsOf(facts).slice(0, limits.consoleProblemsMax),
+    rollouts: facts.rollouts.filter(isUnderWay),
+    zookeeper: zookeeper && {
+      sessions: zookeeper.sessions,
+      nodes: Number(zookeeper.nodes),
+      bytes: Number(zookeeper.bytes),
+    },
+    counts: countsOf(rows),
+    keepers: keepersOf(facts),
+    lastChange: last && changeOf(last),
+    events: facts.events.slice(0, 10),
+  }
+}
+
+const keepersOf = ({ members, unreachable }: Facts): KeeperRow[] =>
+  members.map(({ name, role, active }) => ({ name, role, active: active && !unreachable.has(name) }))
+
+function standstillsOf({ status, automation, fleet }: Facts): Standstill[] {
+  const of = (kind: Standstill['kind'], all: readonly Omit<HeldName__Output, 'action'>[]): Standstill[] =>
+    all.map(({ name, author, reason, wallMs }) => ({ kind, name, author, reason, wallMs: Number(wallMs) }))
+  const drained = (fleet?.hosts ?? [])
+    .filter(({ drainedBy }) => drainedBy)
+    .map((host) => ({ name: host.name, author: host.drainedBy, reason: host.drainedReason, wallMs: host.drainedMs }))
+  const pauses = automation?.pausedBy
+    ? [{ name: 'control', author: automation.pausedBy, reason: automation.reason, wallMs: automation.pausedMs }]
+    : []
+  return [
+    ...of('paused', pauses),
+    ...of('parked', status.parked),
+    ...of('stopped', status.stopped),
+    ...of('drained', drained),
+    ...of('held', status.held),
+  ]
+}
+
+const healths: readonly Health[] = ['wrong', 'unknown', 'change', 'fine']
+
+type Order = (a: ProcessRow, b: ProcessRow) => number
+
+const greatestFirst =
+  (of: (row: ProcessRow) => number | undefined): Order =>
+  (a, b) =>
+    (of(b) ?? -1) - (of(a) ?? -1)
+
+/** Equal rows stay in the order of their names. */
+const orders: Readonly<Record<string, Order>> = {
+  state: (a, b) => healths.indexOf(a.health) - healths.indexOf(b.health),
+  name: () => 0,
+  configs: greatestFirst((row) => row.configs - row.configsCurrent),
+  cpu: greatestFirst((row) => row.cpu),
+  lag: greatestFirst((row) => row.lagMs),
+  memory: greatestFirst((row) => row.rssBytes),
+  version: (a, b) => compare(b.version ?? '', a.version ?? ''),
+  since: greatestFirst((row) => row.startedUnixMs),
+}
+
+/** `-` is the zone of a process without that label. */
+const zoneOf = ({ labels }: ProcessRow): string => labels.zone || '-'
+
+const isInZone = (row: ProcessRow, zone: string): boolean => zone === '*' || zoneOf(row) === zone
+
+const textOf = ({ path, host, version, condition, member, labels }: ProcessRow): string =>
+  [path, host, version, condition, `keeper=${member}`, ...Object.entries(labels).map((pair) => pair.join('='))].join(
+    ' ',
+  )
+
+function processList({ facts, rows }: Overview, query: Query): LiveViews['processes'] {
+  const { role, zone = '*', q } = query
+  const health = oneOf(query, 'health', healths)
+  const isFound = searchFor(q)
+  const matching = rows.filter(
+    (row) => (!role || row.role === role) && isInZone(row, zone) && (!q || isFound(textOf(row))),
+  )
+  const found = matching
+    .filter((row) => !health || row.health === health)
+    .sort(orders[oneOf(query, 'sort', Object.keys(orders)) ?? 'state'])
+  const size = limits.consoleRowsPerPage
+  const pages = Math.max(1, Math.ceil(found.length / size))
+  const page = Math.min(pages, wholeNumber(query, 'page') || 1)
+  return {
+    counts: countsOf(rows),
+    keepers: keepersOf(facts),
+    ...mapOf(rows),
+    matching: countsOf(matching),
+    page,
+    pages,
+    rows: found.slice((page - 1) * size, page * size),
+  }
+}
+
+function mapOf(rows: readonly ProcessRow[]): Pick<LiveViews['processes'], 'zones' | 'map'> {
+  const all = [...new Set(rows.map(zoneOf))].sort(compare)
+  const zones = all.length > limits.consoleZonesMax ? ['*'] : all
+  const map = [...groupBy(rows, ({ role }) => role)].slice(0, limits.consoleNamesMax).map(([role, some]) => ({
+    role,
+    cells: zones.map((zone) => {
+      const here = some.filter((row) => isInZone(row, zone))
+      const drawn = rows.length > limits.consoleSquaresMax ? [] : here
+      return { counts: countsOf(here), squares: drawn.map(({ path, health }) => ({ path, health })) }
+    }),
+  }))
+  return { zones, map }
+}
+
+function oneProcess({ facts, processes }: Overview, query: Query): LiveViews['process'] {
+  const name = required(query, 'name')
+  const matches = processes.filter(({ row }) => row.path === name || row.instance === name)
+  const only = matches.length === 1 ? matches[0] : undefined
+  return {
+    matches: matches.map(({ row }) => row),
+    problems: only ? problemsOfProcess(facts, only) : [],
+    configs: only?.ledger.map(ledgerRow) ?? [],
+  }
+}
+
+function ledgerRow(row: LedgerRow__Output): LedgerRow {
+  const { name, cluster, role, instance, standing, reason } = row
+  return {
+    name,
+    cluster,
+    role,
+    instance,
+    standing,
+    reason,
+    revision: Number(row.revision),
+    wantedRevision: Number(row.wantedRevision),
+    atUnixMs: Number(row.atUnixMs),
+  }
+}
+
+const isApplied = ({ standing }: { readonly standing: string }): boolean => standing === 'applied'
+
+function progressOf(name: string, rows: readonly LedgerRow__Output[]): ConfigProgress {
+  const groups = [...groupBy(rows, ({ standing, revision }) => `${standing} ${revision}`).values()]
+    .map((some) => ({ standing: some[0].standing, revision: Number(some[0].revision), count: some.length }))
+    .sort((a, b) => Number(isApplied(b)) - Number(isApplied(a)) || b.revision - a.revision)
+  return { name, processes: rows.length, applied: rows.filter(isApplied).length, groups }
+}
+
+const unfinishedOf = ({ ledger }: Facts): ConfigProgress[] =>
+  [...groupBy(ledger, ({ name }) => name)]
+    .filter(([, rows]) => !rows.every(isApplied))
+    .slice(0, limits.consoleNamesMax)
+    .map(([name, rows]) => progressOf(name, rows))
+
+/** Without a name: a config with a problem, or else the one that changed last. */
+function oneConfig({ facts, problems }: Overview, query: Query): LiveViews['config'] {
+  const name = query.name ?? problems.find(({ config }) => config)?.subject ?? facts.changeSets[0]?.names.at(-1) ?? ''
+  const rows = facts.ledger.filter((row) => row.name === name)
+  const exceptions = rows
+    .filter((row) => !isApplied(row) && row.standing !== 'unknown')
+    .sort((a, b) => Number(!a.reason) - Number(!b.reason) || compare(a.instance, b.instance))
+  return {
+    progress: progressOf(name, rows),
+    exceptions: exceptions.slice(0, limits.consoleListedMax).map(ledgerRow),
+    hold: standstillsOf(facts).find((one) => one.kind === 'held' && one.name === name),
+    unfinished: unfinishedOf(facts),
+  }
+}
+
+const isUnderWay = ({ state }: Rollout): boolean => state === 'running' || state === 'paused'
+
+function rollouts({ facts }: Overview): LiveViews['rollouts'] {
+  const parked = facts.pending
+    .filter(({ rejectedBy }) => rejectedBy === '')
+    .map(({ id, author, reason, wallMs, names, changes, guards, stale }) => ({
+      id,
+      author,
+      reason,
+      wallMs: Number(wallMs),
+      names,
+      changes,
+      guards: guards.map(({ message }) => message),
+      stale,
+    }))
+  return {
+    rollouts: facts.rollouts.filter(isUnderWay),
+    ended: facts.rollouts.filter((one) => !isUnderWay(one)),
+    unfinished: unfinishedOf(facts),
+    parked,
+  }
+}
+
+function names({ facts, rows }: Overview, { q }: Query): LiveViews['names'] {
+  const configs = new Set([...facts.ledger.map(({ name }) => name), ...facts.changeSets.flatMap((set) => set.names)])
+  const shortest = (all: readonly string[]): string[] =>
+    all
+      .filter(searchFor(q))
+      .sort((a, b) => a.length - b.length)
+      .slice(0, 10)
+  return { configs: shortest([...configs]), processes: shortest(rows.map(({ path }) => path)) }
+}

@@ -1,0 +1,74 @@
+/** Serves the three files that scripts/build-web.mjs makes of keeper/src/web. */
+
+import { readdir, readFile } from 'node:fs/promises'
+import type { IncomingMessage } from 'node:http'
+import { extname } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { type Answer, errorAnswer, methodNotAllowed, sendAnswer } from '../../http/answer.js'
+import type { Route } from '../../http/listener.js'
+
+const safetyHeaders = {
+  'content-security-policy':
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
+  'x-content-type-options': 'nosniff',
+  'referrer-policy': 'no-referrer',
+}
+
+const contentTypes: Readonly<Record<string, string>> = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+}
+
+/** By the path of their URL. */
+type Files = ReadonlyMap<string, { readonly plain: Answer; readonly gzipped: Answer }>
+
+async function readFiles(): Promise<Files> {
+  // The same folder from src/ and from dist/.
+  const folder = new URL('../../../dist/web/', import.meta.url)
+  const files = (await readdir(folder)).map(async (name) => {
+    const body = await readFile(new URL(name, folder))
+    const isIndex = name === 'index.html'
+    const headers = {
+      ...safetyHeaders,
+      'content-type': `${contentTypes[extname(name)]}; charset=utf-8`,
+      'cache-control': isIndex ? 'no-cache' : 'max-age=31536000, immutable',
+      vary: 'accept-encoding',
+    }
+    const gzipped = { status: 200, headers: { ...headers, 'content-encoding': 'gzip' }, body: gzipSync(body) }
+    return [isIndex ? '/' : `/assets/${name}`, { plain: { status: 200, headers, body }, gzipped }] as const
+  })
+  return new Map(await Promise.all(files))
+}
+
+export function pageRoute(): Route {
+  let files: Promise<Files> | undefined
+  const answer = async ({ method, url = '', headers }: IncomingMessage, refusal?: KeeperError): Promise<Answer> => {
+    if (refusal) throw refusal
+    if (method !== 'GET' && method !== 'HEAD') return methodNotAllowed('GET, HEAD')
+    files ??= readFiles().catch((cause: unknown) => {
+      files = undefined
+      throw new KeeperError(
+        'E_NOT_FOUND',
+        'the files of the console cannot be read: run `npm run build`',
+        {},
+        { cause },
+      )
+    })
+    const file = (await files).get(url.split('?', 1)[0] ?? '')
+    if (!file) throw new KeeperError('E_NOT_FOUND', 'this version of the console has no such file: reload the page')
+    return /\bgzip\b(?!;\s*q=0(?:\.0*)?(?:,|$))/.test(String(headers['accept-encoding'])) ? file.gzipped : file.plain
+  }
+  return {
+    paths: ['/', '/assets/FILE'],
+    handle(request, response, refusal) {
+      void answer(request, refusal)
+        .catch((thrown) => errorAnswer(asKeeperError(thrown)))
+        .then((answer) => sendAnswer(request, response, answer, limits.httpStallMs))
+      return true
+    },
+    close() {},
+  }
+}

@@ -1,0 +1,97 @@
+/** Decides when the cluster is read again, so that open pages cost a bounded share of the keeper. */
+
+import type { Clock } from '../../base/clock.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+
+export interface ReadingsOptions<Value> {
+  readonly clock: Pick<Clock, 'monotonic' | 'setTimer'>
+  /** Of the system keyspace. */
+  readonly revision: () => number
+  /** What a reading has cost. */
+  readonly rowsOf: (value: Value) => number
+}
+
+interface Reading<Value> {
+  readonly value: Promise<Value>
+  readonly revision: number
+  /** When a reading first saw this revision. */
+  readonly changedAt: number
+  usedAt: number
+  /** Absent while it is under way. */
+  doneAt?: number
+  /** The time in which the budget pays for it. */
+  costMs: number
+}
+
+/** The newest reading for each key. All requests with one key share it. */
+export class Readings<Value> {
+  readonly #options: ReadingsOptions<Value>
+  readonly #all = new Map<string, Reading<Value>>()
+  /** When the budget will have paid for all readings so far. */
+  #paidAt = 0
+
+  constructor(options: ReadingsOptions<Value>) {
+    this.#options = options
+  }
+
+  /** Calls `read` if there is no reading or it is due. Throws E_TOO_MANY. */
+  get(key: string, read: () => Promise<Value>): Promise<Value> {
+    const now = this.#options.clock.monotonic()
+    const known = this.#all.get(key)
+    if (!known) {
+      if (this.#all.size >= limits.consoleReadingsMax)
+        throw new KeeperError(
+          'E_TOO_MANY',
+          `pages with ${limits.consoleReadingsMax} different namespaces or permissions are open already`,
+        )
+      this.#dropWhenUnused(key)
+    }
+    const reading = known && !this.#isDue(known, now) ? known : this.#begin(read, known, now)
+    reading.usedAt = now
+    this.#all.set(key, reading)
+    return reading.value
+  }
+
+  /** Refills the budget, so that the page shows the effect of its own action at once. */
+  refill(): void {
+    this.#paidAt = 0
+  }
+
+  #isDue({ doneAt, revision, changedAt, costMs }: Reading<Value>, now: number): boolean {
+    if (doneAt === undefined) return false
+    const ageMs = now - doneAt
+    if (ageMs < limits.consoleAgeMsMin) return false
+    // A quiet cluster uses half of the budget, so that a change finds some left.
+    if (ageMs >= Math.max(limits.consoleAgeMsMax, 2 * costMs * this.#all.size)) return true
+    if (this.#paidAt - now > limits.consoleBurstMs) return false
+    // Acks follow a change and have no revision, so readings follow it at doubling intervals.
+    return revision !== this.#options.revision() || ageMs >= doneAt - changedAt
+  }
+
+  #begin(read: () => Promise<Value>, before: Reading<Value> | undefined, now: number): Reading<Value> {
+    const { clock, rowsOf } = this.#options
+    const revision = this.#options.revision()
+    const changedAt = before && before.revision !== revision ? now : (before?.changedAt ?? Number.NEGATIVE_INFINITY)
+    const reading: Reading<Value> = { value: read(), revision, changedAt, usedAt: now, costMs: 0 }
+    const done = (rows: number): void => {
+      reading.doneAt = reading.usedAt = clock.monotonic()
+      reading.costMs = (rows / limits.consoleRowsPerSecond) * 1_000
+      this.#paidAt = Math.max(this.#paidAt, now) + reading.costMs
+    }
+    reading.value.then(
+      (value) => done(rowsOf(value)),
+      () => done(0),
+    )
+    return reading
+  }
+
+  #dropWhenUnused(key: string): void {
+    const { clock } = this.#options
+    clock.setTimer(limits.consoleUnusedMs, () => {
+      const { doneAt, usedAt = 0, costMs = 0 } = this.#all.get(key) ?? {}
+      if (doneAt !== undefined && clock.monotonic() - usedAt >= limits.consoleUnusedMs + costMs) this.#all.delete(key)
+      else this.#dropWhenUnused(key)
+    })
+  }
+}

@@ -1,0 +1,342 @@
+/** The JSON of the console's routes. The page imports this file, so it imports nothing. Times are Unix milliseconds. */
+
+export type Health = 'wrong' | 'unknown' | 'change' | 'fine'
+export type Counts = Record<Health, number>
+
+/** Part of every live view. */
+export interface Summary {
+  readonly keeper: string
+  readonly version: string
+  readonly problems: number
+  readonly hasAccessFile: boolean
+  /** The proven client; empty without a login. */
+  readonly principal: string
+  /** Revisions of the newest line of the timeline, and of the newest change set. */
+  readonly lastEvent: number
+  readonly lastChange: number
+}
+
+/** Fields that `keeper ps --output json` has too mean the same. */
+export interface ProcessRow {
+  /** `cluster/role/instance` */
+  readonly path: string
+  readonly instance: string
+  /** `cluster/role` */
+  readonly role: string
+  readonly state: string
+  /** The worst that is known of it, in a word; its state if nothing is wrong. */
+  readonly condition: string
+  readonly health: Health
+  readonly reason: string
+  readonly host: string
+  readonly labels: Readonly<Record<string, string>>
+  readonly member: string
+  readonly startedUnixMs: number
+  readonly configs: number
+  readonly configsCurrent: number
+  /** An agent runs it. */
+  readonly deployed: boolean
+  readonly slot?: { readonly number: number; readonly epoch: number }
+  readonly cpu?: number
+  readonly rssBytes?: number
+  readonly lagMs?: number
+  readonly version?: string
+}
+
+/** As in `keeper ledger --output json`. */
+export interface LedgerRow {
+  readonly name: string
+  readonly cluster: string
+  readonly role: string
+  readonly instance: string
+  readonly revision: number
+  readonly wantedRevision: number
+  readonly standing: string
+  readonly reason: string
+  readonly atUnixMs: number
+}
+
+/** Who did something, when and why. */
+export interface Authored {
+  readonly author: string
+  readonly reason: string
+  readonly wallMs: number
+}
+
+/** As in `keeper events --output json`. */
+export interface TimelineEvent extends Authored {
+  readonly revision: number
+  readonly kind: string
+  readonly text: string
+  readonly source: string
+  readonly names: readonly string[]
+}
+
+/** A change set, or a new value of a secret (action `secret`). */
+export interface Change extends Authored {
+  readonly revision: number
+  readonly action: string
+  /** The config that matters here, or else the first. */
+  readonly name: string
+  /** How many more it changed. */
+  readonly others: number
+}
+
+/** The worst first. */
+export const problemKinds = [
+  'no-leader',
+  'quota',
+  'disk-low',
+  'brake',
+  'crashing',
+  'start-failed',
+  'blocked',
+  'slow',
+  'failed',
+  'rejected',
+  'reverted',
+  'keeper-silent',
+  'host-silent',
+  'not-running',
+  'lost',
+  'away',
+  'behind',
+  'handler',
+  'source-refused',
+  'recovering',
+  'disagreement',
+  'certificate',
+  'warning',
+  'unread',
+] as const
+export type ProblemKind = (typeof problemKinds)[number]
+
+export interface Problem {
+  readonly kind: ProblemKind
+  /** The config, role, keeper, host or source that it is about. */
+  readonly subject: string
+  /** 0: not recorded. */
+  readonly sinceMs: number
+  /** The words of the process or keeper that reports it. */
+  readonly reason: string
+  /** The first processes concerned, as paths, and the number of all. */
+  readonly processes: readonly string[]
+  readonly count: number
+  /** The last change that reached these processes before it began. It need not be the cause. */
+  readonly before?: Change | undefined
+  /** Of a config: the wanted revision, the one that the first process runs, and all its processes. */
+  readonly config?: { readonly wanted: number; readonly runs: number; readonly of: number }
+  /** Of a keeper: its address, and how many more voters may fail. */
+  readonly keeper?: { readonly peer: string; readonly spare: number }
+  readonly lagMs?: number
+}
+
+/** Something that a person or a guard has halted. */
+export interface Standstill extends Authored {
+  readonly kind: 'paused' | 'stopped' | 'held' | 'parked' | 'drained'
+  readonly name: string
+}
+
+export interface KeeperRow {
+  readonly name: string
+  readonly role: string
+  readonly active: boolean
+}
+
+/** How far the processes of a config are. */
+export interface ConfigProgress {
+  readonly name: string
+  readonly processes: number
+  readonly applied: number
+  readonly groups: readonly { readonly standing: string; readonly revision: number; readonly count: number }[]
+}
+
+/** As in `keeper rollout --output json`. */
+export interface Rollout extends Authored {
+  readonly role: string
+  readonly state: string
+  readonly stateBy: string
+  readonly stateReason: string
+  readonly waitsFor: string
+  readonly revision: number
+  readonly stateMs: number
+  readonly step: number
+  readonly steps: number
+  readonly have: number
+  readonly processes: number
+  readonly silent: number
+  readonly goodMs: number
+  readonly watchMs: number
+  readonly exits: number
+  readonly errors: number
+  readonly errorsOfOthers: number
+  readonly braked: boolean
+  readonly names: readonly string[]
+}
+
+export interface ParkedSet extends Authored {
+  readonly id: string
+  readonly names: readonly string[]
+  readonly changes: number
+  readonly guards: readonly string[]
+  readonly stale: boolean
+}
+
+/** The processes of one role in one zone. */
+export interface MapCell {
+  readonly counts: Counts
+  /** Empty where there are too many to draw. */
+  readonly squares: readonly Pick<ProcessRow, 'path' | 'health'>[]
+}
+
+/** Routes that take long polls. */
+export interface LiveViews {
+  readonly summary: object
+  readonly now: {
+    readonly problems: readonly Problem[]
+    readonly standstills: readonly Standstill[]
+    readonly rollouts: readonly Rollout[]
+    readonly zookeeper: { readonly sessions: number; readonly nodes: number; readonly bytes: number } | null
+    readonly counts: Counts
+    readonly keepers: readonly KeeperRow[]
+    readonly lastChange: Change | undefined
+    readonly events: readonly TimelineEvent[]
+  }
+  readonly processes: {
+    readonly counts: Counts
+    readonly keepers: readonly KeeperRow[]
+    /** `*` alone stands for all zones. */
+    readonly zones: readonly string[]
+    readonly map: readonly { readonly role: string; readonly cells: readonly MapCell[] }[]
+    /** Of the processes that pass all filters but `health`. */
+    readonly matching: Counts
+    readonly page: number
+    readonly pages: number
+    readonly rows: readonly ProcessRow[]
+  }
+  readonly process: {
+    /** Several where roles share the name of an instance. */
+    readonly matches: readonly ProcessRow[]
+    readonly problems: readonly Problem[]
+    readonly configs: readonly LedgerRow[]
+  }
+  readonly config: {
+    readonly progress: ConfigProgress
+    readonly exceptions: readonly LedgerRow[]
+    readonly hold: Standstill | undefined
+    /** All configs that some process does not run yet. */
+    readonly unfinished: readonly ConfigProgress[]
+  }
+  readonly rollouts: {
+    readonly rollouts: readonly Rollout[]
+    readonly ended: readonly Rollout[]
+    readonly unfinished: readonly ConfigProgress[]
+    readonly parked: readonly ParkedSet[]
+  }
+  readonly names: { readonly configs: readonly string[]; readonly processes: readonly string[] }
+}
+
+export interface HistoryEntry extends Authored {
+  readonly revision: number
+  readonly action: string
+  readonly source: string
+  readonly file: string
+  readonly removed: boolean
+}
+
+export interface PathChange {
+  readonly pointer: string
+  readonly beforeJson: string
+  readonly afterJson: string
+}
+
+export interface SeriesPoint {
+  readonly wallMs: number
+  readonly cpu: number
+  readonly rssBytes: number
+  readonly lagMs: number
+  readonly metric: number
+}
+
+export interface ProfileInfo {
+  readonly id: string
+  /** `cluster/role/instance` */
+  readonly instance: string
+  readonly wallMs: number
+  readonly revision: number
+}
+
+/** A CPU profile: see ProcessProfile in telemetry.proto. */
+export interface Stacks {
+  readonly frames: readonly (readonly [name: string, file: string, line: number])[]
+  readonly stacks: readonly (readonly [readonly number[], number])[]
+  readonly samples: number
+  readonly durationMs: number
+  readonly pauseMs: number
+}
+
+/** Routes that answer at once. */
+export interface Details {
+  readonly configs: {
+    readonly total: number
+    readonly configs: readonly { readonly name: string; readonly revision: number; readonly removed: boolean }[]
+  }
+  readonly value: {
+    readonly revision: number
+    readonly values: readonly { readonly pointer: string; readonly valueJson: string; readonly origin: string }[]
+    /** The config may have more values. */
+    readonly more: boolean
+  }
+  readonly history: { readonly entries: readonly HistoryEntry[] }
+  readonly diff: {
+    /** 0: there is no earlier revision. */
+    readonly fromRevision: number
+    readonly outcomes: readonly {
+      readonly overlays: readonly string[]
+      readonly paths: readonly PathChange[]
+      readonly pathsTotal: number
+    }[]
+  }
+  /** What an undo or an approval would change. */
+  readonly preview: {
+    readonly total: number
+    readonly deltas: readonly { readonly name: string; readonly kind: string; readonly paths: readonly PathChange[] }[]
+  }
+  /** Newest first. */
+  readonly events: {
+    readonly events: readonly TimelineEvent[]
+    readonly more: boolean
+    readonly kinds: readonly string[]
+  }
+  readonly series: {
+    readonly points: readonly SeriesPoint[]
+    readonly metric: string
+    readonly changes: readonly Change[]
+  }
+  readonly profiles: { readonly profiles: readonly ProfileInfo[]; readonly offBy: string }
+  readonly profile: {
+    readonly info: ProfileInfo
+    readonly profile: Stacks
+    readonly before: Stacks | undefined
+    /** Changes that reached the process before the profile was taken, newest first. */
+    readonly changes: readonly Change[]
+  }
+}
+
+export type ActionName = 'undo' | 'approve' | 'restart' | 'drain' | 'stop' | 'profile' | 'profiling-off'
+
+export interface ActionRequest {
+  readonly target: string
+  readonly reason: string
+  /** A request that is sent again with the same id is carried out once. */
+  readonly requestId?: string | undefined
+}
+
+export interface ActionResult {
+  readonly revision?: number
+  readonly changed?: boolean
+  /** The id under which a guard parked the change set. */
+  readonly parked?: string
+  /** The id of the profile that was taken. */
+  readonly profile?: string
+}
