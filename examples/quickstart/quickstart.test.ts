@@ -103,6 +103,9 @@ test('an edit reaches the process, a mistake is refused with its place, and a re
       `refused · .*push/room\\.yaml:4:17 /maxConnections: expected integer, got "lots" · room-1, room-2 stay on r${revision}`,
     ),
   )
+  const [, address] = await first.says(/console (http:\S+)/)
+  const now = await (await fetch(`${address}v1/console/now`)).text()
+  expect(now).toMatch(/"kind":"source-refused"[^}]*room\.yaml:4:17/)
   await edit('maxConnections: lots', 'maxConnections: 2000')
   await first.end('SIGTERM')
   expect(first.child.exitCode).toBe(0)

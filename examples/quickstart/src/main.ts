@@ -34,6 +34,7 @@ void keeper.failed.then(end)
 await keeper.published()
 
 narrator.ready(` · ${rooms.length + registers.length} processes`)
+output.line(`console http://${keeper.addresses.http}/`)
 for (const instance of rooms) start(instance)
 await applied(rooms)
 for (const instance of registers) start(instance)

@@ -1,0 +1,52 @@
+/** The address holds the view and its filters, so that a link opens the same view: `#/VIEW/NAME?QUERY`. */
+
+import type { LiveViews, Summary } from '../features/console/types.js'
+import { redraw } from './settings.js'
+
+export type Query = Readonly<Record<string, string | number | undefined>>
+
+export interface Address {
+  readonly view: string
+  readonly name: string
+  readonly query: Readonly<Record<string, string>>
+}
+
+export function currentAddress(): Address {
+  const [path = '', ...query] = location.hash.slice(2).split('?')
+  const [view = '', ...name] = path.split('/')
+  return { view, name: decoded(name.join('/')), query: Object.fromEntries(new URLSearchParams(query.join('?'))) }
+}
+
+function decoded(text: string): string {
+  try {
+    return decodeURIComponent(text)
+  } catch {
+    return text
+  }
+}
+
+/** `?a=1`, without empty values. */
+export function searchOf(query: Query): string {
+  const pairs = Object.entries(query).flatMap(([key, value]) => (value ? [[key, String(value)]] : []))
+  return pairs.length > 0 ? `?${new URLSearchParams(pairs)}` : ''
+}
+
+export const hrefOf = (view: string, name = '', query: Query = {}): string =>
+  `#/${view}${name && `/${encodeURIComponent(name).replaceAll('%2F', '/')}`}${searchOf(query)}`
+
+/** The current view with other filters, from its first page. */
+export function hrefWith(changes: Query): string {
+  const { view, name, query } = currentAddress()
+  return hrefOf(view, name, { ...query, page: '', ...changes })
+}
+
+/** Changes filters without a new entry in the browser's history. */
+export function setQuery(changes: Query): void {
+  history.replaceState(null, '', hrefWith(changes))
+  redraw()
+}
+
+/** What a view draws from. */
+export interface ViewProps<Name extends keyof LiveViews> extends Address {
+  readonly data: LiveViews[Name] & { readonly summary: Summary }
+}

@@ -1,0 +1,142 @@
+/** Requests to the keeper that served the page. */
+
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { ActionName, ActionRequest, ActionResult, Details, LiveViews, Summary } from '../features/console/types.js'
+import { type Query, searchOf } from './address.js'
+import { namespace, settings } from './settings.js'
+
+const waitSeconds = 10
+/** A keeper that takes this much longer than it was asked to wait counts as silent. */
+const graceMs = 10_000
+const retryMs = 2_000
+const hiddenPauseMs = 30_000
+
+/** A failed request. Status 0: there was no answer. */
+export class ApiError extends Error {
+  readonly status: number
+
+  constructor(status: number, message: string) {
+    super(message)
+    this.status = status
+  }
+}
+
+export const asApiError = (thrown: unknown): ApiError =>
+  thrown instanceof ApiError ? thrown : new ApiError(0, String(thrown))
+
+let clockOffsetMs = 0
+
+/** The keeper's time, so that "4 min ago" is right on a laptop whose clock is wrong. */
+export const now = (): number => Date.now() + clockOffsetMs
+
+export const urlOf = (route: string, query: Query = {}): string =>
+  `v1/console/${route}${searchOf({ ...query, namespace })}`
+
+/** Rejects with an ApiError when the keeper refuses. */
+export async function send(url: string, init: RequestInit = {}): Promise<Response> {
+  const headers = { ...init.headers, ...(settings.token && { authorization: `Bearer ${settings.token}` }) }
+  const response = await fetch(url, { ...init, headers, cache: 'no-store' })
+  const offsetMs = Date.parse(response.headers.get('date') ?? '') - Date.now()
+  clockOffsetMs = Math.abs(offsetMs) > 5_000 ? offsetMs : 0
+  if (response.status < 400) return response
+  const isJson = response.headers.get('content-type')?.includes('json')
+  throw new ApiError(response.status, isJson ? (await response.json()).error.message : await response.text())
+}
+
+const getDetail = async <Name extends keyof Details>(name: Name, query: Query): Promise<Details[Name]> =>
+  (await send(urlOf(name, query), { signal: AbortSignal.timeout(3 * graceMs) })).json()
+
+export async function act(name: ActionName, request: ActionRequest): Promise<ActionResult> {
+  const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(request) }
+  return (await send(urlOf(`actions/${name}`), init)).json()
+}
+
+export interface Loaded<Data> {
+  readonly data?: Data
+  readonly error?: ApiError
+}
+
+/** Reads a detail, and again when the query or `version` changes. The old data stays until the new one is there. */
+export function useDetail<Name extends keyof Details>(
+  name: Name,
+  query: Query,
+  version: unknown = 0,
+): Loaded<Details[Name]> {
+  const [loaded, setLoaded] = useState<Loaded<Details[Name]>>({})
+  const key = `${urlOf(name, query)} ${version}`
+  // One request at a time: versions may change faster than a keeper answers.
+  const [answered, setAnswered] = useState('')
+  const isBusy = useRef(false)
+  useEffect(() => {
+    if (isBusy.current || answered === key) return
+    isBusy.current = true
+    const end = (mark: string): void => {
+      isBusy.current = false
+      setAnswered(mark)
+    }
+    getDetail(name, query).then(
+      (data) => {
+        setLoaded({ data })
+        end(key)
+      },
+      (thrown) => {
+        const error = asApiError(thrown)
+        const mayPass = error.status === 0 || error.status === 429 || error.status > 501
+        setLoaded((old) => ({ ...(mayPass && old), error }))
+        if (mayPass) setTimeout(() => end(`failed at ${Date.now()}`), retryMs)
+        else end(key)
+      },
+    )
+  }, [key, answered])
+  return loaded
+}
+
+export interface Live extends Loaded<LiveViews[keyof LiveViews] & { readonly summary: Summary }> {
+  /** The page that `data` was read for. */
+  readonly page?: string
+  /** When the keeper last read the state of the cluster. */
+  readonly readMs?: number
+}
+
+/** Follows a view by long polls. After an error the last data stays. */
+export function useLive(page: string, name: keyof LiveViews, query: Query): Live {
+  const [live, setLive] = useState<Live>({})
+  const { hidden } = document
+  useEffect(() => {
+    let isWanted = true
+    let request: AbortController
+    let tag = ''
+    const poll = async (): Promise<void> => {
+      request = new AbortController()
+      const deadline = setTimeout(() => request.abort(), waitSeconds * 1_000 + graceMs)
+      // A browser has six connections to a host for all its tabs, so a hidden tab holds none.
+      let pauseMs = hidden ? hiddenPauseMs : 0
+      try {
+        const url = urlOf(name, { ...query, wait: hidden ? '' : `${waitSeconds}s` })
+        const response = await send(url, { signal: request.signal, headers: tag ? { 'if-none-match': tag } : {} })
+        const text = await response.text()
+        const readMs = Number(response.headers.get('keeper-read-ms'))
+        const data = text && JSON.parse(text)
+        tag = response.headers.get('etag') ?? ''
+        if (isWanted) setLive((old) => (data ? { page, data, readMs } : { ...old, readMs }))
+      } catch (thrown) {
+        const error = asApiError(thrown)
+        if (isWanted) setLive((old) => (needsLogin(error) ? { error } : { ...old, error }))
+        if (error.status === 401) return
+        tag = ''
+        pauseMs ||= retryMs
+      } finally {
+        clearTimeout(deadline)
+      }
+      setTimeout(() => isWanted && poll(), pauseMs)
+    }
+    void poll()
+    return () => {
+      isWanted = false
+      request.abort()
+    }
+  }, [page, urlOf(name, query), hidden, settings.token])
+  return live
+}
+
+export const needsLogin = ({ status }: ApiError): boolean => status === 401 || status === 403

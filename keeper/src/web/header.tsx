@@ -1,0 +1,155 @@
+/** The top of the page, and the keys that reach it from anywhere. */
+
+import type { VNode } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { LiveViews, Summary } from '../features/console/types.js'
+import { hrefOf } from './address.js'
+import { now, send, urlOf } from './api.js'
+import { Dialog } from './parts/commands.js'
+import { instanceOf } from './parts/inline.js'
+import { zoneName } from './parts/time.js'
+import { choose, namespace, settings, switchTime } from './settings.js'
+import { type Phrase, t } from './words.js'
+
+const tabs = [
+  ['', 'Now'],
+  ['processes', 'Processes'],
+  ['config', 'Configs'],
+  ['rollouts', 'Rollouts'],
+  ['timeline', 'Timeline'],
+  ['profiles', 'Profiles'],
+] as const
+
+const keys = [
+  ['1 … 6', 'the views'],
+  ['/', 'Go to a process or config'],
+  ['j k ↑ ↓', 'rows of a table'],
+  ['Enter', 'open'],
+  ['c', 'copy the first command'],
+  ['u', 'Times: UTC or yours'],
+  ['Esc', 'Close'],
+] as const
+
+const element = (selector: string): HTMLElement | null => document.querySelector(selector)
+
+function moveInRows(step: number): void {
+  const rows = [...document.querySelectorAll('main table:not(.map) tbody tr')]
+  const links = rows.flatMap(
+    (row) => [...row.querySelectorAll<HTMLElement>('a, button')].find((link) => link.offsetParent) ?? [],
+  )
+  const at = links.findIndex((link) => link.closest('tr')?.contains(document.activeElement))
+  links[at < 0 ? 0 : at + step]?.focus()
+}
+
+function onKey(event: KeyboardEvent, showKeys: () => void): void {
+  const target = event.target as HTMLElement
+  if (event.ctrlKey || event.metaKey || event.altKey || element('dialog[open]')) return
+  if (target.matches('input, select')) {
+    if (event.key === 'Escape') target.blur()
+    return
+  }
+  const effects: Record<string, () => unknown> = {
+    ...Object.fromEntries(tabs.map(([view], at) => [at + 1, () => location.assign(hrefOf(view))])),
+    ...(target.closest('tbody') && { ArrowDown: () => moveInRows(1), ArrowUp: () => moveInRows(-1) }),
+    j: () => moveInRows(1),
+    k: () => moveInRows(-1),
+    c: () => element('main .cmd button')?.click(),
+    u: switchTime,
+    '/': () => element('#top input')?.focus(),
+    '?': showKeys,
+  }
+  if (event.key in effects) event.preventDefault()
+  effects[event.key]?.()
+}
+
+const noNames = { configs: [], processes: [] }
+
+const namesLike = (q: string): Promise<LiveViews['names']> =>
+  send(urlOf('names', { q }))
+    .then((response) => response.json())
+    .catch(() => noNames)
+
+async function hrefFor(text: string): Promise<string> {
+  if (/^r\d+$/.test(text)) return hrefOf('timeline', text)
+  const { configs, processes } = await namesLike(text)
+  if (configs.includes(text)) return hrefOf('config', text)
+  if (processes.some((path) => path === text || instanceOf(path) === text)) return hrefOf('process', text)
+  return hrefOf(processes.length > 0 ? 'processes' : 'config', '', { q: text })
+}
+
+function GoTo(): VNode {
+  const [names, setNames] = useState<LiveViews['names']>(noNames)
+  const go = async (field: HTMLInputElement): Promise<void> => {
+    const text = field.value.trim()
+    field.value = ''
+    if (text) location.hash = await hrefFor(text)
+  }
+  return (
+    <label>
+      <input
+        list="names"
+        placeholder={t('Go to…')}
+        aria-label={t('Go to a process or config')}
+        onInput={(event) => namesLike(event.currentTarget.value).then(setNames)}
+        onKeyDown={(event) => event.key === 'Enter' && !event.isComposing && go(event.currentTarget)}
+      />
+      <datalist id="names">
+        {[...names.configs, ...names.processes].map((name) => (
+          <option value={name} />
+        ))}
+      </datalist>
+    </label>
+  )
+}
+
+export function Header({ tab, summary }: { readonly tab: Phrase; readonly summary: Summary | undefined }): VNode {
+  const [showsKeys, setShowsKeys] = useState(false)
+  useEffect(() => addEventListener('keydown', (event) => onKey(event, () => setShowsKeys(true))), [])
+  const isChinese = settings.lang === 'zh'
+  return (
+    <div>
+      <button type="button" class="skip" onClick={() => element('main')?.focus()}>
+        {t('to the content')}
+      </button>
+      <a class="name" href={hrefOf('')}>
+        Keeper {namespace}
+      </a>
+      <nav>
+        {tabs.map(([view, title]) => (
+          <a href={hrefOf(view)} aria-current={title === tab ? 'page' : undefined}>
+            {t(title)}
+            {view === '' && summary && summary.problems > 0 && <b>{summary.problems}</b>}
+          </a>
+        ))}
+      </nav>
+      <GoTo />
+      <div class="tools">
+        <button type="button" class="plain" title={t('Times: UTC or yours')} onClick={switchTime}>
+          {zoneName(now())}
+        </button>
+        <button type="button" class="plain" onClick={() => choose('lang', isChinese ? 'en' : 'zh')}>
+          {isChinese ? 'English' : '中文'}
+        </button>
+        <button type="button" class="plain narrow-off" aria-label={t('Keys')} onClick={() => setShowsKeys(true)}>
+          ?
+        </button>
+      </div>
+      {showsKeys && (
+        <Dialog title={t('Keys')} onClose={() => setShowsKeys(false)}>
+          <table>
+            <tbody>
+              {keys.map(([key, effect]) => (
+                <tr>
+                  <td>
+                    <kbd>{key}</kbd>
+                  </td>
+                  <td>{t(effect)}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </Dialog>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,135 @@
+/** The frame of the page: it picks the view by the address and follows its data. */
+
+import { type ComponentChildren, type ComponentType, options, render, type VNode } from 'preact'
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
+import type { LiveViews } from '../features/console/types.js'
+import { currentAddress, hrefOf, type ViewProps } from './address.js'
+import { type Live, needsLogin, useLive } from './api.js'
+import { Header } from './header.js'
+import { Acting, ActionDialog, type Intent } from './parts/commands.js'
+import { errorLine, mark } from './parts/inline.js'
+import { clock } from './parts/time.js'
+import { visible } from './safe-text.js'
+import { choose, redraw, settings } from './settings.js'
+import { Config } from './views/config.js'
+import { Login } from './views/login.js'
+import { Now } from './views/now.js'
+import { Process } from './views/process.js'
+import { Processes } from './views/processes.js'
+import { Profile, Profiles } from './views/profile.js'
+import { Rollouts } from './views/rollouts.js'
+import { Timeline } from './views/timeline.js'
+import { type Phrase, sentence, t } from './words.js'
+
+interface Page {
+  readonly tab: Phrase
+  readonly route: keyof LiveViews
+  readonly View: ComponentType<ViewProps<keyof LiveViews>>
+  /** The parts of the address that the route takes. */
+  readonly parameters: readonly string[]
+}
+
+const page = <Route extends keyof LiveViews>(
+  tab: Phrase,
+  route: Route,
+  View: ComponentType<ViewProps<Route>>,
+  ...parameters: string[]
+): Page => ({ tab, route, View: View as Page['View'], parameters })
+
+const home = page('Now', 'now', Now)
+const pages = new Map([
+  ['processes', page('Processes', 'processes', Processes, 'role', 'zone', 'health', 'q', 'sort', 'page')],
+  ['process', page('Processes', 'process', Process, 'name')],
+  ['config', page('Configs', 'config', Config, 'name')],
+  ['rollouts', page('Rollouts', 'rollouts', Rollouts)],
+  ['timeline', page('Timeline', 'summary', Timeline)],
+  ['profiles', page('Profiles', 'summary', Profiles)],
+  ['profile', page('Profiles', 'summary', Profile)],
+  ['login', page('Log in', 'summary', () => <Login />)],
+])
+
+const footer = ({ data, readMs = 0 }: Live): ComponentChildren =>
+  data && (
+    <footer>
+      <span>{sentence('Keeper {0} {1}, as of {2}', data.summary.keeper, data.summary.version, clock(readMs))}</span>
+      <span class="grow" />
+      {data.summary.principal}
+      {settings.token ? (
+        <button type="button" class="link" onClick={() => choose('token', '')}>
+          {t('Log out')}
+        </button>
+      ) : (
+        data.summary.hasAccessFile && <a href={hrefOf('login')}>{t('Log in')}</a>
+      )}
+    </footer>
+  )
+
+function App(): VNode {
+  const address = currentAddress()
+  const { tab, route, View, parameters } = pages.get(address.view) ?? home
+  const given: Record<string, string> = { ...address.query, name: address.name }
+  const id = hrefOf(address.view, address.name)
+  const live = useLive(id, route, Object.fromEntries(parameters.map((name) => [name, given[name]])))
+  const { data, error, readMs } = live
+  const [intent, ask] = useState<Intent>()
+  const isCutOff = error !== undefined && (error.status === 0 || error.status >= 429)
+  const badge = isCutOff ? '?' : data?.summary.problems
+  useEffect(() => {
+    document.documentElement.lang = settings.lang === 'zh' ? 'zh-CN' : 'en'
+    document.title = visible(`${badge ? `(${badge}) ` : ''}${address.name || t(tab)} · Keeper`)
+  })
+  useLayoutEffect(() => {
+    document.querySelector('main')?.focus()
+    scrollTo(0, 0)
+  }, [id, given.page, given.until])
+  const content = (): ComponentChildren => {
+    if (error && needsLogin(error)) return <Login error={error} />
+    if (data && live.page === id && (!error || isCutOff)) return <View key={id} {...address} data={data} />
+    return errorLine(error) ?? <p class="dim">{t('Loading…')}</p>
+  }
+  return (
+    <Acting.Provider value={{ isLoggedIn: Boolean(data?.summary.principal), ask }}>
+      <header id="top">
+        <Header tab={tab} summary={data?.summary} />
+        {isCutOff && readMs && (
+          <p class="cut wrong b" role="alert">
+            {mark('wrong')}
+            {sentence(
+              'This page has no news from its keeper since {0}. All below is as it was then. Open the page of another keeper.',
+              clock(readMs),
+            )}{' '}
+            {error.status > 0 && error.message}
+          </p>
+        )}
+      </header>
+      <main tabIndex={-1} class={isCutOff ? 'cut-off' : ''}>
+        {content()}
+      </main>
+      {footer(live)}
+      {intent && <ActionDialog {...intent} onClose={() => ask(undefined)} />}
+    </Acting.Provider>
+  )
+}
+
+const withVisibleText = (child: unknown): unknown =>
+  typeof child === 'string' ? visible(child) : Array.isArray(child) ? child.map(withVisibleText) : child
+
+// Every element passes here, so no view can forget to show control characters.
+options.vnode = (vnode) => {
+  if (vnode.type === null) return
+  const props = vnode.props as Record<string, unknown>
+  for (const name of ['children', 'title']) if (name in props) props[name] = withVisibleText(props[name])
+}
+
+// A cell that is cut shows all its text as a tooltip.
+addEventListener('pointerover', ({ target }) => {
+  const cell = (target as Element).closest('td')
+  if (cell) cell.title = cell.scrollWidth > cell.clientWidth ? cell.textContent : ''
+})
+
+for (const event of ['redraw', 'hashchange', 'resize', 'visibilitychange'])
+  addEventListener(event, () => render(<App />, document.querySelector('#app') as Element))
+matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redraw)
+// Ages such as "4 min ago" move on.
+setInterval(() => document.hidden || redraw(), 5_000)
+redraw()

@@ -1,0 +1,104 @@
+import type { ComponentChildren, VNode } from 'preact'
+import type { Health, PathChange, TimelineEvent } from '../../features/console/types.js'
+import { useDetail } from '../api.js'
+import { person, t } from '../words.js'
+import { configLink, mark, processLink, revisionLink, some } from './inline.js'
+import { ago, clock } from './time.js'
+
+const wrongKinds = ['refused', 'process-rejected', 'process-failed', 'gap', 'lost', 'slow']
+const changeKinds = ['published', 'secret', 'stopped', 'started', 'takeover']
+const processKinds = ['joined', 'active', 'draining', 'slot', 'slow', 'process-rejected', 'process-failed']
+const configKinds = ['held', 'released', 'process-rejected', 'process-failed']
+
+/** Lines from the top that show changed values: each needs a request. */
+const linesWithPaths = 10
+
+const healthOf = (kind: string): Health =>
+  wrongKinds.includes(kind) ? 'wrong' : changeKinds.includes(kind) ? 'change' : 'fine'
+
+const short = (json: string): string => (json.length > 40 ? `${json.slice(0, 40)}…` : json || '–')
+
+/** The first of `total` changed values. */
+export function pathList(paths: readonly PathChange[], total?: number): VNode {
+  const texts = paths.map((path) => `${path.pointer} ${short(path.beforeJson)} → ${short(path.afterJson)}`)
+  return (
+    <span class="m paths">
+      {some(
+        texts,
+        (text) => (
+          <span>{text}</span>
+        ),
+        total,
+      )}
+    </span>
+  )
+}
+
+/** What a revision changed in a config. */
+export function ChangedPaths({ name, revision }: { readonly name: string; readonly revision: number }): VNode {
+  const [outcome] = useDetail('diff', { name, to: revision }).data?.outcomes ?? []
+  return pathList(outcome?.paths ?? [], outcome?.pathsTotal)
+}
+
+/** The keeper's own line, with links for the names in it. */
+function linkedText({ kind, text, names }: TimelineEvent): ComponentChildren {
+  return text.split(/([\s,:]+)/).map((word) => {
+    if (!names.includes(word)) return word
+    if (word.includes('/')) return configKinds.includes(kind) ? configLink(word) : word
+    return processKinds.includes(kind) ? processLink(word) : word
+  })
+}
+
+function line(event: TimelineEvent, withPaths: boolean): VNode {
+  const { kind, names, text, author, reason, revision } = event
+  if (kind !== 'published')
+    return (
+      <>
+        <span>{linkedText(event)}</span> {!text.includes(reason) && <span class="dim">{reason}</span>}
+      </>
+    )
+  const [name] = names
+  const [action] = text.split(' ')
+  return (
+    <>
+      <span>
+        {some(names.slice(0, 3), configLink)}
+        {names.length > 3 && ' …'}
+      </span>{' '}
+      {withPaths && name && names.length === 1 && <ChangedPaths name={name} revision={revision} />}{' '}
+      <span class="dim" title={text}>
+        {action} · {person(author)}
+        {reason && `: ${reason}`}
+      </span>
+    </>
+  )
+}
+
+/** Lines of the timeline. `chosen` is a revision to mark. */
+export function EventLog({
+  events,
+  chosen,
+}: {
+  readonly events: readonly TimelineEvent[]
+  readonly chosen?: number
+}): VNode {
+  if (events.length === 0) return <p class="dim">{t('Nothing is recorded.')}</p>
+  return (
+    <table class="log" aria-label={t('Timeline')}>
+      <tbody>
+        {events.map((event, at) => (
+          <tr key={`${event.revision} ${event.text}`} aria-selected={event.revision === chosen || undefined}>
+            <td>{clock(event.wallMs)}</td>
+            <td class="narrow-off">{ago(event.wallMs)}</td>
+            <td class="narrow-off">{revisionLink(event.revision)}</td>
+            <td>
+              {mark(healthOf(event.kind))}
+              <span class="kind">{event.kind}</span>
+            </td>
+            <td class="wide gaps">{line(event, at < linesWithPaths || event.revision === chosen)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}

@@ -1,0 +1,116 @@
+import type { VNode } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { type Call, type CallTree, calleesOf, matches } from '../call-tree.js'
+import { visible } from '../safe-text.js'
+import { percent, t } from '../words.js'
+
+const rowPx = 24
+/** Browsers limit the height of a canvas. */
+const rowsMax = 200
+
+interface Props {
+  readonly tree: CallTree
+  readonly chosen: Call
+  readonly search: string
+  /** Colours the calls that take more time than before. */
+  readonly isCompared: boolean
+  readonly onChoose: (call: Call) => void
+}
+
+export const nameOf = (call: Call): string => (call.parent ? call.of.name : t('all of its busy time'))
+
+/** Left and right edge, where `zoom` fills the width. */
+function edgesOf({ start, total }: Call, zoom: Call, width: number): [number, number] {
+  const x = (share: number): number => Math.max(0, Math.min(1, (share - zoom.start) / zoom.total)) * width
+  return [x(start), x(start + total)]
+}
+
+function paint(canvas: HTMLCanvasElement, zoom: Call, { tree, chosen, search, isCompared }: Props): void {
+  const width = canvas.clientWidth
+  canvas.width = width * devicePixelRatio
+  canvas.height = canvas.clientHeight * devicePixelRatio
+  const pen = canvas.getContext('2d')
+  if (!pen) return
+  const style = getComputedStyle(canvas)
+  const css = (name: string): string => style.getPropertyValue(name)
+  pen.scale(devicePixelRatio, devicePixelRatio)
+  pen.font = `12px ${css('--sans')}`
+  pen.textBaseline = 'middle'
+  pen.strokeStyle = css('--sel')
+  for (const call of tree.calls) {
+    const [left, right] = edgesOf(call, zoom, width)
+    if (right - left < 1) continue
+    const opacity = matches(call.of, search) ? 1 : 0.35
+    const grown = isCompared ? Math.max(0, call.total - call.totalBefore) / tree.root.total : 0
+    pen.save()
+    pen.beginPath()
+    pen.rect(left, call.depth * rowPx, right - left - 1, rowPx - 1)
+    pen.clip()
+    pen.globalAlpha = opacity
+    pen.fillStyle = css(/^$|^node:|node_modules/.test(call.of.place) ? '--soft' : '--line')
+    pen.fill()
+    pen.globalAlpha = opacity * Math.min(1, grown * 2.5) * Number(css('--grown'))
+    pen.fillStyle = css('--change-fill')
+    pen.fill()
+    pen.globalAlpha = opacity
+    pen.lineWidth = call === chosen ? 4 : 2
+    if (call === chosen || (search && opacity === 1)) pen.stroke()
+    pen.fillStyle = css('--ink')
+    if (right - left > 28) pen.fillText(visible(nameOf(call)), left + 5, (call.depth + 0.5) * rowPx)
+    pen.restore()
+  }
+}
+
+export function FlameGraph(props: Props): VNode {
+  const { tree, chosen, onChoose } = props
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const [zoomed, setZoom] = useState(tree.root)
+  const zoom = tree.calls.includes(zoomed) ? zoomed : tree.root
+  useLayoutEffect(() => {
+    if (canvas.current) paint(canvas.current, zoom, props)
+  })
+  const callAt = ({ offsetX, offsetY }: MouseEvent): Call | undefined => {
+    const width = canvas.current?.clientWidth ?? 0
+    return tree.calls.find((call) => {
+      const [left, right] = edgesOf(call, zoom, width)
+      return call.depth === Math.floor(offsetY / rowPx) && offsetX >= left && offsetX < right
+    })
+  }
+  const onClick = (event: MouseEvent): void => {
+    const call = callAt(event)
+    if (!call) return
+    setZoom(call === zoom ? (call.parent ?? call) : call)
+    onChoose(call)
+  }
+  const onMove = (event: MouseEvent): void => {
+    const call = callAt(event)
+    canvas.current?.setAttribute('title', call ? `${visible(nameOf(call))} ${percent(call.total)}` : '')
+  }
+  const onKey = (event: KeyboardEvent): void => {
+    const siblings = chosen.parent ? calleesOf(chosen.parent) : []
+    const at = siblings.indexOf(chosen)
+    const moves: Record<string, Call | undefined> = {
+      ArrowUp: chosen.parent,
+      ArrowDown: calleesOf(chosen)[0],
+      ArrowLeft: siblings[at - 1],
+      ArrowRight: siblings[at + 1],
+    }
+    if (event.key in moves) onChoose(moves[event.key] ?? chosen)
+    else if (event.key === 'Enter') setZoom(chosen)
+    else if (event.key === 'Escape') setZoom(tree.root)
+    else return
+    event.preventDefault()
+  }
+  const rows = Math.min(rowsMax, (tree.calls.findLast(({ total }) => total > zoom.total / 500)?.depth ?? 0) + 1)
+  return (
+    <canvas
+      ref={canvas}
+      tabIndex={0}
+      aria-label={t('Flame graph; arrow keys move, Enter zooms in, Escape zooms out')}
+      style={{ height: `${rows * rowPx}px` }}
+      onClick={onClick}
+      onMouseMove={onMove}
+      onKeyDown={onKey}
+    />
+  )
+}

@@ -1,0 +1,76 @@
+/** Links and marks that stand inside sentences and cells. */
+
+import type { ComponentChildren, VNode } from 'preact'
+import type { Health, ProcessRow } from '../../features/console/types.js'
+import { hrefOf, setQuery } from '../address.js'
+import type { ApiError } from '../api.js'
+import { type Phrase, stateWord, t } from '../words.js'
+
+export const mono = (text: string): VNode => <span class="m">{text}</span>
+
+/** `room-7` of `push/room/room-7`. */
+export const instanceOf = (path: string): string => path.split('/').at(-1) ?? path
+
+export const processLink = (path: string): VNode => (
+  <a class="m" href={hrefOf('process', path)}>
+    {instanceOf(path)}
+  </a>
+)
+export const configLink = (name: string): VNode => (
+  <a class="m" href={hrefOf('config', name)}>
+    {name}
+  </a>
+)
+export const revisionLink = (revision: number): VNode => (
+  <a class="m" href={hrefOf('timeline', `r${revision}`)}>
+    r{revision}
+  </a>
+)
+
+/** The first three of `total` names. */
+export function some(
+  names: readonly string[],
+  show: (name: string) => VNode,
+  total: number = names.length,
+): ComponentChildren {
+  const shown = names.slice(0, 3)
+  return [
+    shown.map((name, at) => [at > 0 && t(', '), show(name)]),
+    total > shown.length && t(' and {0} more', total - shown.length),
+  ]
+}
+
+/** Each health has a shape, so that colour is never alone. `fine` is an empty place. */
+export const mark = (health: Health): VNode => <span class={`k ${health}`} aria-hidden="true" />
+
+export const processState = ({ health, condition }: ProcessRow): VNode => (
+  <>
+    {mark(health)}
+    <span class={health}>{stateWord(condition)}</span>
+  </>
+)
+
+/** A bar of counts by their class. */
+export const shareBar = (parts: readonly (readonly [kind: string, count: number])[]): VNode => (
+  <div class="share" aria-hidden="true">
+    {parts.map(([kind, count]) => count > 0 && <i class={kind} style={{ flexGrow: count }} />)}
+  </div>
+)
+
+export const errorLine = (error: ApiError | undefined): ComponentChildren =>
+  error && (
+    <p class="wrong" role="alert">
+      {error.status === 0 ? t('The keeper does not answer.') : error.message}
+    </p>
+  )
+
+/** The text filter of a view, kept in the address as `q`. */
+export const searchField = (hint: Phrase, value = ''): VNode => (
+  <input
+    type="search"
+    aria-label={t('Filter')}
+    placeholder={t(hint)}
+    value={value}
+    onInput={(event) => setQuery({ q: event.currentTarget.value })}
+  />
+)

@@ -1,0 +1,93 @@
+import type { VNode } from 'preact'
+import type { Change, Problem } from '../../features/console/types.js'
+import { undoTargetOf, wordingOf } from '../problem-words.js'
+import { duration, person, sentence, t } from '../words.js'
+import { Action } from './commands.js'
+import { ChangedPaths } from './event-log.js'
+import { configLink, mark, mono, revisionLink, some } from './inline.js'
+import { when } from './time.js'
+
+/** `r214 push/room`. */
+export const changeLink = ({ revision, name, others, action }: Change): VNode => (
+  <>
+    {revisionLink(revision)}{' '}
+    {action === 'secret' ? sentence('secret {0}', mono(name)) : some([name], configLink, others + 1)}
+  </>
+)
+
+function changeBefore({ before, sinceMs, config, kind }: Problem, isRepeated: boolean): VNode {
+  if (kind === 'source-refused') return <p>{t('The edit itself. It was not published.')}</p>
+  if (!before) return <p>{t('Nothing that Keeper knows of.')}</p>
+  const { revision, name, wallMs, author, reason, action } = before
+  return (
+    <>
+      <p>
+        {changeLink(before)}
+        {config ? t(' itself') : sinceMs > 0 && t(', {0} earlier', duration(sinceMs - wallMs))}
+      </p>
+      {!isRepeated && action !== 'secret' && (
+        <p>
+          <ChangedPaths key={revision} name={name} revision={revision} />
+        </p>
+      )}
+      <p class="dim" hidden={isRepeated}>
+        {person(author)}
+        {reason && `: ${reason}`}
+      </p>
+    </>
+  )
+}
+
+/** One row for each problem: what, since when, what changed before, what to do. */
+export function Problems({ problems }: { readonly problems: readonly Problem[] }): VNode | null {
+  if (problems.length === 0) return null
+  return (
+    <div class="asks">
+      <div class="ask head">
+        <div>{t('What is wrong')}</div>
+        <div>{t('Since')}</div>
+        <div>{t('What changed just before')}</div>
+        <div>{t('What to do')}</div>
+      </div>
+      {problems.map((problem, at) => {
+        const earlier = problems.slice(0, at)
+        const isRepeated = earlier.some(
+          ({ before }) => before?.revision === problem.before?.revision && before?.name === problem.before?.name,
+        )
+        const target = undoTargetOf(problem)
+        const { title, detail, advice } = wordingOf(problem)
+        return (
+          <article class="ask" key={`${problem.kind} ${problem.subject}`}>
+            <div>
+              <h3>
+                {mark('wrong')}
+                {title}
+              </h3>
+              <p>{detail}</p>
+            </div>
+            <div>
+              <span class="q">{t('Since')}</span>
+              <div>{when(problem.sinceMs)}</div>
+            </div>
+            <div>
+              <span class="q">{t('Before')}</span>
+              <div>{changeBefore(problem, isRepeated)}</div>
+            </div>
+            <div>
+              <span class="q">{t('To do')}</span>
+              <div>
+                {advice}
+                {target && !earlier.map(undoTargetOf).includes(target) && (
+                  <>
+                    <p>{t('If you decide to take {0} back:', target)}</p>
+                    <Action name="undo" target={target} reason={title} />
+                  </>
+                )}
+              </div>
+            </div>
+          </article>
+        )
+      })}
+    </div>
+  )
+}

@@ -1,0 +1,38 @@
+import type { VNode } from 'preact'
+import { now } from '../api.js'
+import { settings } from '../settings.js'
+import { duration, t } from '../words.js'
+
+const offsetMinutes = (ms: number): number => (settings.time === 'local' ? -new Date(ms).getTimezoneOffset() : 0)
+
+/** `2026-12-24 19:04:12` in the chosen zone. */
+export const dateTime = (ms: number): string =>
+  new Date(ms + offsetMinutes(ms) * 60_000).toISOString().slice(0, 19).replace('T', ' ')
+
+export function zoneName(ms: number): string {
+  const hours = offsetMinutes(ms) / 60
+  return settings.time === 'local' ? `UTC${hours < 0 ? '−' : '+'}${Math.abs(hours)}` : 'UTC'
+}
+
+/** `19:04:12`, or `12-18 06:10` on another day. */
+export function clock(ms: number): VNode {
+  const whole = dateTime(ms)
+  const isToday = whole.slice(0, 10) === dateTime(now()).slice(0, 10)
+  return (
+    <time dateTime={new Date(ms).toISOString()} title={`${whole} ${zoneName(ms)}`}>
+      {isToday ? whole.slice(11) : whole.slice(5, 16)}
+    </time>
+  )
+}
+
+export const ago = (ms: number): VNode => <span class="dim ago">{t('{0} ago', duration(now() - ms))}</span>
+
+/** The time and its age. 0 is a time that Keeper does not know. */
+export const when = (ms: number): VNode =>
+  ms ? (
+    <>
+      {clock(ms)}&ensp;{ago(ms)}
+    </>
+  ) : (
+    <span class="dim">{t('not recorded')}</span>
+  )

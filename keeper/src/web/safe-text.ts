@@ -1,0 +1,16 @@
+/** Other people's text, made safe for the eye and for a shell. */
+
+const invisible = /[\p{Cc}\p{Cf}\u2028\u2029]/gu
+
+/** Shows control and bidirectional characters by their code, as `\u{202e}`. */
+export const visible = (text: string): string =>
+  text.replace(invisible, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)
+
+const escapedBytes = (char: string): string =>
+  [...new TextEncoder().encode(char)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('')
+
+/** One word of a shell command. It has no control character, because a terminal acts on those when they are pasted. */
+export function shellWord(text: string): string {
+  if (/^[\w./:@,-][\w./:@=,-]*$/.test(text)) return text
+  return `'${text.replaceAll("'", "'\\''").replace(invisible, (char) => `'$'${escapedBytes(char)}''`)}'`
+}

@@ -1,0 +1,284 @@
+import type { ComponentChildren, VNode } from 'preact'
+import { useLayoutEffect, useState } from 'preact/hooks'
+import type { ConfigProgress, Health, HistoryEntry, LedgerRow } from '../../features/console/types.js'
+import { hrefOf, setQuery, type ViewProps } from '../address.js'
+import { useDetail } from '../api.js'
+import { Action, keeperCommand } from '../parts/commands.js'
+import { errorLine, mono, processLink, revisionLink, searchField, shareBar } from '../parts/inline.js'
+import { Table } from '../parts/table.js'
+import { ago, clock } from '../parts/time.js'
+import { person, quoted, sentence, stateWord, t } from '../words.js'
+import { standstillLine } from './now.js'
+
+type Props = ViewProps<'config'>
+
+const healths: Readonly<Record<string, Health>> = {
+  applied: 'fine',
+  rejected: 'wrong',
+  failed: 'wrong',
+  unknown: 'unknown',
+  away: 'unknown',
+}
+
+export const healthOfStanding = (standing: string): Health => healths[standing] ?? 'change'
+
+/** "38 of 40 processes run r214, 2 refuse the new value and run r187". */
+export function progressWords({ groups, processes }: ConfigProgress): ComponentChildren {
+  if (processes === 0) return t('No process reads it')
+  return groups.map(({ standing, revision, count }, at) => {
+    const runs = revision ? revisionLink(revision) : t('no value')
+    const words: Record<string, ComponentChildren> = {
+      applied: sentence('{0} of {1} processes runs {2}|{0} of {1} processes run {2}', count, processes, runs),
+      rejected: sentence('{0} refuses the new value and runs {1}|{0} refuse the new value and run {1}', count, runs),
+      failed: t('{0} failed on the new value', count),
+      unknown: t('{0} is unknown|{0} are unknown', count),
+    }
+    return [
+      at > 0 && t('; '),
+      <span class={healthOfStanding(standing)}>
+        {words[standing] ?? sentence('{0} still runs {1}|{0} still run {1}', count, runs)}
+      </span>,
+    ]
+  })
+}
+
+function ConfigList({ name, query: { q }, data: { summary, unfinished } }: Props): VNode {
+  const { data, error } = useDetail('configs', { q }, summary.lastChange)
+  return (
+    <nav aria-label={t('Configs')}>
+      {searchField('name', q)}
+      {errorLine(error)}
+      <ul class="list">
+        {data?.configs.map((config) => {
+          const progress = unfinished.find((one) => one.name === config.name)
+          const isWrong = progress?.groups.some(({ standing }) => healthOfStanding(standing) === 'wrong')
+          return (
+            <li key={config.name}>
+              <a href={hrefOf('config', config.name, { q })} aria-current={config.name === name ? 'page' : undefined}>
+                {mono(config.name)}
+                <span class={isWrong ? 'wrong' : 'dim'}>
+                  {config.removed
+                    ? t('removed')
+                    : progress
+                      ? `${progress.applied}/${progress.processes}`
+                      : `r${config.revision}`}
+                </span>
+              </a>
+            </li>
+          )
+        })}
+      </ul>
+      {data && data.total > data.configs.length && (
+        <p class="dim">{t('{0} more are not shown.', data.total - data.configs.length)}</p>
+      )}
+    </nav>
+  )
+}
+
+const pathOf = ({ cluster, role, instance }: LedgerRow): string => `${cluster}/${role}/${instance}`
+
+function exceptionTable({ progress, exceptions }: Props['data']): VNode {
+  const unknown = progress.groups.find(({ standing }) => standing === 'unknown')?.count ?? 0
+  const more = progress.processes - progress.applied - unknown - exceptions.length
+  return (
+    <>
+      <h2>{t('Processes that do not run it')}</h2>
+      <Table
+        rows={exceptions}
+        keyOf={pathOf}
+        columns={[
+          { title: t('Process'), class: 'name', cell: (row) => processLink(pathOf(row)) },
+          { title: t('State'), cell: ({ standing }) => stateWord(standing) },
+          { title: t('Runs'), class: 'num narrow-off', cell: ({ revision }) => (revision ? `r${revision}` : '–') },
+          { title: t('Since'), class: 'narrow-off', cell: ({ atUnixMs }) => atUnixMs > 0 && clock(atUnixMs) },
+          { title: t('Reason'), class: 'wide wrap', cell: ({ reason }) => reason },
+        ]}
+      />
+      {more > 0 && [<p class="dim">{t('{0} more are not shown.', more)}</p>, keeperCommand('ledger', progress.name)]}
+    </>
+  )
+}
+
+function LiveValue({ name, query: { as = '' }, data: { summary, progress } }: Props): VNode {
+  const [typed, setTyped] = useState<string>()
+  // A step of a rollout changes values without a change set.
+  const { data, error } = useDetail('value', { name, as }, JSON.stringify([summary.lastChange, progress.groups]))
+  const onChange = (): void => {
+    setQuery({ as: typed?.trim() })
+    setTyped(undefined)
+  }
+  return (
+    <section>
+      <h2>
+        {t('Live value')}
+        <small>
+          <label>
+            {t('as seen by')}{' '}
+            <input
+              placeholder={t('instance, or zone=bj')}
+              value={typed ?? as}
+              onInput={(event) => setTyped(event.currentTarget.value)}
+              onChange={onChange}
+            />
+          </label>
+        </small>
+      </h2>
+      {errorLine(error)}
+      {data && (
+        <Table
+          rows={data.values}
+          keyOf={({ pointer }) => pointer}
+          columns={[
+            { title: t('Path'), class: 'wrap', cell: ({ pointer }) => mono(pointer || '/') },
+            { title: t('Value'), class: 'wrap', cell: ({ valueJson }) => mono(valueJson) },
+            { title: t('Set in'), class: 'wrap narrow-off', cell: ({ origin }) => <span class="dim">{origin}</span> },
+          ]}
+        />
+      )}
+      {data?.more && [<p class="dim">{t('There are more values:')}</p>, keeperCommand('get', name)]}
+    </section>
+  )
+}
+
+function Difference({ name, from, to }: { readonly name: string; readonly from: number; readonly to: number }): VNode {
+  const { data, error } = useDetail('diff', { name, from, to })
+  return (
+    <>
+      <h2>{t('What changed from {0} to {1}', `r${from}`, `r${to}`)}</h2>
+      {errorLine(error)}
+      {data?.outcomes.length === 0 && <p class="dim">{t('Nothing: both have the same values.')}</p>}
+      {data?.outcomes.map(({ overlays, paths, pathsTotal }) => (
+        <>
+          {overlays.length > 0 && <p class="dim">{t('with {0}', overlays.join(', '))}</p>}
+          {paths.length === 0 ? (
+            <p>{t('The whole value was added or removed.')}</p>
+          ) : (
+            <Table
+              rows={paths}
+              keyOf={({ pointer }) => pointer}
+              columns={[
+                { title: t('Path'), class: 'wrap', cell: ({ pointer }) => mono(pointer || '/') },
+                { title: `r${from}`, class: 'wrap', cell: ({ beforeJson }) => <span class="m was">{beforeJson}</span> },
+                {
+                  title: `r${to}`,
+                  class: 'wrap',
+                  cell: ({ afterJson }) => <b class="m">{afterJson || t('removed')}</b>,
+                },
+              ]}
+            />
+          )}
+          {pathsTotal > paths.length && <p class="dim">{t('{0} more are not shown.', pathsTotal - paths.length)}</p>}
+        </>
+      ))}
+    </>
+  )
+}
+
+function history({ name, query }: Props, entries: readonly HistoryEntry[]): VNode {
+  const to = Number(query.to) || (entries[0]?.revision ?? 0)
+  const from = Number(query.from) || (entries.find(({ revision }) => revision < to)?.revision ?? 0)
+  const radio =
+    (side: 'from' | 'to', title: string) =>
+    ({ revision }: HistoryEntry): VNode => (
+      <input
+        type="radio"
+        name={side}
+        aria-label={`${title} r${revision}`}
+        checked={revision === { from, to }[side]}
+        onChange={() => setQuery({ to, [side]: revision })}
+      />
+    )
+  return (
+    <section>
+      {from > 0 && <Difference key={`${from} ${to}`} name={name} from={from} to={to} />}
+      <h2>{t('History')}</h2>
+      <Table
+        rows={entries}
+        keyOf={({ revision }) => revision}
+        columns={[
+          { title: t('Old'), class: 'tight', cell: radio('from', t('Old')) },
+          { title: t('New'), class: 'tight', cell: radio('to', t('New')) },
+          { title: t('Revision'), cell: ({ revision }) => revisionLink(revision) },
+          { title: t('Time'), class: 'narrow-off', cell: ({ wallMs }) => clock(wallMs) },
+          {
+            title: t('Reason'),
+            class: 'wide',
+            cell: ({ action, author, reason }) => (
+              <>
+                {reason}{' '}
+                <span class="dim">
+                  {action} · {person(author)}
+                </span>
+              </>
+            ),
+          },
+        ]}
+      />
+    </section>
+  )
+}
+
+function OneConfig(props: Props): VNode {
+  const { name, data } = props
+  const { progress, hold, summary } = data
+  const past = useDetail('history', { name }, summary.lastChange)
+  const [last] = past.data?.entries ?? []
+  return (
+    <div>
+      <h1>
+        {mono(name)}
+        {last?.removed && <small>{t('removed')}</small>}
+      </h1>
+      <p class="lead">
+        {progressWords(progress)}
+        {t('. ')}
+      </p>
+      {shareBar(progress.groups.map(({ standing, count }) => [healthOfStanding(standing), count]))}
+      {errorLine(past.error)}
+      {last && (
+        <>
+          <p>
+            {sentence(
+              '{0} was published at {1}, {2}, by {3}.',
+              `r${last.revision}`,
+              clock(last.wallMs),
+              ago(last.wallMs),
+              person(last.author),
+            )}{' '}
+            {last.reason && quoted(last.reason)}
+          </p>
+          <Action name="undo" target={`r${last.revision}`} />
+        </>
+      )}
+      {hold && standstillLine(hold)}
+      {data.exceptions.length > 0 && exceptionTable(data)}
+      {past.data && (
+        <div class="two uneven">
+          {!last?.removed && <LiveValue {...props} />}
+          {history(props, past.data.entries)}
+        </div>
+      )}
+    </div>
+  )
+}
+
+export function Config(props: Props): VNode {
+  const { name } = props.data.progress
+  // The keeper chose the config. The address gets its name, so that the view stays with it.
+  useLayoutEffect(() => {
+    if (name && !props.name) location.replace(hrefOf('config', name, props.query))
+  }, [name])
+  return (
+    <div class="side">
+      <ConfigList {...props} name={name} />
+      {name ? (
+        <OneConfig key={name} {...props} name={name} />
+      ) : (
+        <div>
+          <h1>{t('Choose a config, or publish one.')}</h1>
+          {keeperCommand('apply', 'config')}
+        </div>
+      )}
+    </div>
+  )
+}

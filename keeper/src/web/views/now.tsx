@@ -1,0 +1,112 @@
+import type { ComponentChildren, VNode } from 'preact'
+import type { LiveViews, Standstill } from '../../features/console/types.js'
+import { hrefOf, type ViewProps } from '../address.js'
+import { keeperCommand } from '../parts/commands.js'
+import { EventLog } from '../parts/event-log.js'
+import { configLink, mark, mono } from '../parts/inline.js'
+import { changeLink, Problems } from '../parts/problems.js'
+import { ago } from '../parts/time.js'
+import { bytes, person, sentence, t } from '../words.js'
+import { rolloutState, rolloutTitle } from './rollouts.js'
+
+/** The change that most problems followed; without problems, the last change. */
+function lead({ problems, lastChange }: LiveViews['now']): ComponentChildren {
+  const changes = problems.flatMap(({ before }) => before ?? [])
+  const followers = (revision: number): number => changes.filter((one) => one.revision === revision).length
+  const [change] = changes.toSorted((a, b) => followers(b.revision) - followers(a.revision))
+  if (change) {
+    const phrase =
+      problems.length === 1
+        ? 'It began after {1}, which {2} published {3}.'
+        : '{0} of them began after {1}, which {2} published {3}.'
+    return sentence(phrase, followers(change.revision), changeLink(change), person(change.author), ago(change.wallMs))
+  }
+  return lastChange && sentence('The last change was {0}, {1}.', changeLink(lastChange), ago(lastChange.wallMs))
+}
+
+/** What stands still, and the command that lets it go on. */
+const standstills: Readonly<Record<Standstill['kind'], (name: string) => [ComponentChildren, string[]?]>> = {
+  paused: () => [t('Slots, events and schedules are paused.'), ['control', 'resume']],
+  stopped: (name) => [sentence('{0} is stopped.', mono(name)), ['start', name]],
+  held: (name) => [sentence('{0} is held: its source cannot change it.', configLink(name)), ['release', name]],
+  parked: (name) => [
+    sentence(
+      'Change set {0} waits.',
+      <a class="m" href={hrefOf('rollouts')}>
+        {name}
+      </a>,
+    ),
+  ],
+  drained: (name) => [sentence('Host {0} takes no processes.', mono(name)), ['host', 'resume', name]],
+}
+
+export function standstillLine({ kind, name, author, reason, wallMs }: Standstill): VNode {
+  const [text, command] = standstills[kind](name)
+  return (
+    <div class="standstill" key={`${kind} ${name}`}>
+      <p>
+        {mark('change')}
+        {text}{' '}
+        <span class="dim">
+          {person(author)}
+          {reason && `: ${reason}`} ·
+        </span>{' '}
+        {wallMs > 0 && ago(wallMs)}
+      </p>
+      {command && keeperCommand(...command)}
+    </div>
+  )
+}
+
+export function Now({ data }: ViewProps<'now'>): VNode {
+  const { summary, problems, counts, keepers, zookeeper } = data
+  const answering = keepers.filter(({ active }) => active).map(({ name }) => name)
+  return (
+    <>
+      <h1>
+        {summary.problems > 0 ? t('{0} thing is wrong|{0} things are wrong', summary.problems) : t('Nothing is wrong.')}
+      </h1>
+      <p class="lead">{lead(data)}</p>
+      <Problems problems={problems} />
+      <div class="also">
+        {summary.problems > problems.length && (
+          <p>{t('{0} more are not shown.', summary.problems - problems.length)}</p>
+        )}
+        {data.rollouts.map((rollout) => (
+          <p>
+            {mark('change')}
+            <a href={hrefOf('rollouts')}>{rolloutTitle(rollout)}</a>
+            {t('. ')}
+            {rolloutState(rollout)}
+          </p>
+        ))}
+        {data.standstills.map(standstillLine)}
+        <p>
+          <a href={hrefOf('processes')}>{t('{0} process is fine|{0} processes are fine', counts.fine)}</a>
+          {counts.change > 0 && t(', {0} changing', counts.change)}
+          {counts.unknown > 0 && t(', {0} unknown', counts.unknown)}
+          {t('. ')}
+          {answering.length > 0 &&
+            t('Keeper {1} answers.|Keepers {1} answer.', answering.length, answering.join(t(', ')))}
+        </p>
+        {zookeeper && (
+          <p>
+            {t(
+              'ZooKeeper · {0} session · {1} nodes · {2}|ZooKeeper · {0} sessions · {1} nodes · {2}',
+              zookeeper.sessions,
+              zookeeper.nodes,
+              bytes(zookeeper.bytes),
+            )}
+          </p>
+        )}
+      </div>
+      <h2>
+        {t('What happened last')}
+        <small>
+          <a href={hrefOf('timeline')}>{t('all of it')}</a>
+        </small>
+      </h2>
+      <EventLog events={data.events} />
+    </>
+  )
+}

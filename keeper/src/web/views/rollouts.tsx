@@ -1,0 +1,153 @@
+import type { VNode } from 'preact'
+import type { ParkedSet, Rollout } from '../../features/console/types.js'
+import { hrefOf, type ViewProps } from '../address.js'
+import { Action, keeperCommand } from '../parts/commands.js'
+import { configLink, mark, mono, revisionLink, shareBar, some } from '../parts/inline.js'
+import { Table } from '../parts/table.js'
+import { clock, when } from '../parts/time.js'
+import { duration, percent, person, quoted, stateWord, t } from '../words.js'
+import { progressWords } from './config.js'
+
+export const rolloutTitle = ({ have, processes, role, revision }: Rollout): string =>
+  t('{0} of {1} {2} has {3}|{0} of {1} {2} have {3}', have, processes, role, `r${revision}`)
+
+/** What holds the rollout up. */
+export function rolloutState({
+  state,
+  stateBy,
+  stateReason,
+  braked,
+  waitsFor,
+  step,
+  steps,
+  goodMs,
+  watchMs,
+}: Rollout): string {
+  if (state === 'paused')
+    return `${t('{0} paused it at step {1} of {2}.', person(stateBy), step, steps)} ${stateReason && quoted(stateReason)}`
+  if (braked) return t('No step begins while so many hosts or processes are silent.')
+  if (waitsFor) return t('Step {0} of {1} waits: {2}.', step, steps, waitsFor)
+  return t('Step {0} of {1} has been good for {2} of {3}.', step, steps, duration(goodMs), duration(watchMs))
+}
+
+function underWay(rollout: Rollout): VNode {
+  const { role, revision, have, processes, silent, errors, errorsOfOthers, reason } = rollout
+  return (
+    <section class="rollout" key={`${revision} ${role}`}>
+      <h1>
+        {rolloutTitle(rollout)}{' '}
+        <small>
+          {t('started')} {when(rollout.wallMs)}
+        </small>
+      </h1>
+      <p class="lead">{rolloutState(rollout)}</p>
+      {shareBar([
+        ['change', have],
+        ['todo', processes - have],
+      ])}
+      <p class="legend">
+        <a href={hrefOf('processes', '', { role })}>{t('{0} process|{0} processes', processes)}</a>
+        <span>{t('{0} exit|{0} exits', rollout.exits)}</span>
+        {silent > 0 && (
+          <span>
+            {mark('unknown')}
+            {t('{0} is unknown|{0} are unknown', silent)}
+          </span>
+        )}
+        {errors >= 0 && (
+          <span>
+            {t('errors {0}, of the others {1}', percent(errors), errorsOfOthers < 0 ? '–' : percent(errorsOfOthers))}
+          </span>
+        )}
+      </p>
+      <p class="gaps">
+        {revisionLink(revision)}
+        <span>{some(rollout.names, configLink)}</span>
+        <span class="dim">
+          {person(rollout.author)}
+          {reason && `: ${reason}`}
+        </span>
+      </p>
+      <div class="cmds row">
+        {keeperCommand('rollout', rollout.state === 'paused' ? 'resume' : 'pause', role)}
+        <Action name="undo" target={`r${revision}`} />
+        <Action name="approve" target={`r${revision}`} />
+      </div>
+    </section>
+  )
+}
+
+const parkedSet = ({ id, names, changes, guards, stale, author, reason, wallMs }: ParkedSet): VNode => (
+  <section class="rollout" key={id}>
+    <p class="gaps">
+      <b>
+        {mark('change')}
+        {mono(id)}
+      </b>
+      <span>{some(names, configLink, changes)}</span>
+      <span>{when(wallMs)}</span>
+      <span class="dim">
+        {person(author)}
+        {reason && `: ${reason}`}
+      </span>
+    </p>
+    {guards.map((guard) => (
+      <p>{guard}</p>
+    ))}
+    {stale && <p>{t('Its configs have changed since, so it cannot be approved.')}</p>}
+    <div class="cmds row">
+      {keeperCommand('pending', id)}
+      {!stale && <Action name="approve" target={id} />}
+      {keeperCommand('reject', id)}
+    </div>
+  </section>
+)
+
+export function Rollouts({ data: { rollouts, ended, unfinished, parked } }: ViewProps<'rollouts'>): VNode {
+  return (
+    <>
+      {rollouts.length > 0 ? rollouts.map(underWay) : <h1>{t('Nothing is being rolled out.')}</h1>}
+      <h2>{t('Configs on their way')}</h2>
+      {unfinished.length === 0 ? (
+        <p class="dim">{t('None: every process runs what is live for it.')}</p>
+      ) : (
+        <Table
+          rows={unfinished}
+          keyOf={({ name }) => name}
+          columns={[
+            { title: t('Config'), cell: ({ name }) => configLink(name) },
+            { title: t('Applied'), class: 'num', cell: ({ applied, processes }) => `${applied}/${processes}` },
+            {
+              title: t('What holds it up'),
+              class: 'wide',
+              cell: (one) =>
+                progressWords({ ...one, groups: one.groups.filter(({ standing }) => standing !== 'applied') }),
+            },
+          ]}
+        />
+      )}
+      <h2>{t('Waiting change sets')}</h2>
+      {parked.length > 0 ? parked.map(parkedSet) : <p class="dim">{t('No change set is parked.')}</p>}
+      {ended.length > 0 && (
+        <>
+          <h2>{t('Earlier')}</h2>
+          <Table
+            rows={ended}
+            keyOf={({ revision, role }) => `${revision} ${role}`}
+            columns={[
+              { title: t('Role'), cell: ({ role }) => mono(role) },
+              { title: t('Revision'), cell: ({ revision }) => revisionLink(revision) },
+              {
+                title: t('Result'),
+                cell: ({ state }) => <span class={state === 'done' ? '' : 'wrong'}>{stateWord(state)}</span>,
+              },
+              { title: t('Time'), class: 'narrow-off', cell: ({ wallMs }) => clock(wallMs) },
+              { title: t('Took'), class: 'num narrow-off', cell: ({ wallMs, stateMs }) => duration(stateMs - wallMs) },
+              { title: t('Reason'), class: 'wide', cell: ({ stateReason, reason }) => stateReason || reason },
+            ]}
+          />
+        </>
+      )}
+    </>
+  )
+}
