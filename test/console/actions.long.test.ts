@@ -1,0 +1,133 @@
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir, userInfo } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { followCommand, keeperCommand } from '../harness/command-line.js'
+import { KeeperProcess, until } from '../harness/keeper-process.js'
+import { writeTree } from '../harness/tree.js'
+import { chromiumPath, launchBrowser, visit } from './browser.js'
+
+const accessFile = `
+- { who: 'token:admin', may: [all] }
+- { who: 'token:oncall', may: [read, undo], on: [push/] }
+- { who: 'token:guest', may: [read], on: [push/] }
+`
+
+// The tests tell one story, in order.
+describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 90_000 }, () => {
+  let agent, folder, browser, keeper, tab, page
+  const tokens = {}
+  const environment = () => ({ KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_TOKEN: tokens.admin ?? '' })
+  const command = async (...args) => (await keeperCommand(args, environment())).stdout.trim()
+  const apply = async (files) => command('apply', await writeTree(join(folder, 'config'), files))
+  const ask = (who, route) =>
+    fetch(`http://${keeper.ready.http}/v1/console/${route}`, {
+      headers: who ? { authorization: `Bearer ${tokens[who]}` } : {},
+    })
+
+  async function logIn(token) {
+    await page.getByLabel('Token').fill(token)
+    await page.keyboard.press('Enter')
+  }
+
+  /** Presses a button, types the reason, and closes the dialog once it has the answer. */
+  async function press(name, reason, answer = 'Accepted') {
+    await page.getByRole('button', { name }).first().press('Enter')
+    expect(await page.locator('dialog [type=submit]').isDisabled()).toBe(true)
+    await page.getByLabel('Reason').fill(reason)
+    await tab.shows(name, 'dialog [type=submit]:enabled')
+    await page.keyboard.press('Enter')
+    await tab.shows(answer, 'dialog')
+    await page.keyboard.press('Escape')
+  }
+
+  beforeAll(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'keeper-console-'))
+    browser = await launchBrowser()
+    keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
+    for (const name of ['admin', 'oncall', 'guest']) tokens[name] = await command('token', 'create', name)
+    await apply({ '_keeper/access.yaml': accessFile, 'push/room.yaml': 'port: 1\n', 'billing/rates.yaml': 'a: 1\n' })
+    await apply({ 'push/room.yaml': 'port: 2\n' })
+    tab = await visit(browser, keeper.ready.http)
+    page = tab.page
+  }, 120_000)
+  afterEach(() => expect(tab.faults).toEqual([]))
+  afterAll(async () => {
+    await browser?.close()
+    await agent?.end()
+    await keeper?.kill('SIGKILL')
+    await rm(folder, { recursive: true, force: true })
+  })
+
+  test.each(['now', 'names', 'configs', 'events'])('%s has only what the token may read', async (route) => {
+    expect(await (await ask('admin', route)).text()).toContain('billing/rates')
+    const seen = await (await ask('guest', route)).text()
+    expect(seen).toContain('push/room')
+    expect(seen).not.toContain('billing')
+    expect((await ask(undefined, route)).status).toBe(401)
+  })
+
+  test('a link opens after the login, and a button needs the permission of its command', async () => {
+    await tab.go('config/push/room')
+    await logIn('mistyped')
+    await tab.shows('token', '[role=alert]')
+    await logIn(tokens.guest)
+    await press('Undo r', 'just trying', 'token:guest')
+    await page.getByText('Log out').click()
+  })
+
+  test('an undo whose answer is lost is done once, under the name of the token', async () => {
+    await logIn(tokens.oncall)
+    await page.route('**/actions/undo', (route) => route.fetch().then(() => route.abort()), { times: 1 })
+    await page.getByRole('button', { name: 'Undo r' }).click()
+    await tab.shows('push/room /port 2 → 1', 'dialog')
+    await page.getByLabel('Reason').fill('wrong port')
+    await page.click('dialog [type=submit]')
+    await tab.shows('It may have been done', 'dialog')
+    await tab.shows('push/room is held')
+    await page.click('dialog [type=submit]')
+    await tab.shows('Accepted as r', 'dialog')
+    await page.keyboard.press('Escape')
+    const { entries } = await (await ask('admin', 'history?name=push/room')).json()
+    expect(entries).toMatchObject([
+      { action: 'undo', reason: 'wrong port', author: expect.stringContaining('token:oncall') },
+      {},
+      {},
+    ])
+  })
+
+  test('a revoked token clears the page', async () => {
+    await command('token', 'revoke', 'oncall')
+    await tab.shows('Log in', 'h1')
+    await logIn(tokens.admin)
+  })
+
+  test('a parked change set is approved', async () => {
+    await apply({ 'billing/rates.yaml': '{}\n' })
+    await tab.go('rollouts')
+    await press('Approve', 'no rates any more')
+    await tab.shows('No change set is parked')
+    expect(await command('get', 'billing/rates')).toContain('{}')
+  })
+
+  test('a process of an agent is restarted and stopped, and its host is drained', async () => {
+    const allowed = ['--allow-user', userInfo().username, '--allow-dir', folder]
+    agent = followCommand(['agent', '--name', 'h1', '--data-dir', join(folder, 'agent'), ...allowed], environment())
+    await apply({
+      // It ends with the keeper.
+      '_keeper/roles/push/gate.yaml': `deploy: { command: [tail, --pid=${keeper.pid}, -f, /dev/null] }\n`,
+      '_keeper/roles/push/saver.yaml': 'deploy: { command: [sh, -c, exit 3] }\n',
+    })
+    const starts = () => agent.lines.filter((line) => line.includes('gate-0: started')).length
+    await until('the first start', () => starts() === 1, 60_000)
+    await tab.go('')
+    await tab.shows(/saver-0 keeps exiting.*keeper logs push.saver.saver-0/, 'article')
+    await tab.go('process/gate-0')
+    await press('Restart', 'it leaks')
+    await until('the second start', () => starts() === 2, 60_000)
+    await press('Drain and stop', 'it still leaks')
+    await press('Drain host h1', 'bad memory')
+    await tab.go('')
+    await tab.shows(/gate-0 is stopped.*it still leaks.*Host h1 takes no processes.*bad memory/, '.also')
+  })
+})
