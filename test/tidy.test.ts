@@ -36,6 +36,7 @@ const packageFolders: Record<string, readonly string[]> = {
   '@grpc/grpc-js': ['session/grpc', 'cli'],
   pino: ['base/json-logger.ts'],
   'prom-client': ['http'],
+  preact: ['web'],
   commander: ['cli'],
   croner: ['features/config', 'features/control', 'features/deploy'],
   'jsonc-parser': ['features/config', 'cli'],
@@ -51,7 +52,7 @@ const linesMax = 400
 
 function filesBelow(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && entry.name.endsWith('.ts') && !entry.parentPath.includes('/gen'))
+    .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name) && !entry.parentPath.includes('/gen'))
     .map((entry) => join(entry.parentPath, entry.name))
     .filter((file) => !/node_modules|\/dist\//.test(file))
 }
@@ -83,6 +84,7 @@ function isAllowed(from: string, to: string): boolean {
   if (module === 'main.ts' || module === 'types.ts' || module === target) return true
   if (target === 'main.ts') return module === 'cli'
   if (module === 'cli') return true
+  if (module === 'web') return to === 'features/console/types.ts'
   if (module.startsWith('features/'))
     return target in platform || to === 'features/feature.ts' || /^features\/[^/]+\/types\.ts$/.test(to)
   return platform[module]?.includes(target) ?? false

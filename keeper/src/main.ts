@@ -15,6 +15,7 @@ import { systemRandom } from './base/random.js'
 import { version } from './base/version.js'
 import { accessFeature } from './features/access/feature.js'
 import { configFeature } from './features/config/feature.js'
+import { consoleFeature } from './features/console/feature.js'
 import { controlFeature } from './features/control/feature.js'
 import { deployFeature } from './features/deploy/feature.js'
 import type { Feature, Platform } from './features/feature.js'
@@ -172,6 +173,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
       configStatus: config.status,
       warnings: () => [...shown.flatMap((one) => one.ending() ?? []), ...access.warnings()],
     }),
+    consoleFeature(platform, localCalls),
     timeline,
     control,
     rolloutFeature(platform, {

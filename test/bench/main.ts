@@ -2,6 +2,7 @@ import { plainly, wrongUsage } from '../harness/tool-options.js'
 import { accessBench } from './access.js'
 import { agentBench } from './agent.js'
 import { compileBench } from './compile.js'
+import { consoleBench } from './console.js'
 import { controlBench } from './control.js'
 import { editBench } from './edit.js'
 import { failoverBench } from './failover.js'
@@ -27,6 +28,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   polls: pollsBench,
   reconnect: reconnectBench,
   compile: compileBench,
+  console: consoleBench,
   edit: editBench,
   large: largeBench,
   plan: planBench,
@@ -56,6 +58,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   reconnect  thousands of sessions whose member dies
   compile    10,000 configs with overlays and references: all of them, and one changed file
   edit       from saving a file to the callback in a process
+  console    the first view of the web page with 3,000 processes, and what open pages cost a keeper
   large      a value of megabytes of which a line changes
   plan       a plan, an apply and its wait, with thousands of live processes
   rollout    the way back after a refusal, and the leader during ten steps

@@ -1,5 +1,6 @@
 import { accessLimits } from './limits/access.js'
 import { clientLimits } from './limits/clients.js'
+import { consoleLimits } from './limits/console.js'
 import { deployLimits } from './limits/deploy.js'
 import { fileLimits } from './limits/files.js'
 import { rolloutLimits } from './limits/rollouts.js'
@@ -16,6 +17,7 @@ export const limits = {
   ...fileLimits,
   ...storeLimits,
   ...clientLimits,
+  ...consoleLimits,
   ...deployLimits,
   ...rolloutLimits,
   ...telemetryLimits,

@@ -1,5 +1,6 @@
 /** Parameters that several routes have, read alike. */
 
+import type { IncomingMessage } from 'node:http'
 import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 
@@ -45,4 +46,24 @@ export function readWait(text: string | null): number {
   if (!(waitMs <= limits.httpWaitMaxMs))
     throw invalid(`wait: expected a duration such as 30s, at most ${limits.httpWaitMaxMs / 1_000}s, got "${text}"`)
   return waitMs
+}
+
+/** The JSON body of a request. Throws E_INVALID_ARGUMENT, E_TOO_LARGE. */
+export async function readJson(request: IncomingMessage): Promise<unknown> {
+  // A browser may not send this type to another origin without asking first.
+  if (!/^application\/json\b/i.test(request.headers['content-type'] ?? ''))
+    throw invalid('expected content-type: application/json')
+  const chunks: Buffer[] = []
+  let bytes = 0
+  for await (const chunk of request as AsyncIterable<Buffer>) {
+    bytes += chunk.length
+    if (bytes > limits.httpBodyBytesMax)
+      throw new KeeperError('E_TOO_LARGE', `a body has at most ${limits.httpBodyBytesMax} bytes`)
+    chunks.push(chunk)
+  }
+  try {
+    return JSON.parse(Buffer.concat(chunks).toString('utf8'))
+  } catch (cause) {
+    throw new KeeperError('E_INVALID_ARGUMENT', 'the body is not JSON', {}, { cause })
+  }
 }

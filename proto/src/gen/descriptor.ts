@@ -2830,6 +2830,10 @@ export const descriptor: object = {
         "replication": {
          "type": "string",
          "id": 12
+        },
+        "silentSinceMs": {
+         "type": "uint64",
+         "id": 60
         }
        }
       },

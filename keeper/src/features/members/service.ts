@@ -8,10 +8,10 @@ import type { Members } from './members.js'
 import type { MembersAnswer, MemberView } from './types.js'
 
 /** keeper.v1.Members: who the keepers are, and how that changes. */
-export function membersService({ member, quorum }: Platform, members: Members, calls: Calls): MembersHandlers {
+export function membersService({ member, quorum, clock }: Platform, members: Members, calls: Calls): MembersHandlers {
   const response = (answer: MembersAnswer) => ({
     memberId: answer.id,
-    members: answer.members.map(statusOf),
+    members: answer.members.map((view) => statusOf(view, clock.wall())),
     clusterId: member.status().identity.clusterId,
   })
   return {
@@ -37,7 +37,7 @@ export function membersService({ member, quorum }: Platform, members: Members, c
   }
 }
 
-const statusOf = (view: MemberView) => ({
+const statusOf = (view: MemberView, nowMs: number) => ({
   id: view.id,
   name: view.name,
   role: view.leads ? 'leader' : view.voter ? 'follower' : view.takesPart ? 'learner' : 'none',
@@ -46,6 +46,7 @@ const statusOf = (view: MemberView) => ({
   version: view.version,
   joined: view.joined,
   active: view.active,
+  silentSinceMs: view.silentMs === undefined ? 0 : Math.round(nowMs - view.silentMs),
   wanted: view.wanted,
   match: view.match ?? 0,
   lag: view.lag ?? 0,

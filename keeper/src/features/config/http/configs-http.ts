@@ -12,7 +12,7 @@ import {
 } from '../../../http/answer.js'
 import type { Route } from '../../../http/listener.js'
 import { LongPolls } from '../../../http/long-polls.js'
-import { invalid } from '../../../http/query.js'
+import { readJson } from '../../../http/query.js'
 import { publicError } from '../../../session/grpc/wire-status.js'
 import { allRights, askWhileOpen, type Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
@@ -221,25 +221,5 @@ export class Bodies {
   #forget(): void {
     if (this.#bodies.size < entriesMax) return
     for (const [hash, body] of this.#bodies) if (!body.deref()) this.#bodies.delete(hash)
-  }
-}
-
-/** The JSON body of a request. Throws E_INVALID_ARGUMENT, E_TOO_LARGE. */
-async function readJson(request: IncomingMessage): Promise<unknown> {
-  // A browser may not send this type to another origin without asking first.
-  if (!/^application\/json\b/i.test(request.headers['content-type'] ?? ''))
-    throw invalid('expected content-type: application/json')
-  const chunks: Buffer[] = []
-  let bytes = 0
-  for await (const chunk of request as AsyncIterable<Buffer>) {
-    bytes += chunk.length
-    if (bytes > limits.httpBodyBytesMax)
-      throw new KeeperError('E_TOO_LARGE', `a body has at most ${limits.httpBodyBytesMax} bytes`)
-    chunks.push(chunk)
-  }
-  try {
-    return JSON.parse(Buffer.concat(chunks).toString('utf8'))
-  } catch (cause) {
-    throw new KeeperError('E_INVALID_ARGUMENT', 'the body is not JSON', {}, { cause })
   }
 }

@@ -15,6 +15,7 @@ export interface MemberStatus {
   'match'?: (number | string | Long);
   'lag'?: (number | string | Long);
   'replication'?: (string);
+  'silentSinceMs'?: (number | string | Long);
 }
 
 export interface MemberStatus__Output {
@@ -30,4 +31,5 @@ export interface MemberStatus__Output {
   'match': (string);
   'lag': (string);
   'replication': (string);
+  'silentSinceMs': (string);
 }
