@@ -46,6 +46,7 @@ describe.each([
     Object.entries({
       'not UTF-8': Buffer.from(text, 'latin1'),
       'UTF-32': Buffer.from('fffe000061000000', 'hex'),
+      Markdown: ['```', text, '```'].join('\n'),
       'a workbook': 'PK\x03\x04',
       'a part of it is UTF-16': Buffer.concat([Buffer.from(text), Buffer.from('a=1', 'utf16le')]),
       'merge conflict': `${text}<<<<<<< HEAD\n=======\n>>>>>>> feature\n`,
@@ -127,7 +128,7 @@ test.each([
   ['yaml', '{a:1}', /^warning .*space is missing behind the colon/],
   ['yaml', 'a:\u00a01\nb: 2', /^error .*no-break/],
   ['yaml', 'a:\n\u00a0\u00a0b: 2', /^error .*no-break/],
-  ['yaml', 'a:\n\tb: 2', /^error .*indented with a tab/],
+  ['yaml', 'a:\n\tb: 2\n\tc: 3', /^error .*indented with a tab/],
   ['yaml', 'a：1\nb: 2', /^error .*full-width/],
   ['yaml', 'Rooms\na: 1', /^error .*title/],
   ['yaml', 'a: *.log', /^error .*quote a text that begins with \*/],
@@ -165,6 +166,7 @@ describe('with a schema', () => {
   ])('the text %j as %j', (text, schema, a) => expect(value('ini', `a = ${text}`, of(schema))).toEqual({ a }))
 
   test.each<[string, object, RegExp]>([
+    ['a=x', { pattern: 'y'.repeat(81), description: 'a step' }, /^error .*pattern for "a step"/],
     ['a=2', boolean, /^error .*expected boolean/],
     ["a=['x', 'y']", array, /^error .*must be JSON/],
     ['a=1,5', { type: 'number' }, /^error .*decimal point/],

@@ -49,6 +49,10 @@ export function withCauses(format: string, text: string, parsed: Parsed): Parsed
     if (parsed.value !== undefined) return { ...parsed, remarks: [remark, ...parsed.remarks] }
     return { remarks: [{ ...remark, severity: 'error' }] }
   }
+  if (text.trimStart().startsWith('```'))
+    return {
+      remarks: [{ rule: 'text/markdown', offset: 0, message: 'delete the ``` lines of Markdown around the text' }],
+    }
   const [first, ...others] = parsed.remarks
   if (!first || format === 'csv' || parsed.value !== undefined || !syntaxRules.test(first.rule)) return parsed
   const number = first.line ?? new LineIndex(text).position(first.offset ?? text.search(/^[^#\s]/m)).line

@@ -11,6 +11,7 @@ import { YamlBuilder } from './yaml-builder.js'
  * prototype keys, numbers that would change, and more nesting or values than the limits allow are errors.
  */
 export function parseYaml(text: string, onPlace?: OnPlace): Parsed {
+  if (hasTooManyScalars(text)) return tooLarge
   const documents = compose(withLineFeeds(text))
   if ('remark' in documents) return { remarks: [documents.remark] }
   // A `---` with nothing behind it is no document of its own.
@@ -29,6 +30,26 @@ export function parseYaml(text: string, onPlace?: OnPlace): Parsed {
   const builder = new YamlBuilder(text, onPlace)
   const value = builder.build(document.contents)
   return builder.remarks.length === 0 ? { value, remarks: builder.warnings } : { remarks: builder.remarks }
+}
+
+const tooLarge: Parsed = {
+  remarks: [
+    {
+      rule: 'limit/values',
+      message: `more than ${limits.yamlScalarsMax} keys and values in a YAML file: write it as JSON, or split it`,
+    },
+  ],
+}
+
+/** Counts before parsing, because the syntax tree of more would fill the compiler's memory, and slowly. */
+function hasTooManyScalars(text: string): boolean {
+  if (text.length < 2 * limits.yamlScalarsMax) return false
+  const { CST, Lexer } = yaml()
+  let count = 0
+  for (const lexeme of new Lexer().lex(text))
+    if ((lexeme === CST.SCALAR || lexeme[0] === '"' || lexeme[0] === "'") && ++count > limits.yamlScalarsMax)
+      return true
+  return false
 }
 
 const emptyFile: Parsed = {
@@ -63,7 +84,9 @@ function compose(text: string): { documents: Documents } | { remark: Remark } {
 
 function problems(document: Document.Parsed | undefined): Parsed | undefined {
   const found: YAMLError[] = [...(document?.errors ?? []), ...(document?.warnings ?? [])]
-  const remarks: Remark[] = found.map((error) => ({
+  // The library reports what follows from a tab before the tab itself.
+  const tabs = found.filter(({ code }) => code === 'TAB_AS_INDENT')
+  const remarks: Remark[] = (tabs.length > 0 ? tabs : found).map((error) => ({
     rule: `yaml/${error.code.toLowerCase().replaceAll('_', '-')}`,
     offset: error.pos[0],
     message: error.message.startsWith('Unresolved tag: !')

@@ -67,7 +67,13 @@ const messages: Readonly<Record<string, MessageWriter>> = {
   minProperties: limited(' properties'),
   maxProperties: limited(' properties'),
   multipleOf: (_, error) => ({ message: `expected a multiple of ${String(error.schema)}${got(error)}` }),
-  pattern: plain(({ pattern }) => `text that matches /${String(pattern)}/`),
+  pattern: ({ pattern }, error) => {
+    // Nobody reads a long pattern.
+    const about = String(pattern).length > 80 && error.parentSchema?.description
+    return {
+      message: `expected text that matches ${about ? `the pattern for "${about}"` : `/${String(pattern)}/`}${got(error)}`,
+    }
+  },
   format: plain(({ format }) => `text of format ${String(format)}`),
   uniqueItems: ({ i, j }) => ({
     message: `expected different items, but items ${String(j)} and ${String(i)} are equal`,
