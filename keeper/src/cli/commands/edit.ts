@@ -1,6 +1,7 @@
 import type { Diagnostic__Output, EditHeader, EditRequest, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
+import { decodeSource } from '../../features/config/compile/text/text.js'
 import { type Context, withContext } from '../client/context.js'
 import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
 import { newRequestId, untilAnswered } from '../client/repeating.js'
@@ -138,6 +139,9 @@ function utf8({ path, bytes }: LiveText): string {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
   } catch (cause) {
+    // A file in UTF-16 is edited as UTF-8.
+    const decoded = decodeSource(bytes)
+    if ('text' in decoded) return decoded.text
     throw new KeeperError('E_INVALID_ARGUMENT', `${path} is no text`, { path }, { cause })
   }
 }
