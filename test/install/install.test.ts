@@ -118,7 +118,9 @@ describe.each(Object.entries(sources))('installed from %s', (name, source) => {
     })
     const children = [keeper]
     try {
-      const { client } = JSON.parse((await lines(keeper).next()).value)
+      const { client, http } = JSON.parse((await lines(keeper).next()).value)
+      const [script] = /assets\/\S+\.js/.exec(await (await fetch(`http://${http}/`)).text()) ?? []
+      expect((await fetch(`http://${http}/${script}`, { method: 'HEAD' })).status).toBe(200)
       const outputs = []
       for (const [path, text] of Object.entries(programs)) {
         await writeFile(join(project, path), text)
@@ -147,6 +149,11 @@ describe.each(Object.entries(sources))('installed from %s', (name, source) => {
     const tsc = join(project, `node_modules/typescript${typescript}/bin/tsc`)
     const { stdout } = await run(process.execPath, [tsc], { cwd: project }).catch((error) => error)
     expect(stdout).toBe('')
+  })
+
+  test('the command line loads the agent', async () => {
+    const asked = run(join(project, 'node_modules/.bin/keeper'), ['agent', 'ps', '--data-dir', project])
+    await expect(asked).rejects.toMatchObject({ stderr: expect.stringContaining('no agent answers') })
   })
 
   test('holds what runs: no tests, no sources, no source maps', async () => {
