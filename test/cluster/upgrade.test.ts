@@ -137,6 +137,7 @@ describe.skipIf(missing)(`an upgrade${missing ? ` (${missing})` : ''}`, () => {
   test('replaces the keepers of a cluster without one failed call', async () => {
     cluster = await KeeperCluster.begin(folder, 3, [], { program })
     counting = await Counting.start(cluster.endpoints, 4)
+    counting.pauseMs = 50
     await run('kv', 'put', 'from', 'older')
     await publishList('older')
     for (const [at, name] of cluster.names.entries()) {
