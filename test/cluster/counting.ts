@@ -5,6 +5,8 @@ import { until } from '../harness/keeper-process.js'
 export class Counting {
   /** Calls that failed, or did not take place just once. */
   readonly wrong: string[] = []
+  /** Between two writes of a process: it leaves the processors to the other work of a test. */
+  pauseMs = 0
   readonly keepers: readonly Keeper[]
   /** The number that was acknowledged last. */
   readonly #counts: number[]
@@ -55,6 +57,7 @@ export class Counting {
         this.wrong.push(`${key}: write ${next} at ${keeper.status.endpoint} failed: ${error}`)
       }
       this.#counts[at] = next
+      if (this.pauseMs > 0) await new Promise((resolve) => setTimeout(resolve, this.pauseMs))
     }
   }
 }
