@@ -26,7 +26,7 @@ export function rolloutState({
   if (state === 'paused')
     return `${t('{0} paused it at step {1} of {2}.', person(stateBy), step, steps)} ${stateReason && quoted(stateReason)}`
   if (braked) return t('No step begins while so many hosts or processes are silent.')
-  if (waitsFor) return t('Step {0} of {1} waits: {2}.', step, steps, waitsFor)
+  if (waitsFor) return t('Step {0} of {1}: {2}.', step, steps, waitsFor)
   return t('Step {0} of {1} has been good for {2} of {3}.', step, steps, duration(goodMs), duration(watchMs))
 }
 
