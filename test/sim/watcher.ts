@@ -74,7 +74,6 @@ export class Watcher {
       storeEpoch: String(this.#epoch),
     }
     const watching = watchKeys({ member, userEvents } as Platform, request, stream, {
-      principal: 'sim',
       signal: gone.signal,
     })
     // one at a member that dies never ends
