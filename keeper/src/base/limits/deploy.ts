@@ -1,7 +1,7 @@
 /** The part of `limits` for agents and the processes that they run. */
 export const deployLimits = {
   // Agents and deployments
-  hostsMax: 5_000, // hosts with an agent
+  hostsMax: 2_000, // hosts with an agent
   deployCountMax: 5_000, // processes of a role with `deploy`
   programBytesMax: 32 * 1024, // the `deploy` of a role file, as JSON
   reportBytesMax: 16 * 1024,
@@ -9,7 +9,7 @@ export const deployLimits = {
   agentQuestionsMax: 10_000,
   agentAnswerMs: 5_000,
   placementsPageBytes: 1024 * 1024,
-  placementsPerTxn: 200,
+  placementsPerTxn: 100,
   scheduleEveryMs: 1_000,
   schedulePauseMs: 20,
   /** Placing waits for so long after a host came up, so that agents that start together share the processes. */

@@ -80,6 +80,12 @@ describe('placing', () => {
     expect(places()).toEqual(['h2'])
   })
 
+  test('a large role is placed a hundred at a time', () => {
+    const { names, step } = world('ab', { count: 250 })
+    for (const name of names) name.placement = undefined
+    expect([step(), step(), step()].map(({ length }) => length)).toEqual([100, 100, 50])
+  })
+
   test('a smaller count stops the last names, and a removed deploy stops none', () => {
     const { fleet, role, settle, step, places } = world('a', { count: 3 })
     role.count = 1

@@ -87,7 +87,8 @@ class RolePlanner {
     for (const name of names.slice(this.#role.count)) if (isPlaced(name)) this.#remove(name)
     for (const name of wanted) {
       if (isPlaced(name) && this.#fleet.hosts.has(name.placement.host)) this.#keep(name)
-      else this.#place(name)
+      // Each choice looks at every host, and must not hold up the leader: the next round goes on.
+      else if (this.#plan.steps.size < limits.placementsPerTxn) this.#place(name)
     }
     this.#disrupt(wanted)
   }
