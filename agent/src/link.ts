@@ -53,7 +53,7 @@ export class Link {
     for (let told = ''; ; await sleep(limits.retryMs)) {
       const reason = await keeper.call('agent.follow', body, { onPart, signal: fenced.signal }).then(() => '', reasonOf)
       fenced.signal.throwIfAborted()
-      if (reason !== told) tell(`no orders: ${reason}`)
+      if (reason !== told && keeper.status.state === 'live') tell(`no orders: ${reason}`)
       told = reason
     }
   }
