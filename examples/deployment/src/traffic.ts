@@ -1,4 +1,5 @@
 import { get } from 'node:http'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { Keeper, silentLogger } from '@keeper/sdk'
 
 export interface Tally {
@@ -21,18 +22,19 @@ export async function startTraffic(endpoints: readonly string[], perSecond: numb
     const address = web.pick()?.addresses.http
     if (address === undefined) tally.refused++
     else
-      get(`http://${address}/`, (answer) => answer.resume().on('end', () => tally.answered++)).on(
-        'error',
-        () => tally.refused++,
-      )
+      get(`http://${address}/`, { signal: AbortSignal.timeout(30_000) }, (answer) =>
+        answer.resume().on('end', () => tally.answered++),
+      ).on('error', () => tally.refused++)
   }
   const beganMs = performance.now()
   let sent = 0
   const timer = setInterval(() => {
-    for (; sent < ((performance.now() - beganMs) * perSecond) / 1_000; sent++) send()
+    // After a pause of this process, the news of discovery is read before the next pick.
+    for (; sent < ((performance.now() - beganMs) * perSecond) / 1_000; sent++) setImmediate(send)
   }, 1_000 / perSecond)
   return async () => {
     clearInterval(timer)
+    while (tally.answered + tally.refused < sent) await sleep(10)
     await keeper.leave()
     return tally
   }

@@ -16,7 +16,7 @@ keeper.run({
     console.log(`${process.env.KEEPER_INSTANCE} serves ${process.env.KEEPER_VERSION}`)
   },
   // Nobody picks this process any more, but requests may still be on their way.
-  drain: () => sleep(500),
+  drain: () => sleep(1_000),
   async stop() {
     await once(server.close(), 'close')
   },

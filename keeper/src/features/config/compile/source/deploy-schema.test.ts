@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import { told } from '../testing/effective.js'
+
+const check = (deploy) =>
+  told({ '_keeper/roles/push/room.json': JSON.stringify({ away: '10%', deploy: { command: ['room', 1], ...deploy } }) })
+
+test('a deploy with units, ranges and a schedule is taken', () => {
+  expect(
+    check({
+      place: { hostLost: '10m' },
+      limits: { memory: '6GiB' },
+      ports: { admin: '9100-9199' },
+      up: 'admin/healthz',
+      at: '30 4 * * *',
+      timeZone: 'Asia/Shanghai',
+    }),
+  ).toEqual([])
+})
+
+test.each([
+  [{ command: 'room --fast' }, '/deploy/command'],
+  [{ env: { LD_PRELOAD: 'x.so' } }, '/deploy/env/LD_PRELOAD'],
+  [{ env: { NODE_OPTIONS: '--inspect' } }, '/deploy/env/NODE_OPTIONS'],
+  [{ env: { PASSWORD: '${secret:redis}' } }, 'a secret may not stand in deploy'],
+  [{ env: { A: 'a'.repeat(20_000), B: 'b'.repeat(20_000) } }, 'more than 32768 bytes'],
+  [{ artefact: { from: 'https://127.0.0.1/room.tgz' } }, 'sha256'],
+  [{ ports: { tcp: '9099-9000' } }, 'rising range'],
+  [{ up: 'admin/healthz' }, 'no port named admin'],
+  [{ at: '61 * * * *' }, '/deploy/at'],
+  [{ at: '0 4 * * *', timeZone: 'Beijing' }, 'Beijing'],
+])('wrong deploy %# is refused with its cause', (deploy, cause) => {
+  expect(check(deploy)).toEqual([expect.stringContaining(cause)])
+})
