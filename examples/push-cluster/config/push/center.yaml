@@ -1,0 +1,1 @@
+textBytesMax: 4KiB

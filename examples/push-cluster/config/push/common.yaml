@@ -1,0 +1,2 @@
+callTimeoutMs: 2s
+openCallsMax: 5000

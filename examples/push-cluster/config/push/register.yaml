@@ -1,0 +1,1 @@
+roomsAtOnce: 20

@@ -1,0 +1,3 @@
+unreadMax: 1000
+resendsMax: 20
+cutOffMs: 10m
