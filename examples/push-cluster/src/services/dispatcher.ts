@@ -2,7 +2,7 @@
 
 import { HttpError, httpServer, nameIn } from '../shared/http.js'
 import type { Route } from '../shared/protocol.js'
-import { keeper, linger, listen, self } from '../shared/service.js'
+import { keeper, linger, listen, zone } from '../shared/service.js'
 
 const config = await keeper.config('push/dispatcher')
 const rooms = await keeper.discover('push/room')
@@ -13,7 +13,7 @@ const entryOf = (table: Readonly<Record<string, string>>, key: string | null): s
 function routes(query: URLSearchParams): Route[] {
   const { addresses, regions, networks } = config.value
   const key = nameIn(query, 'user')
-  const near = { zone: entryOf(regions, query.get('region')) ?? self.zone }
+  const near = { zone: entryOf(regions, query.get('region')) ?? zone }
   const port = entryOf(networks, query.get('network')) ?? 'telecom'
   // A phone that tries again names the zone that failed. It may know of a fault before the keepers do.
   const failed = query.get('failed')

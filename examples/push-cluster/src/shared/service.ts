@@ -3,21 +3,15 @@
 import { once } from 'node:events'
 import type { Server } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Instance, Keeper, type Labels, type Peers } from '@keeper/sdk'
+import { type Instance, Keeper, type Peers } from '@keeper/sdk'
 import { endpointOf } from './channel.js'
 import type { Session } from './protocol.js'
 import { Rpc } from './rpc.js'
 
-const pairsOf = (text = ''): Labels => Object.fromEntries(text.split(',').map((pair) => pair.split('=')))
-
-export const self = {
-  name: process.env.KEEPER_INSTANCE ?? '',
-  zone: pairsOf(process.env.KEEPER_LABELS).zone ?? '',
-  addresses: pairsOf(process.env.KEEPER_ADDRESSES),
-}
-
 export const keeper: Keeper = await Keeper.join({ handleSignals: true })
-export const rpc: Rpc = new Rpc(await keeper.config('push/common'), { zone: self.zone })
+export const self: Keeper['self'] = keeper.self
+export const zone: string = self.labels.zone ?? ''
+export const rpc: Rpc = new Rpc(await keeper.config('push/common'), { zone })
 
 /** Listens on a port that the role file names. */
 export async function listen(port: string, server: Server): Promise<void> {
