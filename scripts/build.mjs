@@ -5,7 +5,15 @@ import { rmSync } from 'node:fs'
 
 const run = (command, ...args) => execFileSync(command, args, { stdio: 'inherit' })
 if (process.argv.includes('--clean'))
-  for (const name of ['proto', 'sdk', 'keeper', 'agent', 'examples/deployment', 'examples/quickstart'])
+  for (const name of [
+    'proto',
+    'sdk',
+    'keeper',
+    'agent',
+    'examples/deployment',
+    'examples/push-cluster',
+    'examples/quickstart',
+  ])
     rmSync(`${name}/dist`, { recursive: true, force: true })
 run('node_modules/.bin/tsc', '-b')
 run(process.execPath, 'scripts/build-cjs.mjs')

@@ -9,6 +9,7 @@ import type {
   CommandCallOptions,
   Event,
   Firing,
+  Instance,
   Labels,
   Life,
   Lock,
@@ -71,6 +72,12 @@ export class Keeper {
     const keeper = new Keeper(await joinOverGrpc(options))
     if (options.handleSignals) leaveOnSignals(keeper)
     return keeper
+  }
+
+  /** The name, role, labels and addresses with which this process joined, from its options or its agent. */
+  get self(): Pick<Instance, 'name' | 'role' | 'labels' | 'addresses'> {
+    const { cluster, role, instance = '', labels, addresses } = this.#parts.client.identity
+    return { name: instance, role: `${cluster}/${role}`, labels: { ...labels }, addresses: { ...addresses } }
   }
 
   /** How the process stands with its keepers now. */

@@ -139,6 +139,10 @@ export class Client {
     }
   }
 
+  get identity(): ProcessIdentity {
+    return this.#deps.identity
+  }
+
   get sessionId(): bigint {
     return this.#session.id
   }

@@ -16,6 +16,12 @@ function life(calls = []) {
   return { calls, start: note('start'), drain: note('drain'), stop: note('stop') }
 }
 
+test('a process knows its name, role, labels and addresses', async () => {
+  const place = { labels: { zone: 'bj' }, addresses: { tcp: '127.0.0.1:443' } }
+  const keeper = await keepers.join({ cluster: 'push', role: 'room', instance: 'room-7', ...place })
+  expect(keeper.self).toEqual({ name: 'room-7', role: 'push/room', ...place })
+})
+
 test('a process that needs a slot starts when the test gives it one, and stops when it loses it', async () => {
   const keeper = await keepers.join()
   const { calls, ...callbacks } = life()
