@@ -153,7 +153,8 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const clients: string[] = []
   const localCalls = new LocalCalls()
   const streams = () => hub.stats().streams
-  const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams })
+  const borrow = (descriptors: number): void => api.lend(descriptors)
+  const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams, borrow })
   const control = controlFeature(platform)
   const features: readonly Feature[] = [
     access,

@@ -1,17 +1,19 @@
 import { readdir } from 'node:fs/promises'
 import { Keeper } from '@keeper/sdk'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
+import { connectionShares } from '../../keeper/src/base/descriptors.js'
 import { putAt, valueAt } from '../harness/asking.js'
 import { KeeperProcess, withFolder } from '../harness/keeper-process.js'
+import { listenFlags, newClient, newFolder } from '../zookeeper/servers.js'
 
 const DESCRIPTORS = 400
 const COMING = 145
+const wrap = ['sh', '-c', `ulimit -n ${DESCRIPTORS}; exec "$@"`, 'sh']
 
 test(
   'sessions that would use up the descriptors are refused, and the keeper writes on',
   () =>
     withFolder(async (folder) => {
-      const wrap = ['sh', '-c', `ulimit -n ${DESCRIPTORS}; exec "$@"`, 'sh']
       const keeper = await KeeperProcess.start({ dataDir: folder, wrap })
       const { endpoint } = keeper
       const joins = await Promise.allSettled(
@@ -44,3 +46,20 @@ test(
     }),
   60_000,
 )
+
+test('connections of ZooKeeper’s clients count against the descriptors of sessions', async () => {
+  const keeper = await KeeperProcess.start({ dataDir: await newFolder(), wrap, extra: listenFlags })
+  onTestFinished(async () => void (await keeper.kill('SIGKILL')))
+  await Promise.all(Array.from({ length: connectionShares(DESCRIPTORS).sessions }, () => newClient(keeper)))
+  const logger = { info() {}, warn() {} }
+  const join = Keeper.join({
+    cluster: 'push',
+    role: 'room',
+    endpoints: [keeper.endpoint],
+    stateDir: false,
+    joinTimeoutMs: 2_000,
+    logger,
+  })
+  await expect(join).rejects.toMatchObject({ cause: { code: 'E_TOO_MANY' } })
+  await putAt(keeper.endpoint, 'key', 'operators still get in')
+})

@@ -22,6 +22,8 @@ export interface PortOptions extends ZooKeeperOptions {
   readonly tls: Certificates | undefined
   /** Streams of the SDK at this keeper. They use the same share of file descriptors. */
   readonly streams: () => number
+  /** Told how many descriptors of that share this port has, at each change. */
+  readonly borrow: (descriptors: number) => void
 }
 
 const SWEEP_MS = 200
@@ -107,7 +109,11 @@ export class ZooKeeperPort {
       return
     }
     this.#sockets.add(socket)
-    socket.once('close', () => this.#sockets.delete(socket))
+    this.#options.borrow(this.#sockets.size)
+    socket.once('close', () => {
+      this.#sockets.delete(socket)
+      this.#options.borrow(this.#sockets.size)
+    })
   }
 
   #accept(socket: Socket): void {

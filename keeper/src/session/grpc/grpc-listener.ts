@@ -56,6 +56,7 @@ export class GrpcListener implements StreamHost {
   /** The clients of the calls that grpc-js serves, by CALL_NUMBER. */
   readonly #callers = new Map<string, Rights>()
   #calls = 0
+  #lent = 0
   #lingerTimer: CancelTimer | undefined
   #pingTimer: CancelTimer | undefined
   #draining = false
@@ -103,6 +104,12 @@ export class GrpcListener implements StreamHost {
     for (const connection of this.#connections.keys()) connection.destroy()
     await closed
     this.#lingerTimer?.()
+  }
+
+  /** Another port has so many of the sessions' file descriptors. */
+  lend(descriptors: number): void {
+    this.#lent = descriptors
+    this.#server.maxConnections = ownShares.grpc - descriptors
   }
 
   /** Takes no new calls from now on; those under way go on. */
@@ -167,7 +174,7 @@ export class GrpcListener implements StreamHost {
 
   #refusal(attaches: boolean): KeeperError | undefined {
     if (this.#draining) return new KeeperError('E_STOPPED', 'this keeper stops')
-    const { sessionsMax = ownShares.sessions } = this.#options
+    const { sessionsMax = ownShares.sessions - this.#lent } = this.#options
     if (!attaches || this.#streams.size < sessionsMax) return undefined
     const why = sessionsMax < limits.sessionsMax ? ': `ulimit -n` allows no more' : ''
     return new KeeperError('E_TOO_MANY', `${sessionsMax} sessions are attached already${why}`)

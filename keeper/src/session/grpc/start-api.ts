@@ -38,6 +38,7 @@ export interface Api {
   readonly port: number
   /** HTTP/2 connections and attached session streams. */
   stats(): { connections: number; streams: number }
+  readonly lend: GrpcListener['lend']
   /** Readiness may have changed: tells clients that watch health. */
   refreshHealth(): void
   /**
@@ -70,6 +71,7 @@ export async function startApi(options: ApiOptions): Promise<Api> {
   return {
     port,
     stats: () => ({ connections: listener.connections, streams: listener.streams }),
+    lend: (descriptors) => listener.lend(descriptors),
     refreshHealth: () => health.refresh(),
     async close({ drainMs = limits.drainMs, reconnectAfterMs = limits.drainReconnectMs } = {}) {
       listener.refuse()
