@@ -7,7 +7,7 @@ import { placementsOf, untilFinished } from '../client/placements.js'
 import { parseDuration, parseLabels } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
-import { printProcesses, psCommand, rowOf, targetHelp } from './ps.js'
+import { printPeers, psCommand, targetHelp } from './ps.js'
 
 /** `keeper ps`, `stop`, `start`, `restart` and `discover`: processes and what they do for their roles. */
 export const processCommands = (): Command[] => [
@@ -159,7 +159,7 @@ function discoverCommand(): Command {
           near: near === undefined ? {} : parseLabels('--near', near),
           except: except === undefined ? {} : parseLabels('--except', except),
         })
-        printProcesses(context, processes.map(rowOf), `nobody of ${role} may be picked`)
+        printPeers(context, processes, `nobody of ${role} may be picked`)
         return processes.length === 0 ? ExitCode.failed : ExitCode.done
       }),
     )

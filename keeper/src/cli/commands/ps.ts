@@ -38,15 +38,13 @@ const jsonOf = (one: ProcessView__Output) => ({
 const loadOf = ({ load }: ProcessView__Output): number | undefined => (load > 0 ? (load - 1) / 20 : undefined)
 
 /** One name: its session, what it says it uses, and what its agent says. */
-export interface Row {
+interface Row {
   readonly role: string
   readonly name: string
   readonly live?: ProcessView__Output | undefined
   readonly used?: ProcessUsage__Output | undefined
   readonly placed?: PlacementView__Output | undefined
 }
-
-export const rowOf = (live: ProcessView__Output): Row => ({ role: live.role, name: live.name, live })
 
 const usageJson = (used: ProcessUsage__Output | undefined) =>
   used && {
@@ -142,7 +140,7 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[]): [str
 const rounded = (value: number | undefined): number | undefined => value && Number(value.toPrecision(3))
 
 /** Metrics have columns only where all rows are of one role, because each role has its own. */
-export function printProcesses({ output }: Context, rows: readonly Row[], empty: string): void {
+function printProcesses({ output }: Context, rows: readonly Row[], empty: string): void {
   if (output.json) {
     for (const row of rows) output.value(rowJson(row))
     return
@@ -161,6 +159,18 @@ export function printProcesses({ output }: Context, rows: readonly Row[], empty:
       empty,
     ),
   )
+}
+
+/** What `keeper discover` prints. */
+export function printPeers({ output }: Context, peers: readonly ProcessView__Output[], empty: string): void {
+  const head = ['INSTANCE', 'ROLE', 'STATE', 'SLOT', 'LOAD']
+  const rows = peers.map((live) => {
+    const cells = new Map(cellsOf({ role: live.role, name: live.name, live }, false, []))
+    const addresses = Object.entries(live.addresses).map((pair) => pair.join('='))
+    return [...head.map((heading) => cells.get(heading) ?? '-'), addresses.join(',') || '-']
+  })
+  if (output.json) for (const one of peers) output.value(jsonOf(one))
+  else output.line(table([...head, 'ADDRESSES'], rows, empty))
 }
 
 /** `keeper ps`. */
