@@ -136,6 +136,7 @@ describe('one host', { timeout }, () => {
     const { addresses } = (await unmanaged.discover('shop/gate')).pick()
     const value = async () => (await fetch(`http://${addresses.http}`, { headers: { connection: 'close' } })).json()
     expect(await value()).toEqual({ limit: 1 })
+    expect(await keeper('discover', 'shop/gate')).toContain(`http=${addresses.http}`)
     await writeTree(site.folder, { 'config/shop/gate.json': '{ "limit": 2 }' })
     await ok(site.apply({}, '--wait', '100%'))
     await expect.poll(value, { timeout: 30_000 }).toEqual({ limit: 2 })
@@ -227,6 +228,7 @@ describe('several hosts', { timeout }, () => {
       site.startAgent('h3', [], { KEEPER_TTL_MS: '5000' }),
     ])
     await ok(site.apply(web()))
+    await site.until('shop/web')
   }, timeout)
   afterAll(() => site.end())
 
@@ -269,9 +271,19 @@ describe('several hosts', { timeout }, () => {
     await site.until('web-0', ({ version }) => version === 'two')
     await site.cluster.kill(await site.cluster.leader(), 'SIGKILL')
     expect(await drained).toContain('h1 is empty')
-    await site.until('shop/web', ({ up, host, version }) => up && host === 'h2' && version === 'two')
+    await site.until('shop/web', ({ up, host, version }) => up && host !== 'h1' && version === 'two')
     expect(fewest).toBe(2)
     for (const endpoint of site.cluster.running)
       expect(await keeper('logs', 'web-0', '--endpoints', endpoint)).toContain('starts')
+  })
+
+  test('a host can be forgotten once its agent is gone, though its processes answer', async () => {
+    await site.until('shop/web')
+    expect((await site.keeper('host', 'forget', 'h2')).code).toBe(4)
+    const [{ name }] = await site.until('host=h2')
+    await site.killAgent('h2', 'SIGTERM')
+    await expect.poll(() => keeper('host', 'list'), { timeout: 30_000 }).toMatch(/h2 +no agent/)
+    await keeper('host', 'forget', 'h2')
+    await site.until(name, ({ host }) => host !== 'h2')
   })
 })

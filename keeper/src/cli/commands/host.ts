@@ -39,7 +39,11 @@ export const hostCommand = (): Command =>
     )
     .addCommand(changeCommand('resume', 'let a drained host take processes again', 'takes processes again'))
     .addCommand(
-      changeCommand('forget', 'take a silent host off the list, and replace its processes at once', 'is forgotten'),
+      changeCommand(
+        'forget',
+        'take a host without an agent off the list, and replace its processes at once',
+        'is forgotten',
+      ),
     )
 
 const changeCommand = (action: string, description: string, result: string): Command =>

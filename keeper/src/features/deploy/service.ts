@@ -18,7 +18,7 @@ import { DEFAULT_NAMESPACE as namespace } from '../../store/records/records.js'
 import { answerOf } from '../../store/records/request-records.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import { isSilent, isUnmanaged, readFleet, readName } from './fleet.js'
+import { isUnmanaged, readFleet, readName } from './fleet.js'
 import { plan } from './plan.js'
 import type { Questions } from './questions.js'
 import { readRoles, roleOf } from './roles.js'
@@ -177,7 +177,7 @@ function changeHost(
   if (action === 'drain') update.set('host', name, { ...host, drained: { author, reason, wallMs } })
   else if (action === 'resume') update.set('host', name, { ...host, drained: undefined })
   else if (action !== 'forget') throw new KeeperError('E_INVALID_ARGUMENT', 'action: expected drain, resume or forget')
-  else if (!isSilent(host))
+  else if (host.state === 'up')
     throw new KeeperError('E_CONFLICT', `host ${name} still answers: drain it and stop its agent first`)
   else for (const kind of ['host', 'fetched'] as const) update.set(kind, name, undefined)
   update.tell(namespace, wallMs, {
