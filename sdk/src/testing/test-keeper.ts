@@ -1,5 +1,5 @@
 import type { Assignment } from '@keeper/proto/wire'
-import type { ConfigName, ConfigValue, DeepReadonly } from '../config.js'
+import type { DeepReadonly } from '../config.js'
 import type { Answer, Event, LifeState } from '../control/types.js'
 import { noStore } from '../edge/last-good-store.js'
 import { holdProcess, systemRuntime } from '../edge/system-runtime.js'
@@ -15,32 +15,36 @@ import { memoryTransport, type Peer } from './memory-transport.js'
 
 export type TestJoinOptions = Omit<JoinOptions, 'endpoints' | 'stateDir' | 'handleSignals'>
 
-/** Values by name. The names that `keeper types` knows have their types. */
-export type TestConfigs = { readonly [Name in ConfigName]?: DeepReadonly<ConfigValue<Name>> | undefined } & Readonly<
-  Record<string, unknown>
->
+/** Any name, with any value. */
+type Untyped = Record<string, unknown>
+
+/** `NoInfer`, also for TypeScript before 5.4. */
+type NotInferred<T> = [T][T extends unknown ? 0 : never]
+
+/** Values by name, each of the type that `Types` gives it. */
+export type TestConfigs<Types = Untyped> = { readonly [Name in keyof Types]?: DeepReadonly<Types[Name]> | undefined }
 
 /** An event that a test makes up; `id` and `labels` have defaults. */
 export type TestEvent = Pick<Event, 'kind'> & Partial<Event>
 
-export interface TestKeeperOptions {
+export interface TestKeeperOptions<Types = Untyped> {
   /** They take precedence over the directory. */
-  readonly configs?: TestConfigs
+  readonly configs?: TestConfigs<Types>
   /** A config directory. Each `join` compiles it, with the overlays and audiences of that process. */
   readonly directory?: string
 }
 
 /** A keeper in memory, for the tests of a service: real SDK, real protocol, no socket, no file. */
-export interface TestKeeper {
+export interface TestKeeper<Types = Untyped> {
   /** Joins as `Keeper.join` does; cluster, role and instance have defaults. */
   join(options?: TestJoinOptions): Promise<Keeper>
   /**
    * Publishes a value. Resolves when every joined process that wants the config has applied, rejected or failed it,
-   * with what each reported. `set<string>` takes a value of a wrong type.
+   * with what each reported.
    */
-  set<Name extends string>(name: Name, value: DeepReadonly<ConfigValue<Name>>): Promise<readonly TestAck[]>
+  set<Name extends keyof Types & string>(name: Name, value: DeepReadonly<Types[Name]>): Promise<readonly TestAck[]>
   /** Publishes several values as one change set; undefined removes a config. */
-  setAll(values: TestConfigs): Promise<readonly TestAck[]>
+  setAll(values: TestConfigs<Types>): Promise<readonly TestAck[]>
   remove(name: string): Promise<readonly TestAck[]>
   /** From now on each process that asks for `name` is refused: E_NOT_IN_AUDIENCE, or the code given. */
   refuse(name: string, code?: string): void
@@ -76,6 +80,10 @@ export interface TestKeeper {
   close(): Promise<void>
 }
 
+/** `createTestKeeper<Configs>()` takes only the names and values that `keeper types` describes. */
+export function createTestKeeper<Types = Untyped>(options?: TestKeeperOptions<NotInferred<Types>>): TestKeeper<Types>
+/** Takes any name and value. This signature is the last, because `ReturnType` reads the last one. */
+export function createTestKeeper(options?: TestKeeperOptions): TestKeeper
 export function createTestKeeper({ configs, directory }: TestKeeperOptions = {}): TestKeeper {
   const keeper = new MemoryKeeper()
   if (configs || directory !== undefined) keeper.publish(configs ?? {})
