@@ -1,7 +1,7 @@
 import type { StatusResponse__Output } from '@keeper/proto'
 import { expect, test } from 'vitest'
-import { createOutput } from '../output/output.js'
-import { firstLines } from './status.js'
+import { createOutput } from './output.js'
+import { firstLines } from './status-view.js'
 
 const output = createOutput(false, { write: () => {} }, { write: () => {} })
 const minutesAgo = (minutes: number) => String(Date.now() - minutes * 60_000)
@@ -40,5 +40,26 @@ test('status begins with a lost quorum, then lists what stands still and how it 
     ['push/saver', 'stopped 12 min ago by oncall', 'keeper start push/saver'],
     ['push/room', 'held by undo 4 min ago by oncall', 'keeper release push/room'],
     ['0f3c', 'parked apply 5 min ago by oncall', 'keeper approve 0f3c'],
+  ])
+})
+
+test('status lists troubles of keepers, then of processes, then what stands still, then running rollouts', () => {
+  const rollout = (role, state) => ({ role, state, reason: '', stateReason: '', stateMs: minutesAgo(1), waiting: [] })
+  const lines = firstLines(
+    output,
+    { ...well, alarms: ['quota'], held: [{ name: 'push/held', author: 'ops', wallMs: minutesAgo(4) }] },
+    {
+      slow: ['push/room/room-1'],
+      deploy: ['room-2 does not run'],
+      rollouts: [rollout('push/running', 'running'), rollout('push/paused', 'paused')],
+    },
+  )
+  expect(lines.join('\n').match(/^\S+/gm)).toEqual([
+    'alarm',
+    'slow:',
+    'room-2',
+    'push/held',
+    'push/paused',
+    'push/running',
   ])
 })
