@@ -1,7 +1,7 @@
 import { hostname } from 'node:os'
 import { Client, type Connection, type Memory } from './core/client.js'
 import { Saver } from './core/saver.js'
-import { captureCpu } from './edge/cpu-profile.js'
+import { captureProfile } from './edge/capture-profile.js'
 import { grpcTransport } from './edge/grpc-transport.js'
 import { readLastGoodKey } from './edge/last-good-seal.js'
 import { defaultStateDir, fileStore, type LastGoodStore, noStore } from './edge/last-good-store.js'
@@ -15,7 +15,7 @@ import type { Logger } from './logger.js'
 import { type JoinOptions, type ResolvedOptions, resolveOptions } from './options.js'
 import type { Runtime } from './runtime.js'
 import { isNamedTwice, shareClient } from './sharing.js'
-import type { CaptureCpu } from './telemetry/profiler.js'
+import type { CaptureProfile } from './telemetry/profiler.js'
 import type { Usage } from './telemetry/sampler.js'
 import type { Transport } from './transport.js'
 import { version as sdkVersion } from './version.js'
@@ -26,7 +26,7 @@ export interface JoinParts {
   readonly transport: Transport
   readonly store: LastGoodStore
   readonly takeUsage?: () => Usage | undefined
-  readonly captureCpu?: CaptureCpu
+  readonly captureProfile?: CaptureProfile
 }
 
 /** Joins with the machine's clock, files and sockets. */
@@ -42,7 +42,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
   const runtime = systemRuntime()
   const { program, profiling } = options
   const usage = program ? { take: () => program.usage(), close() {} } : processUsage()
-  const capture = program ? program.profile : captureCpu
+  const capture = program ? program.profile : captureProfile
   const close = () => {
     release()
     usage.close()
@@ -55,7 +55,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
       transport: grpcTransport(options.tls, options.token),
       store,
       takeUsage: usage.take,
-      ...(profiling && capture && { captureCpu: capture }),
+      ...(profiling && capture && { captureProfile: capture }),
     })
     return { ...parts, end: () => parts.end().finally(close) }
   } catch (error) {
@@ -66,7 +66,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
 
 /** Joins over whatever `parts` stand on; rejects as `Keeper.join` does, with everything let go of. */
 export async function join(options: ResolvedOptions, parts: JoinParts): Promise<KeeperParts> {
-  const { runtime, transport, store, takeUsage, captureCpu } = parts
+  const { runtime, transport, store, takeUsage, captureProfile } = parts
   const { logger: log } = options
   const memory = (await store.load()) ?? nothing
   const saver = new Saver({
@@ -77,7 +77,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   const goodChanged = () => saver.changed()
   const client = new Client({
     takeUsage,
-    captureCpu,
+    captureProfile,
     runtime,
     transport,
     log,

@@ -4,7 +4,7 @@ import { checkFunction, checkObject, checkWait, shown, wrong } from './arguments
 import { parseLastGoodKey } from './edge/last-good-seal.js'
 import { limits } from './limits.js'
 import { guarded, type Logger, stderrLogger } from './logger.js'
-import type { CaptureCpu } from './telemetry/profiler.js'
+import type { CaptureProfile } from './telemetry/profiler.js'
 import type { Usage } from './telemetry/sampler.js'
 
 /** A program that a process runs for others. */
@@ -12,7 +12,7 @@ export interface RunProgram {
   /** What it used since the last call; undefined when that is not known. */
   usage(): Usage | undefined
   /** Absent: it cannot be profiled. */
-  readonly profile?: CaptureCpu
+  readonly profile?: CaptureProfile
 }
 
 /** How a process joins. Each of the plain ones may come from the environment instead; what is given here wins. */

@@ -6,7 +6,7 @@ import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import { Metrics } from '../telemetry/metrics.js'
-import { type CaptureCpu, Profiler } from '../telemetry/profiler.js'
+import { type CaptureProfile, Profiler } from '../telemetry/profiler.js'
 import { Sampler, type Usage } from '../telemetry/sampler.js'
 import { Commands, checkedJson } from './commands.js'
 import { Discovery } from './discovery.js'
@@ -43,7 +43,7 @@ export interface ControlDeps {
   readonly takeUsage: (() => Usage | undefined) | undefined
   /** `isHolding` may give another answer. */
   holdingChanged(): void
-  readonly captureCpu: CaptureCpu | undefined
+  readonly captureProfile: CaptureProfile | undefined
   /** Lists of roles as an earlier run had them. */
   readonly remembered: ReadonlyMap<string, RememberedPeers>
   /** A list that should be remembered has changed. */
@@ -102,7 +102,7 @@ export class Control {
       send: (frame) => deps.send(frame),
     })
     this.#profiler = new Profiler({
-      capture: deps.captureCpu,
+      capture: deps.captureProfile,
       sendPart: (part) => this.call('profile.part', part),
     })
     this.commands = new Commands({

@@ -11,7 +11,7 @@ import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
-import type { CaptureCpu } from '../telemetry/profiler.js'
+import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
 import { Applier } from './applier.js'
@@ -60,7 +60,7 @@ export interface ClientDeps {
   /** What the process uses; absent in a simulation. */
   readonly takeUsage?: (() => Usage | undefined) | undefined
   /** Profiles the process; absent where that is forbidden. */
-  readonly captureCpu?: CaptureCpu | undefined
+  readonly captureProfile?: CaptureProfile | undefined
   /** Has this process joined under the same name with other options? */
   isNamedTwice?(): boolean
   /** Something that the last-good file keeps has changed. */
@@ -121,7 +121,7 @@ export class Client {
       aliveUntilMs: () => this.#session.aliveUntilMs,
       holdingChanged: () => this.#session.holdingChanged(),
       takeUsage: deps.takeUsage,
-      captureCpu: deps.captureCpu,
+      captureProfile: deps.captureProfile,
       remembered: memory.lists ?? new Map(),
       listChanged: () => goodChanged(),
     })

@@ -5,7 +5,7 @@ import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 
 /** Where the main thread spent its time; JSON. */
-export interface CpuProfile {
+export interface Profile {
   /** Name, file and line of each function. */
   readonly frames: readonly (readonly [name: string, file: string, line: number])[]
   /** Frames from the innermost outwards, and microseconds. */
@@ -24,11 +24,11 @@ export interface HeapRequest {
   readonly allowLongPause: boolean
 }
 
-export type CaptureCpu = (seconds: number, signal: AbortSignal, heap?: HeapRequest) => Promise<CpuProfile>
+export type CaptureProfile = (seconds: number, signal: AbortSignal, heap?: HeapRequest) => Promise<Profile>
 
 export interface ProfilerDeps {
   /** Absent where profiles are forbidden, or there is nothing to profile. */
-  readonly capture: CaptureCpu | undefined
+  readonly capture: CaptureProfile | undefined
   /** Hands a part of a profile, or an error, to the keepers; resolves when they have it. */
   readonly sendPart: (part: object) => Promise<unknown>
 }

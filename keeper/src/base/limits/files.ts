@@ -41,7 +41,7 @@ export const fileLimits = {
   childSignalWaitMs: 30,
   /** A signal that the others of the group got longer ago is another one. */
   childSignalAgeMs: 1_000,
-  childLastWordMs: 500,
+  childFinalStateMs: 500,
   // imports
   importPlainMax: 200_000, // plain values of one folder that an import writes
   importPageBytes: 4 * 1024 * 1024,

@@ -147,7 +147,7 @@ async function supervise(
     () => false,
     () => true,
   )
-  if (died) await new Promise((resolve) => setTimeout(resolve, limits.childLastWordMs))
+  if (died) await new Promise((resolve) => setTimeout(resolve, limits.childFinalStateMs))
   return code
 }
 

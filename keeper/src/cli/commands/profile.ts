@@ -7,9 +7,9 @@ import { pprofOf } from '../../base/profile/pprof.js'
 import {
   type AddedProfile,
   addProfiles,
-  type CpuProfile,
   changesOf,
   functionsOf,
+  type Profile,
   unpackProfile,
 } from '../../base/profile/profile.js'
 import { type Context, withContext } from '../client/context.js'
@@ -99,7 +99,7 @@ async function write({ output }: Context, file: string, content: string | Buffer
   if (!output.json) output.line(`wrote ${file}`)
 }
 
-const profilesOf = (all: readonly ProcessProfile__Output[]): CpuProfile[] =>
+const profilesOf = (all: readonly ProcessProfile__Output[]): Profile[] =>
   all.filter(({ error }) => error === '').map(({ profile }) => unpackProfile(profile))
 
 const percent = (share: number): string => `${(share * 100).toFixed(1)} %`

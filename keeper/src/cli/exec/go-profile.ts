@@ -1,4 +1,4 @@
-import type { CpuProfile } from '@keeper/sdk'
+import type { Profile } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readPprof } from '../../base/profile/pprof.js'
@@ -11,7 +11,7 @@ export function parsePprof(text: string): URL {
 }
 
 /** Fetches a CPU profile of a Go program, or with `heap` its heap profile. Rejects when it gives none, or one that cannot be read. */
-export async function goProfile(base: URL, seconds: number, signal: AbortSignal, heap?: object): Promise<CpuProfile> {
+export async function goProfile(base: URL, seconds: number, signal: AbortSignal, heap?: object): Promise<Profile> {
   const page = heap ? 'heap' : `profile?seconds=${seconds}`
   const url = new URL(`${base.pathname.replace(/\/+$/, '')}/debug/pprof/${page}`, base)
   const late = AbortSignal.timeout(seconds * 1_000 + limits.profileGraceMs / 2)

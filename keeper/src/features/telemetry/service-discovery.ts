@@ -73,7 +73,7 @@ export class KnownProcesses {
   readonly #store: StoreReader
   /** Alive at the last reading: how they ended is written a moment after their records are gone. */
   #alive = new Map<string, ProcessIdentity>()
-  /** The end of a process that was seen alive and has no last word yet. */
+  /** The end of a process that was seen alive and has no final state yet. */
   readonly #vanished = new Map<string, { readonly identity: ProcessIdentity; readonly wallMs: number }>()
   /** False until there was any process. */
   hasKnown = false

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { captureCpu } from './cpu-profile.js'
+import { captureProfile } from './capture-profile.js'
 
 function spin(ms) {
   const began = performance.now()
@@ -16,7 +16,7 @@ test('a profile tells which function takes how much, and leaves nothing behind',
     await null
     cheap()
   }, 25)
-  const { frames, stacks, samples } = await captureCpu(2, new AbortController().signal)
+  const { frames, stacks, samples } = await captureProfile(2, new AbortController().signal)
   clearInterval(timer)
   const spent = (name) =>
     stacks.reduce((sum, [stack, us]) => (stack.some((at) => frames[at][0] === name) ? sum + us : sum), 0)
@@ -26,5 +26,5 @@ test('a profile tells which function takes how much, and leaves nothing behind',
   expect(share).toBeLessThan(0.85)
   const again = new AbortController()
   again.abort()
-  expect((await captureCpu(60, again.signal)).durationMs).toBeLessThan(5_000)
+  expect((await captureProfile(60, again.signal)).durationMs).toBeLessThan(5_000)
 })

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 const program = `
   import { once } from 'node:events'
   import { createServer, get } from 'node:http'
-  import { captureCpu } from '${new URL('../../dist/edge/cpu-profile.js', import.meta.url)}'
+  import { captureProfile } from '${new URL('../../dist/edge/capture-profile.js', import.meta.url)}'
   const server = createServer((request, response) => response.end(JSON.stringify(request.headers))).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const ask = () => new Promise((done) => get('http://127.0.0.1:' + server.address().port, (answer) => answer.resume().on('end', done)))
@@ -16,7 +16,7 @@ const program = `
   for (let at = 1; at <= 500; at++) {
     const heap = at % 50 === 5 ? { allowLongPause: false } : undefined
     let isDone = false
-    captureCpu(0.012, signal, heap).then(() => { isDone = true })
+    captureProfile(0.012, signal, heap).then(() => { isDone = true })
     while (!isDone) await ask()
     if (at === 10 || at === 500) { gc(); memory.push(process.memoryUsage.rss()) }
   }

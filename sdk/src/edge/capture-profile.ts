@@ -5,7 +5,7 @@ import { isAbsolute, relative } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { KeeperClientError } from '../errors.js'
-import type { CpuProfile, HeapRequest } from '../telemetry/profiler.js'
+import type { HeapRequest, Profile } from '../telemetry/profiler.js'
 
 /** 97 Hz: no rhythm of a program hides behind it. */
 const SAMPLE_US = Math.round(1_000_000 / 97)
@@ -22,7 +22,7 @@ interface CallFrame {
   readonly columnNumber: number
 }
 
-type Frame = CpuProfile['frames'][number]
+type Frame = Profile['frames'][number]
 
 /** Frames of V8's own in which no time is spent. */
 const idle = new Set(['(idle)', '(program)', '(root)'])
@@ -31,7 +31,7 @@ const idle = new Set(['(idle)', '(program)', '(root)'])
  * Profiles the main thread for so long, or until `signal` aborts. Each capture opens a session on the main thread, because a
  * worker that ends after its session aborts the process. Rejects E_REJECTED for a long pause that `heap` does not allow.
  */
-export async function captureCpu(seconds: number, signal: AbortSignal, heap?: HeapRequest): Promise<CpuProfile> {
+export async function captureProfile(seconds: number, signal: AbortSignal, heap?: HeapRequest): Promise<Profile> {
   if (heap && !heap.allowLongPause) refuseLongPause()
   const session = new Session()
   session.connect()
@@ -50,7 +50,7 @@ function refuseLongPause(): void {
   throw new KeeperClientError('E_REJECTED', message, { longPause: true })
 }
 
-async function sampleCpu(session: Session, ms: number, signal: AbortSignal): Promise<CpuProfile> {
+async function sampleCpu(session: Session, ms: number, signal: AbortSignal): Promise<Profile> {
   await session.post('Profiler.enable')
   await session.post('Profiler.setSamplingInterval', { interval: SAMPLE_US })
   const [, startMs] = await timed(() => session.post('Profiler.start'))
@@ -79,7 +79,7 @@ async function sampleCpu(session: Session, ms: number, signal: AbortSignal): Pro
 }
 
 /** Memory that is allocated during the capture and is still in use at its end. Reading it takes a full collection. */
-async function sampleHeap(session: Session, ms: number, signal: AbortSignal): Promise<CpuProfile> {
+async function sampleHeap(session: Session, ms: number, signal: AbortSignal): Promise<Profile> {
   await session.post('HeapProfiler.startSampling', { samplingInterval: HEAP_SAMPLE_BYTES })
   await sleep(ms, undefined, { signal })
   const [{ profile }, pauseMs] = await timed(() => session.post('HeapProfiler.stopSampling'))
@@ -125,7 +125,7 @@ class Stacks {
   }
 
   /** With the places that the source maps of the running files give. */
-  async inSources(): Promise<Pick<CpuProfile, 'frames' | 'stacks'>> {
+  async inSources(): Promise<Pick<Profile, 'frames' | 'stacks'>> {
     const maps = new Map<string, LoadedMap | undefined>()
     for (const { url } of this.#functions) if (!maps.has(url)) maps.set(url, await loadMap(url))
     return { frames: this.#functions.map((frame) => placeOf(frame, maps.get(frame.url))), stacks: this.#stacks }
