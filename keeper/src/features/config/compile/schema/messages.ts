@@ -70,6 +70,7 @@ const messages: Readonly<Record<string, MessageWriter>> = {
   pattern: ({ pattern }, error) => {
     // Nobody reads a long pattern.
     const about = String(pattern).length > 80 && error.parentSchema?.description
+    if (typeof about === 'string' && /^an? /.test(about)) return { message: `expected ${about}${got(error)}` }
     return {
       message: `expected text that matches ${about ? `the pattern for "${about}"` : `/${String(pattern)}/`}${got(error)}`,
     }
