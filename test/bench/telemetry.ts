@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
 import { table } from '../../keeper/src/cli/output/output.js'
-import { captureCpu } from '../../sdk/src/edge/cpu-profile.js'
+import { captureProfile } from '../../sdk/src/edge/capture-profile.js'
 import { cpuSeconds, KeeperProcess, residentBytes, withFolder } from '../harness/keeper-process.js'
 import { ServiceProcess, type ServiceScope } from '../harness/service-process.js'
 import { writeTree } from '../harness/tree.js'
@@ -182,7 +182,7 @@ const underProfile = (turns: number): Promise<number> =>
     await pause(2_000)
     for (let turn = 0; turn < turns * 2; turn++) {
       progress(`turn ${turn + 1} of ${turns * 2}`)
-      const capture = turn % 2 === 1 ? captureCpu(3, new AbortController().signal) : undefined
+      const capture = turn % 2 === 1 ? captureProfile(3, new AbortController().signal) : undefined
       const [before, count] = [process.cpuUsage(), served()]
       await pause(2_800)
       const { user, system } = process.cpuUsage(before)

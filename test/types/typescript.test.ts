@@ -115,3 +115,20 @@ export async function main(keeper: Keeper, name: string) {
 `
   expect(await compile({ 'untyped.ts': untyped })).toEqual(['untyped.ts:6 TS18046'])
 })
+
+test('a test keeper takes any value, unless it is given the types', async () => {
+  const source = `import type { Configs } from '@keeper/sdk'
+import { createTestKeeper, type TestKeeper } from '@keeper/sdk/testing'
+const loose = createTestKeeper({ configs: { 'push/room': { maxConnections: 1 } } })
+loose.set('push/room', { maxConnections: 'lots' })
+const kept: [TestKeeper, ReturnType<typeof createTestKeeper>] = [loose, loose]
+for (const one of kept) one.set('push/other', null)
+const typed = createTestKeeper<Configs>({ configs: { 'push/room': { maxConnections: 1, mode: 'fast' } } })
+typed.set('push/room', { maxConnections: 'lots', mode: 'fast' })
+typed.setAll({ 'push/room': { maxConnections: 1, mode: 'slow' } })
+`
+  expect(await compile({ 'keeper-configs.d.ts': generated(), 'a.ts': source })).toEqual([
+    'a.ts:8 TS2322',
+    'a.ts:9 TS2322',
+  ])
+})

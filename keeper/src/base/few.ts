@@ -1,3 +1,3 @@
-/** The first five names, and how many more there are. */
-export const few = (names: readonly string[]): string =>
-  names.length > 5 ? `${names.slice(0, 5).join(', ')} and ${names.length - 5} more` : names.join(', ')
+/** The first names, and how many more there are. */
+export const few = (names: readonly string[], shown = 5): string =>
+  names.length > shown ? `${names.slice(0, shown).join(', ')} and ${names.length - shown} more` : names.join(', ')

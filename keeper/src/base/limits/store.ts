@@ -13,7 +13,6 @@ export const storeLimits = {
   txnOperationsMax: 10_000, // operations in a transaction
   txnDeletesMax: 10_000, // keys that a transaction deletes; a delete alone takes several steps for more
   txnReplacedBytesMax: 32 * 1024 * 1024, // values that a transaction deletes or replaces
-  leaseKeysMax: 10_000, // keys with one lease
   /** Large deletes that nobody went on with are forgotten beyond so many. */
   deletesUnderWayMax: 1_000,
   changeSetOperationsMax: 100_000, // record operations of a change set: two for each config, and some more

@@ -1,10 +1,18 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { Line, Location, Function as PprofFunction, Profile, Sample, StringTable, ValueType } from 'pprof-format'
+import {
+  Line,
+  Location,
+  Function as PprofFunction,
+  Profile as PprofProfile,
+  Sample,
+  StringTable,
+  ValueType,
+} from 'pprof-format'
 import { limits } from '../limits.js'
-import type { CpuProfile } from './profile.js'
+import type { Profile } from './profile.js'
 
 /** As `go tool pprof` and speedscope read it, gzipped. */
-export function pprofOf({ frames, stacks, samples, durationMs, heap }: CpuProfile): Buffer {
+export function pprofOf({ frames, stacks, samples, durationMs, heap }: Profile): Buffer {
   const strings = new StringTable()
   const type = (name: string, unit: string) => new ValueType({ type: strings.dedup(name), unit: strings.dedup(unit) })
   const functions = frames.map(
@@ -30,7 +38,7 @@ export function pprofOf({ frames, stacks, samples, durationMs, heap }: CpuProfil
         value: heap ? [Math.round(value)] : [Math.round((samples * value) / total), Math.round(value * 1_000)],
       }),
   )
-  const profile = new Profile({
+  const profile = new PprofProfile({
     sampleType: heap ? [type('inuse_space', 'bytes')] : [type('samples', 'count'), type('cpu', 'nanoseconds')],
     sample,
     location: locations,
@@ -44,8 +52,8 @@ export function pprofOf({ frames, stacks, samples, durationMs, heap }: CpuProfil
 }
 
 /** Reads a gzipped CPU or heap profile. Throws for anything else. */
-export function readPprof(bytes: Uint8Array): CpuProfile {
-  const profile = Profile.decode(gunzipSync(bytes, { maxOutputLength: limits.profileUnpackedBytesMax }))
+export function readPprof(bytes: Uint8Array): Profile {
+  const profile = PprofProfile.decode(gunzipSync(bytes, { maxOutputLength: limits.profileUnpackedBytesMax }))
   const text = (index: number | bigint = 0): string => profile.stringTable.strings[Number(index)] ?? ''
   const types = profile.sampleType.map(({ type }) => text(type))
   const heap = types.includes('inuse_space')

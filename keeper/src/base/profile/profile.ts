@@ -3,7 +3,7 @@ import { KeeperError } from '../errors.js'
 import { limits } from '../limits.js'
 
 /** A profile as the SDK sends it: see ProcessProfile in telemetry.proto. */
-export interface CpuProfile {
+export interface Profile {
   readonly frames: readonly (readonly [name: string, file: string, line: number])[]
   /** Frames from the innermost outwards, and microseconds. */
   readonly stacks: readonly (readonly [readonly number[], number])[]
@@ -15,13 +15,13 @@ export interface CpuProfile {
 }
 
 /** A profile as it travels: gzipped JSON. */
-export const packProfile = (profile: CpuProfile): Buffer => gzipSync(JSON.stringify(profile))
+export const packProfile = (profile: Profile): Buffer => gzipSync(JSON.stringify(profile))
 
 /** Throws E_INVALID_ARGUMENT for anything but a packed profile within the limits. */
-export function unpackProfile(packed: Uint8Array): CpuProfile {
+export function unpackProfile(packed: Uint8Array): Profile {
   try {
     const json = gunzipSync(packed, { maxOutputLength: limits.profileUnpackedBytesMax })
-    const profile = JSON.parse(json.toString()) as CpuProfile
+    const profile = JSON.parse(json.toString()) as Profile
     if (isSound(profile)) return profile
   } catch {
     // Every cause has the same remedy.
@@ -31,17 +31,17 @@ export function unpackProfile(packed: Uint8Array): CpuProfile {
 
 const isAmount = (value: number): boolean => Number.isFinite(value) && value >= 0
 
-const isSound = ({ frames, stacks, samples, durationMs, pauseMs }: CpuProfile): boolean =>
+const isSound = ({ frames, stacks, samples, durationMs, pauseMs }: Profile): boolean =>
   [samples, durationMs, pauseMs].every(isAmount) &&
   frames.every(([name, file, line]) => typeof name === 'string' && typeof file === 'string' && isAmount(line)) &&
   stacks.every(([stack, value]) => isAmount(value) && stack.every((at) => Number.isInteger(at) && at in frames))
 
 /** Profiles of several processes as one. */
-export interface AddedProfile extends CpuProfile {
+export interface AddedProfile extends Profile {
   readonly busyMs: number
 }
 
-export function addProfiles(profiles: readonly CpuProfile[]): AddedProfile {
+export function addProfiles(profiles: readonly Profile[]): AddedProfile {
   const numbers = new Map<string, number>()
   const frames: (readonly [string, string, number])[] = []
   const stacks: (readonly [readonly number[], number])[] = []
@@ -55,7 +55,7 @@ export function addProfiles(profiles: readonly CpuProfile[]): AddedProfile {
     })
     for (const [stack, us] of profile.stacks) stacks.push([stack.map((at) => places[at] ?? 0), us])
   }
-  const sum = (read: (profile: CpuProfile) => number) => profiles.reduce((all, one) => all + read(one), 0)
+  const sum = (read: (profile: Profile) => number) => profiles.reduce((all, one) => all + read(one), 0)
   return {
     frames,
     stacks,

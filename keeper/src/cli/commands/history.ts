@@ -7,6 +7,7 @@ import type {
 } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
+import { few } from '../../base/few.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseSpread, parseWait, type WaitOptions, waitForProcesses, waitOptions } from '../client/waiting.js'
 import { parseRevision } from '../input/arguments.js'
@@ -93,7 +94,7 @@ async function listChangeSets({ client, output }: Context, request: object & { d
     set.action,
     set.author,
     set.source,
-    some([...set.names, ...set.removed.map((name) => `-${name}`)]),
+    few([...set.names, ...set.removed.map((name) => `-${name}`)], 3),
     approvedWords(set.reason, set.approvedBy),
   ])
   const head = ['CHANGE SET', 'REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CONFIGS', 'REASON']
@@ -106,9 +107,6 @@ async function listChangeSets({ client, output }: Context, request: object & { d
     : []
   for (const line of withBelow(table(head, rows, 'no change sets yet: keeper apply DIR'), below)) output.line(line)
 }
-
-const some = (names: readonly string[]): string =>
-  names.length > 3 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ')
 
 const approvedWords = (reason: string, approvedBy: string): string =>
   approvedBy === '' ? reason : `${reason}${reason === '' ? '' : ' · '}approved by ${approvedBy}`

@@ -1,4 +1,5 @@
 import { ExitCode } from '../../base/errors.js'
+import { few } from '../../base/few.js'
 import type { Diagnostic } from '../../features/config/compile/types.js'
 import type { HeldName, Published, PublishResult, SourceOutcome } from '../../features/config/types.js'
 import type { LedgerEntry } from '../../session/types.js'
@@ -165,7 +166,4 @@ function outcomeOf(output: Output, rows: readonly LedgerEntry[], elapsed: number
   return `${applied}${refusals.slice(0, namesShown).join('')}    ${current.length}/${rows.length}`
 }
 
-const some = (names: readonly string[]): string =>
-  names.length <= namesShown
-    ? names.join(', ')
-    : `${names.slice(0, namesShown).join(', ')} and ${names.length - namesShown} more`
+const some = (names: readonly string[]): string => few(names, namesShown)

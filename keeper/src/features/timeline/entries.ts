@@ -3,6 +3,7 @@
  * every member that reads the same revisions writes the same. Changes of configs write theirs in their own step.
  */
 
+import { few } from '../../base/few.js'
 import type { PublisherLeaseRecord } from '../../store/records/config-records.js'
 import type { InstanceRecord, ProcessIdentity } from '../../store/records/process-records.js'
 import {
@@ -166,8 +167,7 @@ export function together(all: readonly NewEntry[]): Map<string, TimelineEntry[]>
 }
 
 function grouped({ entry, group }: NewEntry, names: readonly string[]): TimelineEntry {
-  const shown =
-    names.length > SHOWN ? `${names.slice(0, SHOWN).join(', ')} and ${names.length - SHOWN} more` : names.join(', ')
+  const shown = few(names, SHOWN)
   return {
     kind: entry.kind,
     text: `${names.length} of ${group?.of} ${group?.verb}: ${shown}`,

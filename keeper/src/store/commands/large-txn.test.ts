@@ -99,14 +99,15 @@ test('a range in a transaction ends with what an answer holds, and says that the
   expect(found.result.kvs).toHaveLength(8)
 })
 
-test('a lease takes no more keys than go at once when it ends', () => {
+test('a lease takes more keys than a transaction may delete, and ends with all of them', () => {
   const s = new TestStore()
   s.run({ kind: 'clusterVersion', version: boundedTxnSince })
   s.run({ kind: 'leaseGrant', keyspace: 'user', id: 5n, ttlSeconds: 60 })
-  for (let from = 0; from < limits.leaseKeysMax; from += 1_000)
+  for (let from = 0; from < limits.txnDeletesMax; from += 1_000)
     s.txn({ success: Array.from({ length: 1_000 }, (_, at) => put(`l/${from + at}`, 'v', { lease: 5n })) })
-  expect(code(s.put('l/one-more', 'v', { lease: 5n }))).toBe('E_TOO_MANY')
-  expect(code(s.put('l/1', 'w', { lease: 5n }))).toBe('ok')
+  expect(code(s.put('l/one-more', 'v', { lease: 5n }))).toBe('ok')
+  s.run({ kind: 'leaseRevoke', keyspace: 'user', id: 5n })
+  expect(s.store.get('user', Buffer.from('l/one-more'))).toBeUndefined()
 })
 
 test.each(['now', 'in the past'])(

@@ -23,13 +23,6 @@ export class TxnRoom {
     )
   }
 
-  /** Throws E_TOO_MANY: all keys of a lease are deleted at once when it ends. */
-  expectLeaseKey(keyspace: KeyspaceState, lease: bigint, key: Uint8Array): void {
-    const { keys = 0 } = keyspace.lease(lease) ?? {}
-    if (keys < limits.leaseKeysMax || keyspace.get(key)?.lease === lease) return
-    throw new KeeperError('E_TOO_MANY', `lease ${lease} has ${keys} keys already`)
-  }
-
   /** The versions are no longer the newest. Throws E_TOO_LARGE. */
   replaced(kvs: readonly KeyValue[], deleted: boolean): void {
     if (deleted) this.#deletes -= kvs.length

@@ -156,7 +156,6 @@ function executePut(put: PutOperation, context: TxnContext): OperationResult {
     throw new KeeperError('E_NOT_FOUND', 'a put that keeps the old value or lease found no key')
   const value = put.ignoreValue && kept ? kept.value : put.value
   const lease = put.ignoreLease && kept ? kept.lease : put.lease
-  if (lease !== 0n) room?.expectLeaseKey(keyspace, lease, key)
   const previous = keyspace.put(key, value, lease, change)
   if (previous) room?.replaced([previous], false)
   if (!put.prevKv || !previous) return { kind: 'put' }
