@@ -38,7 +38,8 @@ export function plain(value: unknown, key = ''): unknown {
     return principal === '' ? fields : { ...fields, principal }
   }
   if (typeof value !== 'string') return value
-  if (counters.has(key)) return Number(value)
+  // The `version` of a key is a counter, that of a keeper is not.
+  if (counters.has(key) && /^-?\d+$/.test(value)) return Number(value)
   return key === 'state' ? stateWord(value) : value
 }
 
