@@ -82,7 +82,7 @@ export function EventLog({
   readonly events: readonly TimelineEvent[]
   readonly chosen?: number
 }): VNode {
-  if (events.length === 0) return <p class="dim">{t('Nothing is recorded.')}</p>
+  if (events.length === 0) return <p class="dim">{t('No lines to show.')}</p>
   return (
     <table class="log" aria-label={t('Timeline')}>
       <tbody>

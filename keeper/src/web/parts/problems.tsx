@@ -15,9 +15,10 @@ export const changeLink = ({ revision, name, others, action }: Change): VNode =>
   </>
 )
 
-function changeBefore({ before, sinceMs, config, kind }: Problem, isRepeated: boolean): VNode {
+function changeBefore({ before, sinceMs, config, kind }: Problem, isRepeated: boolean, isIncomplete: boolean): VNode {
   if (kind === 'source-refused') return <p>{t('The edit itself. It was not published.')}</p>
-  if (!before) return <p>{t('Nothing that Keeper knows of.')}</p>
+  if (!before)
+    return <p>{t(isIncomplete ? 'Not known: a part of the data is missing.' : 'Nothing that Keeper knows of.')}</p>
   const { revision, name, wallMs, author, reason, action } = before
   return (
     <>
@@ -41,6 +42,7 @@ function changeBefore({ before, sinceMs, config, kind }: Problem, isRepeated: bo
 /** One row for each problem: what, since when, what changed before, what to do. */
 export function Problems({ problems }: { readonly problems: readonly Problem[] }): VNode | null {
   if (problems.length === 0) return null
+  const isIncomplete = problems.some(({ kind }) => kind === 'unread' || kind === 'no-leader')
   return (
     <div class="asks">
       <div class="ask head">
@@ -71,7 +73,7 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
             </div>
             <div>
               <span class="q">{t('Before')}</span>
-              <div>{changeBefore(problem, isRepeated)}</div>
+              <div>{changeBefore(problem, isRepeated, isIncomplete)}</div>
             </div>
             <div>
               <span class="q">{t('To do')}</span>
