@@ -23,8 +23,12 @@ async function serve({
   say,
   given,
 }: ServiceScope<{ services: readonly Service[]; common: JoinOptions }>): Promise<void> {
-  for (const { options, refusal, slows } of given.services) {
-    const keeper = await Keeper.join({ ...given.common, ...options, logger: { info() {}, warn() {} } })
+  // Thousands of sessions would each measure the same event loop, and take the cores from the keepers.
+  const madeUp = given.services.length > 100 && {
+    program: { usage: () => ({ cores: Math.random(), rssBytes: 1e8, lagMs: 1 }) },
+  }
+  async function begin({ options, refusal, slows }: Service): Promise<void> {
+    const keeper = await Keeper.join({ ...given.common, ...options, ...madeUp, logger: { info() {}, warn() {} } })
     await keeper.config('push/common')
     const config = await keeper.config<{ maxConnections: number; presence: { batch: number } }>(
       `push/${options.role}`,
@@ -36,7 +40,7 @@ async function serve({
     )
     keeper.metric('connections', () => Math.round(config.value.maxConnections * (0.7 + Math.random() / 10)))
     keeper.run({})
-    if (!slows) continue
+    if (!slows) return
     // They wait in place of computing, so that a test leaves the cores to others.
     const cell = new Int32Array(new SharedArrayBuffer(4))
     function encodePresence(): void {
@@ -51,6 +55,7 @@ async function serve({
     }
     setInterval(broadcast, 500)
   }
+  for (let at = 0; at < given.services.length; at += 50) await Promise.all(given.services.slice(at, at + 50).map(begin))
   say('serving')
 }
 
@@ -113,7 +118,14 @@ export class Scene {
   /** Starts one OS process in which all these services join at one keeper. */
   async start(keeper: string, services: readonly Service[]): Promise<ServiceProcess> {
     const endpoints = [this.cluster.process(keeper).endpoint]
-    const common = { cluster: 'push', version: '1.8.2', endpoints, ttlMs: 300_000, stateDir: false } as const
+    const common = {
+      cluster: 'push',
+      version: '1.8.2',
+      endpoints,
+      ttlMs: 300_000,
+      joinTimeoutMs: 60_000,
+      stateDir: false,
+    } as const
     const process = ServiceProcess.start({ ...common, ...services[0]?.options }, serve, { services, common })
     this.#processes.push(process)
     await process.says('serving', 1, 20_000 + services.length * 200)

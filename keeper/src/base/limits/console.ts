@@ -14,9 +14,9 @@ export const consoleLimits = {
   consoleLostMs: 900_000, // time for which Now lists a process that fell silent and did not return
   consoleCrashingMs: 60_000, // time after its last exit for which a process that exited repeatedly is a problem
   consoleBehindMs: 30_000, // time after which a process that has not applied a revision is a problem
-  consoleRowsPerSecond: 1_500, // processes, configs and rows of the ledger that a keeper reads for all its pages
+  consoleRowsPerSecond: 1_000, // processes, configs and rows of the ledger that a keeper reads for all its pages
   /** After a quiet time, the rows of this much time may be read at once. */
-  consoleBurstMs: 15_000,
+  consoleBurstMs: 20_000,
   /** Age of a reading at which it is repeated: the shortest right after a change, the longest in a quiet cluster. */
   consoleAgeMsMin: 200,
   consoleAgeMsMax: 3_000,
