@@ -1,4 +1,4 @@
-import type { CpuProfile, JoinOptions } from '@keeper/sdk'
+import type { JoinOptions, Profile } from '@keeper/sdk'
 import type { AllowList } from './allow-list.js'
 import type { Artefacts } from './artefacts.js'
 
@@ -17,7 +17,7 @@ export interface AgentOptions {
   /** The text of a file for a config, or for the part of it at a JSON pointer. */
   render(target: { name: string; pointer: string; file: string }, value: unknown): Promise<string>
   /** A profile of a Go program. */
-  profile(url: URL, seconds: number, signal: AbortSignal, heap?: object): Promise<CpuProfile>
+  profile(url: URL, seconds: number, signal: AbortSignal, heap?: object): Promise<Profile>
   /** A random token for a process. */
   newToken(): string
   /** Prints one line for people. */
