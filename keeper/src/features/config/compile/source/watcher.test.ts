@@ -27,6 +27,8 @@ const write = (path: string, text: string, root = dir) => {
   writeFileSync(join(root, path), text)
 }
 
+const eventually = (holds: () => unknown) => vi.waitFor(holds, { timeout: 10_000, interval: 10 })
+
 interface Seen {
   readonly trees: Record<string, string>[]
   readonly problems: KeeperError[]
@@ -48,8 +50,7 @@ function start(options: Partial<WatchOptions> = {}): Seen {
     ...options,
   })
   watches.push(watch)
-  const shows = (expected: Record<string, string>) =>
-    vi.waitFor(() => expect(trees.at(-1)).toEqual(expected), { timeout: 10_000, interval: 10 })
+  const shows = (expected: Record<string, string>) => eventually(() => expect(trees.at(-1)).toEqual(expected))
   return { trees, problems, watch, shows }
 }
 
@@ -104,7 +105,7 @@ test.each([
 ])('%s replaced every 100 ms: a tree comes every second or two', async (_what, paths) => {
   for (const path of paths) write(path, 'a: 0')
   const seen = start()
-  await vi.waitFor(() => expect(seen.trees).toHaveLength(1))
+  await eventually(() => expect(seen.trees).toHaveLength(1))
   const begun = performance.now()
   for (let save = 1; seen.trees.length < 3; save++) {
     const path = paths[save % paths.length] ?? ''
@@ -118,12 +119,12 @@ test.each([
 test('files that are copied one by one for longer than a second are one tree', async () => {
   write('push/room.yaml', 'a: 0')
   const seen = start()
-  await vi.waitFor(() => expect(seen.trees).toHaveLength(1))
+  await eventually(() => expect(seen.trees).toHaveLength(1))
   for (let at = 0; at < 150; at++) {
     write(`push/r${at}.yaml`, 'a: 1')
     if (at > 10) await delay(systemClock, 10)
   }
-  await vi.waitFor(() => expect(Object.keys(seen.trees.at(-1) ?? {})).toHaveLength(151), { timeout: 10_000 })
+  await eventually(() => expect(Object.keys(seen.trees.at(-1) ?? {})).toHaveLength(151))
   expect(seen.trees).toHaveLength(2)
 })
 
@@ -170,7 +171,7 @@ test('a Kubernetes mount that swaps its ..data link is one change set', async ()
 
 test('a directory that is not there at first, and then is empty, says nothing until it has files', async () => {
   const seen = start()
-  await vi.waitFor(() => expect(seen.problems).toMatchObject([{ code: 'E_NOT_FOUND' }]))
+  await eventually(() => expect(seen.problems).toMatchObject([{ code: 'E_NOT_FOUND' }]))
   mkdirSync(dir)
   await seen.watch.flush()
   write('push/room.yaml', 'a: 1')
@@ -186,7 +187,7 @@ test('a directory that vanishes keeps the last tree, says so once, and is watche
   const seen = start({ onBack })
   await seen.shows({ 'push/room.yaml': 'a: 1' })
   renameSync(dir, `${dir}.away`)
-  await vi.waitFor(() => expect(seen.problems).toHaveLength(1))
+  await eventually(() => expect(seen.problems).toHaveLength(1))
   await seen.watch.flush()
   expect(seen.problems.map(({ code }) => code)).toEqual(['E_NOT_FOUND'])
   mkdirSync(dir)
@@ -203,9 +204,9 @@ test('a directory that vanishes keeps the last tree, says so once, and is watche
 test('a directory that is deleted file by file never shows as emptied', async () => {
   for (let at = 0; at < 50; at++) write(`push/r${at}.yaml`, 'a: 1')
   const seen = start()
-  await vi.waitFor(() => expect(seen.trees).toHaveLength(1))
+  await eventually(() => expect(seen.trees).toHaveLength(1))
   rmSync(dir, { recursive: true })
-  await vi.waitFor(() => expect(seen.problems).toHaveLength(1), { timeout: 10_000 })
+  await eventually(() => expect(seen.problems).toHaveLength(1))
   await seen.watch.flush()
   expect(seen.trees).toHaveLength(1)
 })
@@ -226,7 +227,7 @@ test('a symlink as the directory may be pointed elsewhere', async () => {
 
 test('a directory that comes later is waited for', async () => {
   const seen = start()
-  await vi.waitFor(() => expect(seen.problems).toHaveLength(1))
+  await eventually(() => expect(seen.problems).toHaveLength(1))
   write('push/room.yaml', 'a: 1')
   await seen.shows({ 'push/room.yaml': 'a: 1' })
 })
@@ -247,7 +248,7 @@ test('files that are touched but not changed, and files that are no configs, giv
 test('a large file that is emptied is in the next tree as it is then', async () => {
   write('push/list.json', JSON.stringify('a'.repeat(limits.compileHeavyBytes)))
   const seen = start()
-  await vi.waitFor(() => expect(seen.trees).toHaveLength(1))
+  await eventually(() => expect(seen.trees).toHaveLength(1))
   write('push/list.json', '')
-  await vi.waitFor(() => expect(seen.trees.at(-1)?.['push/list.json']).toHaveLength(0), { timeout: 10_000 })
+  await eventually(() => expect(seen.trees.at(-1)?.['push/list.json']).toHaveLength(0))
 })
