@@ -42,7 +42,9 @@ export class MachineClock {
     return {
       monotonic: () => this.#monotonic() as MonotonicMs,
       wall: () => (birthMs + Math.floor(this.#monotonic() + this.#wallOffset)) as WallMs,
-      setTimer: (delayMs, fire) => this.#time.after(delayMs / this.#rate, fire, owner),
+      // A delay that is lost in rounding would never let its deadline come.
+      setTimer: (delayMs, fire) =>
+        this.#time.after(delayMs > 0 ? Math.max(1e-6, delayMs / this.#rate) : 0, fire, owner),
     }
   }
 

@@ -125,6 +125,17 @@ describe('an attachment under a change of leadership', () => {
     expect([newest.goodbye, delayed.goodbye]).toEqual([undefined, 'E_FENCED'])
     expect(delayed.got('goodbye')[0]?.status?.detailsJson).toBe('{"by":"attachment"}')
   })
+
+  test('that was delayed does not end the first session of its own process', async () => {
+    const { hub, log, clock } = makeHubAndLog({}, ['n1', 'n2'])
+    const [, second] = log.members
+    if (!second) throw new Error('two members')
+    const identity = room('room-1')
+    const newest = await TestClient.join(hub, 'room-1', { identity, attempt: 2 })
+    const delayed = await TestClient.join(makeHub(second, clock), 'room-1', { identity, attempt: 1 })
+    expect([newest.goodbye, delayed.goodbye]).toEqual([undefined, 'E_FENCED'])
+    expect(delayed.got('goodbye')[0]?.status?.detailsJson).toBe('{"by":"attachment"}')
+  })
 })
 
 describe('endpoints', () => {

@@ -150,6 +150,7 @@ export class SessionLog {
     const at = { session: sessionKey(namespace, id), instance: instanceKey(namespace, identity) }
     const holder = this.#get(at.instance)
     this.#refuseReturn(joining, holder)
+    this.#refuseDelayed(joining, holder)
     const instance: InstanceRecord = { v: 1, session: String(id), identity, startedWallMs: openedWallMs }
     return {
       compares: [unchanged(at.session, undefined), unchanged(at.instance, holder)],
@@ -169,6 +170,13 @@ export class SessionLog {
     if (!holder || decodeRecord('instance', holder.value).identity.incarnation === identity.incarnation) return
     const kv = this.#get(recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance))
     if (kv && decodeRecord('lastword', kv.value).identity.incarnation === identity.incarnation) throw newerHasName()
+  }
+
+  /** A process gave this hello up and joined at another member. To replace that session would fence the process for good. */
+  #refuseDelayed({ namespace, identity, attempt }: JoiningSession, holder: KeyValue | undefined): void {
+    const current = holder && this.session(namespace, holder.lease)
+    if (current?.identity.incarnation !== identity.incarnation) return
+    if (attempt > 0 && attempt < (current.attempt ?? 0)) throw newerStream()
   }
 
   #revokeOf(holder: KeyValue | undefined): Operation[] {
