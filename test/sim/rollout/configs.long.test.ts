@@ -105,6 +105,25 @@ describe('a rollout', () => {
     expect(fleet.rollouts[0]?.record.ended).toBeUndefined()
   })
 
+  test('whose first process dies goes to one other, not to all', async () => {
+    const { fleet, rooms, apply, values } = await open('rollout: { watch: 3s }')
+    for (const room of rooms.slice(0, 1)) room.onValue = () => room.kill()
+    await apply({ room: 2 })
+    await fleet.until('room-1', () => rooms[1]?.value?.own === 2)
+    await fleet.pass(1_000)
+    expect(values()).toBe('-211')
+  })
+
+  test('watches a process that comes back late for the whole time', async () => {
+    const { fleet, rooms, apply, values } = await open('rollout: { watch: 30s }', 2)
+    rooms[0]?.kill()
+    await apply({ room: 2 })
+    await fleet.pass(28_000)
+    rooms[0]?.start()
+    await fleet.pass(28_000)
+    expect(values()).toBe('21')
+  })
+
   test('begins with a process whose value changes', async () => {
     const { apply } = await open(slow)
     const { rollouts } = await apply({ 'room@zone=sh': 2 }, { dryRun: true })

@@ -35,14 +35,22 @@ export async function waitForRollout(context: Context, changed: Changed, wait: W
       printRollouts(output, views)
       if (state === 'reverted') return ExitCode.rejected
       if (state !== 'done') return isEnough ? ExitCode.done : ExitCode.timedOut
-      if (changed.names.every(isRoleFile)) return ExitCode.done
-      // Roles without steps, and processes that were passed over, may still lack their configs.
-      return waitForProcesses(context, changed, { ...wait, timeoutMs: Math.min(wait.timeoutMs, deadline - Date.now()) })
+      return afterDone(context, changed, { ...wait, timeoutMs: Math.min(wait.timeoutMs, deadline - Date.now()) }, views)
     }
     showProgress(output, views, before)
     before = views
   }
   return ExitCode.failed
+}
+
+async function afterDone(context: Context, changed: Changed, wait: Wait, views: Views): Promise<number> {
+  const unreached = views.find(({ have, silent }) => have === 0 && silent > 0)
+  if (unreached) {
+    context.output.error(`no process of ${unreached.role} is known to have the change: all were passed over`)
+    return ExitCode.timedOut
+  }
+  // Roles without steps, and processes that were passed over, may still lack their configs.
+  return changed.names.every(isRoleFile) ? ExitCode.done : await waitForProcesses(context, changed, wait)
 }
 
 const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')

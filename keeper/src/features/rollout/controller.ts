@@ -37,6 +37,15 @@ interface Watched {
 
 const namespace = DEFAULT_NAMESPACE
 
+/** A role whose step is over. A step that nobody ran has proved nothing, so a stand-in gets a step of its own. */
+function afterStep(part: RoleRollout, { standIn, progress: { silent, processes } }: Judgement): RoleRollout {
+  const turns = part.turns.flatMap((turn, at) =>
+    at === part.step && standIn !== undefined ? [[standIn], turn.filter((name) => name !== standIn)] : [turn],
+  )
+  const passedOver = Math.min(part.passedOver ?? 0, silent)
+  return { ...part, turns, silent, passedOver, ...(isAtLastStep(part) && { processes }) }
+}
+
 /**
  * Carries rollouts out during one term of the leader: begins steps, ends rollouts, takes them back, and begins the
  * change sets that waited. Each write compares the term and the rollout as it was judged.
@@ -122,7 +131,7 @@ export class Controller {
     }
     const over = judged
       .filter(({ part, isStepOver }) => isStepOver && !part.paused)
-      .map(({ part, progress }) => ({ ...part, silent: progress.silent }))
+      .map(({ part, ...judgement }) => afterStep(part, judgement))
     return (await this.#advance(rollout, over)) ? 0 : pauseMs
   }
 

@@ -7,12 +7,17 @@ import type { RolloutConfigs } from '../config/types.js'
 import type { Feature, Platform } from '../feature.js'
 import { Controller } from './controller.js'
 import { Reports, type ReportsOptions } from './reports.js'
-import { rolloutsService, type ServiceContext } from './service.js'
+import { liftBrakes, rolloutsService, type ServiceContext } from './service.js'
 import type { Deployments } from './types.js'
 
 export interface RolloutOptions extends Pick<ReportsOptions, 'configsOf' | 'errorsOf'> {
   readonly configs: RolloutConfigs
   readonly deployments: Deployments
+}
+
+export interface RolloutFeature extends Feature {
+  /** For `keeper control resume`. */
+  liftBrakes(author: string, reason: string): Promise<void>
 }
 
 const PROGRESS = 'rollout.progress'
@@ -21,7 +26,7 @@ const PROGRESS = 'rollout.progress'
 export function rolloutFeature(
   platform: Pick<Platform, 'member' | 'clock' | 'logger'>,
   options: RolloutOptions,
-): Feature {
+): RolloutFeature {
   const { member } = platform
   const reports = new Reports({ ...platform, ...options })
   let controller: Controller | undefined
@@ -38,6 +43,7 @@ export function rolloutFeature(
       () => ({}),
     )
   return {
+    liftBrakes: (author, reason) => liftBrakes({ ...platform, progress }, author, reason),
     sessions: reports,
     services: [
       { definition: services.rollouts, handlers: (calls) => rolloutsService({ ...platform, progress }, calls) },

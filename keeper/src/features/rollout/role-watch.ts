@@ -41,6 +41,8 @@ export interface Judgement {
   /** Why the rollout must go back. */
   readonly fault: string | undefined
   readonly isStepOver: boolean
+  /** Set if all that had a turn are absent: the process of the next step that goes first in their place. */
+  readonly standIn: string | undefined
   readonly progress: Progress
 }
 
@@ -65,6 +67,8 @@ export class RoleWatch {
   #step = 0
   #goodSinceMs: number | undefined
   #worseSinceMs: number | undefined
+  /** The instances of the turns that were seen with the change. */
+  readonly #reached = new Set<string>()
   readonly #dueSinceMs = new Map<string, number>()
   /** By instance: the incarnations that had the change. */
   readonly #incarnations = new Map<string, Set<string>>()
@@ -88,17 +92,16 @@ export class RoleWatch {
     const worse = `errors are ${percent(errors)} with the change, ${percent(errorsOfOthers)} without it`
     const brake = observed.brake ?? (observed.deployed.length > 0 ? undefined : brakeOf(part, all))
     const awaited = awaitedOf(part, observed, due)
-    if (part.step !== this.#step) this.#goodSinceMs = undefined
-    this.#step = part.step
-    if (awaited === undefined) this.#goodSinceMs ??= nowMs
-    const goodMs = Math.min(part.watchMs, Math.floor(nowMs - (this.#goodSinceMs ?? nowMs)))
-    const waitsFor = brake ?? awaited ?? (isWorse ? worse : '')
+    const goodMs = this.#goodMs(part, named, awaited === undefined, nowMs)
+    const waitsFor =
+      (brake && `${brake}; \`keeper control resume\` goes on without them`) ?? awaited ?? (isWorse ? worse : '')
     return {
       fault:
         observed.fetching.fault ??
         all.find(({ fault }) => fault)?.fault ??
         (nowMs - (this.#worseSinceMs ?? nowMs) >= limits.rolloutErrorsMs ? worse : undefined),
       isStepOver: waitsFor === '' && (part.step === 0 || goodMs >= part.watchMs),
+      standIn: part.step > 0 && have.length === 0 ? standInOf(part, others) : undefined,
       progress: {
         step: part.step,
         have: named.filter(({ state }) => state === 'has').length,
@@ -112,6 +115,16 @@ export class RoleWatch {
         errorsOfOthers,
       },
     }
+  }
+
+  /** The watch begins again when a process that was passed over gets the change, because nobody has watched it yet. */
+  #goodMs({ step, watchMs }: RoleRollout, named: readonly Process[], mayBegin: boolean, nowMs: number): number {
+    const before = this.#reached.size
+    for (const { instance, state } of named) if (state === 'has') this.#reached.add(instance)
+    if (step !== this.#step || this.#reached.size > before) this.#goodSinceMs = undefined
+    this.#step = step
+    if (mayBegin) this.#goodSinceMs ??= nowMs
+    return Math.min(watchMs, Math.floor(nowMs - (this.#goodSinceMs ?? nowMs)))
   }
 
   /** The processes that the turns name come first. */
@@ -178,14 +191,19 @@ function awaitedOf(
   return due.length > 0 ? `waits for ${few(due.map(({ instance }) => instance))}` : undefined
 }
 
+function standInOf({ turns, step }: RoleRollout, waiting: readonly Process[]): string | undefined {
+  const next = new Set(turns[step])
+  return next.size > 1 ? waiting.find(({ instance }) => next.has(instance))?.instance : undefined
+}
+
 /** The brake of a role without agents. */
-function brakeOf({ role, passedOver = 0 }: RoleRollout, all: readonly Process[]): string | undefined {
+function brakeOf({ passedOver = 0 }: RoleRollout, all: readonly Process[]): string | undefined {
   const silent = all.filter(({ isSilent }) => isSilent).map(({ instance }) => instance)
   const counted = silent.length - passedOver
   const areMany = counted >= BRAKE_SILENT_MIN && counted > all.length * BRAKE_SHARE
   // A change that has killed both processes of a role must not count as done.
   if (!areMany && counted < all.length) return undefined
-  return `${silent.length} of ${all.length} processes are silent (${few(silent)}); \`keeper rollout resume ${role}\` goes on without them`
+  return `${silent.length} of ${all.length} processes are silent (${few(silent)})`
 }
 
 /** -1 if no process reports its errors. */

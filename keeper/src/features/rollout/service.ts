@@ -109,6 +109,31 @@ function viewOf(
   return { ...view, ...progress, step, goodMs, waitsFor, waiting }
 }
 
+/** Lets every braked rollout go on without its silent processes. Rejects E_UNAVAILABLE if the leader does not name them. */
+export async function liftBrakes(context: ServiceContext, author: string, reason: string): Promise<void> {
+  const { member, clock } = context
+  for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
+    if (attempt > 0) await delay(clock, limits.rolloutLookMs)
+    await member.linearizableRead()
+    const running = readRollouts(member.store, DEFAULT_NAMESPACE).filter(({ record }) => !record.ended)
+    const progress = running.length > 0 ? await context.progress() : {}
+    if (running.some(({ record: { id, roles } }) => roles.some(({ role }) => !progress[`${id} ${role}`]))) continue
+    const writes = new Writes()
+    const by = { author, reason, wallMs: clock.wall() }
+    for (const rollout of running) {
+      const parts = rollout.record.roles.flatMap((part) => {
+        const seen = progress[`${rollout.record.id} ${part.role}`]
+        return seen?.braked ? { ...part, passedOver: seen.silent } : []
+      })
+      if (parts.length > 0) writeRollout(writes, rollout, parts, 'passes over its silent processes', by)
+    }
+    if (writes.puts.length === 0) return
+    const txn = { compares: writes.compares, success: writes.puts, failure: [] }
+    if ((await proposeBody(member, author, { kind: 'txn', keyspace: 'system', txn })).succeeded) return
+  }
+  throw new KeeperError('E_UNAVAILABLE', 'control goes on, but a rollout may still be braked: try again')
+}
+
 /** Resuming also tells the brake to pass over the processes that are silent. Rejects E_NOT_FOUND, E_PERMISSION. */
 async function pause(context: ServiceContext, request: PauseRolloutRequest__Output, caller: Caller): Promise<void> {
   const { member, clock } = context

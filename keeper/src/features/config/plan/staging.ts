@@ -130,11 +130,15 @@ function restartsOf({ before, after }: RoleChange): number {
   return programOf(before.deploy) === programOf(after.deploy) ? 0 : Math.min(countOf(before), countOf(after))
 }
 
+/** Processes that started before the first publish of their role wait for its configs, and have none to keep. */
+const isFirstOfRole = ({ role, drafts }: RoleChange): boolean =>
+  drafts.every(({ before }) => !before) && drafts.some(({ record }) => record.name === roleFileName(role))
+
 /** Undefined if the role gets the change at once, or no process of it would notice. */
 function rolloutOf(view: PublishView, change: RoleChange, live: readonly Labels[]): RoleRollout | undefined {
   const { role, drafts, after } = change
   const count = restartsOf(change)
-  if (!after.rollout && count === 0) return undefined
+  if ((!after.rollout && count === 0) || isFirstOfRole(change)) return undefined
   const own = roleLabels(role)
   const hosts = new Map(view.placed(role).map(({ instance, labels }) => [instance, labels]))
   const restarting = new Set(Array.from({ length: count }, (_, at) => `${own.role}-${at}`))

@@ -1,0 +1,160 @@
+import { spawn } from 'node:child_process'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import * as grpc from '@grpc/grpc-js'
+import { Keeper } from '@keeper/sdk'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { bidi } from '../../keeper/src/session/grpc/testing/api-fixture.js'
+import { followCommand, keeperCommand } from '../harness/command-line.js'
+import { KeeperCluster } from '../harness/keeper-cluster.js'
+import { writeTree } from '../harness/tree.js'
+
+let folder: string
+let cluster: KeeperCluster
+
+const files = (name: string, n: number, roleFile = 'rollout: { watch: 1h }') => ({
+  [`_keeper/roles/${name}/room.yaml`]: roleFile,
+  [`${name}/room.yaml`]: `n: ${n}\n`,
+})
+const write = (name: string, n: number, roleFile?: string) => writeTree(join(folder, name), files(name, n, roleFile))
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'keeper-rollout-'))
+  cluster = await KeeperCluster.begin(folder, 1, ['--config-dir', await write('watched', 1)])
+}, 60_000)
+
+afterAll(async () => {
+  await cluster?.end()
+  await rm(folder, { recursive: true, force: true })
+})
+
+const env = () => ({
+  KEEPER_ENDPOINTS: cluster.endpoints.join(','),
+  KEEPER_STATE_DIR: join(folder, 'state'),
+})
+const soon = <T>(read: () => T) => expect.poll(read, { timeout: 30_000 })
+
+/** The exit code, then all output. */
+async function keeper(...args: string[]) {
+  const { code, stdout, stderr } = await keeperCommand(args, { ...env(), VISUAL: 'sed -i s/2/7/' })
+  return `${code} ${stdout}${stderr}`
+}
+
+/** Configs.Apply; gives all its answers. */
+function apply(source: string, tree: Record<string, string>, header = {}) {
+  const client = new grpc.Client(cluster.endpoints[0] ?? '', grpc.credentials.createInsecure())
+  const call = bidi(client, 'configs', 'Apply')
+  call.write({ header: { source, author: 'ops', ...header } })
+  for (const [path, text] of Object.entries(tree)) call.write({ file: { path, bytes: Buffer.from(text), last: true } })
+  call.end()
+  return call.toArray().finally(() => client.close())
+}
+
+const who = (name: string) => ({ cluster: name, role: 'room', endpoints: cluster.endpoints, stateDir: false as const })
+
+/** A room that refuses 13. */
+async function room(name: string, at: number) {
+  const joined = await Keeper.join({ ...who(name), instance: `${name}-${at}`, ttlMs: 30_000 })
+  onTestFinished(() => joined.leave())
+  const config = await joined.config<{ n: number }>(`${name}/room`, {
+    validate: ({ n }) => {
+      if (n === 13) throw new Error('unlucky')
+    },
+  })
+  return { joined, n: () => config.value.n }
+}
+
+test('a watched directory goes by steps, its next change waits, and `edit` is refused', async () => {
+  const rooms = [await room('watched', 0), await room('watched', 1)]
+  const values = () => rooms.map(({ n }) => n()).join('')
+  await write('watched', 2)
+  await soon(values).toBe('21')
+  expect(await keeper('edit', 'watched/room', '--reason', 'now')).toMatch(/^[1-9].*keeper undo r\d+/s)
+  await write('watched', 13)
+  await soon(() => keeper('rollout')).toContain('waits behind it')
+  await keeper('approve', /r\d+/.exec(await keeper('rollout'))?.[0] ?? '')
+  await soon(() => keeper('rollout', '--all')).toMatch(/went back.*unlucky/)
+  expect(values()).toBe('22')
+  await write('watched', 3)
+  await soon(() => keeper('status')).toMatch(/held/)
+  await keeper('release', 'watched/room')
+  await soon(values).toBe('32')
+}, 120_000)
+
+test('`keeper exec` gets its file in its turn, and a command that dies of it takes it back', async () => {
+  await apply('exec', files('exec', 1))
+  const fileOf = (at: number) => join(folder, `exec-${at}.json`)
+  for (const at of [0, 1]) {
+    const as = `cluster=exec,role=room,instance=exec-${at}`
+    const command = ['sh', '-c', 'until grep -q 13 "$0"; do sleep 0.1; done; exit 1', fileOf(at)]
+    const running = followCommand(
+      ['exec', '--as', as, '--render', `exec/room=${fileOf(at)}`, '--settle', '3s', '--', ...command],
+      env(),
+    )
+    // The first one has exited by then.
+    onTestFinished(async () => void (at === 0 ? running.end() : await running.end()))
+  }
+  const values = () => Promise.all([0, 1].map(async (at) => JSON.parse(await readFile(fileOf(at), 'utf8')).n))
+  await soon(values).toEqual([1, 1])
+  const applied = await keeper(
+    'apply',
+    await write('exec', 13),
+    '--source',
+    'exec',
+    '--wait',
+    '100%',
+    '--timeout',
+    '30s',
+  )
+  expect(applied).toMatch(/^5 .*went back.*exec-0 failed/s)
+  expect((await values())[1]).toBe(1)
+}, 120_000)
+
+test('the standby is first, and wait_share waits for the holder of the slot', async () => {
+  const roleFile = 'slots: 1\nrollout: { watch: 300ms }'
+  await apply('slot', files('slot', 1, roleFile))
+  const holder = await room('slot', 0)
+  await new Promise<void>((resolve) => holder.joined.run({ needsSlot: true, start: () => resolve() }))
+  const standby = await room('slot', 1)
+  standby.joined.run({ needsSlot: true, start() {} })
+  const [{ result }] = await apply('slot', files('slot', 2, roleFile), { waitShare: 1 })
+  expect(result.rollouts[0].steps).toEqual([{ instances: ['slot-1'] }, { instances: ['slot-0'] }])
+  expect([holder.n(), standby.n()]).toEqual([2, 2])
+}, 120_000)
+
+test('processes that wait for the first publish of their role get it at once', async () => {
+  const early = await Keeper.join({ ...who('early'), instance: 'early-0', ttlMs: 30_000 })
+  onTestFinished(() => early.leave())
+  const [{ result }] = await apply('early', files('early', 1))
+  expect(result).toMatchObject({ changed: true, rollouts: [] })
+}, 120_000)
+
+test('no wait succeeds for a program that no process runs', async () => {
+  const roleFile = (program: string, watch: string) => `rollout: { watch: ${watch} }\ndeploy: { command: [${program}] }`
+  await apply('idle', files('idle', 1, roleFile('v1', '1ms')))
+  const dir = await write('idle', 1, roleFile('v2', '1ms'))
+  expect(await keeper('apply', dir, '--source', 'idle', '--wait', '100%')).toMatch(/^[1-9].*all were passed over/s)
+  const waited = apply('idle', files('idle', 1, roleFile('v3', '1h')), { waitShare: 1, waitTimeoutMs: 1_000 })
+  await expect(waited).rejects.toThrow('still on its way')
+}, 120_000)
+
+test('`keeper control resume` lifts the brake of a role without agents', async () => {
+  const roleFile = 'rollout: { watch: 1h }'
+  await apply('brake', files('brake', 1, roleFile))
+  const program = `import { Keeper } from '@keeper/sdk'
+    for (const at of [2, 3, 4]) await Keeper.join({ ...${JSON.stringify(who('brake'))}, instance: 'brake-' + at, ttlMs: 30000 })
+    console.log('joined')
+    process.stdin.resume()`
+  const others = spawn(process.execPath, ['--input-type=module', '-e', program], { cwd: import.meta.dirname })
+  onTestFinished(() => void others.kill('SIGKILL'))
+  await new Promise((resolve) => others.stdout.once('data', resolve))
+  const first = await room('brake', 0)
+  others.kill('SIGKILL')
+  await new Promise((resolve) => others.once('close', resolve))
+  await apply('brake', files('brake', 2, roleFile))
+  await soon(() => keeper('rollout')).toMatch(/brake: 3 of 4 processes are silent/)
+  expect(await keeper('control', 'resume')).toMatch(/^0 /)
+  await soon(first.n).toBe(2)
+  await soon(() => keeper('rollout')).not.toContain('brake:')
+}, 120_000)
