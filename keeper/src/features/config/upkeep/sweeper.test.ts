@@ -116,3 +116,23 @@ test('more history than one page is swept page by page', async () => {
   for (let at = 1; at <= 1_200; at++) shop.remember('push/other', at, { ...record, wallMs: 1 })
   expect(await (await sweeperOf(shop)).historyRound(1)).toBe(1_198)
 })
+
+test('an old lock goes when it is free, or a lease after its holder has gone', async () => {
+  const shop = makeShop()
+  const sweeper = await sweeperOf(shop, { aheadMs: 0 })
+  const lock = (name: string, session: string, epoch = Date.now() - 2 * day) => {
+    const record = { v: 1, epoch, session, path: 'a/b/c', incarnation: 'i', ttlMs: 10_000, sinceWallMs: epoch } as const
+    put(shop.log, recordKey('default', 'lock', name), encodeRecord('lock', record))
+  }
+  put(shop.log, recordKey('default', 'session', '7'), encodeRecord('session', { v: 1 } as never))
+  lock('free', '')
+  lock('held', '7')
+  lock('orphaned', '8')
+  lock('young', '', Date.now())
+  const left = async () => {
+    await sweeper.round(1)
+    return readRecords(shop.member.store, 'default', 'lock').map(({ path }) => path)
+  }
+  expect(await left()).toEqual(['held', 'orphaned', 'young'])
+  expect(await left()).toEqual(['held', 'young'])
+})

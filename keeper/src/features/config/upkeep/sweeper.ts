@@ -5,8 +5,15 @@ import { limits } from '../../../base/limits.js'
 import type { Logger } from '../../../base/logger.js'
 import type { Member } from '../../../node/types.js'
 import { proposeBody } from '../../../node/writes/propose.js'
-import { everything, readNamespaces, readRecords } from '../../../store/records/read.js'
-import { decodeRecord, recordKey, recordPath, recordRange, revisionSuffix } from '../../../store/records/records.js'
+import { everything, readNamespaces, readRecord, readRecords } from '../../../store/records/read.js'
+import {
+  DEFAULT_NAMESPACE,
+  decodeRecord,
+  recordKey,
+  recordPath,
+  recordRange,
+  revisionSuffix,
+} from '../../../store/records/records.js'
 import { Writes } from '../../../store/records/writes.js'
 import type { Compare, KeyValue, Operation, StoreReader } from '../../../store/types.js'
 import { titleOf } from '../plan/intervention.js'
@@ -22,8 +29,8 @@ export interface SweeperOptions {
 }
 
 /**
- * Deletes old records in every namespace: undecided parked change sets, timeline events, answers of requests, and less often history
- * records of configs. Runs on the leader.
+ * Deletes old records in every namespace: undecided parked change sets, timeline events, answers of requests, free locks, and
+ * less often history records of configs. Runs on the leader.
  */
 export class Sweeper {
   readonly #options: SweeperOptions
@@ -31,6 +38,8 @@ export class Sweeper {
   #term: number | undefined
   /** When the history is swept next, monotonic. */
   #historyAt = 0
+  /** By the revision of a lock: since when the session of its holder is known to be over, monotonic. */
+  #orphanedAt = new Map<number, number>()
   #cancel: CancelTimer = () => {}
   #unlisten: () => void = () => {}
   #running: Promise<unknown> = Promise.resolve()
@@ -58,7 +67,7 @@ export class Sweeper {
     let gone = 0
     for (const namespace of readNamespaces(this.#options.member.store))
       gone += await this.#pendingAndEvents(term, namespace, agreedMs)
-    return gone
+    return gone + (await this.#locks(term, agreedMs))
   }
 
   /** Sweeps the history of all configs, page by page. */
@@ -91,6 +100,35 @@ export class Sweeper {
     for (const key of surplusEvents(member.store, namespace, agreedMs)) writes.delete(key)
     const { compares, puts, deletes } = writes
     return await this.#delete(term, compares, deletes, puts)
+  }
+
+  async #locks(term: number, agreedMs: number): Promise<number> {
+    const free = this.#oldFreeLocks(agreedMs)
+    let gone = 0
+    for (let at = 0; at < free.length; at += pageRecords) {
+      const writes = new Writes()
+      for (const { key, modRevision } of free.slice(at, at + pageRecords)) {
+        writes.compares.push({ target: 'modRevision', key, comparison: 'equal', operand: modRevision })
+        writes.delete(key)
+      }
+      gone += await this.#delete(term, writes.compares, writes.deletes)
+    }
+    return gone
+  }
+
+  /** A holder whose name went to another process may work for a whole lease after its session has ended. */
+  #oldFreeLocks(agreedMs: number): KeyValue[] {
+    const { member, clock } = this.#options
+    const [now, before] = [clock.monotonic(), this.#orphanedAt]
+    this.#orphanedAt = new Map()
+    return readRecords(member.store, DEFAULT_NAMESPACE, 'lock').flatMap(({ record, kv }) => {
+      if (record.epoch >= agreedMs - limits.lockAgeMs) return []
+      if (record.session === '') return [kv]
+      if (readRecord(member.store, DEFAULT_NAMESPACE, 'session', record.session)) return []
+      const since = before.get(kv.modRevision) ?? now
+      this.#orphanedAt.set(kv.modRevision, since)
+      return now - since > record.ttlMs ? [kv] : []
+    })
   }
 
   async #delete(
