@@ -244,6 +244,9 @@ export const idleReleases = (view: PublishView, release: readonly string[]): Dia
       message: `--release ${name}: nobody holds it, so there was nothing to end`,
     }))
 
+export const accessWarnings = (messages: readonly string[] = []): Diagnostic[] =>
+  messages.map((message) => ({ severity: 'warning', rule: 'access/unsafe', file: '', message }))
+
 export const releasedEntry = (name: string, { author }: { author: string }): TimelineEntry => ({
   kind: 'released',
   text: `${name} is released by ${author}`,

@@ -90,7 +90,7 @@ export class Publisher {
 
   constructor(options: PublisherOptions) {
     const { member, clock, random, refusedHere = () => undefined } = options
-    const { onPublished = () => {}, checkChange = () => {}, readers = async () => [] } = options
+    const { onPublished = () => {}, checkChange = () => [], readers = async () => [] } = options
     this.#member = member
     this.#clock = clock
     this.#random = random
@@ -124,7 +124,7 @@ export class Publisher {
       },
       ...(guardedBy !== undefined && { guardedBy }),
     })
-    return { ...result, diagnostics: [...output.diagnostics, ...idle] }
+    return { ...result, diagnostics: [...output.diagnostics, ...idle, ...result.diagnostics] }
   }
 
   /** The owners of all prefixes. A takeover needs them from before its compile. */

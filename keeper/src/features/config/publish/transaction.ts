@@ -12,6 +12,7 @@ import type { Compare } from '../../../store/types.js'
 import type { Change, CheckChange } from '../../access/types.js'
 import type { Parking } from '../plan/parking.js'
 import { changeSets, deltasOf } from '../plan/past.js'
+import { accessWarnings } from '../plan/plan.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
@@ -120,7 +121,7 @@ export class ChangeSetWriter {
     const readers = first.wantsReaders ? await this.#options.readers() : []
     const plan = readers.length > 0 ? await step.plan({ ...view, readers }) : first
     const [problem] = plan.problems
-    this.#options.checkChange({
+    const warnings = this.#options.checkChange({
       rights: step.rights,
       namespace: step.namespace,
       permission: step.dryRun ? 'read' : step.permission,
@@ -128,6 +129,11 @@ export class ChangeSetWriter {
       blob: (hash) => step.blobs().get(hash) ?? view.blob(hash),
     })
     if (problem) throw problem
+    const result = await this.#carryOut(step, view, plan)
+    return result && { ...result, diagnostics: accessWarnings(warnings) }
+  }
+
+  #carryOut(step: Step, view: PublishView, plan: ChangeSetPlan): PublishResult | Promise<PublishResult | undefined> {
     if (plan.guards.length > 0) return this.#park(step, view, plan)
     if (!step.dryRun && plan.puts.length + plan.deletes.length > 0) return this.#writePlan(step, plan)
     return unchanged(view, plan)

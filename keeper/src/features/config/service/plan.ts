@@ -8,7 +8,7 @@ import { audienceLabels } from '../../../store/records/audience.js'
 import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
-import { idleReleases } from '../plan/plan.js'
+import { accessWarnings, idleReleases } from '../plan/plan.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import { reviewPublish } from '../review/review.js'
@@ -51,9 +51,9 @@ export async function plan(
     againstLive: header.againstLive,
   })
   const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
-  context.checkChange?.({ rights, namespace, permission: 'read', records: review.records, blob })
+  const warnings = context.checkChange?.({ rights, namespace, permission: 'read', records: review.records, blob })
   const refusals = [context.publisher.refusedHere() ?? [], review.refusals].flat()
-  const diagnostics = [...output.diagnostics, ...idleReleases(view, options.release)]
+  const diagnostics = [...output.diagnostics, ...idleReleases(view, options.release), ...accessWarnings(warnings)]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
   sink.send({ summary: { ...summary, clusterId, storeEpoch, unreachableMembers: unreachable } })
   for (const config of review.configs) if (!sink.send({ config: wireConfig(config) })) await sink.writable()
