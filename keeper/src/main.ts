@@ -155,7 +155,13 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const streams = () => hub.stats().streams
   const borrow = (descriptors: number): void => api.lend(descriptors)
   const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams, borrow })
-  const control = controlFeature(platform)
+  const control = controlFeature(platform, (author, reason): Promise<void> => rollout.liftBrakes(author, reason))
+  const rollout = rolloutFeature(platform, {
+    configs: config.forRollouts,
+    configsOf: (session) => hub.configsOf(session),
+    errorsOf: control.errorsOf,
+    deployments: deploy.deployments,
+  })
   const features: readonly Feature[] = [
     access,
     config,
@@ -177,12 +183,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     consoleFeature(platform, localCalls),
     timeline,
     control,
-    rolloutFeature(platform, {
-      configs: config.forRollouts,
-      configsOf: (session) => hub.configsOf(session),
-      errorsOf: control.errorsOf,
-      deployments: deploy.deployments,
-    }),
+    rollout,
     telemetryFeature(platform, {
       file: join(options.dataDir, 'telemetry.json'),
       profilesFolder: join(options.dataDir, 'profiles'),

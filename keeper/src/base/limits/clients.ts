@@ -122,6 +122,8 @@ export const clientLimits = {
   runSilentLooksMax: 5,
   /** Between two looks at a lock that another process holds. */
   lockLookMs: 5_000,
+  /** A lock that nobody holds is forgotten when its epoch is this old. The next epoch comes from the clock. */
+  lockAgeMs: 86_400_000,
   /** Roles that one process follows. */
   rolesFollowedMax: 256,
   /** Instances in one frame of a list. */

@@ -14,5 +14,8 @@ export interface Change {
   blob(hash: string): Uint8Array | undefined
 }
 
-/** Throws E_PERMISSION for a name that the client may not change, and refuses an access file that locks everybody out. */
-export type CheckChange = (change: Change) => void
+/**
+ * Throws E_PERMISSION for a name that the client may not change, and refuses an access file that locks everybody out.
+ * Gives warnings for the client.
+ */
+export type CheckChange = (change: Change) => readonly string[]

@@ -18,7 +18,7 @@ import { Lives, pathOf, roleOf } from './lives.js'
 import { Locks } from './locks.js'
 import { PresenceFeed } from './presence.js'
 import { Roles } from './roles.js'
-import { type DiscoverQuestion, operationsService } from './service.js'
+import { type DiscoverQuestion, type OperationsContext, operationsService } from './service.js'
 import { Slots } from './slots.js'
 
 /** Bit of `Welcome.serves`. */
@@ -33,7 +33,7 @@ export interface ControlFeature extends Feature {
 }
 
 /** What processes do for their roles: lifecycle, slots, discovery and commands. */
-export function controlFeature(platform: Platform): ControlFeature {
+export function controlFeature(platform: Platform, onResume?: OperationsContext['onResume']): ControlFeature {
   const { member, clock } = platform
   const roles = new Roles(member.store)
   const lives = new Lives({ ...platform, roles })
@@ -66,7 +66,9 @@ export function controlFeature(platform: Platform): ControlFeature {
   return {
     errorsOf: (session) => lives.errorsOf(session),
     routes: [new DiscoverHttp(platform, find)],
-    services: [{ definition: services.operations, handlers: (all) => operationsService(context, all) }],
+    services: [
+      { definition: services.operations, handlers: (all) => operationsService({ ...context, onResume }, all) },
+    ],
     metrics: [
       {
         name: 'keeper_slots_vacant',

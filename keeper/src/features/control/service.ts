@@ -17,6 +17,8 @@ import { readAnswers } from './commands/runner.js'
 import { automationView, setPaused } from './pause.js'
 
 export interface OperationsContext extends Platform {
+  /** Lifts the brakes of other features. */
+  readonly onResume?: ((author: string, reason: string) => Promise<void>) | undefined
   readonly progressOf: (id: string) => Promise<readonly Progress[]>
   /** Commands that the processes of all members serve. */
   readonly servedCommands: (target: string) => Promise<ServedCommand[]>
@@ -103,7 +105,9 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
       return automationView(context)
     }),
     SetPaused: calls.unary(async (request, { principal }) => {
-      await setPaused(context, { ...request, author: request.author || principal })
+      const author = request.author || principal
+      await setPaused(context, { ...request, author })
+      if (!request.paused) await context.onResume?.(author, request.reason)
       return automationView(context)
     }),
     Discover: calls.unary(async ({ role, key, count, strategy, near, except }, caller) => {

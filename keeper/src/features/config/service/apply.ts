@@ -13,8 +13,8 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
-import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
-import { readRollout } from '../../../store/records/rollout-records.js'
+import { DEFAULT_NAMESPACE, recordKey } from '../../../store/records/records.js'
+import { type Rollout, readRollout } from '../../../store/records/rollout-records.js'
 import type { CompileOutput, Diagnostic, SourceTree } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
@@ -144,6 +144,9 @@ export const wirePath = ({ pointer, before = '', after = '' }: PathDelta): PathC
 export const wireDiagnostics = (diagnostics: readonly Diagnostic[]): WireDiagnostic[] =>
   diagnostics.slice(0, limits.diagnosticsMax).map((diagnostic) => ({ ...diagnostic }))
 
+const bringsProgram = (rollout: Rollout | undefined): boolean =>
+  rollout !== undefined && !rollout.record.ended && rollout.record.roles.some(({ restarts }) => restarts)
+
 async function follow(
   context: ConfigContext,
   namespace: string,
@@ -158,6 +161,9 @@ async function follow(
   const cancel = context.clock.setTimer(timeoutMs, () => ended.abort())
   gone.addEventListener('abort', () => ended.abort(), { once: true })
   const changes = ledgerChanges(context, names, ended.signal)
+  const unlisten = context.systemKeys.listen(recordKey(namespace, 'rollout', changeSet), () => changes.note())
+  // The ledger knows nothing of programs, so only the end of their rollout counts.
+  let isRestarting = false
   try {
     for (;;) {
       const entries = await ledgerEntries(context, namespace, names)
@@ -172,14 +178,18 @@ async function follow(
       sink.send({ progress })
       const { processes = 0, current = 0, rejected = 0, failed = 0 } = progress
       const wanted = Math.ceil(processes * waitShare)
-      if (current >= wanted || processes - rejected - failed < wanted) return
+      isRestarting = bringsProgram(rollout)
+      if (!isRestarting && (current >= wanted || processes - rejected - failed < wanted)) return
       await sink.writable()
       await changes.wait()
     }
   } catch (error) {
     // After the timeout the call ends normally: the last view shows the missing processes.
     if (!ended.signal.aborted) throw error
+    if (isRestarting)
+      throw new KeeperError('E_ROLLING_OUT', 'the wait is over, and the new program is still on its way')
   } finally {
+    unlisten()
     cancel()
     ended.abort()
   }
