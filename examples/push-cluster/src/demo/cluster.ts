@@ -62,14 +62,17 @@ export class Cluster {
 
   /** Builds an artefact from the current source: one file for each service, with its dependencies. */
   async release(version: string): Promise<void> {
+    const outdir = this.path(`releases/${version}`)
     await build({
       entryPoints: [join(example, 'src/services/*.ts')],
-      outdir: this.path(`releases/${version}`),
+      outdir,
       outExtension: { '.js': '.mjs' },
       bundle: true,
       platform: 'node',
       format: 'esm',
       sourcemap: true,
+      // An agent runs a copy of the folder, and profiles shall still name the source files.
+      sourceRoot: outdir,
       sourcesContent: false,
       // ioredis is CommonJS, and requires Node's modules.
       banner: { js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url)" },
