@@ -1,4 +1,8 @@
-import { expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
 import { captureProfile } from './capture-profile.js'
 
 function spin(ms) {
@@ -27,4 +31,19 @@ test('a profile tells which function takes how much, and leaves nothing behind',
   const again = new AbortController()
   again.abort()
   expect((await captureProfile(60, again.signal)).durationMs).toBeLessThan(5_000)
+})
+
+test('a profile finds sources below the sourceRoot of their map', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'keeper-map-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const map = { version: 3, sourceRoot: '/build/src', sources: ['room.ts'], names: [], mappings: 'AAAA' }
+  writeFileSync(join(folder, 'room.map'), JSON.stringify(map))
+  writeFileSync(
+    join(folder, 'room.cjs'),
+    'exports.run = function run(work) { work() }\n//# sourceMappingURL=room.map\n',
+  )
+  const timer = setInterval(createRequire(import.meta.url)(join(folder, 'room.cjs')).run, 1, dear)
+  onTestFinished(() => clearInterval(timer))
+  const frames = async () => (await captureProfile(0.2, new AbortController().signal)).frames
+  await expect.poll(frames, { timeout: 10_000 }).toContainEqual(['run', '/build/src/room.ts', 1])
 })

@@ -160,7 +160,10 @@ async function loadMap(url: string): Promise<LoadedMap | undefined> {
     const inline = /^data:application\/json[^,]*;base64,(.*)$/.exec(name)?.[1]
     const base = inline ? file : new URL(name, file)
     const json = inline ? Buffer.from(inline, 'base64') : await readFile(base)
-    return { map: new SourceMap(JSON.parse(json.toString())), base }
+    const payload = JSON.parse(json.toString())
+    // Node's SourceMap ignores `sourceRoot`.
+    const root = payload.sourceRoot ? new URL(payload.sourceRoot.replace(/\/?$/, '/'), base) : base
+    return { map: new SourceMap(payload), base: root }
   } catch {
     return undefined
   }
