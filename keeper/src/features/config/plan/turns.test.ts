@@ -18,3 +18,8 @@ test.each([
 test('standbys come first, in the order of their numbers', () => {
   expect(turnsOf([2], rooms(12), new Set(['room-0', 'room-1']))[0]).toEqual(['room-2', 'room-3'])
 })
+
+test('a first step whose labels match nobody takes one process', () => {
+  const processes = ['a', 'b', 'c'].map((instance) => ({ instance, zone: 'bj' }))
+  expect(turnsOf(['zome=bj'], processes, new Set())).toEqual([['a'], ['b', 'c']])
+})
