@@ -17,7 +17,7 @@ How fast roles, slots, discovery and commands are, with three keepers: instances
 an instance that is killed and no longer picked, a slot that passes on after its holder was killed (TTL 3 s), bytes that one
 change of one instance costs each process that follows its role, and the share of keys that move when one of 100 leaves.
 
---fleet  only what depends on the number of instances, and what they cost the keepers at rest
+--fleet  only what depends on the number of instances, and what they cost the keepers at rest; they join 200 at a time
 
 Examples:
   npm run bench -- control
@@ -25,6 +25,7 @@ Examples:
 
 const TTL_MS = 3_000
 const FLEETS = 4
+const WAVE = 200
 const REST_MS = 10_000
 /** Field of a ServerFrame. */
 const PRESENCE = 9
@@ -67,7 +68,7 @@ async function measure(folder: string, instances: number, rounds: number, onlyFl
   const cluster = await KeeperCluster.begin(folder, 3, [], { configDirOf: () => config })
   const bench = new Bench(cluster)
   try {
-    if (onlyFleet) return [...(await bench.fleet(instances)), ...(await bench.atRest())]
+    if (onlyFleet) return [...(await bench.fleet(instances, WAVE)), ...(await bench.atRest())]
     return [
       await bench.noLongerPicked(rounds),
       await bench.handOver(rounds),
@@ -152,12 +153,17 @@ class Bench {
     return { what: 'bytes of one change for each watcher', value, unit: 'B', wanted: 200 }
   }
 
-  async fleet(instances: number): Promise<Figure[]> {
+  async fleet(instances: number, atOnce = instances): Promise<Figure[]> {
     progress(`${instances} instances join`)
     const [cpuAtRest, term] = [await this.#cpu(), await this.#term()]
     const count = Math.ceil(instances / FLEETS)
     const fleets = Array.from({ length: FLEETS }, (_, at) =>
-      this.#start('loader', `loader-${at}`, joining, { at, count, endpoints: this.#cluster.endpoints }),
+      this.#start('loader', `loader-${at}`, joining, {
+        at,
+        count,
+        lanes: Math.ceil(atOnce / FLEETS),
+        endpoints: this.#cluster.endpoints,
+      }),
     )
     const ends = await Promise.all(fleets.map((fleet) => fleet.says('all joined', 1, 120_000))).catch(async (cause) => {
       const used = `${((await this.#cpu()) - cpuAtRest).toFixed(0)} s of CPU, ${(await this.#term()) - term} elections`
@@ -264,9 +270,9 @@ async function joining({
   Keeper,
   say,
   given,
-}: ServiceScope<{ at: number; count: number; endpoints: readonly string[] }>) {
+}: ServiceScope<{ at: number; count: number; lanes: number; endpoints: readonly string[] }>) {
   say('begins')
-  const { at, count, endpoints } = given
+  const { at, count, lanes, endpoints } = given
   // Hundreds of sessions share this process. Each would otherwise watch its event loop with a timer.
   const program = { usage: () => ({ cores: 0, rssBytes: 0, lagMs: 0 }) }
   const logger = { info() {}, warn() {} }
@@ -285,7 +291,11 @@ async function joining({
     one.onCommand('ping', () => 'pong')
     one.run()
   }
-  await Promise.all(Array.from({ length: count }, (_, number) => join(number)))
+  let next = 0
+  const lane = async () => {
+    while (next < count) await join(next++)
+  }
+  await Promise.all(Array.from({ length: lanes }, lane))
   say('all joined')
 }
 
