@@ -4,7 +4,7 @@ import { defineConfig } from 'vitest/config'
 const source = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
 /**
- * Whole clusters, and pages that are followed with real keepers: minutes together. `npm test` leaves them out,
+ * Whole clusters, simulations, and pages that are followed with real keepers: minutes together. `npm test` leaves them out,
  * `npm run test:long` runs just them.
  */
 const long = [
@@ -15,8 +15,14 @@ const long = [
   'examples/quickstart/quickstart.test.ts',
   'test/cluster/*.test.ts',
   'keeper/src/session/hub/random-walk.test.ts',
-  'test/sim/single-voter.test.ts',
-  'test/sim/disk/damaged-leveldb.test.ts',
+  'examples/monitoring/monitoring.test.ts',
+  'keeper/src/features/config/compile/{source/watcher,config/incremental,config/robust,worker/worker}.test.ts',
+  'keeper/src/features/{members/members,control/control,control/strategies}.test.ts',
+  'keeper/src/{store/model,storage/reserve,node/membership/membership}.test.ts',
+  'sdk/src/package.test.ts',
+  'test/sim/*.test.ts',
+  'test/sim/{disk,rollout}/*.test.ts',
+  'test/bench/**/*.test.ts',
   'test/types/commands.test.ts',
   'test/types/typescript.test.ts',
   'test/mutants/mutants.test.ts',

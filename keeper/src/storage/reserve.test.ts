@@ -23,8 +23,8 @@ const inUse = () => join(disk.path, 'data')
 const killed = () => join(after.path, 'data')
 const sizeOf = async (path: string) => (await stat(path).catch(() => undefined))?.size ?? 0
 
-async function opened(data: string): Promise<MemberDisk> {
-  const member = await openLastingDisk(new LevelDisk(data), { identity }, { clock: systemClock, logger: silentLogger })
+async function opened(data: string, clock = systemClock): Promise<MemberDisk> {
+  const member = await openLastingDisk(new LevelDisk(data), { identity }, { clock, logger: silentLogger })
   open.add(member)
   return member
 }
@@ -95,7 +95,8 @@ describe.skipIf(!mayMount)(
     }, 30_000)
 
     test('flushes what has room, although a reserve beside it has none', async () => {
-      const member = await opened(inUse())
+      // Without timers, because the next look at the disk makes the reserve that fits after the flush.
+      const member = await opened(inUse(), { ...systemClock, setTimer: () => () => {} })
       await flush(member, 1, 1)
       await after.fill()
       const before = await sizeOf(join(inUse(), 'reserve'))

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import type * as grpc from '@grpc/grpc-js'
 import { type FollowView__Output, type PlanPiece__Output, services } from '@keeper/proto'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -5,6 +6,8 @@ import { type ApiFixture, bidi, openApi, Stream } from './testing/api-fixture.js
 
 /** A keeper whose neighbour, member 2, hangs: room-1 is its own, room-2 the neighbour's. */
 let fixture: ApiFixture
+
+const hash = createHash('sha256').update('{"max":1}').digest('hex')
 
 const entry = (instance: string, member: number) => ({
   name: 'push/room',
@@ -14,8 +17,8 @@ const entry = (instance: string, member: number) => ({
   member,
   wantedRevision: 3,
   revision: 3,
-  hash: '',
-  wantedHash: '',
+  hash,
+  wantedHash: hash,
   state: 'applied',
   reason: '',
   atUnixMs: 1,
@@ -53,6 +56,7 @@ const hub = {
 
 const cluster = {
   query: async () => ({ unreachable: [2], rows: [entry('room-1', 1), entry('room-2', 2)] }),
+  readers: async () => [],
   watch: () => {},
 }
 

@@ -166,7 +166,7 @@ describe('with a schema', () => {
   ])('the text %j as %j', (text, schema, a) => expect(value('ini', `a = ${text}`, of(schema))).toEqual({ a }))
 
   test.each<[string, object, RegExp]>([
-    ['a=x', { pattern: 'y'.repeat(81), description: 'a step' }, /^error .*pattern for "a step"/],
+    ['a=x', { pattern: 'y'.repeat(81), description: 'a step' }, /^error .*expected a step, got "x"/],
     ['a=2', boolean, /^error .*expected boolean/],
     ["a=['x', 'y']", array, /^error .*must be JSON/],
     ['a=1,5', { type: 'number' }, /^error .*decimal point/],
