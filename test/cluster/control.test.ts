@@ -283,7 +283,7 @@ test('200 requests a second by pick() during a rolling restart: none is refused'
 }, 60_000)
 
 test('with every keeper down rooms start and serve, a holder stops, and nothing starts twice when keepers return', async () => {
-  const options = { stateDir: join(folder, 'state'), joinTimeoutMs: 1_000 }
+  const options = { stateDir: join(folder, 'state') }
   const begin = (name) => start('room', name, room, null, options)
   const [stays, restarts] = [begin('room-1'), begin('room-2')]
   const held = start('register', 'register-1', holder, null, options)

@@ -16,13 +16,23 @@ export interface AdmissionRateOptions {
 }
 
 /** Waiting hellos are admitted together every so often, so that they share an entry of the log. */
-const TICK_MS = 10
+const TICK_MS = 100
+
+/**
+ * So many hellos pass without waiting for others: after a quiet time, and each second.
+ * Node accepts one connection in each turn of its
+ * event loop. With a write to the log in each turn, a crowd would time out in the kernel's queue and come again.
+ */
+const ALONE_MAX = 20
+const ALONE_PER_SECOND = 5
 
 export class AdmissionRate {
   readonly #options: AdmissionRateOptions
   readonly #queueMax: number
   #waiting: (() => void)[] = []
   #tokens: number
+  /** Hellos that may still pass without waiting for others. */
+  #alone = ALONE_MAX
   #filledAt: number
   /** When the last process that was sent away comes back. */
   #awayUntil = 0
@@ -41,8 +51,11 @@ export class AdmissionRate {
 
   /** Calls `enter` now or soon and returns 0; or returns how many milliseconds to stay away. */
   pass(enter: () => void): number {
+    const before = this.#filledAt
     this.#fill()
-    if (this.#waiting.length === 0 && this.#tokens >= 1) {
+    if (this.#waiting.length === 0 && this.#tokens >= 1 && this.#alone >= 1) {
+      // Hellos of one instant share an entry anyway.
+      if (this.#filledAt > before) this.#alone--
       this.#tokens--
       enter()
       return 0
@@ -62,7 +75,9 @@ export class AdmissionRate {
   }
 
   #arm(): void {
-    this.#options.clock.setTimer(TICK_MS, () => this.#tick())
+    const { clock, burst, perSecond } = this.#options
+    // A tick admits at most one burst.
+    clock.setTimer(Math.min(TICK_MS, (1000 * burst) / perSecond), () => this.#tick())
   }
 
   #tick(): void {
@@ -77,6 +92,7 @@ export class AdmissionRate {
     const { clock, perSecond, burst } = this.#options
     const now = clock.monotonic()
     this.#tokens = Math.min(burst, this.#tokens + ((now - this.#filledAt) * perSecond) / 1000)
+    this.#alone = Math.min(ALONE_MAX, this.#alone + ((now - this.#filledAt) * ALONE_PER_SECOND) / 1000)
     this.#filledAt = now
   }
 }

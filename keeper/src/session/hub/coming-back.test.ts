@@ -22,6 +22,18 @@ describe('the gate', () => {
     expect(entered).toEqual(Array.from({ length: 60 }, (_, at) => at))
   })
 
+  test('lets a crowd that is accepted one by one in as groups', () => {
+    const clock = new ManualClock()
+    const gate = new AdmissionRate({ clock, perSecond: 1_500, burst: 250, queueMs: 400 })
+    const times: number[] = []
+    for (let ms = 0; ms < 2_200; ms += 2) {
+      if (ms < 2_000) gate.pass(() => times.push(clock.monotonic()))
+      clock.advance(2)
+    }
+    expect(times).toHaveLength(1_000)
+    expect(new Set(times).size).toBeLessThan(60)
+  })
+
   test('tells each of the rest a time of its own, as far apart as the rate', () => {
     const { come } = made()
     const waits = come(3_110).slice(110)
@@ -64,7 +76,7 @@ describe('processes that come back together', () => {
       clock.advance(10)
       await settled()
     }
-    expect([welcomed(), member.store.appliedIndex - before]).toEqual([100, 6])
+    expect([welcomed(), member.store.appliedIndex - before]).toEqual([100, 2])
     const away = clients.filter((client) => !client.welcome)
     expect(new Set(away.map((client) => client.goodbye))).toEqual(new Set(['E_UNAVAILABLE']))
     expect(away.every((client) => client.connection.error === undefined)).toBe(true)
