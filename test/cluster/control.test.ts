@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -48,12 +48,12 @@ function start(role, instance, body, given, options = {}) {
   return service
 }
 
-async function joinAs(role, instance) {
+async function joinAs(role, instance, endpoints = cluster.endpoints) {
   const keeper = await Keeper.join({
     cluster: 'push',
     role,
     instance,
-    endpoints: cluster.endpoints,
+    endpoints,
     stateDir: false,
     logger: silentLogger,
   })
@@ -253,6 +253,18 @@ async function web({ keeper, say, given }) {
   keeper.run({ start: () => say('start'), drain })
 }
 
+test('the load of a process at one follower reaches a watcher at the other follower', async () => {
+  const leader = await cluster.leader()
+  const [one, other] = cluster.names.filter((name) => name !== leader).map((name) => [cluster.process(name).endpoint])
+  const peers = await (await joinAs('gate', 'gate-2', one)).discover('push/loaded')
+  const loaded = await joinAs('loaded', 'loaded-1', other)
+  // Several changes, because followers have heard of each other shortly after an election.
+  for (const load of [0.25, 0.5, 0.75]) {
+    loaded.load(() => load)
+    await expect.poll(() => peers.all[0]?.load, { timeout: 10_000 }).toBe(load)
+  }
+})
+
 test('200 requests a second by pick() during a rolling restart: none is refused', async () => {
   const addresses = await Promise.all([1, 2, 3].map(() => freeAddress()))
   const run = (at) => {
@@ -288,6 +300,8 @@ test('with every keeper down rooms start and serve, a holder stops, and nothing 
   const [stays, restarts] = [begin('room-1'), begin('room-2')]
   const held = start('register', 'register-1', holder, null, options)
   await Promise.all([stays, restarts, held].map((one) => one.says('start')))
+  const saved = () => readdir(options.stateDir).catch(() => [])
+  await until('room-2 has saved its state', async () => (await saved()).some((name) => /room-2.*\.last-good$/.test(name)))
   await Promise.all(cluster.names.map((name) => cluster.kill(name, 'SIGKILL')))
   await restarts.kill()
   const again = begin('room-2')

@@ -57,6 +57,8 @@ export const clientLimits = {
   callsInFlightMax: 1_000,
   /** For another member to say that it knows of a process that drains. */
   hiddenAskMs: 500,
+  /** For its watchers to read that, and for their last requests to arrive. */
+  hiddenGraceMs: 300,
   /** Commands: arguments and each result. */
   commandBytesMax: 64 * 1024,
   /** Processes that one command is for, and how many run it at a time at the most. */

@@ -1,3 +1,5 @@
+import { otherMembers } from '../../session/hub/cluster-rows.js'
+import { delay } from '../../base/clock.js'
 import { type ServedCommand, services } from '@keeper/proto'
 import { decodeText, encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
@@ -138,10 +140,11 @@ export function controlFeature(platform: Platform, onResume?: OperationsContext[
  * Resolves when what a process said last is known to everybody that follows its role: in the log, and applied by each
  * member that answers in time.
  */
-async function hidden({ member }: Platform, lives: Lives): Promise<void> {
+async function hidden({ member, clock }: Platform, lives: Lives): Promise<void> {
   await lives.written()
   const revision = encodeText(String(member.store.revision('system')))
   await askOthers(member, SEEN, revision, limits.hiddenAskMs)
+  await delay(clock, limits.hiddenGraceMs)
 }
 
 /** Resolves when this member has applied a revision. */
@@ -163,8 +166,7 @@ async function askOthers(
   body: Uint8Array,
   timeoutMs: number,
 ): Promise<Uint8Array[]> {
-  const own = member.status().identity.memberId
-  const others = member.memberList().filter(({ id, active }) => id !== own && active)
+  const others = otherMembers(member).filter(({ active }) => active)
   const answers = await Promise.allSettled(others.map(({ id }) => member.ask(id, topic, body, { timeoutMs })))
   return answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
 }

@@ -1,3 +1,4 @@
+import { otherMembers } from '../../session/hub/cluster-rows.js'
 import type { Discover__Output, Peer as PeerView } from '@keeper/proto'
 import type { CancelTimer, Clock } from '../../base/clock.js'
 import { decodeText, encodeText } from '../../base/codec.js'
@@ -236,8 +237,7 @@ export class PresenceFeed {
   /** Of a role's instances, as all members that answer know them. */
   async loadsOf(role: string): Promise<Readonly<Record<string, number>>> {
     const { member } = this.#options
-    const own = member.status().identity.memberId
-    const others = member.memberList().filter(({ id, active }) => id !== own && active)
+    const others = otherMembers(member).filter(({ active }) => active)
     const timeoutMs = limits.loadsEveryMs
     const asked = others.map(({ id }) =>
       member.ask(id, LOADS, encodeText(role), { timeoutMs }).then(
