@@ -4,6 +4,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../../test/harness/command-line.js'
 
 const home = import.meta.dirname
@@ -27,6 +28,7 @@ class Run {
         KEEPER_STATE_DIR: join(folder, 'state'),
       },
       stdio: ['ignore', 'pipe', 'pipe'],
+      detached: true,
     })
     for (const stream of [this.child.stdout, this.child.stderr]) {
       stream?.on('data', (chunk) => {
@@ -64,6 +66,14 @@ class Run {
   }
 }
 
+function killGroup(pid: number): void {
+  try {
+    process.kill(-pid, 'SIGKILL')
+  } catch {
+    // All have ended.
+  }
+}
+
 let port = '0'
 
 beforeEach(async () => {
@@ -77,6 +87,8 @@ beforeEach(async () => {
 
 afterEach(async () => {
   for (const run of runs) await run.end('SIGTERM')
+  // The register of a killed run lives on when the next run kills its namesake first.
+  for (const { child } of runs) if (child.signalCode === 'SIGKILL') killGroup(Number(child.pid))
   await rm(folder, { recursive: true, force: true })
 })
 
@@ -137,7 +149,7 @@ test('what another shell does is told too: a rollback, by whom and why', async (
 })
 
 test('killed with SIGKILL, the keeper comes back with all it had, and its processes meanwhile run on', async () => {
-  port = String(20_000 + (process.pid % 20_000))
+  port = (await freeAddress()).replace(/.*:/, '')
   const first = new Run()
   const [, revision] = await first.says(/room-1 {6}push\/room r(\d+) applied/)
   await first.says(/→ edit/)
@@ -147,7 +159,6 @@ test('killed with SIGKILL, the keeper comes back with all it had, and its proces
   const second = new Run()
   await second.says(new RegExp(`room-1 {6}push/room r${revision} applied`))
   await first.says(/room-1 {6}ended: /)
-  await first.says(/register-\d {2}ended: /)
 })
 
 test('a process that starts with every keeper down runs on its last good values, and says so', async () => {

@@ -301,7 +301,9 @@ test('with every keeper down rooms start and serve, a holder stops, and nothing 
   const held = start('register', 'register-1', holder, null, options)
   await Promise.all([stays, restarts, held].map((one) => one.says('start')))
   const saved = () => readdir(options.stateDir).catch(() => [])
-  await until('room-2 has saved its state', async () => (await saved()).some((name) => /room-2.*\.last-good$/.test(name)))
+  await until('room-2 has saved its state', async () =>
+    (await saved()).some((name) => /room-2.*\.last-good$/.test(name)),
+  )
   await Promise.all(cluster.names.map((name) => cluster.kill(name, 'SIGKILL')))
   await restarts.kill()
   const again = begin('room-2')

@@ -870,6 +870,10 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
 }
 
 function writeHello(writer: WireWriter, message: Hello): void {
+  if (message.hadSession) {
+    writer.byte(1)
+    writer.byte(104)
+  }
   if (message.attempt != null && writer.uint64(message.attempt)) writer.byte(96)
   if (message.requestedTtlMs) {
     writer.varint(message.requestedTtlMs >>> 0)
@@ -930,6 +934,7 @@ function readHello(reader: WireReader, end: number): Hello__Output {
   let namespace = ''
   let requestedTtlMs = 0
   let attempt = '0'
+  let hadSession = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -945,11 +950,12 @@ function readHello(reader: WireReader, end: number): Hello__Output {
       case 82: namespace = reader.string(); break
       case 88: requestedTtlMs = reader.varint(); break
       case 96: attempt = reader.uint64(); break
+      case 104: hadSession = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt } as Hello__Output
+  return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession } as Hello__Output
 }
 
 function writeKeyValue(writer: WireWriter, message: KeyValue): void {

@@ -196,6 +196,10 @@ export const descriptor: object = {
         "attempt": {
          "type": "uint64",
          "id": 12
+        },
+        "hadSession": {
+         "type": "bool",
+         "id": 13
         }
        }
       },

@@ -163,7 +163,6 @@ export class Session {
     this.#cancelTimer = this.#deps.runtime.setTimer(limits.leaveTimeoutMs, () => this.#ended())
   }
 
-  /** Gone at once. */
   abandon(): void {
     this.#phase = 'over'
     this.#stopTimers()
@@ -194,6 +193,7 @@ export class Session {
         sessionSecret: this.#secret,
         clusterId: this.#clusterId,
         attempt: ++this.#attempts,
+        hadSession: this.#ttlMs > 0,
       },
     })
   }

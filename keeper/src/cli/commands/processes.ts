@@ -40,7 +40,9 @@ async function setStopped(context: Context, target: string, stopped: boolean, op
   const { revision } = await ask(false, author)
   if (output.json) output.value({ target, stopped, processes, revision: Number(revision) })
   else {
-    output.line(`${target} ${stopped ? 'is stopped' : 'may run'} · ${processes.length} ${processes.length === 1 ? 'process' : 'processes'}`)
+    output.line(
+      `${target} ${stopped ? 'is stopped' : 'may run'} · ${processes.length} ${processes.length === 1 ? 'process' : 'processes'}`,
+    )
     if (stopped) output.line(`it stays so until \`keeper start ${target}\``)
   }
   return ExitCode.done

@@ -85,8 +85,17 @@ export class Admission {
     if (seen > member.store.revision('system')) await member.linearizableRead()
   }
 
-  #open(stream: ClientStream, { namespace, identity, resume, attempt, ttlSeconds }: CheckedHello): Promise<Opened> {
-    const joining = { namespace, identity, attempt, principal: stream.rights.principal, isWaiting: () => !stream.ended }
+  #open(stream: ClientStream, hello: CheckedHello): Promise<Opened> {
+    const { namespace, identity, resume, attempt, ttlSeconds } = hello
+    const hadSession = hello.hadSession && hello.clusterId === this.#options.member.status().identity.clusterId
+    const joining = {
+      namespace,
+      identity,
+      attempt,
+      hadSession,
+      principal: stream.rights.principal,
+      isWaiting: () => !stream.ended,
+    }
     if (resume) return this.#options.log.attach(joining, resume.id, resume.secret)
     return this.#options.log.open(joining, ttlSeconds)
   }

@@ -138,6 +138,18 @@ describe('an attachment under a change of leadership', () => {
     expect(delayed.got('goodbye')[0]?.status?.detailsJson).toBe('{"by":"attachment"}')
   })
 
+  test('of a process whose session ended does not fence the process that came meanwhile', async () => {
+    const { hub } = makeHubAndLog()
+    const newer = await TestClient.join(hub, 'room-1')
+    const identity = { ...room('room-1'), incarnation: 'older' }
+    const older = await TestClient.join(hub, 'room-1', {
+      identity,
+      hadSession: true,
+      clusterId: newer.welcome?.clusterId,
+    })
+    expect([newer.goodbye, older.goodbye]).toEqual([undefined, 'E_FENCED'])
+  })
+
   test('that was delayed does not end the first session of its own process', async () => {
     const { hub, log, clock } = makeHubAndLog({}, ['n1', 'n2'])
     const [, second] = log.members

@@ -36,6 +36,7 @@ export interface CheckedHello {
   readonly resume?: { readonly id: bigint; readonly secret: Uint8Array }
   /** The process' own number of this attempt; 0 where it counts none. */
   readonly attempt: number
+  readonly hadSession: boolean
   readonly clusterId: string
   readonly subscriptions: readonly string[]
   readonly held: ReadonlyMap<string, Held>
@@ -55,6 +56,7 @@ export function checkHello(hello: Hello__Output, limits: SessionLimits): Checked
     features: toBigInt(hello.features) & FEATURES,
     ...(id === 0n ? {} : { resume: { id, secret: checkSecret(hello.sessionSecret) } }),
     attempt: toSafe(hello.attempt),
+    hadSession: hello.hadSession,
     clusterId: hello.clusterId,
     subscriptions: hello.subscriptions,
     held: readHeld(hello.held, limits),

@@ -34,6 +34,8 @@ export interface JoiningSession {
   readonly principal: string
   /** The process' own number of this attempt; 0 where it counts none. */
   readonly attempt: number
+  /** The process has had a session in this cluster, so another holder of its name came later. */
+  readonly hadSession: boolean
   /** Is the stream still open? */
   isWaiting(): boolean
 }
@@ -166,8 +168,10 @@ export class SessionLog {
   }
 
   /** A process whose session ended, by expiry for example, does not take its name back from a newer process. */
-  #refuseReturn({ namespace, identity }: JoiningSession, holder: KeyValue | undefined): void {
+  #refuseReturn({ namespace, identity, hadSession }: JoiningSession, holder: KeyValue | undefined): void {
     if (!holder || decodeRecord('instance', holder.value).identity.incarnation === identity.incarnation) return
+    if (hadSession) throw newerHasName()
+    // Older SDKs do not say so. Their final state does, once it is written.
     const kv = this.#get(recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance))
     if (kv && decodeRecord('lastword', kv.value).identity.incarnation === identity.incarnation) throw newerHasName()
   }

@@ -40,8 +40,8 @@ export const DEFAULT_NAMESPACE = 'default'
 
 /** What a timeline tells of: change sets, names and sources, secrets, processes, keepers; a gap in it. */
 export const timelineKinds = [
-  ...(['held', 'released', 'takeover', 'source', 'secret', 'token'] as const),
   ...(['published', 'refused', 'parked', 'rejected', 'superseded', 'expired', 'rollout'] as const),
+  ...(['held', 'released', 'takeover', 'source', 'secret', 'token'] as const),
   ...(['joined', 'left', 'process-rejected', 'process-failed'] as const),
   ...(['host', 'member', 'leader', 'gap'] as const),
   ...(['active', 'draining', 'lost', 'slot', 'stopped', 'started', 'slow'] as const),

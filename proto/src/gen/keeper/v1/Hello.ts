@@ -17,6 +17,7 @@ export interface Hello {
   'namespace'?: (string);
   'requestedTtlMs'?: (number);
   'attempt'?: (number | string | Long);
+  'hadSession'?: (boolean);
 }
 
 export interface Hello__Output {
@@ -32,4 +33,5 @@ export interface Hello__Output {
   'namespace': (string);
   'requestedTtlMs': (number);
   'attempt': (string);
+  'hadSession': (boolean);
 }
