@@ -19,7 +19,7 @@ export interface FaultWorld {
 /** Does some harm and undoes it; resolves once the cluster is whole again. */
 export interface Fault {
   readonly name: string
-  /** Longest pause of all writes that may come of it, as `issue 3` has it; undefined: none was promised. */
+  /** Longest pause of all writes that may come of it; undefined: none was promised. */
   readonly gapMs?: number
   readonly needs?: 'hosts' | 'links' | 'strace'
   /** Not in the short set: what it shows, others there show, too, or it takes its time. */

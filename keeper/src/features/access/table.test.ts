@@ -64,3 +64,13 @@ test('every method, frame, call and path has a row, and a closed keeper refuses 
       await keeper.close()
     }
   }))
+
+test('a rollout names no hidden config that waits behind it', () => {
+  const waiting = [{ names: ['push/room', 'billing/api'] }]
+  const asker = { may: (_permission, name) => name.startsWith('push/') }
+  const shown = table['Rollouts.List'].show(
+    { rollouts: [{ role: 'push/room', waiting }, { role: 'billing/api' }] },
+    asker,
+  )
+  expect(shown).toMatchObject({ rollouts: [{ role: 'push/room', waiting: [{ names: ['push/room'] }] }] })
+})

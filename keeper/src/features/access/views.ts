@@ -76,6 +76,14 @@ export const pending = ({ sets = [] }: Wire.PendingResponse, asker: Asker): Wire
   }),
 })
 
+export const rollouts = (view: Wire.RolloutList, asker: Asker): Wire.RolloutList => ({
+  rollouts: rowsBy('role', asker, view.rollouts).map((one) => ({
+    ...one,
+    names: readable(asker, one.names),
+    waiting: (one.waiting ?? []).map((set) => ({ ...set, names: readable(asker, set.names) })),
+  })),
+})
+
 export const commands = (view: Wire.CommandsResponse, asker: Asker): Wire.CommandsResponse => ({
   served: rowsBy('role', asker, view.served),
   commands: (view.commands ?? []).filter(({ id = '', target = '' }) => {

@@ -32,10 +32,12 @@ interface Context extends Platform {
 /** keeper.v1.Deploy. */
 export function deployService(context: Context, calls: Calls): DeployHandlers {
   const { member, clock } = context
-  const reading = <Request, Response>(read: (context: Context, request: Request) => Response | Promise<Response>) =>
-    calls.unary(async (request: Request, { signal }) => {
-      await member.linearizableRead({ signal })
-      return read(context, request)
+  const reading = <Request, Response>(
+    read: (context: Context, request: Request, caller: Caller) => Response | Promise<Response>,
+  ) =>
+    calls.unary(async (request: Request, caller) => {
+      await member.linearizableRead({ signal: caller.signal })
+      return read(context, request, caller)
     })
   return {
     Hosts: reading(() => hostsView(readFleet(member.store, clock.wall()))),
@@ -70,12 +72,15 @@ function once<Request extends { author: string; reason: string }, Answer>(
 async function placements(
   { member, clock, questions }: Context,
   { target, after, withUsage }: PlacementsRequest__Output,
+  { rights }: Caller,
 ): Promise<PlacementsResponse> {
   const fleet = readFleet(member.store, clock.wall())
   const { waits } = plan(fleet)
   const named = new Set(target === '' ? [] : placedTargetsOf(member.store, target))
   const names = [...fleet.names.values()]
     .flat()
+    // Before the page is cut, because `next` is a name, too.
+    .filter(({ path }) => rights.may('read', path))
     .filter(({ path }) => path > after && (target === '' || target === roleOf(path) || named.has(path)))
     .sort((a, b) => (a.path < b.path ? -1 : 1))
   const views: PlacementView[] = []
