@@ -165,6 +165,9 @@ function register({ keeper, say }) {
 }
 
 async function startRooms(count) {
+  // The killed rooms of the test before are targets until their sessions end.
+  const earlier = await (await joinAs('watcher', 'watcher-1')).discover('push/room')
+  await until('earlier rooms are gone', () => earlier.all.length === 0, 30_000)
   const rooms = Array.from({ length: count }, (_, at) => start('room', `room-${at}`, room))
   await Promise.all(rooms.map((one) => one.says('start', 1, 60_000)))
   return rooms
