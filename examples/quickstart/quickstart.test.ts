@@ -138,7 +138,7 @@ test('a register is killed, and the other one takes over its slot and its users'
 })
 
 test('what another shell does is told too: a rollback, by whom and why', async () => {
-  port = String(20_000 + ((process.pid + 7_000) % 20_000))
+  port = (await freeAddress()).replace(/.*:/, '')
   const run = new Run()
   await run.says(/→ edit/)
   await edit('maxConnections: 1000', 'maxConnections: 2000')

@@ -166,4 +166,4 @@ function outcomeOf(output: Output, rows: readonly LedgerEntry[], elapsed: number
   return `${applied}${refusals.slice(0, namesShown).join('')}    ${current.length}/${rows.length}`
 }
 
-const some = (names: readonly string[]): string => few(names, namesShown)
+const some = (names: readonly string[]): string => few([...names].sort(), namesShown)
