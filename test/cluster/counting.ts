@@ -19,9 +19,10 @@ export class Counting {
     this.#loops = keepers.map((keeper, at) => this.#countUp(keeper, at))
   }
 
-  static async start(endpoints: readonly string[], processes: number): Promise<Counting> {
+  /** `sdk` names the SDK of a release. */
+  static async start(endpoints: readonly string[], processes: number, sdk: typeof Keeper = Keeper): Promise<Counting> {
     const join = (_: unknown, at: number) =>
-      Keeper.join({
+      sdk.join({
         cluster: 'push',
         role: 'room',
         instance: `room-${at}`,

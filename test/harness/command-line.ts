@@ -10,9 +10,13 @@ export interface Ended {
   readonly stderr: string
 }
 
-/** Runs the real command line to its end. */
-export async function keeperCommand(args: readonly string[], env: Record<string, string> = {}): Promise<Ended> {
-  const child = spawn(process.execPath, [bin, ...args], {
+/** Runs the real command line to its end. `program` names that of a release. */
+export async function keeperCommand(
+  args: readonly string[],
+  env: Record<string, string> = {},
+  program: string = bin,
+): Promise<Ended> {
+  const child = spawn(process.execPath, [program, ...args], {
     env: { ...process.env, ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   })

@@ -16,6 +16,15 @@ import { writeTree } from './tree.js'
 const root = join(import.meta.dirname, '../..')
 const PATIENCE_MS = 60_000
 
+export interface DeploymentOptions {
+  /** The `keeper` program of the keepers. Default: that of this tree. */
+  readonly keepers?: string
+  /** The built tree that has the command line, the agent and the SDK. Default: this one. */
+  readonly clients?: string
+  /** Options of `keeper serve`. */
+  readonly extra?: readonly string[]
+}
+
 /** Real keepers and agents in a temporary folder. Programs lie in `srv`, and their roles in the cluster `shop`. */
 export class Deployment {
   readonly folder: string
@@ -24,19 +33,23 @@ export class Deployment {
   readonly agents = new Map<string, ChildProcess>()
   /** What the agents have printed. */
   said = ''
+  readonly #program: string
 
-  private constructor(folder: string, cluster: KeeperCluster) {
+  private constructor(folder: string, cluster: KeeperCluster, program: string) {
+    this.#program = program
     this.folder = folder
     this.cluster = cluster
     this.client = new KeeperClient(cluster.endpoints)
   }
 
-  static async begin(keepers: number): Promise<Deployment> {
+  static async begin(members: number, options: DeploymentOptions = {}): Promise<Deployment> {
+    const { keepers, clients = root, extra } = options
     const folder = await realpath(await mkdtemp(join(tmpdir(), 'keeper-agents-')))
     await chmod(folder, 0o755)
     await mkdir(join(folder, 'srv'))
-    await symlink(join(root, 'node_modules'), join(folder, 'node_modules'))
-    return new Deployment(folder, await KeeperCluster.begin(folder, keepers))
+    await symlink(join(clients, 'node_modules'), join(folder, 'node_modules'))
+    const cluster = await KeeperCluster.begin(folder, members, extra, { program: keepers })
+    return new Deployment(folder, cluster, join(clients, 'keeper/bin/keeper.js'))
   }
 
   get env(): Record<string, string> {
@@ -44,14 +57,14 @@ export class Deployment {
   }
 
   keeper(...args: string[]): Promise<Ended> {
-    return keeperCommand(args, this.env)
+    return keeperCommand(args, this.env, this.#program)
   }
 
   /** Resolves when the agent has its orders, or follows the saved ones. */
   async startAgent(name: string, extra: readonly string[] = [], env: Record<string, string> = {}): Promise<void> {
     const allowed = ['--allow-user', userInfo().username, '--allow-dir', join(this.folder, 'srv')]
     const args = ['agent', '--name', name, '--data-dir', join(this.folder, name), ...allowed, ...extra]
-    const agent = spawn('sh', [join(root, 'keeper/bin/keeper.js'), ...args], {
+    const agent = spawn(process.execPath, [this.#program, ...args], {
       env: { ...process.env, ...this.env, ...env },
     })
     this.agents.set(name, agent)
