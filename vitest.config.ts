@@ -30,7 +30,7 @@ const long = [
   'test/install/install.test.ts',
 ]
 
-const isLong = process.env.KEEPER_TESTS === 'long'
+const isLong = process.argv.includes('--mode=long') || process.env.KEEPER_TESTS === 'long'
 
 export default defineConfig({
   resolve: {
@@ -38,6 +38,7 @@ export default defineConfig({
       { find: '@keeper/proto/wire', replacement: source('./proto/src/wire.ts') },
       { find: '@keeper/proto', replacement: source('./proto/src/index.ts') },
       { find: '@keeper/sdk/testing', replacement: source('./sdk/src/testing/index.ts') },
+      { find: '@keeper/sdk/host-lock', replacement: source('./sdk/src/edge/host-lock.ts') },
       { find: '@keeper/sdk', replacement: source('./sdk/src/index.ts') },
     ],
   },

@@ -37,6 +37,7 @@ const packageFolders: Record<string, readonly string[]> = {
   pino: ['base/json-logger.ts'],
   'prom-client': ['http'],
   preact: ['web'],
+  'cross-spawn': ['cli'],
   commander: ['cli'],
   croner: ['features/config', 'features/control', 'features/deploy'],
   'jsonc-parser': ['features/config', 'cli'],
@@ -134,7 +135,7 @@ describe('the modules', () => {
     const table: Record<string, RegExp> = {
       sdk: /^(?:\.|node:|@keeper\/proto\/wire$)/,
       proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$)/,
-      agent: /^(?:\.|node:|@keeper\/sdk$|tar$)/,
+      agent: /^(?:\.|node:|@keeper\/sdk(?:\/host-lock)?$|tar$)/,
     }
     // they are built into no package
     const ownTests = new Set(['sdk/src/testing/wire-server.ts'])

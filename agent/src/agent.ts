@@ -11,6 +11,7 @@ import type { AgentOptions, Host } from './host.js'
 import { limits } from './limits.js'
 import { Link } from './link.js'
 import { type LocalProcess, type LocalRequest, serveLocally } from './local.js'
+import { requireLinux } from './platform.js'
 import { descriptorsOf, readMarkers } from './proc.js'
 import type { Artefact, Fetched, Inventory, Message, Question, Report, Reports, Used } from './protocol.js'
 import { folderOf, newState, readState, type Saved } from './state-file.js'
@@ -21,7 +22,7 @@ import { Supervisor } from './supervisor.js'
  * them. Rejects E_INVALID_ARGUMENT, E_DATA_LOCKED, E_UNSUPPORTED, and when the keepers refuse the agent.
  */
 export async function runAgent(options: AgentOptions, signal: AbortSignal): Promise<void> {
-  if (process.platform !== 'linux') throw new AgentError('E_UNSUPPORTED', 'an agent runs on Linux only')
+  requireLinux()
   const stopped = once(signal, 'abort')
   const allowed = await readAllowList(options.allowUsers, options.allowDirs)
   // The users of programs must reach their artefacts.

@@ -4,8 +4,10 @@ import { once } from 'node:events'
 import { mkdir, open, rm } from 'node:fs/promises'
 import { connect, createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
+import { takeHostLock } from '@keeper/sdk/host-lock'
 import { pathOf } from './allow-list.js'
 import { AgentError, codeOf, reasonOf } from './errors.js'
+import { requireLinux } from './platform.js'
 import type { LogQuestion, Report, Used } from './protocol.js'
 
 /** `path` may be a name alone. */
@@ -37,11 +39,8 @@ export async function serveLocally(
   const folder = await open(join(dataDir, 'private'))
   try {
     const { dev, ino } = await folder.stat()
-    // The kernel gives an abstract socket to one process, and takes it back however that ends.
-    const lock = createServer((socket) => socket.destroy()).listen(`\0keeper-agent-${dev}-${ino}`)
-    await once(lock, 'listening').catch(() => {
+    if (!(await takeHostLock(`keeper-agent-${dev}-${ino}`)))
       throw new AgentError('E_DATA_LOCKED', `another agent uses ${dataDir}`)
-    })
     const path = join(pathOf(folder), 'socket')
     await rm(path, { force: true })
     const server = createServer({ allowHalfOpen: true }, (socket) => {
@@ -64,6 +63,7 @@ type Reply<Answer> = { readonly value: Answer } | Pick<AgentError, 'code' | 'mes
 
 /** Asks the agent of a data folder. Rejects E_NOT_FOUND when none answers, and with the agent's refusal. */
 export async function askLocally<Answer>(dataDir: string, request: LocalRequest): Promise<Answer> {
+  requireLinux()
   let reply: Reply<Answer>
   try {
     const folder = await open(join(dataDir, 'private'))

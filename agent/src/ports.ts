@@ -1,4 +1,5 @@
 import { createServer, type ListenOptions, type Server } from 'node:net'
+import { type HostLock, takeHostLock } from '@keeper/sdk/host-lock'
 import type { Program } from './protocol.js'
 
 export type PortNumbers = Readonly<Record<string, number>>
@@ -17,16 +18,16 @@ export async function isFree(port: number): Promise<boolean> {
 }
 
 /**
- * The ports of one name. Each is reserved by an abstract socket, so that no agent of the machine gives it away while the
+ * The ports of one name. Each is reserved by a host lock, so that no agent of the machine gives it away while the
  * process is starting or down. The kernel ends the reservation with the agent.
  */
 export class Ports {
-  readonly #reserved = new Map<number, Server>()
+  readonly #reserved = new Map<number, HostLock>()
 
   async reserve(port: number): Promise<boolean> {
-    const server = this.#reserved.get(port) ?? (await listen({ path: `\0keeper-agent-port-${port}` }))
-    if (server) this.#reserved.set(port, server)
-    return server !== undefined
+    const lock = this.#reserved.get(port) ?? (await takeHostLock(`keeper-agent-port-${port}`).catch(() => undefined))
+    if (lock) this.#reserved.set(port, lock)
+    return lock !== undefined
   }
 
   /** A port of each range: the `former` one, even if it is still taken, or the first that is free. */

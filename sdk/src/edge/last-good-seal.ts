@@ -1,6 +1,7 @@
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto'
 import { readFile, stat } from 'node:fs/promises'
 import { KeeperClientError, messageOf } from '../errors.js'
+import { platform } from './platform.js'
 
 const header = 'keeper last-good sealed 1'
 const cipher = 'aes-256-gcm'
@@ -23,7 +24,7 @@ export async function readLastGoodKey(file: string): Promise<LastGoodKey> {
   let text: string
   try {
     const { mode } = await stat(file)
-    if ((mode & 0o077) !== 0 && process.platform !== 'win32')
+    if ((mode & 0o077) !== 0 && platform.hasFileModes)
       throw new KeeperClientError('E_INVALID_ARGUMENT', `others can read it: chmod 600 ${file}`)
     text = await readFile(file, 'utf8')
   } catch (cause) {

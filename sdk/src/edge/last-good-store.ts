@@ -1,7 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto'
 import { access, constants, type FileHandle, lstat, mkdir, open, readFile, rename, rm, stat } from 'node:fs/promises'
 import { homedir, tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { delimiter, dirname, join } from 'node:path'
 import type { RememberedPeers } from '../control/peer-list.js'
 import type { Memory } from '../core/client.js'
 import type { Held } from '../core/held.js'
@@ -10,6 +10,7 @@ import { codeOf, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import { isSealed, type LastGoodKey, openText, sealText } from './last-good-seal.js'
+import { platform } from './platform.js'
 
 /** Where a process' last good values are kept between its runs. */
 export interface LastGoodStore {
@@ -108,8 +109,7 @@ async function writeDurably(file: string, text: string): Promise<void> {
 }
 
 async function syncFolder(folder: string): Promise<void> {
-  // Windows opens no folders; its rename is as durable as it gets there.
-  if (process.platform === 'win32') return
+  if (!platform.syncsFolders) return
   const handle = await open(folder, 'r').catch((error: unknown) => {
     if (codeOf(error) === 'ERR_ACCESS_DENIED') return undefined
     throw error
@@ -136,7 +136,7 @@ const syncRefused: ReadonlySet<unknown> = new Set(['ERR_ACCESS_DENIED', 'EINVAL'
  * write to, one of our own below the temporary folder. Throws when another user owns that: it may be a trap.
  */
 export async function defaultStateDir(env: NodeJS.ProcessEnv, homeFolder: () => string = homedir): Promise<string> {
-  const given = env.STATE_DIRECTORY?.split(':')[0] || env.XDG_STATE_HOME
+  const given = env.STATE_DIRECTORY?.split(delimiter)[0] || env.XDG_STATE_HOME
   const state = given ? join(given, 'keeper') : stateBelow(homeFolder)
   if (state !== undefined && (await canWriteTo(state))) return state
   const fallback = join(tmpdir(), `keeper-${process.getuid?.() ?? 'state'}`)

@@ -1,13 +1,12 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { hostname } from 'node:os'
-import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { ownName } from './own-name.js'
 
 /** Another process that takes a name, and tells it. */
 async function another(role) {
-  const module = join(import.meta.dirname, '../../dist/edge/own-name.js')
+  const module = new URL('../../dist/edge/own-name.js', import.meta.url)
   const code = `import(${JSON.stringify(module)}).then(async ({ ownName }) => {
     console.log(await ownName(${JSON.stringify({ namespace: 'default', cluster: 'push', role })}))
     setInterval(() => {}, 1000)

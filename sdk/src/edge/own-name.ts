@@ -1,10 +1,7 @@
 import { createHash } from 'node:crypto'
-import { unlink } from 'node:fs/promises'
-import { connect, createServer } from 'node:net'
-import { hostname, tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { codeOf } from '../errors.js'
+import { hostname } from 'node:os'
 import { limits } from '../limits.js'
+import { takeHostLock } from './host-lock.js'
 
 export interface NamelessIdentity {
   readonly namespace: string
@@ -30,52 +27,12 @@ async function takeName(key: string): Promise<string> {
   const host = hostname()
   for (let number = 1; number <= limits.ownNamesMax; number++) {
     const name = number === 1 ? host : `${host}-${number}`
-    const taken = await take(pathOf(`${key} ${name}`))
-    if (taken === 'mine') return name
-    if (taken === 'impossible') break
+    const hash = createHash('sha256').update(`${key} ${name}`).digest('hex').slice(0, 24)
+    try {
+      if (await takeHostLock(`keeper-${hash}`)) return name
+    } catch {
+      break
+    }
   }
   return `${host}-pid${process.pid}`
 }
-
-type Taken = 'mine' | 'others' | 'impossible'
-
-/** A socket that one process can listen on stands for the name: the system frees it when the process ends, however it does. */
-async function take(path: string): Promise<Taken> {
-  const first = await listen(path)
-  if (first !== 'others' || !isFile(path) || (await answers(path))) return first
-  // A socket in a folder outlives its process.
-  await unlink(path).catch(() => {})
-  return await listen(path)
-}
-
-function listen(path: string): Promise<Taken> {
-  return new Promise((resolve) => {
-    const server = createServer((socket) => socket.destroy())
-    server.once('error', (error) => resolve(codeOf(error) === 'EADDRINUSE' ? 'others' : 'impossible'))
-    // `exclusive`: workers of node:cluster would share it.
-    server.listen({ path, exclusive: true }, () => {
-      server.unref()
-      resolve('mine')
-    })
-  })
-}
-
-function answers(path: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect(path)
-    socket.once('connect', () => {
-      socket.destroy()
-      resolve(true)
-    })
-    socket.once('error', () => resolve(false))
-  })
-}
-
-/** Linux and Windows have sockets without a file. */
-function pathOf(text: string): string {
-  const name = `keeper-${createHash('sha256').update(text).digest('hex').slice(0, 24)}`
-  if (process.platform === 'linux') return `\0${name}`
-  return process.platform === 'win32' ? `\\\\.\\pipe\\${name}` : join(tmpdir(), name)
-}
-
-const isFile = (path: string): boolean => !path.startsWith('\0') && !path.startsWith('\\')

@@ -1,0 +1,87 @@
+/**
+ * Locks between the processes of one host. A lock is a listening socket, which the system closes however its process ends.
+ * The package exports this module for the agent only.
+ */
+
+import { once } from 'node:events'
+import { mkdir, readFile, rm, rmdir } from 'node:fs/promises'
+import { connect, createServer } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { codeOf } from '../errors.js'
+import { type Platform, platform } from './platform.js'
+
+export interface HostLock {
+  close(): void
+}
+
+/** Takes the lock `name`, or gives undefined if it is held. Rejects when the system allows no socket. */
+export function takeHostLock(name: string, on: Platform = platform): Promise<HostLock | undefined> {
+  if (on.sockets === 'abstract') return takeAbstract(name)
+  return on.sockets === 'pipe' ? listen(`\\\\.\\pipe\\${name}`) : takeFile(join(tmpdir(), name))
+}
+
+/** The size of `sun_path` on Linux. */
+const addressBytes = 108
+
+/**
+ * Node 20 pads an abstract address with zeros and later versions do not, so only a padded address is the same for all.
+ * Keeper up to 0.2.0 holds the unpadded address on those later versions.
+ */
+async function takeAbstract(name: string): Promise<HostLock | undefined> {
+  const padded = await listen(`\0${name}`.padEnd(addressBytes, '\0'))
+  if (!padded) return undefined
+  const unpadded = await listen(`\0${name}`).catch(() => undefined)
+  const close = (): void => {
+    unpadded?.close()
+    padded.close()
+  }
+  if (unpadded) return { close }
+  // On Node 20 the second socket always collides with the first, so the kernel's list decides.
+  const sockets = await readFile('/proc/self/net/unix', 'latin1').catch(() => '')
+  if (!sockets.includes(` @${name}\n`)) return { close }
+  close()
+  return undefined
+}
+
+/** Replaces the socket of a dead process. A folder guards that step, or two processes could remove each other's socket. */
+async function takeFile(path: string): Promise<HostLock | undefined> {
+  const guard = `${path}.taking`
+  try {
+    await mkdir(guard)
+  } catch (error) {
+    if (codeOf(error) === 'EEXIST') return undefined
+    throw error
+  }
+  try {
+    if (await isDead(path)) await rm(path, { force: true })
+    return await listen(path)
+  } finally {
+    await rmdir(guard)
+  }
+}
+
+async function listen(path: string): Promise<HostLock | undefined> {
+  const server = createServer((socket) => socket.destroy()).unref()
+  try {
+    // Without `exclusive`, the workers of node:cluster would share the socket.
+    await once(server.listen({ path, exclusive: true }), 'listening')
+    // A failed accept must not end the process.
+    return server.on('error', () => {})
+  } catch (error) {
+    if (codeOf(error) === 'EADDRINUSE') return undefined
+    throw error
+  }
+}
+
+async function isDead(path: string): Promise<boolean> {
+  const socket = connect(path)
+  try {
+    await once(socket, 'connect')
+    return false
+  } catch (error) {
+    return codeOf(error) === 'ECONNREFUSED'
+  } finally {
+    socket.destroy()
+  }
+}

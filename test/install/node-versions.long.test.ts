@@ -1,0 +1,53 @@
+import { execFile, spawn } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { installMs, quickly } from './packages.js'
+
+const versions = [20, 22, 24]
+const pairs = versions.flatMap((first) => versions.map((second) => [first, second] as const))
+const module = JSON.stringify(new URL('../../sdk/dist/edge/host-lock.js', import.meta.url))
+
+/** Programs that take the lock `name`, and print whether they got it. Keeper up to 0.2.0 took it as `released` does. */
+const current = `import(${module}).then((sdk) => sdk.takeHostLock(name)).then((lock) => tell(lock !== undefined))`
+const released = `net.createServer().on('error', () => tell(false)).listen('\\0' + name, () => tell(true))`
+
+describe.runIf(process.platform === 'linux')('the lock of an instance name, a port or the folder of an agent', () => {
+  let folder: string
+
+  beforeAll(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'keeper-nodes-'))
+    const nodes = versions.map((version) => `node${version}@npm:node-linux-${process.arch}@${version}`)
+    await promisify(execFile)('npm', ['install', '--prefix', folder, '--no-bin-links', ...nodes, ...quickly])
+  }, installMs)
+  afterAll(() => rm(folder, { recursive: true, force: true }))
+
+  /** Starts the programs one after the other, and gives which of them got the same lock. */
+  async function holders(...programs: [version: number, code: string][]): Promise<boolean[]> {
+    const head = `const name = '${randomUUID()}', tell = (got) => console.log(String(got)); process.stdin.resume();`
+    const got: boolean[] = []
+    for (const [version, code] of programs) {
+      const child = spawn(join(folder, `node_modules/node${version}/bin/node`), ['-e', head + code])
+      onTestFinished(() => void child.kill())
+      got.push(JSON.parse(String(await once(child.stdout, 'data'))))
+    }
+    return got
+  }
+
+  test.each(pairs)('held on Node %i, also by a release, is refused on Node %i', async (first, second) => {
+    for (const holder of [current, released])
+      expect(await holders([first, holder], [second, current])).toEqual([true, false])
+  })
+
+  // Node 20 cannot listen on the address that a release uses on a later Node.
+  test.each(pairs.filter(([first, second]) => first > 20 || second === 20))(
+    'held on Node %i is refused to a release on Node %i',
+    async (first, second) => {
+      expect(await holders([first, current], [second, released])).toEqual([true, false])
+    },
+  )
+})
