@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process'
 import { rmSync } from 'node:fs'
 
-const run = (command, ...args) => execFileSync(command, args, { stdio: 'inherit' })
+const run = (...args) => execFileSync(process.execPath, args, { stdio: 'inherit' })
 if (process.argv.includes('--clean'))
   for (const name of [
     'proto',
@@ -15,6 +15,6 @@ if (process.argv.includes('--clean'))
     'examples/quickstart',
   ])
     rmSync(`${name}/dist`, { recursive: true, force: true })
-run('node_modules/.bin/tsc', '-b')
-run(process.execPath, 'scripts/build-cjs.mjs')
-run(process.execPath, 'scripts/build-web.mjs')
+run('node_modules/typescript/bin/tsc', '-b')
+run('scripts/build-cjs.mjs')
+run('scripts/build-web.mjs')

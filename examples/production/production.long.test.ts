@@ -39,7 +39,7 @@ beforeEach(async () => {
       mkdirSync(on(host, path), { recursive: true })
     const install = (name: string, text: string) =>
       writeFileSync(on(host, `/usr/local/bin/${name}`), text, { mode: 0o755 })
-    install('keeper', `#!/bin/sh\nexec sh '${root}/keeper/bin/keeper.js' "$@"`)
+    install('keeper', `#!/bin/sh\nexec '${root}/keeper/bin/keeper.js' "$@"`)
     for (const [, from = '', name = ''] of scripts) install(name, on(host, read(from)))
   }
 })

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { limits } from './limits.js'
+import { readProc } from './platform.js'
 
 /** How many connections this process takes, given how many files and sockets it may have open. */
 export interface ConnectionShares {
@@ -26,12 +26,8 @@ export function connectionShares(descriptors: number): ConnectionShares {
 
 /** The limit of this process (`ulimit -n`); infinite where the system does not say. */
 export function descriptorsMax(): number {
-  try {
-    const found = /^Max open files\s+(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))
-    return found ? Number(found[1]) : Number.POSITIVE_INFINITY
-  } catch {
-    return Number.POSITIVE_INFINITY
-  }
+  const found = /^Max open files\s+(\d+)/m.exec(readProc('self/limits') ?? '')
+  return found ? Number(found[1]) : Number.POSITIVE_INFINITY
 }
 
 /** The shares of this process. */

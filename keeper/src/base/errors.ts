@@ -180,7 +180,7 @@ export const errorKinds = {
     'failedPrecondition',
     'The request is older than its session remembers and was not executed again: read what is there, then send a new one.',
   ),
-  E_UNSUPPORTED: kind('unimplemented', 'This keeper does not know the request: upgrade it.'),
+  E_UNSUPPORTED: kind('unimplemented', 'Upgrade the keeper, unless the message names another step.'),
   // secrets
   E_SECRET_KEY: kind(
     'failedPrecondition',

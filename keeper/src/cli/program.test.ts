@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { commandNames, loadCommands } from './commands.js'
@@ -12,9 +12,11 @@ register('data:text/javascript,' + encodeURIComponent(
 
 /** What the command line loads for these arguments. */
 function loadedBy(...args: string[]): string[] {
-  const script = `exec "$0" --import "$1" "$2" ${args.join(' ')} 2>&1`
-  const said = execFileSync('sh', ['-c', script, process.execPath, encodeURI(telling), bin], { encoding: 'utf8' })
-  return said.split('\n').flatMap((line) => /^loads (.*)$/.exec(line)?.[1] ?? [])
+  const { status, stderr } = spawnSync(process.execPath, ['--import', encodeURI(telling), bin, ...args], {
+    encoding: 'utf8',
+  })
+  expect(status).toBe(0)
+  return stderr.split(/\r?\n/).flatMap((line) => /^loads (.*)$/.exec(line)?.[1] ?? [])
 }
 
 test('--version loads neither gRPC nor the store, nor any command', () => {

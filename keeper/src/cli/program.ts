@@ -2,6 +2,7 @@ import { Command, CommanderError, Option } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../base/errors.js'
 import { version } from '../base/version.js'
 import { loadCommands } from './commands.js'
+import { tuneHeap } from './heap.js'
 import { exitCodeOf } from './output/exit-codes.js'
 
 const examples = `
@@ -96,6 +97,7 @@ export async function run(argv: readonly string[]): Promise<number> {
   try {
     // ends here with --version
     const [name] = bareProgram(process.env).parseOptions([...argv]).operands
+    tuneHeap(name)
     const commands = await loadCommands(name)
     leaveOptions(
       program,

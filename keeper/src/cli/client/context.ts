@@ -3,6 +3,7 @@ import type { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { checkNamespace } from '../../session/wire/names.js'
+import { followShell } from '../follow-parent.js'
 import { parseEndpoints } from '../input/arguments.js'
 import { exitWith } from '../output/exit-codes.js'
 import { createOutput, type Output } from '../output/output.js'
@@ -72,18 +73,6 @@ export function withContext<Options, Args extends unknown[]>(
     }
   }
 }
-
-/** `npx` runs a command in a shell, and ends that shell alone: without this, `keeper serve` would run on. */
-function followShell(stop: () => void): () => void {
-  if (process.env.npm_lifecycle_event !== 'npx') return () => {}
-  const shell = process.ppid
-  const timer = setInterval(() => {
-    if (process.ppid !== shell) stop()
-  }, shellCheckMs).unref()
-  return () => clearInterval(timer)
-}
-
-const shellCheckMs = 250
 
 function globalsOf(command: Command): GlobalOptions {
   let root = command

@@ -1,5 +1,5 @@
 import { readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
-import { dirname, join, relative, resolve, sep } from 'node:path'
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { makeFolder } from '../../base/make-folder.js'
@@ -106,7 +106,7 @@ async function placeBelow(dir: string, path: string): Promise<string> {
 
 const isBelow = (root: string, place: string): boolean => {
   const way = relative(root, place)
-  return way === '' || (way !== '..' && !way.startsWith(`..${sep}`))
+  return way === '' || (!isAbsolute(way) && way !== '..' && !way.startsWith(`..${sep}`))
 }
 
 /** The nearest folder above that there is, with links resolved. */

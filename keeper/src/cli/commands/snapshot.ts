@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 import type { SnapshotPiece__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
+import { syncFolder } from '../../base/platform.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseCluster } from '../input/arguments.js'
 import type { Output } from '../output/output.js'
@@ -141,8 +142,3 @@ const isThere = (path: string): Promise<boolean> =>
     () => true,
     () => false,
   )
-
-async function syncFolder(path: string): Promise<void> {
-  const handle = await open(path, 'r')
-  await handle.sync().finally(() => handle.close())
-}

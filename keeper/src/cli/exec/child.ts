@@ -1,20 +1,22 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { constants } from 'node:os'
+import spawn from 'cross-spawn'
 import { KeeperError } from '../../base/errors.js'
+import { type Platform, platform } from '../../base/platform.js'
 import { SignalRelay, sharesGroup } from './signal-relay.js'
 
 export interface ChildOptions {
   readonly env?: NodeJS.ProcessEnv
-  /** Time between SIGTERM and SIGKILL. */
-  readonly killAfterMs: number
+  /** Time between SIGTERM and SIGKILL; unlimited if absent. */
+  readonly killAfterMs?: number
   /** Prints one line at the terminal. */
   tell(line: string): void
 }
 
 /**
  * A child process that inherits the standard streams, receives each signal once, and decides the exit code. No shell reads its
- * arguments.
+ * arguments, except that Windows needs cmd.exe for a command such as npm.cmd.
  */
 export class Child {
   /** Resolves with the exit code; 128 + n where signal n ended it, as shells say it. */
@@ -24,18 +26,23 @@ export class Child {
   #escalation: NodeJS.Timeout | undefined
   #code: number | undefined
 
-  private constructor(child: ChildProcess, relay: SignalRelay, options: ChildOptions) {
+  private constructor(child: ChildProcess, relay: SignalRelay | undefined, options: ChildOptions) {
     this.#process = child
     this.#options = options
+    // Without signals, the console gives Ctrl-C to the child itself.
+    const awaitChild = (): void => {}
+    if (!relay) process.on('SIGINT', awaitChild)
     this.ended = new Promise((resolve) => {
-      child.once('exit', (code, signal) => {
+      // cross-spawn emits no `exit` when cmd.exe does not find the command.
+      child.once('close', (code, signal) => {
         this.#code = code ?? 128 + (signal ? constants.signals[signal] : 0)
         clearTimeout(this.#escalation)
-        relay.close()
+        relay?.close()
+        process.off('SIGINT', awaitChild)
         resolve(this.#code)
       })
     })
-    relay.listen((signal, toAll) => {
+    relay?.listen((signal, toAll) => {
       if (!toAll || !sharesGroup(this.pid)) this.signal(signal)
       // A program may go on after any other signal: Java prints its threads at SIGQUIT.
       if (signal === 'SIGTERM') this.#escalateAfter(signal)
@@ -44,14 +51,14 @@ export class Child {
 
   /** Resolves when it runs. Rejects E_CHILD when it cannot be started. */
   static async start([command = '', ...args]: readonly string[], options: ChildOptions): Promise<Child> {
-    const relay = await SignalRelay.open()
+    const relay = platform.hasSignals ? await SignalRelay.open() : undefined
     try {
       const child = spawn(command, args, { stdio: 'inherit', env: options.env ?? process.env })
       await once(child, 'spawn')
       child.on('error', (error) => options.tell(`${command}: ${error.message}`))
       return new Child(child, relay, options)
     } catch (cause) {
-      relay.close()
+      relay?.close()
       throw unstartable(command, cause as NodeJS.ErrnoException)
     }
   }
@@ -67,7 +74,11 @@ export class Child {
 
   /** False when it has ended already. */
   signal(signal: NodeJS.Signals): boolean {
-    return this.#code === undefined && this.#process.kill(signal)
+    if (this.#code !== undefined) return false
+    if (platform.hasSignals) return this.#process.kill(signal)
+    // `kill` alone would end cmd.exe and leave the program that it started.
+    execFile('taskkill', ['/pid', String(this.pid), '/t', '/f'], () => this.#process.kill())
+    return true
   }
 
   /** Sends the signal, then SIGKILL when the child does not end in time. */
@@ -78,8 +89,8 @@ export class Child {
   }
 
   #escalateAfter(signal: NodeJS.Signals): void {
-    if (this.#code !== undefined) return
     const { killAfterMs, tell } = this.#options
+    if (this.#code !== undefined || killAfterMs === undefined) return
     this.#escalation ??= setTimeout(() => {
       tell(`the command did not end within ${killAfterMs} ms of ${signal}: killing it`)
       this.signal('SIGKILL')
@@ -102,8 +113,13 @@ const unstartable = (command: string, cause: NodeJS.ErrnoException): KeeperError
   )
 
 /** `HUP` or `SIGHUP` → `SIGHUP`; `none` → undefined. Throws E_INVALID_ARGUMENT. */
-export function parseSignal(text: string): NodeJS.Signals | undefined {
+export function parseSignal(text: string, on: Platform = platform): NodeJS.Signals | undefined {
   if (text.toLowerCase() === 'none') return undefined
+  if (!on.hasSignals)
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      '--signal: Windows has no signals; leave it out, and let the command watch its files',
+    )
   const name = `SIG${text.toUpperCase().replace(/^SIG/, '')}`
   if (!Object.hasOwn(constants.signals, name))
     throw new KeeperError('E_INVALID_ARGUMENT', `--signal: "${text}" is no signal; HUP, USR1, USR2 or none`)

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { limits } from '../../base/limits.js'
+import { readProc } from '../../base/platform.js'
 
 /** Job control needs no relay, because it goes to the whole group. */
 const relayed = [
@@ -93,10 +93,4 @@ export class SignalRelay {
 /** False for a process that made a group of its own, as `setsid` and `timeout` do. True where there is no /proc. */
 export const sharesGroup = (pid: number): boolean => groupOf(pid) === groupOf(process.pid)
 
-function groupOf(pid: number): string | undefined {
-  try {
-    return readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)?.split(' ')[2]
-  } catch {
-    return undefined
-  }
-}
+const groupOf = (pid: number): string | undefined => readProc(`${pid}/stat`)?.split(') ').at(-1)?.split(' ')[2]

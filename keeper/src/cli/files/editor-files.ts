@@ -3,6 +3,7 @@ import { homedir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import jsonc, { type ParseError } from 'jsonc-parser'
 import { KeeperError } from '../../base/errors.js'
+import { withSlashes } from '../../base/platform.js'
 import { testsSchema } from '../../features/config/compile/config/expectations-schema.js'
 import { parseJson } from '../../features/config/compile/formats/json.js'
 import { isObject } from '../../features/config/compile/text/json.js'
@@ -28,7 +29,7 @@ export interface EditorFiles {
  */
 export async function exportSchemas(tree: SourceTree, dir: string, workspace?: string): Promise<EditorFiles> {
   const home = resolve(workspace ?? (await nearestWorkspace(resolve(dir))))
-  const inside = relative(home, resolve(dir)).split(sep).join('/')
+  const inside = withSlashes(relative(home, resolve(dir)))
   if (inside.startsWith('..'))
     throw new KeeperError('E_INVALID_ARGUMENT', `--workspace ${home} is no folder above ${dir}`)
   const base = ['.vscode/keeper', inside].filter(Boolean).join('/')

@@ -1,11 +1,12 @@
 /** Opens a text in the user's editor, below a note that is not part of the text. */
 
-import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, extname, join } from 'node:path'
+import spawn from 'cross-spawn'
 import { KeeperError } from '../../base/errors.js'
+import { platform } from '../../base/platform.js'
 
 const slashes = new Set(['.json', '.jsonc', '.json5'])
 
@@ -62,10 +63,10 @@ export class Draft {
   }
 }
 
-/** Runs $VISUAL, $EDITOR or vi on a file: its words as they are, through no shell. */
+/** Runs $VISUAL, $EDITOR or the system's editor on a file: its words as they are, through no shell. */
 async function runEditor(path: string): Promise<void> {
   const { VISUAL, EDITOR } = process.env
-  const [command = 'vi', ...args] = words(VISUAL || EDITOR || 'vi')
+  const [command = platform.defaultEditor, ...args] = words(VISUAL || EDITOR || platform.defaultEditor)
   const child = spawn(command, [...args, path], { stdio: 'inherit' })
   const problem = await once(child, 'exit').then(
     ([code, signal]) => (code === 0 ? '' : `ended with ${signal ?? code}`),

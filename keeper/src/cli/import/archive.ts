@@ -3,6 +3,7 @@ import { readdir, readFile, stat } from 'node:fs/promises'
 import { basename, join, relative } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { withSlashes } from '../../base/platform.js'
 import type { ImportEntry } from './item.js'
 import { type ArchivedFile, readZip } from './zip.js'
 
@@ -28,7 +29,7 @@ async function folderFiles(folder: string): Promise<ArchivedFile[]> {
   return all
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
-    .map((file): ArchivedFile => ({ path: relative(folder, file), read: () => readFileSync(file) }))
+    .map((file): ArchivedFile => ({ path: withSlashes(relative(folder, file)), read: () => readFileSync(file) }))
     .sort(byPath)
 }
 

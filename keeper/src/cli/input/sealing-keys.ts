@@ -1,6 +1,7 @@
 import { open, writeFile } from 'node:fs/promises'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { platform } from '../../base/platform.js'
 import { systemRandom } from '../../base/random.js'
 import { newSealingKey, readSealingKeys, type SealingKeys } from '../../base/sealing.js'
 
@@ -25,7 +26,7 @@ async function readPrivate(file: string): Promise<string> {
     const stats = await handle.stat()
     if (!stats.isFile() || stats.size > limits.secretKeyFileBytesMax)
       throw new KeeperError('E_SECRET_KEY', `${file} is no key file`, { file })
-    if ((stats.mode & 0o077) !== 0 && process.platform !== 'win32')
+    if ((stats.mode & 0o077) !== 0 && platform.hasFileModes)
       throw new KeeperError('E_SECRET_KEY', `${file} can be read by others: chmod 600 ${file}`, { file })
     return await handle.readFile('utf8')
   } finally {

@@ -2,11 +2,11 @@ import { readdir, rename, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { Level } from 'level'
 import { KeeperError } from '../../base/errors.js'
+import { syncFolder } from '../../base/platform.js'
 import type { RawBatchOperation, RawDb } from '../types.js'
 import { BatchMemory } from './batch-memory.js'
 import { asDiskError, guarded } from './disk-errors.js'
 import { SoundTables } from './sound-tables.js'
-import { syncFolder } from './synced-files.js'
 
 type Database = Level<Uint8Array, Uint8Array>
 type Range = Parameters<RawDb['iterate']>[0]

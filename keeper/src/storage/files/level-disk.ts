@@ -4,12 +4,13 @@ import { join } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { makeFolder } from '../../base/make-folder.js'
+import { syncFolder } from '../../base/platform.js'
 import { MARK_SLOT_BYTES, type RawDb, type RawDisk, type RawLog } from '../types.js'
 import { asDiskError, guarded } from './disk-errors.js'
 import { LevelDb, type LevelDbOptions, writeAheadBytes } from './level-db.js'
 import { SegmentFiles } from './segment-files.js'
 import { SoundTables } from './sound-tables.js'
-import { InPlaceFile, syncFolder } from './synced-files.js'
+import { InPlaceFile } from './synced-files.js'
 
 const KILOBYTE = 1024
 const MEGABYTE = 1024 * KILOBYTE

@@ -2,9 +2,10 @@ import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { syncFolder } from '../../base/platform.js'
 import type { RawLog, RawSegment } from '../types.js'
 import { asDiskError, guarded } from './disk-errors.js'
-import { InPlaceFile, syncFolder } from './synced-files.js'
+import { InPlaceFile } from './synced-files.js'
 
 const NAME = /^(\d{8,})\.segment$/
 const nameOf = (number: number): string => `${String(number).padStart(8, '0')}.segment`

@@ -2,8 +2,7 @@
 
 import { constants, fdatasync, write } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
-
-const isSynced = constants.O_DSYNC !== undefined
+import { platform } from '../../base/platform.js'
 
 /** A file of fixed size that is written in place. */
 export class InPlaceFile {
@@ -15,7 +14,7 @@ export class InPlaceFile {
   }
 
   static async open(path: string): Promise<InPlaceFile> {
-    return new InPlaceFile(await open(path, constants.O_RDWR | (constants.O_DSYNC ?? 0)))
+    return new InPlaceFile(await open(path, constants.O_RDWR | (platform.syncsOnWrite ? constants.O_DSYNC : 0)))
   }
 
   /** All of `bytes` at `at`; durable when it resolves. One at a time. */
@@ -38,16 +37,7 @@ const writeSynced = (fd: number, at: number, bytes: Uint8Array): Promise<void> =
     write(fd, bytes, 0, bytes.length, at, (error, written) => {
       if (error) reject(error)
       else if (written < bytes.length) writeSynced(fd, at + written, bytes.subarray(written)).then(resolve, reject)
-      else if (isSynced) resolve()
+      else if (platform.syncsOnWrite) resolve()
       else fdatasync(fd, (failed) => (failed ? reject(failed) : resolve()))
     })
   })
-
-export async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, 'r')
-  try {
-    await handle.sync()
-  } finally {
-    await handle.close()
-  }
-}

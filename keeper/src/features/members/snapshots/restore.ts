@@ -2,10 +2,11 @@
 
 import { createHash, randomBytes } from 'node:crypto'
 import { createReadStream } from 'node:fs'
-import { access, open, readdir, rename, rm, stat } from 'node:fs/promises'
+import { access, readdir, rename, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { systemClock } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
+import { syncFolder } from '../../../base/platform.js'
 import { systemRandom } from '../../../base/random.js'
 import { decodeSnapshot, type SnapshotHeader } from '../../../node/snapshots/format.js'
 import { epochAfter, mintEpoch, type OldState, rebuild } from '../../../node/snapshots/rebuild.js'
@@ -218,8 +219,3 @@ async function* counted<T>(
 
 const newName = (words: readonly string[]): string =>
   createHash('sha256').update(words.join('\n')).digest('hex').slice(0, 16)
-
-async function syncFolder(path: string): Promise<void> {
-  const handle = await open(path === '' ? '.' : path, 'r')
-  await handle.sync().finally(() => handle.close())
-}

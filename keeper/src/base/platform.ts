@@ -1,0 +1,56 @@
+/** The differences between operating systems. No other file of this package reads `process.platform`. */
+
+import { readFileSync } from 'node:fs'
+import { open } from 'node:fs/promises'
+
+export interface Platform {
+  /** /proc describes the processes. */
+  readonly hasProc: boolean
+  /** A process can signal another. Windows can only end it, and sends Ctrl-C to every process of the console. */
+  readonly hasSignals: boolean
+  /** A process can replace its program and keep its pid. */
+  readonly hasExec: boolean
+  /** A file's mode says who may read it. */
+  readonly hasFileModes: boolean
+  readonly syncsFolders: boolean
+  /** O_DSYNC makes a write durable. macOS leaves it in the drive's cache, which Node's `fdatasync` flushes. */
+  readonly syncsOnWrite: boolean
+  readonly separator: '/' | '\\'
+  readonly defaultEditor: string
+}
+
+export function platformOf(name: NodeJS.Platform): Platform {
+  const isPosix = name !== 'win32'
+  return {
+    hasProc: name === 'linux',
+    hasSignals: isPosix,
+    hasExec: isPosix,
+    hasFileModes: isPosix,
+    syncsFolders: isPosix,
+    syncsOnWrite: name === 'linux',
+    separator: isPosix ? '/' : '\\',
+    defaultEditor: isPosix ? 'vi' : 'notepad',
+  }
+}
+
+/** The platform of this process. */
+export const platform: Platform = platformOf(process.platform)
+
+/** Makes the names in a folder durable. Does nothing on Windows, which refuses the call. */
+export async function syncFolder(folder: string, on: Platform = platform): Promise<void> {
+  if (!on.syncsFolders) return
+  const handle = await open(folder, 'r')
+  await handle.sync().finally(() => handle.close())
+}
+
+/** A file's path with `/` between its parts, as the names of configs have it. */
+export const withSlashes = (path: string, on: Platform = platform): string => path.replaceAll(on.separator, '/')
+
+/** The text of a file below /proc; undefined if the system has no such file. */
+export function readProc(path: string, on: Platform = platform): string | undefined {
+  try {
+    return on.hasProc ? readFileSync(`/proc/${path}`, 'utf8') : undefined
+  } catch {
+    return undefined
+  }
+}

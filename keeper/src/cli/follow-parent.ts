@@ -1,0 +1,16 @@
+const parentCheckMs = 250
+
+/** Calls `onEnd` once, after the parent process `pid` has ended. Returns a function that stops the checks. */
+export function followParent(pid: number, onEnd: () => void): () => void {
+  const timer = setInterval(() => {
+    if (process.ppid === pid) return
+    clearInterval(timer)
+    onEnd()
+  }, parentCheckMs).unref()
+  return () => clearInterval(timer)
+}
+
+/** `npx` runs a command in a shell, and ends that shell alone: without this, `keeper serve` would run on. */
+export function followShell(stop: () => void): () => void {
+  return process.env.npm_lifecycle_event === 'npx' ? followParent(process.ppid, stop) : () => {}
+}

@@ -1,0 +1,30 @@
+/** Starts the command line in a Node that has the flags of KEEPER_NODE_FLAGS. */
+
+import { platform } from '../base/platform.js'
+import { followParent, followShell } from './follow-parent.js'
+
+/** Node has `execve` from version 22.15. */
+const { execve } = process as { execve?: (file: string, argv: readonly string[], env: NodeJS.ProcessEnv) => never }
+
+/** Runs the command line, and returns its exit code. */
+export async function launch(args: readonly string[]): Promise<number> {
+  const flags = process.env.KEEPER_NODE_FLAGS?.match(/\S+/g)
+  const launcher = Number(process.env.KEEPER_LAUNCHER_PID)
+  delete process.env.KEEPER_LAUNCHER_PID
+  if (flags && !launcher) return relaunch(flags)
+  // The launcher cannot pass on a SIGKILL.
+  if (launcher && launcher !== process.pid) followParent(launcher, () => process.kill(process.pid, 'SIGKILL'))
+  const { run } = await import('./program.js')
+  return run(args)
+}
+
+/** Node reads most flags only at its start. The new Node replaces this process where it can, and is a child elsewhere. */
+async function relaunch(flags: readonly string[]): Promise<number> {
+  const argv = [process.execPath, ...process.execArgv, ...flags, ...process.argv.slice(1)]
+  const env = { ...process.env, KEEPER_LAUNCHER_PID: String(process.pid) }
+  if (platform.hasExec) execve?.(process.execPath, argv, env)
+  const { Child } = await import('./exec/child.js')
+  const child = await Child.start(argv, { env, tell: console.error })
+  followShell(() => child.signal('SIGTERM'))
+  return child.ended
+}
