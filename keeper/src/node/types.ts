@@ -5,6 +5,7 @@ import type { ProgressState } from '../raft/progress.js'
 import type { ConfChange, MemberId, Role } from '../raft/types.js'
 import type { Identity, SnapshotView } from '../storage/types.js'
 import type { AppliedEntry, Command, CommandResult, StoreReader } from '../store/types.js'
+import type { Topic } from './member/topics.js'
 
 export interface Trace {
   /** W3C traceparent, if the client sent one. */
@@ -95,11 +96,11 @@ export interface Member extends Proposer {
   leaseRemainingMs(keyspace: 'user' | 'system', id: bigint): number | undefined
   /**
    * Asks another member something that is not in the log. Resolves with its answer; rejects E_TIMEOUT, E_CONNECTION,
-   * E_UNSUPPORTED (it knows no such topic), and what it answers with.
+   * E_UNSUPPORTED (the cluster's version is too low for the topic), and what it answers with.
    */
-  ask(to: MemberId, topic: string, body: Uint8Array, options?: { timeoutMs?: number }): Promise<Uint8Array>
+  ask(to: MemberId, topic: Topic, body: Uint8Array, options?: { timeoutMs?: number }): Promise<Uint8Array>
   /** Answers what others ask on `topic`. Returns the way to stop it. */
-  onAsk(topic: string, answerer: (body: Uint8Array, from: MemberId) => Uint8Array | Promise<Uint8Array>): () => void
+  onAsk(topic: Topic, answerer: (body: Uint8Array, from: MemberId) => Uint8Array | Promise<Uint8Array>): () => void
   /** All members, learners too, ascending by id. */
   memberList(): readonly MemberEntry[]
   /**

@@ -2,6 +2,7 @@ import { type ServedCommand, services } from '@keeper/proto'
 import { delay } from '../../base/clock.js'
 import { decodeText, encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
+import type { Topic } from '../../node/member/topics.js'
 import { otherMembers } from '../../session/hub/cluster-rows.js'
 import type { Session } from '../../session/stream/session.js'
 import { targetsOf } from '../../session/targets.js'
@@ -162,7 +163,7 @@ function reached({ member }: Platform, revision: number): Promise<void> {
 /** The answers of the other members that are there, without those that come too late. */
 async function askOthers(
   member: Platform['member'],
-  topic: string,
+  topic: Topic,
   body: Uint8Array,
   timeoutMs: number,
 ): Promise<Uint8Array[]> {

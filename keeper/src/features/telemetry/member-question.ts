@@ -1,5 +1,6 @@
 import { decodeText, encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
+import type { Topic } from '../../node/member/topics.js'
 import type { Member } from '../../node/types.js'
 import { readRecord, readRecords } from '../../store/records/read.js'
 import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
@@ -9,10 +10,10 @@ export class MemberQuestion<Question, Answer> {
   /** Stops answering other members. */
   readonly close: () => void
   readonly #member: Member
-  readonly #topic: string
+  readonly #topic: Topic
   readonly #answer: (question: Question) => Answer | Promise<Answer>
 
-  constructor(member: Member, topic: string, answer: (question: Question) => Answer | Promise<Answer>) {
+  constructor(member: Member, topic: Topic, answer: (question: Question) => Answer | Promise<Answer>) {
     this.#member = member
     this.#topic = topic
     this.#answer = answer

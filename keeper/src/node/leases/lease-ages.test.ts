@@ -10,8 +10,10 @@ const members = [1, 2, 3]
 class Trio {
   readonly ages = new Map<number, LeaseAges>()
   readonly away = new Set<number>()
-  /** Members of a version that knows nothing of ages. */
-  readonly old = new Set<number>()
+  version = 5
+  voters = members
+  /** Members that have not applied the grant. */
+  readonly lagging = new Set<number>()
   leader: number | undefined = 1
 
   constructor() {
@@ -24,14 +26,15 @@ class Trio {
       tickMs: TICK_MS,
       silenceMs: SILENCE_MS,
       leader: () => (this.leader === self ? 'self' : this.leader),
-      config: () => ({ voters: members, votersOutgoing: [] }),
+      config: () => ({ voters: this.voters, votersOutgoing: [] }),
       ask: async (to, topic, body) => {
         if (this.away.has(to)) throw new KeeperError('E_TIMEOUT', 'no answer')
-        if (this.old.has(to)) throw new KeeperError('E_UNSUPPORTED', 'unknown')
         const other = this.at(to)
         return topic === renewedTopic ? other.answerRenewed(body) : other.answerAges(body)
       },
-      exists: () => true,
+      exists: () => !this.lagging.has(self),
+      clusterVersion: () => this.version,
+      confirmLeading: async () => {},
     })
     this.ages.set(self, ages)
   }
@@ -111,10 +114,37 @@ describe('the age of a lease', () => {
   })
 })
 
-test('a renewal that no majority noted is not confirmed; older members count as if they had', async () => {
+test('a renewal that no majority noted is not confirmed', async () => {
   trio.away.add(2).add(3)
   await expect(trio.at(1).renewed([1n])).rejects.toMatchObject({ code: 'E_UNAVAILABLE' })
+})
+
+test('time under a leader of version 4 is no age, because that leader reports no renewals', async () => {
+  trio = new Trio()
+  trio.version = 4
+  trio.pass(20_000)
+  trio.leader = 2
+  expect(await trio.agreedAt(2)).toBe(0)
+  trio.away.add(1).add(3)
+  await trio.at(2).renewed([1n])
   trio.away.clear()
-  trio.old.add(2).add(3)
+  trio.version = 5
+  trio.pass(700)
+  expect(await trio.agreedAt(2)).toBe(700)
+})
+
+test('time as a learner is no age, because a leader reports renewals to voters only', async () => {
+  trio = new Trio()
+  trio.voters = [1]
+  trio.pass(20_000)
   await trio.at(1).renewed([1n])
+  trio.voters = members
+  trio.pass(500)
+  expect(await trio.agreedAt(2)).toBe(500)
+})
+
+test('a member that has not applied the grant gives the lease no age', async () => {
+  trio.away.add(1)
+  trio.lagging.add(3)
+  expect(await trio.agreedAt(2)).toBe(0)
 })

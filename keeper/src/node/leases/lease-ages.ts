@@ -3,6 +3,7 @@ import { limits } from '../../base/limits.js'
 import { jointCommitted, jointVote } from '../../raft/quorum.js'
 import type { MemberId } from '../../raft/types.js'
 import type { AppliedEntry, OperationResult } from '../../store/types.js'
+import { type Topic, topicSince } from '../member/topics.js'
 
 /** What members tell each other of leases. */
 export const renewedTopic = 'leases-renewed'
@@ -15,14 +16,18 @@ export interface LeaseAgesParts {
   readonly silenceMs: number
   readonly leader: () => MemberId | 'self' | undefined
   readonly config: () => { readonly voters: readonly MemberId[]; readonly votersOutgoing: readonly MemberId[] }
-  readonly ask: (to: MemberId, topic: string, body: Uint8Array, timeoutMs: number) => Promise<Uint8Array>
+  readonly ask: (to: MemberId, topic: Topic, body: Uint8Array, timeoutMs: number) => Promise<Uint8Array>
+  readonly clusterVersion: () => number
+  /** Resolves when every entry that was committed before the call is applied here. */
+  readonly confirmLeading: () => Promise<void>
   readonly exists: (id: bigint) => boolean
 }
 
 /**
  * For how long each lease has not been renewed, as this member knows. Only time in which a leader served counts. Before a
  * renewal is confirmed a majority has noted it, so a new leader that asks a majority takes no lease for older than it is.
- * A member that restarts has noted nothing: it counts from its start.
+ * A member counts only time in which leaders had to report renewals to it: since its start, as a voter, and with no member
+ * of an older version.
  */
 export class LeaseAges {
   readonly #parts: LeaseAgesParts
@@ -40,7 +45,7 @@ export class LeaseAges {
 
   tick(): void {
     const { leader, silenceMs, tickMs } = this.#parts
-    const now = leader()
+    const now = this.#areReported() && this.#isVoter() ? leader() : undefined
     if (now !== this.#leader) {
       // The one before may have been gone for so long.
       this.#servedMs -= Math.min(this.#reignMs, silenceMs)
@@ -58,6 +63,8 @@ export class LeaseAges {
   }
 
   of(id: bigint): number {
+    // The grant may be committed and not applied here yet.
+    if (!this.#parts.exists(id)) return 0
     return Math.max(0, this.#servedMs - (this.#renewedAt.get(id) ?? 0))
   }
 
@@ -72,14 +79,19 @@ export class LeaseAges {
   }
 
   /** Resolves when a majority has noted that these leases were renewed. Rejects E_UNAVAILABLE when it cannot. */
-  renewed(ids: readonly bigint[]): Promise<void> {
+  async renewed(ids: readonly bigint[]): Promise<void> {
+    if (!this.#areReported()) {
+      // A follower may have applied the new version first, and count already.
+      await this.#parts.confirmLeading()
+      if (!this.#areReported()) return
+    }
     this.#note(ids)
     const { self, config, ask } = this.#parts
     const { voters, votersOutgoing } = config()
     const noted = new Map<MemberId, boolean>([[self, true]])
     const vote = () => jointVote(voters, votersOutgoing, (id) => noted.get(id))
-    if (vote() === 'won') return Promise.resolve()
-    return new Promise((resolve, reject) => {
+    if (vote() === 'won') return
+    await new Promise<void>((resolve, reject) => {
       const settle = (member: MemberId, isNoted: boolean) => {
         noted.set(member, isNoted)
         const result = vote()
@@ -89,8 +101,7 @@ export class LeaseAges {
       for (const member of this.#others())
         ask(member, renewedTopic, encodeIds(ids), limits.peerAskTimeoutMs).then(
           () => settle(member, true),
-          // An older member notes nothing, and will count from its start as a newer one.
-          (error: KeeperError) => settle(member, error.code === 'E_UNSUPPORTED'),
+          () => settle(member, false),
         )
     })
   }
@@ -116,6 +127,14 @@ export class LeaseAges {
         return [id, Math.min(own, jointCommitted(voters, votersOutgoing, ageAt))]
       }),
     )
+  }
+
+  #areReported(): boolean {
+    return this.#parts.clusterVersion() >= topicSince[renewedTopic]
+  }
+
+  #isVoter(): boolean {
+    return this.#parts.config().voters.includes(this.#parts.self)
   }
 
   #others(): MemberId[] {

@@ -141,7 +141,10 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     isBack: () => state.takesPart(raw.status().id),
   })
   const leader = () => standing.leader()
+  const clusterVersion = () => store.clusterVersion()
   const leaseAges = new LeaseAges({
+    clusterVersion,
+    confirmLeading,
     self: memberId,
     tickMs: settings.tickMs,
     silenceMs: 2 * electionMs,
@@ -164,7 +167,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   const renewals = new Renewals({ leader, send, nextTurn }, lessor, { incarnation, retryTicks, patienceTicks })
   const propose = (keyspace: Keyspace, revision: number) => host.propose({ kind: 'compact', keyspace, revision })
   const compactor = new Compactor({ store, clock, policy: settings.compaction, propose })
-  const questions = new Questions({ clock, incarnation, send })
+  const questions = new Questions({ clock, incarnation, send, clusterVersion })
   const spaceQuota = new SpaceQuota({
     raw,
     store,

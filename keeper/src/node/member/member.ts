@@ -11,6 +11,7 @@ import type { MemberEntry, MemberStatus, OpenedSnapshot, StartedMember } from '.
 import { type Engine, loadEngine } from './boot.js'
 import { assemble, type MemberParts } from './member-parts.js'
 import type { Answerer } from './questions.js'
+import type { Topic } from './topics.js'
 
 /**
  * Starts a member on an opened data folder. A single voter is ready to write when this resolves. Rejects E_LOST_TAIL
@@ -119,7 +120,7 @@ class RunningMember implements StartedMember {
     return this.#parts.lessor.remainingMs(keyspace, id)
   }
 
-  ask(to: MemberId, topic: string, body: Uint8Array, options: { timeoutMs?: number } = {}): Promise<Uint8Array> {
+  ask(to: MemberId, topic: Topic, body: Uint8Array, options: { timeoutMs?: number } = {}): Promise<Uint8Array> {
     const closed = this.#closed()
     return closed ? Promise.reject(closed) : this.#parts.questions.ask(to, topic, body, options.timeoutMs)
   }
@@ -142,7 +143,7 @@ class RunningMember implements StartedMember {
     return await openedSnapshot(this.#options.disk, this.#parts.flusher, this.store)
   }
 
-  onAsk(topic: string, answerer: Answerer): () => void {
+  onAsk(topic: Topic, answerer: Answerer): () => void {
     return this.#parts.questions.onAsk(topic, answerer)
   }
 

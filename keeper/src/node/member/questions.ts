@@ -3,7 +3,9 @@ import { decodeText, encodeText } from '../../base/codec.js'
 import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { MemberId } from '../../raft/types.js'
+import { versionTooLow } from '../../store/commands/cluster-version.js'
 import type { PeerMessage } from '../../transport/types.js'
+import { type Topic, topicSince } from './topics.js'
 
 type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>
 
@@ -20,6 +22,7 @@ interface Asked {
 export interface QuestionsParts {
   readonly clock: Clock
   readonly incarnation: string
+  readonly clusterVersion: () => number
   readonly send: (to: MemberId, messages: readonly PeerMessage[]) => void
 }
 
@@ -34,8 +37,11 @@ export class Questions {
     this.#parts = parts
   }
 
-  /** Resolves with the answer. Rejects E_TIMEOUT, E_CONNECTION, and what the other member answers with. */
-  ask(to: MemberId, topic: string, body: Uint8Array, timeoutMs: number = limits.peerAskTimeoutMs): Promise<Uint8Array> {
+  /** Resolves with the answer. Rejects E_UNSUPPORTED, E_TIMEOUT, E_CONNECTION, and the other member's error. */
+  ask(to: MemberId, topic: Topic, body: Uint8Array, timeoutMs: number = limits.peerAskTimeoutMs): Promise<Uint8Array> {
+    const version = this.#parts.clusterVersion()
+    // A new cluster serves before it has a version. If it has an older member, that member refuses the topic itself.
+    if (version > 0 && version < topicSince[topic]) return Promise.reject(versionTooLow(version, topicSince[topic]))
     const id = `${this.#parts.incarnation}/${++this.#sequence}`
     return new Promise((resolve, reject) => {
       const late = () =>
@@ -46,7 +52,7 @@ export class Questions {
   }
 
   /** Returns the way to stop it. */
-  onAsk(topic: string, answerer: Answerer): () => void {
+  onAsk(topic: Topic, answerer: Answerer): () => void {
     this.#answerers.set(topic, answerer)
     return () => {
       if (this.#answerers.get(topic) === answerer) this.#answerers.delete(topic)

@@ -8,6 +8,7 @@ import type { MemberId } from '../../raft/types.js'
 import type { DiskSpace } from '../../storage/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Alarm } from '../types.js'
+import type { Topic } from './topics.js'
 
 export interface SpaceQuotaParts {
   readonly raw: RawNode
@@ -17,7 +18,7 @@ export interface SpaceQuotaParts {
   /** Of this member's disk. */
   readonly space: () => DiskSpace
   readonly leader: () => MemberId | 'self' | undefined
-  readonly ask: (to: MemberId, topic: string, body: Uint8Array) => Promise<Uint8Array>
+  readonly ask: (to: MemberId, topic: Topic, body: Uint8Array) => Promise<Uint8Array>
   readonly wake: () => void
 }
 

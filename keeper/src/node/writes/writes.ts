@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { versionOf } from '../../store/commands/cluster-version.js'
+import { versionOf, versionTooLow } from '../../store/commands/cluster-version.js'
 import { type EncodedCommands, encodeCommand, encodeForBatch, inBatch } from '../../store/commands/command-codec.js'
 import { recordPath } from '../../store/records/records.js'
 import { growsTree } from '../../store/tree/actions.js'
@@ -74,11 +74,7 @@ export class Writes {
     if (closed) throw closed
     const { store } = this.#parts
     const needed = (this.#parts.since ?? versionOf)(command.body)
-    if (needed > store.clusterVersion())
-      throw new KeeperError(
-        'E_UNSUPPORTED',
-        `the cluster has version ${store.clusterVersion()}, the request needs ${needed}: a member is still to be upgraded`,
-      )
+    if (needed > store.clusterVersion()) throw versionTooLow(store.clusterVersion(), needed)
     const refusal = this.#parts.quotaRefusal()
     if (refusal && countsForQuota(command.body)) throw refusal
   }

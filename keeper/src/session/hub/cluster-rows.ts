@@ -5,6 +5,7 @@
 
 import { decodeText, encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
+import type { Topic } from '../../node/member/topics.js'
 import type { Member } from '../../node/types.js'
 
 /** A member's id, as Raft has it. */
@@ -31,7 +32,7 @@ export interface Placed {
 /** One list that all members have a part of. */
 export interface RowSource<T extends Placed> {
   /** Name of the question between members. */
-  readonly topic: string
+  readonly topic: Topic
   /** What this member knows, of processes of other members, too. Queries and rows are JSON. */
   rows(query: object): readonly T[]
   /** Equal for rows that speak of the same thing. */

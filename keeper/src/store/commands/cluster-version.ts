@@ -3,6 +3,7 @@
  * proposed only when every member understands it.
  */
 
+import { KeeperError } from '../../base/errors.js'
 import type { CommandBody } from '../types.js'
 
 /** The newest cluster version that this program understands. */
@@ -34,3 +35,10 @@ const since: Readonly<Record<CommandBody['kind'], number>> = {
 
 /** The least cluster version in which every member understands the command. */
 export const versionOf = (body: CommandBody): number => since[body.kind]
+
+/** The refusal of a command or a question that some member does not understand. */
+export const versionTooLow = (version: number, needed: number): KeeperError =>
+  new KeeperError(
+    'E_UNSUPPORTED',
+    `the cluster has version ${version}, the request needs ${needed}: a member is still to be upgraded`,
+  )

@@ -1,0 +1,32 @@
+/**
+ * The questions between members, each with the cluster version from which every member understands it. A new topic gets
+ * the next version. A question or answer that changes its meaning gets a new topic.
+ */
+export const topicSince = {
+  space: 0,
+  members: 0,
+  'push.instances': 0,
+  'push.ledger': 0,
+  'push.ledger-change': 0,
+  'push.readers': 5,
+  'leases-renewed': 5,
+  'lease-ages': 5,
+  'control.answers': 5,
+  'control.deliver': 5,
+  'control.loads': 5,
+  'control.progress': 5,
+  'control.seen': 5,
+  'control.served': 5,
+  'control.strategy': 5,
+  'deploy.ask': 5,
+  'rollout.progress': 5,
+  'rollout.reports': 5,
+  'telemetry.kept': 5,
+  'telemetry.profile': 5,
+  'telemetry.read': 5,
+  'telemetry.revisions': 5,
+  'telemetry.series': 5,
+  'telemetry.usage': 5,
+} as const
+
+export type Topic = keyof typeof topicSince
