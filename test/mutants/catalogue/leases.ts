@@ -23,15 +23,15 @@ export const leases: readonly Mutant[] = [
       },
       {
         file: lessor,
-        find: "if (leading) this.#extend('election')\n    else this.#stop()",
-        replace: "if (leading) this.#extend('election')",
+        find: 'leadership(leading: boolean): void {',
+        replace: 'leadership(leading: boolean): void {\n    if (!leading) return',
       },
       {
         file: lessor,
-        find: "else if (this.#askedAt !== undefined && now - this.#askedAt > this.#times.gapMs) this.#extend('no quorum')",
+        find: 'else if (this.#askedAt !== undefined && now - this.#askedAt > this.#times.gapMs) this.#stall(this.#askedAt)',
         replace: '',
       },
-      { file: lessor, find: "() => this.#extend('no quorum'),", replace: '() => {},' },
+      { file: lessor, find: '() => this.#stall(now),', replace: '() => {},' },
     ],
     noticed: ['leases'],
   },
@@ -42,7 +42,7 @@ export const leases: readonly Mutant[] = [
       ownClockDecides,
       {
         file: lessor,
-        find: "if (sinceTick > this.#times.gapMs) this.#extend('clock gap')\n    else if",
+        find: 'if (now - lastTick > this.#times.gapMs) this.#stall(lastTick)\n    else if',
         replace: 'if',
       },
     ],

@@ -10,7 +10,7 @@ class Fixture {
   readonly leases = new Map<bigint, Lease>()
   readonly revoked: bigint[] = []
   quorum = true
-  /** What a majority says after an election or a gap. */
+  /** What a majority says after an election. */
   readonly ages = new Map<bigint, number>()
   /** Called when a quorum is asked: what the leader learns meanwhile. */
   asked: () => void = () => {}
@@ -40,7 +40,7 @@ class Fixture {
       },
       nextTurn: () => Promise.resolve(),
     },
-    { confirmMs: 500, gapMs: 1_000, expiriesPerTickMax: 2 },
+    { confirmMs: 500, gapMs: 1_000, graceMs: 2_000, expiriesPerTickMax: 2 },
   )
 
   grant(id: bigint, ttlSeconds: number): void {
@@ -105,12 +105,51 @@ describe('the lessor', () => {
     expect(fixture.revoked).toEqual([1n])
   })
 
-  test('gives every lease its full TTL after a gap of the clock', async () => {
-    fixture.grant(1n, 2)
+  test('adds the length of a stall and a grace to a lease, up to its TTL', async () => {
+    fixture.grant(1n, 10)
+    await fixture.pass(7_000)
+    fixture.grant(2n, 10)
+    await fixture.pass(1_000)
     fixture.clock.advance(60_000)
-    await fixture.pass(1_500)
+    await fixture.pass(100)
+    expect([1n, 2n].map((id) => fixture.lessor.remainingMs('user', id))).toEqual([4_000, 10_000])
+  })
+
+  test('gives no fresh TTL after a time without a quorum', async () => {
+    fixture.grant(1n, 30)
+    await fixture.pass(25_000)
+    fixture.quorum = false
+    await fixture.pass(10_000)
+    fixture.quorum = true
+    await fixture.pass(5_000)
     expect(fixture.revoked).toEqual([])
-    await fixture.pass(2_000)
+    await fixture.pass(4_000)
+    expect(fixture.revoked).toEqual([1n])
+  })
+
+  test('grants one grace between two renewals, however many stalls there are', async () => {
+    const stallAfter = async (ms) => {
+      await fixture.pass(ms)
+      fixture.clock.advance(1_500)
+      await fixture.pass(100)
+      return fixture.lessor.remainingMs('user', 1n)
+    }
+    fixture.grant(1n, 6)
+    expect([await stallAfter(3_000), await stallAfter(1_000)]).toEqual([5_000, 4_000])
+    await fixture.lessor.renew('user', [1n])
+    expect(await stallAfter(3_000)).toBe(5_000)
+    for (let stall = 0; stall < 12; stall++) await stallAfter(500)
+    expect(fixture.revoked).toEqual([1n])
+  })
+
+  test('expires a lease whose member falls silent again and again', async () => {
+    fixture.grant(1n, 3)
+    fixture.grant(2n, 3)
+    await fixture.lessor.renew('user', [1n], 2)
+    for (let round = 0; round < 5; round++) {
+      await fixture.lessor.renew('user', [2n], 2)
+      await fixture.pass(1_000)
+    }
     expect(fixture.revoked).toEqual([1n])
   })
 

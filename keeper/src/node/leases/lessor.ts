@@ -29,8 +29,10 @@ export interface LessorHost {
 export interface LessorTimes {
   /** How often a quorum is asked while there are leases. */
   readonly confirmMs: number
-  /** Without a tick, or without a quorum, for so long: nobody's lease runs out for it. */
+  /** A longer time without a tick or a quorum is a stall, and does not count for leases. */
   readonly gapMs: number
+  /** Time for an owner to reconnect after a stall. A lease gets it once between two renewals. */
+  readonly graceMs: number
   readonly expiriesPerTickMax: number
 }
 
@@ -38,7 +40,7 @@ export interface LessorTimes {
 export function newLessor({ electionTimeoutTicks, tickMs }: Settings, host: LessorHost): Lessor {
   const electionMs = electionTimeoutTicks * tickMs
   const expiriesPerTickMax = limits.leaseExpiriesPerTickMax
-  return new Lessor(host, { confirmMs: electionMs / 2, gapMs: electionMs, expiriesPerTickMax })
+  return new Lessor(host, { confirmMs: electionMs / 2, gapMs: electionMs, graceMs: 2 * electionMs, expiriesPerTickMax })
 }
 
 const keyspaces: readonly Keyspace[] = ['user', 'system']
@@ -46,8 +48,8 @@ const keyspaces: readonly Keyspace[] = ['user', 'system']
 /**
  * The leader's clock of leases. A lease is expired only when a quorum confirmed this leader after the
  * lease fell due, so time passes only while renewals can come in. After an election a lease goes on at the age that a
- * majority agrees on. After a gap of the clock or of the quorum every lease gets its full TTL again; when a member falls
- * silent, those do that were renewed through it.
+ * majority agrees on. A stall of this process or of the quorum adds its own length, and one grace however many stalls
+ * follow. When a member falls silent, the leases that were renewed through it get their full TTL once.
  */
 export class Lessor {
   readonly #host: LessorHost
@@ -56,11 +58,13 @@ export class Lessor {
   /** Revocation is proposed: a renewal comes too late. */
   readonly #expiring: Record<Keyspace, Set<bigint>> = { user: new Set(), system: new Set() }
   readonly #renewers: Renewers
-  /** `extending`: between a gap or election and the moment all leases got their TTL again. */
-  #state: 'off' | 'extending' | 'active' = 'off'
-  /** Leases go on at the age that they had under the leader before; after a gap they begin anew. */
-  #inherits = false
-  /** Tells a stale extension from the one that counts. */
+  /** Leases that have had their grace since their last renewal. */
+  readonly #graced: Record<Keyspace, Set<bigint>> = { user: new Set(), system: new Set() }
+  /** `paused`: from an election or a stall until a quorum has confirmed the term. */
+  #state: 'off' | 'paused' | 'active' = 'off'
+  /** When the stall began. Undefined in the pause after an election. */
+  #stalledAt: MonotonicMs | undefined
+  /** Rises with each pause, so that answers to earlier questions are ignored. */
   #generation = 0
   /** Tells a revocation of this time in office from one of an earlier one. */
   #reign = 0
@@ -80,10 +84,10 @@ export class Lessor {
 
   leadership(leading: boolean): void {
     this.#reign++
-    for (const keyspace of keyspaces) this.#expiring[keyspace].clear()
-    this.#inherits = leading
-    if (leading) this.#extend('election')
-    else this.#stop()
+    for (const keyspace of keyspaces)
+      for (const leases of [this.#due, this.#expiring, this.#graced]) leases[keyspace].clear()
+    this.#stalledAt = undefined
+    this.#enter(leading ? 'paused' : 'off')
   }
 
   /** Notes leases that an entry granted. */
@@ -95,12 +99,12 @@ export class Lessor {
 
   tick(): void {
     const now = this.#host.clock.monotonic()
-    const sinceTick = now - this.#lastTick
+    const lastTick = this.#lastTick
     this.#lastTick = now
     if (this.#state === 'off') return
-    if (sinceTick > this.#times.gapMs) this.#extend('clock gap')
-    else if (this.#askedAt !== undefined && now - this.#askedAt > this.#times.gapMs) this.#extend('no quorum')
-    else if (this.#state === 'extending') this.#tryToExtend(now)
+    if (now - lastTick > this.#times.gapMs) this.#stall(lastTick)
+    else if (this.#askedAt !== undefined && now - this.#askedAt > this.#times.gapMs) this.#stall(this.#askedAt)
+    else if (this.#state === 'paused') this.#tryToResume(now)
     else {
       this.#confirm(now)
       this.#graceOrphans()
@@ -136,13 +140,13 @@ export class Lessor {
   #renewOne(keyspace: Keyspace, id: bigint): boolean {
     const lease = this.#host.store.lease(keyspace, id)
     if (!lease || this.#expiring[keyspace].has(id)) return false
-    this.#schedule(keyspace, id, lease.ttlSeconds)
+    this.#graced[keyspace].delete(id)
+    this.#schedule(keyspace, id, lease.ttlSeconds * 1000)
     return true
   }
 
-  #schedule(keyspace: Keyspace, id: bigint, ttlSeconds: number, ageMs = 0): void {
-    const leftMs = Math.max(0, ttlSeconds * 1000 - ageMs)
-    this.#due[keyspace].set(id, (this.#host.clock.monotonic() + leftMs) as MonotonicMs)
+  #schedule(keyspace: Keyspace, id: bigint, leftMs: number): void {
+    this.#due[keyspace].set(id, (this.#host.clock.monotonic() + Math.max(0, leftMs)) as MonotonicMs)
   }
 
   #noteGrant(result: OperationResult, wallMs: number): void {
@@ -152,43 +156,40 @@ export class Lessor {
     for (const keyspace of keyspaces) {
       const lease = this.#host.store.lease(keyspace, result.id)
       if (!lease) continue
-      this.#schedule(keyspace, lease.id, lease.ttlSeconds)
+      this.#schedule(keyspace, lease.id, lease.ttlSeconds * 1000)
       if (lease.grantedWallMs === wallMs) this.#expiring[keyspace].delete(lease.id)
     }
   }
 
-  #stop(): void {
-    this.#state = 'off'
+  #enter(state: 'off' | 'paused'): void {
+    this.#state = state
     this.#generation++
     this.#askedAt = undefined
+    // After a stall every member seems silent.
     this.#renewers.clear()
-    // what is being revoked is so beyond a gap, too: the revocation may be in the log
-    for (const keyspace of keyspaces) this.#due[keyspace].clear()
+    if (state === 'paused') this.#tryToResume(this.#host.clock.monotonic())
   }
 
-  /** Drain input, confirm the term, then let the time of all leases go on. */
-  #extend(why: string): void {
-    this.#stop()
-    this.#state = 'extending'
-    this.#host.logger.debug({ why }, 'leases wait for the term to be confirmed')
-    this.#tryToExtend(this.#host.clock.monotonic())
+  #stall(since: MonotonicMs): void {
+    if (this.#state === 'active') this.#stalledAt = since
+    this.#enter('paused')
   }
 
-  /** One attempt; the next tick makes another one if it fails. */
-  #tryToExtend(now: MonotonicMs): void {
+  /** Reads waiting renewals, confirms the term, then lets time pass again. The next tick repeats a failed attempt. */
+  #tryToResume(now: MonotonicMs): void {
     if (this.#askedAt !== undefined) return
     let ages: ReadonlyMap<bigint, number> = new Map()
     const question = async () => {
       await this.#host.nextTurn()
       await this.#host.confirmLeading()
-      if (!this.#inherits) return
+      if (this.#stalledAt !== undefined) return
       const ids = keyspaces.flatMap((keyspace) => [...this.#host.store.leases(keyspace)].map(({ id }) => id))
       ages = await this.#host.agesOf(ids)
     }
     this.#ask(
       now,
       question,
-      () => this.#extendAll(ages),
+      () => this.#resume(ages),
       () => {},
     )
   }
@@ -204,31 +205,54 @@ export class Lessor {
     question().then(whenCurrent(yes), whenCurrent(no))
   }
 
-  #extendAll(ages: ReadonlyMap<bigint, number>): void {
+  #resume(ages: ReadonlyMap<bigint, number>): void {
+    const { store, clock, logger } = this.#host
+    const stalledAt = this.#stalledAt
     for (const keyspace of keyspaces)
-      for (const { id, ttlSeconds } of this.#host.store.leases(keyspace))
-        this.#schedule(keyspace, id, ttlSeconds, ages.get(id))
-    this.#confirmedAt = this.#host.clock.monotonic()
-    this.#inherits = false
+      for (const { id, ttlSeconds } of store.leases(keyspace)) {
+        if (stalledAt === undefined) this.#schedule(keyspace, id, ttlSeconds * 1000 - (ages.get(id) ?? 0))
+        else this.#addStall(keyspace, id, ttlSeconds * 1000, stalledAt)
+      }
+    this.#confirmedAt = clock.monotonic()
     this.#state = 'active'
+    if (stalledAt === undefined || this.#isIdle()) return
+    const stallMs = Math.round(this.#confirmedAt - stalledAt)
+    logger.warn({ stallMs }, `the leader stalled or had no quorum for ${stallMs} ms: leases and sessions end later`)
+  }
+
+  #addStall(keyspace: Keyspace, id: bigint, ttlMs: number, stalledAt: MonotonicMs): void {
+    const dueAt = this.#due[keyspace].dueAt(id)
+    // Its revocation is in flight.
+    if (dueAt === undefined) return
+    const graceMs = this.#graced[keyspace].has(id) ? 0 : this.#times.graceMs
+    const leftMs = dueAt - stalledAt
+    // A lease with more than its TTL was renewed since the stall began.
+    if (leftMs <= ttlMs) this.#graced[keyspace].add(id)
+    this.#schedule(keyspace, id, Math.min(ttlMs, leftMs + graceMs))
+  }
+
+  #isIdle(): boolean {
+    return this.#due.user.size + this.#due.system.size === 0
   }
 
   #confirm(now: MonotonicMs): void {
-    const idle = this.#due.user.size + this.#due.system.size === 0
-    if (this.#askedAt !== undefined || idle || now - this.#confirmedAt < this.#times.confirmMs) return
+    if (this.#askedAt !== undefined || this.#isIdle() || now - this.#confirmedAt < this.#times.confirmMs) return
     this.#ask(
       now,
       () => this.#host.confirmLeading(),
       () => {
         this.#confirmedAt = now
       },
-      () => this.#extend('no quorum'),
+      () => this.#stall(now),
     )
   }
 
   /** What became of their member is known only now: time for their owners begins here. */
   #graceOrphans(): void {
-    for (const [keyspace, id] of this.#renewers.orphaned()) this.#renewOne(keyspace, id)
+    for (const [keyspace, id] of this.#renewers.orphaned()) {
+      this.#renewers.forget(keyspace, id)
+      this.#renewOne(keyspace, id)
+    }
   }
 
   #expire(): void {
@@ -236,6 +260,7 @@ export class Lessor {
       const due = this.#due[keyspace].takeDue(this.#confirmedAt, this.#times.expiriesPerTickMax)
       for (const id of due) {
         this.#renewers.forget(keyspace, id)
+        this.#graced[keyspace].delete(id)
         if (this.#host.store.lease(keyspace, id)) this.#revoke(keyspace, id)
         else this.#expiring[keyspace].delete(id)
       }
