@@ -3,7 +3,8 @@
 import { isIP } from 'node:net'
 import { checkServerIdentity } from 'node:tls'
 import { type ChannelCredentials, type ChannelOptions, credentials } from '@grpc/grpc-js'
-import { placeOf, readFiles, type TlsFiles } from './tls.js'
+import { placeOf } from './dial.js'
+import { readFiles, type TlsFiles } from './tls.js'
 
 export interface ChannelSecurity {
   readonly credentials: ChannelCredentials

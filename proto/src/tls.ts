@@ -1,8 +1,8 @@
 /** TLS as clients of keepers use it: what a connection is made with, and why there is none. */
 
 import { readFileSync } from 'node:fs'
-import { isIP } from 'node:net'
-import { connect, createSecureContext, type SecureContext } from 'node:tls'
+import { createSecureContext, type SecureContext } from 'node:tls'
+import { openSocket, placeOf } from './dial.js'
 
 /** Names of files in PEM. */
 export interface TlsFiles {
@@ -22,12 +22,6 @@ export function secureContext(files: TlsFiles): SecureContext {
   return createSecureContext({ ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) })
 }
 
-/** Host, without the brackets of an IPv6 address, and port. */
-export function placeOf(endpoint: string): { host: string; port: number } {
-  const at = endpoint.lastIndexOf(':')
-  return { host: endpoint.slice(0, at).replace(/^\[|\]$/g, ''), port: Number(endpoint.slice(at + 1)) }
-}
-
 /**
  * Why a keeper's port cannot be spoken to with these certificates, in one line; undefined when TLS is not to blame, or
  * nobody answers within `timeoutMs`. gRPC itself says only that there is no connection. Rejects when a file cannot be read.
@@ -37,11 +31,9 @@ export async function tlsTrouble(
   files: TlsFiles | undefined,
   timeoutMs: number,
 ): Promise<string | undefined> {
-  const { host, port } = placeOf(endpoint)
-  const named = isIP(host) ? {} : { servername: host }
   const own = files ? readFiles(files) : { rejectUnauthorized: false }
   return await new Promise((resolve) => {
-    const socket = connect({ host, port, ...named, ...own, ALPNProtocols: ['h2'] })
+    const socket = openSocket(placeOf(endpoint), { ...own, ALPNProtocols: ['h2'] })
     const done = (trouble?: string) => {
       resolve(trouble)
       socket.destroy()

@@ -1,7 +1,7 @@
 /** How a client shows its token. */
 
 import { readFileSync } from 'node:fs'
-import { placeOf } from './tls.js'
+import { placeOf } from './dial.js'
 
 /** A token, or the file that holds one. The file is read for each connection. */
 export interface TokenSource {

@@ -2,6 +2,7 @@
  * What is on the wire of a session, and TLS, without the libraries for all of gRPC: for what lives in other people's processes.
  */
 
+export { openSocket, placeOf } from './dial.js'
 export { fileNameTrouble } from './file-name.js'
 export {
   type Codec,

@@ -1,6 +1,5 @@
-import { connect as connectTcp, isIP, type Socket } from 'node:net'
-import { connect as connectTls } from 'node:tls'
-import { tlsTrouble } from '@keeper/proto'
+import { isIP, type Socket } from 'node:net'
+import { openSocket, tlsTrouble } from '@keeper/proto'
 import { parseHostPort } from '../base/address.js'
 import type { Clock } from '../base/clock.js'
 import { encodeText } from '../base/codec.js'
@@ -30,13 +29,6 @@ export interface DialOptions {
   /** Between keepers both sides show a certificate that `ca` signed. */
   readonly tls?: Certificates | undefined
   readonly signal?: AbortSignal | undefined
-}
-
-function openSocket({ address, tls }: DialOptions): Socket {
-  const { host, port } = parseHostPort(address)
-  if (!tls) return connectTcp({ host, port })
-  const { cert, key, ca } = tls
-  return connectTls({ host, port, cert, key, ...(ca === undefined ? {} : { ca }) })
 }
 
 /** How long a member waits for a bare connection. Distant members need a long election timeout, and it stretches this wait. */
@@ -75,14 +67,14 @@ async function explained({ address, tls }: DialOptions, error: KeeperError): Pro
 
 /** Connects, answers the challenge with what `first` makes of it, and resolves with the first frame that comes back. */
 function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Promise<[Connection, Frame]> {
-  const { address, clock, signal, timeoutMs = limits.peerDialTimeoutMs } = options
+  const { address, clock, signal, tls, timeoutMs = limits.peerDialTimeoutMs } = options
   return new Promise((resolve, reject) => {
     let challenged = false
     const over = () => {
       cancel()
       signal?.removeEventListener('abort', onAbort)
     }
-    const socket = openSocket(options)
+    const socket = openSocket(parseHostPort(address), tls && { cert: tls.cert, key: tls.key, ca: tls.ca })
     const connection = new Connection(socket, clock, {
       onFrame: (found) => {
         if (challenged) {

@@ -187,6 +187,12 @@ export class TcpTransport implements Transport {
         'E_CLUSTER_FOREIGN',
         `${own.name} is of cluster ${own.clusterId}, ${hello.name} of ${hello.clusterId}`,
       )
+    // A wrong DNS answer can lead a member to itself. As a duplicate it would end.
+    if (hello.from === own.id && hello.incarnation === this.#incarnation)
+      throw new KeeperError(
+        'E_MEMBER_UNKNOWN',
+        `the address of member ${hello.to} leads back to ${own.name}: check DNS`,
+      )
     if (hello.from === own.id)
       throw new KeeperError(
         'E_MEMBER_DUPLICATE',

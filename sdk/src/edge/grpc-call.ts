@@ -11,6 +11,7 @@ import {
   type IncomingHttpHeaders,
   type SecureClientSessionOptions,
 } from 'node:http2'
+import { openSocket, placeOf } from '@keeper/proto/wire'
 import { messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import { MessageFault, MessageReader, prefixed } from './message-reader.js'
@@ -65,7 +66,11 @@ export class GrpcCall {
     headers: object = {},
   ) {
     this.#events = events
-    this.#session = connect(`${tls ? 'https' : 'http'}://${endpoint}`, { ...tls, settings: { enablePush: false } })
+    this.#session = connect(`${tls ? 'https' : 'http'}://${endpoint}`, {
+      settings: { enablePush: false },
+      createConnection: ({ hostname, port }) =>
+        openSocket(placeOf(`${hostname}:${port || (tls ? 443 : 80)}`), tls && { ...tls, ALPNProtocols: ['h2'] }),
+    })
     this.#stream = this.#session.request({
       ':method': 'POST',
       ':path': path,
