@@ -1,15 +1,48 @@
 /** What takes the changes of a command that failed half-way back. */
 
+import { ByteReader, ByteWriter } from '../../base/codec.js'
 import type { PagedMap } from './paged-map.js'
 
-/** Undo steps of the command that runs: each change with what was there before. */
-export type Journal = { readonly map: PagedMap; readonly key: Uint8Array; readonly old: Buffer | undefined }[]
+/** A changed record, with its value before the change. */
+interface RecordStep {
+  readonly map: PagedMap
+  readonly key: Uint8Array
+  readonly old: Buffer | undefined
+}
+
+/** Undo steps of the command that runs. */
+export type Journal = (RecordStep | (() => void))[]
 
 /** Takes all changes back, newest first. */
 export function rollback(journal: Journal): void {
-  for (const { map, key, old } of journal.splice(0).reverse()) {
-    if (old) map.put(key, old)
-    else map.delete(key)
+  for (const step of journal.splice(0).reverse()) {
+    if (typeof step === 'function') step()
+    else restore(step)
+    // Tables note the undoing too.
+    journal.length = 0
   }
-  journal.length = 0
+}
+
+function restore({ map, key, old }: RecordStep): void {
+  if (old) map.put(key, old)
+  else map.delete(key)
+}
+
+/** Packs the newest record steps into one buffer, because objects for millions of them would exhaust the heap. */
+export function packJournal(journal: Journal): void {
+  const first = journal.findLastIndex((step) => typeof step === 'function') + 1
+  const maps: PagedMap[] = []
+  const to = new ByteWriter()
+  for (const { map, key, old } of journal.splice(first).reverse() as RecordStep[]) {
+    maps[map.table] = map
+    to.uint(map.table)
+      .bytes(key)
+      .boolean(old !== undefined)
+    if (old) to.bytes(old)
+  }
+  const from = new ByteReader(to.finish())
+  journal.push(() => {
+    while (from.remaining > 0)
+      restore({ map: maps[from.uint()] as PagedMap, key: from.bytes(), old: from.boolean() ? from.bytes() : undefined })
+  })
 }

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { PagedMap } from '../pages/paged-map.js'
 import { put, TestStore } from '../testing/memory-state.js'
 import { openAcl } from './acl.js'
 import { growsTree } from './actions.js'
@@ -79,4 +80,17 @@ test('creates count against the quota, deletes do not', () => {
   const grows = (one: TreeOperation) =>
     growsTree({ kind: 'write', session: 1n, attachment: 1, identities: [], requests: [[one]] })
   expect([create('/a'), remove('/a')].map(grows)).toEqual([true, false])
+})
+
+test('the ephemeral nodes of a session are counted once, and the count follows rollbacks and restarts', async () => {
+  const { test, write, session } = withSession()
+  const counted = vi.spyOn(PagedMap.prototype, 'count')
+  onTestFinished(() => counted.mockRestore())
+  const ephemeral = (path) => create(path, 'ephemeral')
+  write(['/a', '/b', '/c'].map(ephemeral), [ephemeral('/d'), remove('/none')], [remove('/a')])
+  expect(test.store.tree.ephemeralCount(session)).toBe(2)
+  expect(counted).toHaveBeenCalledTimes(1)
+  await test.restart()
+  write([remove('/b'), remove('/c'), ephemeral('/e'), remove('/none')])
+  expect(test.store.tree.ephemeralCount(session)).toBe(2)
 })

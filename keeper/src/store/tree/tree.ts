@@ -35,6 +35,8 @@ export class Tree implements TreeReader {
   readonly #tables: Tables
   /** A table copies what it is given, so one buffer serves all records. */
   readonly #scratch = new ByteWriter()
+  /** Ephemeral nodes by session. The table is counted at the first question, so the state on disk needs no count. */
+  readonly #ephemeralCounts = new Map<bigint, number>()
 
   constructor(tables: Tables) {
     this.#tables = tables
@@ -62,6 +64,7 @@ export class Tree implements TreeReader {
   add(path: string, node: Znode, data: Uint8Array | null): void {
     this.putWithData(path, node, data)
     if (node.lifetime !== 'persistent') this.#tables.treeOwners.put(ownerKey(node.owner, path), EMPTY)
+    if (node.lifetime === 'ephemeral') this.#countEphemeral(node.owner, 1)
   }
 
   put(path: string, node: Znode): void {
@@ -82,6 +85,16 @@ export class Tree implements TreeReader {
     this.#tables.treeNodes.delete(key)
     this.#tables.treeData.delete(key)
     if (node.lifetime !== 'persistent') this.#tables.treeOwners.delete(ownerKey(node.owner, path))
+    if (node.lifetime === 'ephemeral') this.#countEphemeral(node.owner, -1)
+  }
+
+  #countEphemeral(session: bigint, by: number): void {
+    const add = (difference: number): void => {
+      const count = this.#ephemeralCounts.get(session)
+      if (count !== undefined) this.#ephemeralCounts.set(session, count + difference)
+    }
+    add(by)
+    this.#tables.treeOwners.journal.push(() => add(-by))
   }
 
   eachChild(path: string, visit: (name: Buffer) => void): void {
@@ -109,7 +122,10 @@ export class Tree implements TreeReader {
   }
 
   ephemeralCount(session?: bigint): number {
-    return this.#tables.treeOwners.count(...ownerRange(session))
+    const known = session === undefined ? undefined : this.#ephemeralCounts.get(session)
+    const count = known ?? this.#tables.treeOwners.count(...ownerRange(session))
+    if (session !== undefined) this.#ephemeralCounts.set(session, count)
+    return count
   }
 
   expirable(after: string, limit: number): string[] {
@@ -140,6 +156,7 @@ export class Tree implements TreeReader {
 
   /** Was it there? */
   deleteSession(id: bigint): boolean {
+    this.#ephemeralCounts.delete(id)
     return this.#tables.treeSessions.delete(idBytes(id))
   }
 
