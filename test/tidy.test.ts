@@ -31,6 +31,7 @@ const packageFolders: Record<string, readonly string[]> = {
   ajv: ['features/config', 'features/control'],
   'ajv-formats': ['features/config'],
   yaml: ['features/config', 'cli'],
+  chokidar: ['features/config'],
   'smol-toml': ['features/config'],
   'dot-properties': ['features/config'],
   '@grpc/grpc-js': ['session/grpc', 'cli'],

@@ -16,6 +16,8 @@ export interface KeeperOptions {
   readonly dataDir: string
   /** A directory to watch and publish. */
   readonly configDir?: string
+  /** Scans that directory with this pause between two scans, for mounts that send no events. */
+  readonly configPollMs?: number | undefined
   /** Labels that every process here has, e.g. `env`; the same on all members. cluster, role and instance are each process' own. */
   readonly labels?: Readonly<Record<string, string>>
   /** Names what the directory publishes; members that watch copies of one directory give the same. Default: its path. */

@@ -8,17 +8,18 @@ import { KeeperProcess, until, withFolder } from '../harness/keeper-process.js'
 import { Fleet } from './push/fleet.js'
 import { quantile } from './push/run.js'
 
-const help = `npm run bench -- edit [--files 1000] [--edits 50] [--pace 150]
+const help = `npm run bench -- edit [--files 3000] [--edits 50] [--pace 150] [--poll 1s]
 
 From saving a file to the callback in a process, through watcher, compile, log, store and push: in a folder of 3 files
 and in one of --files. And the compiler alone: that many files, cold, and one changed file among them.
---pace is the time between two edits, in milliseconds.`
+--pace is the time between two edits, in milliseconds. --poll is the keeper's --config-poll.`
 
 interface EditReport {
   readonly files: number
   readonly edits: number
   readonly p50Ms: number
   readonly p99Ms: number
+  readonly maxMs: number
   readonly compileAllMs: number
   readonly compileOneMs: number
 }
@@ -28,34 +29,47 @@ export async function editBench(argv: readonly string[]): Promise<void> {
   const { values } = parseArgs({
     args: [...argv],
     options: {
-      files: { type: 'string', default: '1000' },
+      files: { type: 'string', default: '3000' },
       edits: { type: 'string', default: '50' },
       pace: { type: 'string', default: '150' },
+      poll: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
     },
   })
   if (values.help) return console.log(help)
   const reports: EditReport[] = []
   for (const files of [3, Number(values.files)])
-    reports.push(await withFolder((folder) => measure(folder, files, Number(values.edits), Number(values.pace))))
+    reports.push(
+      await withFolder((folder) => measure(folder, files, Number(values.edits), Number(values.pace), values.poll)),
+    )
   const rows = reports.map((one) => [
     String(one.files),
     one.p50Ms.toFixed(0),
     one.p99Ms.toFixed(0),
+    one.maxMs.toFixed(0),
     one.compileAllMs.toFixed(0),
     one.compileOneMs.toFixed(0),
   ])
-  console.log(table(['FILES', 'EDIT TO CALLBACK p50 ms', 'p99 ms', 'COMPILE ALL ms', 'COMPILE ONE CHANGED ms'], rows))
+  console.log(
+    table(['FILES', 'EDIT TO CALLBACK p50 ms', 'p99 ms', 'max ms', 'COMPILE ALL ms', 'COMPILE ONE CHANGED ms'], rows),
+  )
   console.log(JSON.stringify({ reports }))
 }
 
 const room = (seq: number) => `payload: ${'x'.repeat(500)}\nseq: ${seq}\n`
 
-async function measure(folder: string, files: number, edits: number, paceMs: number): Promise<EditReport> {
+async function measure(
+  folder: string,
+  files: number,
+  edits: number,
+  paceMs: number,
+  poll: string | undefined,
+): Promise<EditReport> {
   const configDir = join(folder, 'config')
   await writeConfigs(configDir, files)
   const compile = await compileTimes(configDir)
-  const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir })
+  const extra = poll === undefined ? [] : ['--config-poll', poll]
+  const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir, extra })
   const fleet = await Fleet.join('keeper', keeper.endpoint, 1, 1)
   try {
     const saved = new Map<number, number>()
@@ -67,7 +81,14 @@ async function measure(folder: string, files: number, edits: number, paceMs: num
     }
     const { times: heard } = await fleet.heard()
     const latencies = [...saved].map(([seq, at]) => (heard.get(seq)?.[0] ?? Number.NaN) - at)
-    return { files, edits, p50Ms: quantile(latencies, 0.5), p99Ms: quantile(latencies, 0.99), ...compile }
+    return {
+      files,
+      edits,
+      p50Ms: quantile(latencies, 0.5),
+      p99Ms: quantile(latencies, 0.99),
+      maxMs: Math.max(...latencies),
+      ...compile,
+    }
   } finally {
     fleet.end()
     await keeper.kill('SIGTERM')

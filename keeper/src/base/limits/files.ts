@@ -29,6 +29,9 @@ export const fileLimits = {
   compileRestMs: 5_000,
   /** The results of a watched directory are saved for the next start after the compiler began so many files. */
   compileSaveSteps: 200,
+  rescanMs: 10_000, // shortest pause between two scans of a watched directory without `--config-poll`
+  configPollMsMin: 100, // shortest `--config-poll`
+  configPollMsMax: 3_600_000, // longest `--config-poll`
   settleOneMs: 30,
   settleManyMs: 300,
   settleCutMs: 1_500, // wait for the rest of a watched file that is empty, gone, or ends in the middle of a line

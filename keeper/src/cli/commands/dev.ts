@@ -14,12 +14,14 @@ import { compileDirectory } from '../files/compiled.js'
 import { readDirectory } from '../files/read-directory.js'
 import { parseDuration, parseLabels } from '../input/arguments.js'
 import { processIdentity } from '../input/as-process.js'
+import { configPollOption, parseConfigPoll } from '../input/config-poll.js'
 import { readSecret } from '../input/secret-input.js'
 import { Narrator } from '../output/narrator.js'
 import { createOutput } from '../output/output.js'
 
 interface Options {
   as?: string
+  configPoll?: string
   killAfter: string
   secret: string[]
 }
@@ -38,6 +40,7 @@ export function devCommand(): Command {
       (value: string, before: string[]) => [...before, value],
       [] as string[],
     )
+    .addOption(configPollOption())
     .option('--kill-after <duration>', 'from SIGTERM to SIGKILL', `${limits.childKillAfterMs / 1_000}s`)
     .addHelpText(
       'after',
@@ -60,6 +63,7 @@ async function dev(
   options: Options,
 ): Promise<number> {
   const killAfterMs = parseDuration('--kill-after', options.killAfter)
+  const configPollMs = parseConfigPoll(options.configPoll, dir)
   const identity = await identityOf(dir, options.as)
   const secrets = await devSecrets(dir, options.secret)
   const folder = await mkdtemp(join(tmpdir(), 'keeper-dev-'))
@@ -67,7 +71,7 @@ async function dev(
   const errorOutput = createOutput(output.json, process.stderr, process.stderr)
   let keeper: RunningKeeper | undefined
   try {
-    keeper = await startBeside(dir, folder, secrets, environmentOf(identity.KEEPER_LABELS))
+    keeper = await startBeside(dir, folder, secrets, environmentOf(identity.KEEPER_LABELS), configPollMs)
     const narrator = new Narrator(keeper, errorOutput)
     narrator.ready()
     const env = { ...process.env, ...identity, ...placesOf(keeper, folder) }
@@ -93,6 +97,7 @@ async function startBeside(
   folder: string,
   secrets: ReadonlyMap<string, Uint8Array>,
   labels: Readonly<Record<string, string>>,
+  configPollMs: number | undefined,
 ): Promise<RunningKeeper> {
   const { startKeeper, createLogger } = await import('../../main.js')
   const anywhere = { host: '127.0.0.1', port: 0 }
@@ -100,6 +105,7 @@ async function startBeside(
     name: 'dev',
     dataDir: join(folder, 'data'),
     configDir: dir,
+    configPollMs,
     labels,
     listenClient: anywhere,
     listenPeer: anywhere,

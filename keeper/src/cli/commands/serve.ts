@@ -8,6 +8,7 @@ import { silentLogger } from '../../base/logger.js'
 import type { KeeperOptions, RunningKeeper } from '../../main.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseCluster, parseDuration, parseLabels, parseShare } from '../input/arguments.js'
+import { configPollOption, parseConfigPoll } from '../input/config-poll.js'
 import { loadSealingKeys } from '../input/sealing-keys.js'
 import { type ZooKeeperFlags, zooKeeperOptions } from '../input/zookeeper-options.js'
 import { Narrator } from '../output/narrator.js'
@@ -17,6 +18,7 @@ interface Options extends ZooKeeperFlags {
   name: string
   dataDir: string
   configDir?: string
+  configPoll?: string
   source?: string
   takeover?: boolean
   maxAffected?: string
@@ -52,6 +54,7 @@ const fileOptions = [
   'name',
   'dataDir',
   'configDir',
+  'configPoll',
   'source',
   'takeover',
   'maxAffected',
@@ -93,6 +96,7 @@ export function serveCommand(): Command {
     .option('--name <name>', 'this member’s name', 'n1')
     .option('--data-dir <dir>', 'where its log and state live', './keeper-data')
     .option('--config-dir <dir>', 'a directory of config files to watch and publish')
+    .addOption(configPollOption())
     .option(
       '--source <name>',
       'names what the directory publishes; keepers that watch copies of one directory give the same (default: its absolute path)',
@@ -170,6 +174,7 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
     ...(options.configDir === undefined ? {} : { configDir: options.configDir }),
     ...(options.source === undefined ? {} : { configSource: options.source }),
     ...(options.maxAffected === undefined ? {} : { maxAffected: parseShare('--max-affected', options.maxAffected) }),
+    configPollMs: parseConfigPoll(options.configPoll, options.configDir),
     configTakeover: options.takeover ?? false,
     ...(options.label === undefined ? {} : { labels: parseLabels('--label', options.label) }),
     listenClient: parseHostPort(options.listenClient),

@@ -136,6 +136,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
 interface WatchedOptions {
   /** The directory to watch; none when absent. */
   readonly configDir?: string
+  readonly configPollMs?: number | undefined
   readonly configSource?: string
   readonly configTakeover?: boolean
   readonly maxAffected?: number
@@ -167,7 +168,7 @@ function watchedSource(parts: SourceParts, options: WatchedOptions): DirectorySo
     compiler,
     clock,
     logger,
-    watch: watchTree,
+    watch: (dir, given) => watchTree(dir, { ...given, pollMs: options.configPollMs }),
     commitOf: gitCommitOf,
     records: (listener) => watchRecords(member, namespace, ['hold', 'pending', 'source', 'member'], listener),
     lease: (onChange) => new PublisherLease({ ...lease, onChange }),

@@ -1,4 +1,5 @@
-import { type FSWatcher, watch } from 'node:fs'
+import { resolve } from 'node:path'
+import { FSWatcher } from 'chokidar'
 import type { FolderFollower } from './read-tree.js'
 
 export interface FolderWatchOptions {
@@ -8,56 +9,85 @@ export interface FolderWatchOptions {
   readonly onError: (error: unknown) => void
 }
 
-/**
- * What the system says of the entries of folders. A library that also watches each file looks at all of them after every
- * event, which takes longer than to read and compile the one that changed.
- */
+/** chokidar for the `raw` events of one folder. */
+class FolderEvents extends FSWatcher {
+  constructor(folder: string) {
+    // Only a persistent watcher handles the error that Windows raises for a deleted folder.
+    super({ persistent: true, atomic: false, followSymlinks: false, ignored: (path) => resolve(path) !== folder })
+    // CHOKIDAR_USEPOLLING overrides the constructor's options, and a polled folder does not report writes to its files.
+    this.options = { ...this.options, usePolling: false }
+  }
+
+  /** Turns off chokidar's listing, which has no option. It stats every entry after each event, even the ignored ones. */
+  override _readdirp(): undefined {
+    return undefined
+  }
+}
+
+interface Followed {
+  /** Below the root. Symlinks can give a folder several paths; any of them will do. */
+  path: string
+  readonly id: string
+  /** Resolves when events arrive, or when the watch has ended. */
+  readonly ready: Promise<void>
+  close(): void
+}
+
+/** Reports the events of the folders that a TreeReader visits. */
 export class FolderWatch implements FolderFollower {
   readonly #options: FolderWatchOptions
-  /** By path below the root. */
-  readonly #watches = new Map<string, { readonly id: string; readonly watcher: FSWatcher }>()
+  /** By real path. */
+  readonly #watches = new Map<string, Followed>()
   #seen = new Set<string>()
 
   constructor(options: FolderWatchOptions) {
     this.#options = options
   }
 
-  follow(path: string, real: string, id: string): void {
-    this.#seen.add(path)
-    const known = this.#watches.get(path)
-    if (known?.id === id) return
-    known?.watcher.close()
-    this.#watches.delete(path)
-    try {
-      const watcher = watch(real, { persistent: false }, (event, name) =>
-        this.#options.onEvent(event, name === null ? path : path === '' ? name : `${path}/${name}`),
-      )
-      // A folder that goes fails here on some systems. The folder above says that it went.
-      watcher.on('error', () => watcher.close())
-      this.#watches.set(path, { id, watcher })
-    } catch (thrown) {
-      if ((thrown as NodeJS.ErrnoException).code !== 'ENOENT') this.#options.onError(thrown)
-    }
+  follow(path: string, real: string, id: string): Promise<void> {
+    this.#seen.add(real)
+    if (this.#watches.get(real)?.id !== id) this.#end(real)
+    const followed = this.#watches.get(real) ?? this.#start(path, real, id)
+    followed.path = path
+    this.#watches.set(real, followed)
+    return followed.ready
   }
 
   done(): void {
-    for (const path of this.#watches.keys()) if (!this.#seen.has(path)) this.#end(path)
+    for (const real of this.#watches.keys()) if (!this.#seen.has(real)) this.#end(real)
     this.#seen = new Set()
   }
 
   /** Ends following a folder, and those below it, because another one may have its place. False for one that is not followed. */
   drop(path: string): boolean {
-    if (!this.#watches.has(path)) return false
-    for (const one of this.#watches.keys()) if (one === path || one.startsWith(`${path}/`)) this.#end(one)
-    return true
+    const before = this.#watches.size
+    for (const [real, one] of this.#watches) if (one.path === path || one.path.startsWith(`${path}/`)) this.#end(real)
+    return this.#watches.size < before
   }
 
   close(): void {
-    for (const path of this.#watches.keys()) this.#end(path)
+    for (const real of this.#watches.keys()) this.#end(real)
   }
 
-  #end(path: string): void {
-    this.#watches.get(path)?.watcher.close()
-    this.#watches.delete(path)
+  #start(path: string, real: string, id: string): Followed {
+    const watcher = new FolderEvents(real)
+    let onReady = (): void => {}
+    const ready = new Promise<void>((done) => {
+      onReady = done
+    })
+    const followed: Followed = { path, id, ready, close: () => void watcher.close().then(onReady) }
+    watcher.on('ready', onReady)
+    watcher.on('raw', (event, name) => this.#options.onEvent(event, [followed.path, name].filter(Boolean).join('/')))
+    watcher.on('error', (error) => {
+      this.#end(real)
+      this.#options.onError(error)
+    })
+    watcher.add(real)
+    return followed
+  }
+
+  #end(real: string): void {
+    this.#watches.get(real)?.close()
+    this.#watches.delete(real)
   }
 }

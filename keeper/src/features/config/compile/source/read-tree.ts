@@ -39,8 +39,11 @@ interface Cached {
 
 /** Is told of the folders that are read, each before it is read. */
 export interface FolderFollower {
-  /** `path` is below the root, `id` another one when another folder takes its place. */
-  follow(path: string, real: string, id: string): void
+  /**
+   * `path` is below the root; `id` changes when another folder takes its place. Resolves when changes are reported. The
+   * folder is read only then, so that every change is in the reading or in an event.
+   */
+  follow(path: string, real: string, id: string): Promise<void>
   /** All folders of the directory were named since the last call. */
   done(): void
 }
@@ -72,6 +75,14 @@ export class TreeReader {
     return this.#last
   }
 
+  /** The whole directory as it is. It does not count as a reading, so it may run beside `read` and `update`. */
+  async scan(): Promise<SourceTree> {
+    const walk = new TreeWalk(await realpath(this.#dir), this.#known)
+    await walk.folder('', [walk.root])
+    for (const [path, cached] of walk.found) if (this.#known.has(path)) this.#known.set(path, cached)
+    return walk.tree()
+  }
+
   /**
    * Looks at `paths` alone, when that is enough: when each is a regular file that was there before and still is, in
    * a tree without symlinks. Otherwise reads the whole directory.
@@ -92,9 +103,10 @@ export class TreeReader {
 /** Device and inode of a directory, and its real path: what changes when it is replaced. Rejects when it is gone. */
 export async function identityOf(dir: string): Promise<string> {
   const real = await realpath(dir)
-  const { dev, ino, birthtimeNs } = await lstat(real, { bigint: true })
-  return `${dev}:${ino}:${birthtimeNs}:${real}`
+  return `${idOf(await lstat(real, { bigint: true }))}:${real}`
 }
+
+const idOf = ({ dev, ino, birthtimeNs }: BigIntStats): string => `${dev}:${ino}:${birthtimeNs}`
 
 const foldersAtOnce = 16
 const progressEvery = 200
@@ -132,7 +144,7 @@ class TreeWalk {
 
   /** `folders` are the real paths from the root down to this folder: one of them again is a circle. */
   async folder(path: string, folders: readonly string[], id = ''): Promise<void> {
-    this.#follower?.follow(path, folders.at(-1) ?? this.root, id)
+    await this.#follower?.follow(path, folders.at(-1) ?? this.root, id)
     let names: Buffer[]
     try {
       names = await readdir(folders.at(-1) ?? this.root, { encoding: 'buffer' })
@@ -171,7 +183,7 @@ class TreeWalk {
       if (target === '') return
       stats = await lstat(target, { bigint: true })
     }
-    if (stats.isDirectory()) return this.#visitFolder(path, name, target, folders, `${stats.dev}:${stats.ino}`)
+    if (stats.isDirectory()) return this.#visitFolder(path, name, target, folders, idOf(stats))
     const naming = nameOf(path)
     if (naming.kind === 'other') return
     if (naming.kind === 'ignored') return this.#ignore(path, name, naming.why)

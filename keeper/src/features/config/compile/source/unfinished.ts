@@ -19,7 +19,7 @@ export class UnfinishedFiles {
   #suspects = new Map<string, Suspect>()
   #since: MonotonicMs | undefined
 
-  /** Takes each event of fs.watch for a config file. */
+  /** Takes each event of the file system for a config file. */
   note(event: string, path: string): void {
     if (event === 'rename') this.#renamed.add(path)
     else this.#renamed.delete(path)
@@ -55,7 +55,11 @@ function suspectOf(known: Suspect | undefined, size: number, waitMs: number, now
 
 type Content = Uint8Array | undefined
 
-function* differences(last: SourceTree, tree: SourceTree): Generator<[path: string, before: Content, after: Content]> {
+/** The files that came, changed or went. */
+export function* differences(
+  last: SourceTree,
+  tree: SourceTree,
+): Generator<[path: string, before: Content, after: Content]> {
   const gone = new Map(last.files.map(({ path, bytes }) => [path, bytes]))
   for (const { path, bytes } of tree.files) {
     const before = gone.get(path)

@@ -1,5 +1,15 @@
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, unlinkSync, writeFileSync } from 'node:fs'
+import {
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  unlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -9,6 +19,7 @@ import { decodeText } from '../../../../base/codec.js'
 import type { KeeperError } from '../../../../base/errors.js'
 import { limits } from '../../../../base/limits.js'
 import type { SourceTree } from '../types.js'
+import { TreeReader } from './read-tree.js'
 import { type TreeWatch, type WatchOptions, watchTree } from './watcher.js'
 
 let dir: string
@@ -18,6 +29,8 @@ beforeEach(() => {
   watches = []
 })
 afterEach(async () => {
+  vi.restoreAllMocks()
+  vi.unstubAllEnvs()
   for (const watch of watches) await watch.close()
   rmSync(dirname(dir), { recursive: true, force: true })
 })
@@ -149,25 +162,28 @@ test('a git checkout of 500 files is one change set', async () => {
   expect(seen.trees).toHaveLength(2)
 })
 
-test('a Kubernetes mount that swaps its ..data link is one change set', async () => {
-  const mount = (version: string, value: number) => {
-    write(`..${version}/room.yaml`, `a: ${value}`, join(dir, 'push'))
-    write(`..${version}/common.yaml`, `b: ${value}`, join(dir, 'push'))
-    symlinkSync(`..${version}`, join(dir, 'push/..data_tmp'))
-    renameSync(join(dir, 'push/..data_tmp'), join(dir, 'push/..data'))
-  }
-  mount('2026_1', 1)
-  symlinkSync('..data/room.yaml', join(dir, 'push/room.yaml'))
-  symlinkSync('..data/common.yaml', join(dir, 'push/common.yaml'))
-  const seen = start()
-  await seen.shows({ 'push/room.yaml': 'a: 1', 'push/common.yaml': 'b: 1' })
-  mount('2026_2', 2)
-  rmSync(join(dir, 'push/..2026_1'), { recursive: true })
-  await seen.shows({ 'push/room.yaml': 'a: 2', 'push/common.yaml': 'b: 2' })
-  mount('2026_3', 3)
-  await seen.shows({ 'push/room.yaml': 'a: 3', 'push/common.yaml': 'b: 3' })
-  expect(seen.trees).toHaveLength(3)
-})
+test.each([{ rescanMs: 3_600_000 }, { pollMs: 20 }])(
+  'a swapped Kubernetes mount is one change set with %j',
+  async (options) => {
+    const mount = (version: string, value: number) => {
+      write(`..${version}/room.yaml`, `a: ${value}`, join(dir, 'push'))
+      write(`..${version}/common.yaml`, `b: ${value}`, join(dir, 'push'))
+      symlinkSync(`..${version}`, join(dir, 'push/..data_tmp'))
+      renameSync(join(dir, 'push/..data_tmp'), join(dir, 'push/..data'))
+    }
+    mount('2026_1', 1)
+    symlinkSync('..data/room.yaml', join(dir, 'push/room.yaml'))
+    symlinkSync('..data/common.yaml', join(dir, 'push/common.yaml'))
+    const seen = start(options)
+    await seen.shows({ 'push/room.yaml': 'a: 1', 'push/common.yaml': 'b: 1' })
+    mount('2026_2', 2)
+    rmSync(join(dir, 'push/..2026_1'), { recursive: true })
+    await seen.shows({ 'push/room.yaml': 'a: 2', 'push/common.yaml': 'b: 2' })
+    mount('2026_3', 3)
+    await seen.shows({ 'push/room.yaml': 'a: 3', 'push/common.yaml': 'b: 3' })
+    expect(seen.trees).toHaveLength(3)
+  },
+)
 
 test('a directory that is not there at first, and then is empty, says nothing until it has files', async () => {
   const seen = start()
@@ -251,4 +267,47 @@ test('a large file that is emptied is in the next tree as it is then', async () 
   await eventually(() => expect(seen.trees).toHaveLength(1))
   write('push/list.json', '')
   await eventually(() => expect(seen.trees.at(-1)?.['push/list.json']).toHaveLength(0))
+})
+
+test.each([{ pollMs: 20 }, { rescanMs: 20 }])(
+  '%j finds a write without an event, of the same size and time',
+  async (options) => {
+    // The folder gets no event for a write through a hard link elsewhere.
+    const outside = join(dirname(dir), 'link')
+    write('push/room.json', '[1]')
+    linkSync(join(dir, 'push/room.json'), outside)
+    utimesSync(outside, 1, 1)
+    const seen = start({ rescanMs: 3_600_000, settleManyMs: 20, ...options })
+    await seen.shows({ 'push/room.json': '[1]' })
+    writeFileSync(outside, '[2]')
+    utimesSync(outside, 1, 1)
+    await seen.shows({ 'push/room.json': '[2]' })
+    write('shop/new.json', '[3]')
+    await seen.shows({ 'push/room.json': '[2]', 'shop/new.json': '[3]' })
+  },
+)
+
+test('a folder that was replaced is watched, also under CHOKIDAR_USEPOLLING', async () => {
+  vi.stubEnv('CHOKIDAR_USEPOLLING', '1')
+  write('push/room.json', '[1]')
+  const seen = start({ rescanMs: 3_600_000, settleManyMs: 20 })
+  await seen.shows({ 'push/room.json': '[1]' })
+  rmSync(join(dir, 'push'), { recursive: true })
+  for (const text of ['[2]', '[3]']) {
+    write('push/room.json', text)
+    await seen.shows({ 'push/room.json': text })
+  }
+})
+
+test('a first reading that a change overtakes is not given', async () => {
+  write('push/room.json', '[1]')
+  const { read } = TreeReader.prototype
+  vi.spyOn(TreeReader.prototype, 'read').mockImplementationOnce(async function (this: TreeReader) {
+    const reading = await read.call(this)
+    write('push/room.json', '[2]')
+    return reading
+  })
+  const seen = start({ pollMs: 20, settleManyMs: 20 })
+  await seen.shows({ 'push/room.json': '[2]' })
+  expect(seen.trees).toHaveLength(1)
 })

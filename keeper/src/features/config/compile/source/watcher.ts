@@ -8,7 +8,7 @@ import { FolderWatch } from './folder-watch.js'
 import { isGitBusy } from './git.js'
 import { nameOf, whyIgnored } from './naming.js'
 import { identityOf, type Reading, TreeReader } from './read-tree.js'
-import { UnfinishedFiles } from './unfinished.js'
+import { differences, UnfinishedFiles } from './unfinished.js'
 
 export interface WatchOptions {
   /** The first tree, and then every tree that differs from the one before. */
@@ -26,6 +26,8 @@ export interface WatchOptions {
   readonly rootCheckMs?: number
   /** How often to look at every file without having heard anything, for file systems that tell nothing. */
   readonly rescanMs?: number
+  /** Scans the directory with this pause between two scans, and uses no events. */
+  readonly pollMs?: number | undefined
 }
 
 export interface TreeWatch {
@@ -53,7 +55,6 @@ const settlePathMs = 50
 /** Git holds its lock for a checkout, but also while somebody writes a commit's message. */
 const gitWaitLongestMs = 2_000
 const rootCheckMsDefault = 500
-const rescanMsDefault = 10_000
 /** A rescan may take this share of the time between two. */
 const rescanShare = 20
 
@@ -82,8 +83,9 @@ class TreeWatcher implements TreeWatch {
   #flushes: (() => void)[] = []
   #cancelSettle: CancelTimer = () => {}
   #cancelCheck: CancelTimer = () => {}
-  #lastScan: MonotonicMs
-  #scanMs = 0
+  #cancelScan: CancelTimer = () => {}
+  /** The tree of the newest reading or scan, settled or not. */
+  #seen: SourceTree | undefined
   #last: Reading | undefined
   #problem: string | undefined
   #isClosed = false
@@ -98,11 +100,11 @@ class TreeWatcher implements TreeWatch {
       onEvent: (event, path) => this.#onEvent(event, path),
       onError: (error) => this.#onUnwatched(error),
     })
-    this.#reader = new TreeReader(dir, undefined, this.#folders)
-    this.#lastScan = this.#clock.monotonic()
+    this.#reader = new TreeReader(dir, undefined, options.pollMs ? undefined : this.#folders)
     this.#work = Promise.resolve()
     void this.flush()
     this.#planCheck()
+    this.#planScan(0)
   }
 
   flush(): Promise<void> {
@@ -117,6 +119,7 @@ class TreeWatcher implements TreeWatch {
     this.#isClosed = true
     this.#cancelSettle()
     this.#cancelCheck()
+    this.#cancelScan()
     await this.#work
     for (const resolve of this.#flushes.splice(0)) resolve()
     this.#folders.close()
@@ -181,7 +184,7 @@ class TreeWatcher implements TreeWatch {
     const reading = await this.#read(changes?.paths ?? new Set())
     if (reading && !this.#isClosed) {
       const all = changes && this.#changes && joined(changes, this.#changes)
-      if (all && this.#last && this.#leftMs(all) > 0) {
+      if (all && this.#leftMs(all) > 0) {
         this.#changes = all
         this.#flushes.push(...flushes)
         return this.#settle(all)
@@ -201,13 +204,10 @@ class TreeWatcher implements TreeWatch {
   async #read(paths: ReadonlySet<string>): Promise<Reading | undefined> {
     try {
       await this.#watchRoot()
-      const begun = this.#clock.monotonic()
       const isWhole = paths.has('') || paths.size === 0 || this.#problem !== undefined
       const reading = isWhole ? await this.#reader.read() : await this.#reader.update(paths)
-      if (isWhole) {
-        this.#lastScan = this.#clock.monotonic()
-        this.#scanMs = this.#lastScan - begun
-      }
+      if (this.#options.pollMs) this.#touchDifferences(reading.tree)
+      this.#seen = reading.tree
       return reading
     } catch (thrown) {
       this.#folders.close()
@@ -246,7 +246,7 @@ class TreeWatcher implements TreeWatch {
     if (this.#isToldUnwatched || this.#isClosed) return
     this.#isToldUnwatched = true
     const reason = asKeeperError(thrown).message
-    const message = `cannot watch ${this.#dir} (${reason}): looking at it now and then instead`
+    const message = `cannot watch ${this.#dir} (${reason}): changes arrive late; start the keeper with --config-poll 1s`
     this.#options.onProblem(new KeeperError('E_UNAVAILABLE', message, {}, { cause: thrown }))
   }
 
@@ -288,12 +288,35 @@ class TreeWatcher implements TreeWatch {
     })
   }
 
-  /** Looks at the directory itself, and now and then at everything. */
+  /** Notices that the directory itself went, came back or was replaced. */
   async #check(): Promise<void> {
     const root = await identityOf(this.#dir).catch(() => '')
-    const rescanMs = Math.max(this.#options.rescanMs ?? rescanMsDefault, this.#scanMs * rescanShare)
-    const isDue = this.#clock.monotonic() - this.#lastScan >= rescanMs
-    if ((root !== this.#watched || this.#problem !== undefined || isDue) && !this.#changes) this.#touch('')
+    if ((root !== this.#watched || this.#problem !== undefined) && !this.#changes) this.#touch('')
+  }
+
+  #planScan(lastScanMs: number): void {
+    const { pollMs, rescanMs = limits.rescanMs } = this.#options
+    const delayMs = pollMs ?? Math.max(rescanMs, lastScanMs * rescanShare)
+    if (!this.#isClosed) this.#cancelScan = this.#clock.setTimer(delayMs, () => void this.#scan())
+  }
+
+  /** Finds changes that sent no event. It runs beside `#work`, so that a saved file does not wait for it. */
+  async #scan(): Promise<void> {
+    const [begun, seen] = [this.#clock.monotonic(), this.#seen]
+    const tree = await this.#reader.scan().catch(() => undefined)
+    if (!this.#changes && this.#seen === seen) {
+      if (tree) this.#touchDifferences(tree)
+      else this.#touch('')
+    }
+    this.#planScan(this.#clock.monotonic() - begun)
+  }
+
+  /** Stands in for events: a tree that differs from the one before has not settled. */
+  #touchDifferences(tree: SourceTree): void {
+    if (this.#seen && sameTree(this.#seen, tree)) return
+    this.#touch('')
+    for (const [path] of differences(this.#seen ?? tree, tree)) this.#touch(path)
+    this.#seen = tree
   }
 }
 

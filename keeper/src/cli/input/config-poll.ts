@@ -1,0 +1,21 @@
+import { Option } from 'commander'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { parseDuration } from './arguments.js'
+
+/** `--config-poll` of `keeper serve` and `keeper dev`. */
+export const configPollOption = (): Option =>
+  new Option(
+    '--config-poll <duration>',
+    'scan the config directory so often, such as 1s, on a mount that sends no file events: NFS, SMB, a VM’s shared folder',
+  )
+
+/** The option's value in milliseconds; undefined without the option. Throws E_INVALID_ARGUMENT. */
+export function parseConfigPoll(text: string | undefined, directory: string | undefined): number | undefined {
+  if (text === undefined) return undefined
+  if (directory === undefined) throw new KeeperError('E_INVALID_ARGUMENT', '--config-poll needs --config-dir')
+  const pollMs = parseDuration('--config-poll', text)
+  const { configPollMsMin: min, configPollMsMax: max } = limits
+  if (pollMs >= min && pollMs <= max) return pollMs
+  throw new KeeperError('E_INVALID_ARGUMENT', `--config-poll: expected ${min}ms to ${max / 60_000}m, got "${text}"`)
+}
