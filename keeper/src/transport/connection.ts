@@ -74,8 +74,8 @@ export class Connection {
   }
 
   /** Who is known now may send frames as members do. */
-  admit(): void {
-    this.#reader.bytesMax = limits.peerFrameBytesMax
+  admit(frameBytesMax: number = limits.peerFrameBytesMax): void {
+    this.#reader.bytesMax = frameBytesMax
   }
 
   /** What is sent in one turn leaves in one go: when the turn is over, or with what leaves `atOnce`. */

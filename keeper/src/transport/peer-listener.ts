@@ -122,7 +122,8 @@ export class PeerListener {
     if (!this.#acceptor) throw new KeeperError('E_UNAVAILABLE', 'this keeper is starting or stopping')
     try {
       this.#acceptor(hello, connection)
-      connection.admit()
+      // A chunk holds at least one record, and before cluster version 6 the history of a delete is one record.
+      connection.admit(hello.purpose === 'snapshot' ? limits.snapshotBlockBytesMax : limits.peerFrameBytesMax)
     } catch (thrown) {
       this.#options.logger.warn({ from: hello.name, error: thrown }, 'a peer was refused')
       throw thrown

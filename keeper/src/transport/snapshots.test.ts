@@ -72,6 +72,14 @@ const send = (chunks: number, drawn?: (count: number) => void) =>
   one.transport.sendSnapshot(2, snapshotMessage(1, 2), stream(chunks, drawn))
 
 describe('a snapshot', () => {
+  test('with a record larger than a frame of messages arrives', async () => {
+    async function* large() {
+      yield { key: Buffer.from('large'), value: Buffer.alloc(limits.peerFrameBytesMax + 1, 7) }
+    }
+    await one.transport.sendSnapshot(2, snapshotMessage(1, 2), large())
+    expect(disk.rows).toEqual(['large 7'])
+  })
+
   test.each([0, 1, 3, 40])('of %i chunks arrives whole', async (chunks) => {
     await send(chunks)
     expect(disk.rows).toEqual(rowsOf(chunks))

@@ -46,6 +46,14 @@ const messages = (...all: Message[]): Buffer => {
 }
 
 describe('members', () => {
+  test('are no duplicate of themselves when the address of another leads back to them', async () => {
+    const one = await alone()
+    one.meet({ id: 2, peer: one.address })
+    one.say(2, 1)
+    await soon(() => one.refusals.some((code) => code.startsWith('E_MEMBER')))
+    expect(one.refusals).not.toContain('E_MEMBER_DUPLICATE')
+  })
+
   test('hear each other, in order, from the first word on', async () => {
     const [one, two] = await pair()
     for (let commit = 0; commit < 1_000; commit++) one.say(2, commit)
