@@ -4,6 +4,7 @@ import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import { jittered } from './backoff.js'
+import { WriteOrder } from './write-order.js'
 
 /** A request's body as the wire has it, made for this request alone: its sequence is written into it when it is taken up. */
 export type RequestBody = Omit<Request, 'traceparent' | 'body'>
@@ -91,6 +92,7 @@ export class Requests {
   #pending = new Map<number, Pending>()
   /** Those to be written, in order; one that is settled meanwhile stays here until it is taken. */
   #unsent: Pending[] = []
+  readonly #order = new WriteOrder()
   #next = 1
   /** Of the requests that were sent and not answered. */
   #bytesInFlight = 0
@@ -133,6 +135,7 @@ export class Requests {
     let [requests, bytes, taken]: [Request[], number, number] = [[], 0, 0]
     const now = this.#runtime.monotonicMs()
     for (const pending of this.#unsent) {
+      if (this.#waits(pending) && this.#order.mustWait(pending)) break
       if (this.#bytesInFlight > 0 && this.#bytesInFlight + pending.bytes > limits.bytesInFlightMax) break
       taken++
       if (!this.#waits(pending)) continue
@@ -206,6 +209,7 @@ export class Requests {
       pending.release = () => signal.removeEventListener('abort', onAbort)
     }
     this.#pending.set(pending.sequence, pending)
+    this.#order.add(pending)
     // while no keeper is there, they come and fail without being taken
     if (this.#unsent.length >= 2 * limits.requestsInFlightMax) this.#unsent = this.#unsent.filter(this.#waits)
     this.#unsent.push(pending)
@@ -232,13 +236,16 @@ export class Requests {
   #forget(pending: Pending): void {
     if (this.#waits(pending)) this.#pending.delete(pending.sequence)
     pending.release?.()
+    if (this.#order.remove(pending) && this.#unsent.length > 0) this.#host.wake()
     this.#land(pending)
     if (this.#pending.size === 0) this.#stopSweep()
   }
 
   #putAgain(pending: Pending): void {
     this.#land(pending)
-    this.#unsent.push(pending)
+    // In front of later requests, because they may wait for this one.
+    const at = this.#unsent.findLastIndex(({ sequence }) => sequence < pending.sequence) + 1
+    this.#unsent.splice(at, 0, pending)
   }
 
   /** It is no longer on its way; there may be room for those that wait. */
