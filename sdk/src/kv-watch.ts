@@ -44,9 +44,9 @@ export async function* watchKeys(
         return
       }
       next = toSafe(response.revision) + 1
-      const changes = [...partial, ...response.events.map(changeOf)]
-      partial = changes.filter(({ revision }) => revision >= next)
-      for (const change of changes) if (change.revision < next) queue.push(change)
+      for (const event of response.events) partial.push(changeOf(event))
+      const firstOpen = partial.findIndex(({ revision }) => revision >= next)
+      for (const change of partial.splice(0, firstOpen < 0 ? partial.length : firstOpen)) queue.push(change)
       if (queue.length > limits.watchQueueMax) pause.abort(paused)
       wake()
     }
@@ -59,8 +59,8 @@ export async function* watchKeys(
     )
     try {
       while (queue.length > 0 || !failure) {
-        const change = queue.shift()
-        if (change) yield change
+        // `shift` would move the whole queue for each change of a large delete.
+        if (queue.length > 0) yield* queue.splice(0)
         else
           await new Promise<void>((resolve) => {
             wake = resolve

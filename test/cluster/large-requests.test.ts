@@ -124,3 +124,26 @@ test('a watch is told once of each key of a large delete, beside writes, a compa
   expect((await keeper.kv.range({ prefix: 'gone/' }, { revision })).count).toBe(keys.length)
   expect(lost).toBe(0)
 })
+
+test('a delete of 100,000 keys gives their previous values, reaches an open watch whole, and spares a later put', async () => {
+  const { kv } = keeper
+  const keys = Array.from({ length: 100_000 }, (_, index) => `all/${100_000 + index}`)
+  let before = 0
+  for (let from = 0; from < keys.length; from += 2_000)
+    before = (await kv.txn({ success: keys.slice(from, from + 2_000).map((key) => ({ put: key, value: 'x' })) }))
+      .revision
+  const watch = kv.watch({ prefix: 'all/' }, { fromRevision: before })
+  await watch.next()
+  const [gone, later] = await Promise.all([
+    kv.delete({ prefix: 'all/' }, { previous: true }),
+    kv.put('all/later', 'stays'),
+  ])
+  expect([gone.revision, gone.previous.length, later.revision]).toEqual([before + 1, keys.length, before + 2])
+  const deleted = []
+  for await (const { key, revision } of watch) {
+    if (revision === later.revision) break
+    if (revision === gone.revision) deleted.push(`${Buffer.from(key)}`)
+  }
+  expect(deleted).toEqual(keys)
+  expect((await kv.range({ prefix: 'all/' })).entries.map(({ text }) => text)).toEqual(['stays'])
+})

@@ -1,7 +1,8 @@
 /** One small executor per kind of command. Each may throw a typed error half-way: its caller rolls back. */
 
 import { KeeperError } from '../base/errors.js'
-import { boundedTxnSince } from './commands/cluster-version.js'
+import { historyPartsSince, steppedDeletesVersion } from './commands/cluster-version.js'
+import { deleteStep, SteppedRoom } from './commands/stepped-deletes.js'
 import { executeTxn, type TxnOutcome } from './commands/txn.js'
 import { mutates } from './commands/txn-check.js'
 import { TxnRoom } from './commands/txn-room.js'
@@ -36,16 +37,20 @@ type Executors = {
 
 const done: Outcome = { succeeded: true, results: [] }
 
+/** The limits of a user's transaction. An entry must give the result that it gives at a member of that version. */
+function roomIn(version: number): TxnRoom | undefined {
+  if (version >= historyPartsSince) return new TxnRoom()
+  return version === steppedDeletesVersion ? new SteppedRoom() : undefined
+}
+
 const executors: Executors = {
-  txn: ({ keyspace, txn }, state, change, { term, goesOn = false }) =>
-    executeTxn(txn, {
-      keyspace: state.side(keyspace).keyspace,
-      change,
-      term,
-      hasBlob: (hash) => state.blobs.has(hash),
-      goesOn,
-      room: keyspace === 'user' && state.clusterVersion >= boundedTxnSince ? new TxnRoom() : undefined,
-    }),
+  txn: ({ keyspace, txn }, state, change, { term, goesOn = false }) => {
+    const room = keyspace === 'user' ? roomIn(state.clusterVersion) : undefined
+    const step = room instanceof SteppedRoom && deleteStep(txn, state.user.keyspace, change, goesOn)
+    if (step) return { succeeded: true, results: [step] }
+    const hasBlob = (hash: string) => state.blobs.has(hash)
+    return executeTxn(txn, { keyspace: state.side(keyspace).keyspace, change, term, hasBlob, room })
+  },
   leaseGrant: ({ keyspace, id, ttlSeconds }, state, change) => {
     const lease = state.side(keyspace).keyspace.grant(id, ttlSeconds, change)
     return { succeeded: true, results: [{ kind: 'leaseGrant', id: lease.id, ttlSeconds: lease.ttlSeconds }] }

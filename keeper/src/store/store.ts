@@ -3,9 +3,9 @@
  */
 
 import { asKeeperError, type ErrorCode, KeeperError } from '../base/errors.js'
-import { smallStateSince } from './commands/cluster-version.js'
+import { historyPartsSince, smallStateSince } from './commands/cluster-version.js'
 import { decodeBatch, decodeCommand } from './commands/command-codec.js'
-import { hasMore } from './commands/deletes-under-way.js'
+import { hasMore } from './commands/stepped-deletes.js'
 import { type EntryContext, execute, isMutating, keyspaceOf, type Outcome } from './execute.js'
 import { eventsSince, rangeAt } from './history/history-read.js'
 import { keyRange } from './keys/key-range.js'
@@ -59,6 +59,7 @@ class MvccStore implements Store {
   #loading = false
   /** Of the entry that is being applied. */
   #treeEvents: TreeEvent[] = []
+  #hasLargeRevision = false
 
   constructor({ reader }: StoreOptions) {
     this.#reader = reader
@@ -80,6 +81,7 @@ class MvccStore implements Store {
     const context = { index, term, wallMs: batch.wallMs, nextId: idsFrom(batch.seed) }
     const events: Event[] = []
     this.#treeEvents = []
+    this.#hasLargeRevision = false
     const results = this.#orHalt(() => {
       const each = batch.commands.map((command) => this.#run(command, context, events))
       this.#state.dedup.finishEntry()
@@ -88,7 +90,8 @@ class MvccStore implements Store {
     })
     this.#appliedIndex = index
     this.#appliedTerm = term
-    return { index, term, wallMs: batch.wallMs, results, events, treeEvents: this.#treeEvents }
+    const applied = { index, term, wallMs: batch.wallMs, results, events, treeEvents: this.#treeEvents }
+    return this.#hasLargeRevision ? { ...applied, hasLargeRevision: true } : applied
   }
 
   takeFlush(): StateFlush {
@@ -280,15 +283,27 @@ class MvccStore implements Store {
   }
 
   #change(body: CommandBody, { wallMs, nextId }: EntryContext): Change {
-    return { revision: this.revision(keyspaceOf(body)) + 1, wallMs, events: [], treeEvents: [], revoked: [], nextId }
+    const keyspace = keyspaceOf(body)
+    const packed = keyspace === 'user' && this.#state.clusterVersion >= historyPartsSince ? [] : undefined
+    return {
+      revision: this.revision(keyspace) + 1,
+      wallMs,
+      events: [],
+      eventBytes: 0,
+      packed,
+      treeEvents: [],
+      revoked: [],
+      nextId,
+    }
   }
 
   #commit(body: CommandBody, change: Change, outcome: Outcome, events: Event[]): CommandResult {
     const { keyspace, history, meter } = this.#state.side(keyspaceOf(body))
     if (change.events.length > 0) {
       keyspace.revision = change.revision
-      meter.add(change.revision, history.append(change.events))
-      for (const event of change.events) events.push(event)
+      meter.add(change.revision, history.append(change.events, change.packed))
+      if (change.packed?.length) this.#hasLargeRevision = true
+      else for (const event of change.events) events.push(event)
     }
     for (const event of change.treeEvents) this.#treeEvents.push(event)
     this.#state.journal.length = 0

@@ -205,6 +205,8 @@ export interface AppliedEntry {
   readonly wallMs: number
   readonly results: readonly CommandResult[]
   readonly events: readonly Event[]
+  /** `events` lacks a large revision of the user keyspace. `eventsSince` gives it. */
+  readonly hasLargeRevision?: true
   /** What happened to ZooKeeper's tree, in order. */
   readonly treeEvents?: readonly TreeEvent[]
 }
@@ -272,7 +274,8 @@ export interface StoreReader {
   rangeAt(keyspace: Keyspace, request: RangeRequest): Promise<RangeResult>
   /**
    * Events from revision `from` to the newest at the first step, for keys in the range, in order; yields whole
-   * revisions. The compacted revision itself can still be read. Rejects E_COMPACTED.
+   * revisions, but a large one of the user keyspace in parts. The compacted revision itself can still be read.
+   * Rejects E_COMPACTED.
    */
   eventsSince(
     keyspace: Keyspace,

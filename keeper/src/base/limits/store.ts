@@ -11,10 +11,6 @@ export const storeLimits = {
   keyBytesMax: 64 * 1024, // a key of `keeper kv`
   valueBytesMax: 1_536 * 1024, // a value of `keeper kv`
   txnOperationsMax: 10_000, // operations in a transaction
-  txnDeletesMax: 10_000, // keys that a transaction deletes; a delete alone takes several steps for more
-  txnReplacedBytesMax: 32 * 1024 * 1024, // values that a transaction deletes or replaces
-  /** Large deletes that nobody went on with are forgotten beyond so many. */
-  deletesUnderWayMax: 1_000,
   changeSetOperationsMax: 100_000, // record operations of a change set: two for each config, and some more
   rangeLimitDefault: 10_000, // keys that a read returns if it names no limit
   blobChunkBytes: 512 * 1024,

@@ -114,7 +114,7 @@ function getCommand(): Command {
     )
 }
 
-/** A large delete takes many steps; the keeper answers after the last one. */
+/** A delete of millions of keys takes longer than other calls may. */
 const largeDeleteMs = 3_600_000
 
 function deleteCommand(): Command {

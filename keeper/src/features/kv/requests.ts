@@ -19,7 +19,7 @@ import type { Member } from '../../node/types.js'
 import { id64, uint } from '../../session/grpc/calls.js'
 import { publicError, wireStatus } from '../../session/grpc/wire-status.js'
 import type { SessionView } from '../../session/wire/options.js'
-import { deletedIn, hasMore, withDeleted } from '../../store/commands/deletes-under-way.js'
+import { deletedIn, hasMore, withDeleted } from '../../store/commands/stepped-deletes.js'
 import type { Command, CommandBody, CommandResult, RequestId, Txn } from '../../store/types.js'
 import { wholeResults } from './repeated.js'
 import { rangeFromWire, rangeToWire, txnFromWire, txnToWire } from './wire.js'
@@ -66,7 +66,7 @@ export class KvRequests {
     return this.#answer(txn, done)
   }
 
-  /** One step of it: undefined when a large delete has to go on. */
+  /** Undefined when a large delete has to go on, which happens in a cluster of version 5 only. */
   async txnStep(request: TxnRequest__Output, asker: Asker): Promise<Reply | undefined> {
     const txn = txnFromWire(request)
     const done = await this.#propose({ kind: 'txn', keyspace: 'user', txn }, asker)

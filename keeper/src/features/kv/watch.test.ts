@@ -27,7 +27,7 @@ async function begun(request: Partial<typeof everything> = {}) {
   const ended = watchKeys(context, { ...everything, ...request }, sink, caller)
   ended.catch(() => {})
   await new Promise((resolve) => setImmediate(resolve))
-  return { sent, ended, tell: (events: readonly Event[]) => tell(events) }
+  return { sent, store, ended, tell: (events: readonly Event[]) => tell(events) }
 }
 
 const put = (modRevision: number, bytes: number): Event => ({
@@ -66,4 +66,12 @@ test('the first message says the epoch; a watch goes on within it, and is refuse
 test('a watch that goes on from a revision that was never made is refused', async () => {
   const { ended } = await begun({ startRevision: '3' })
   await expect(ended).rejects.toMatchObject({ code: 'E_FUTURE_REVISION' })
+})
+
+test('a revision that comes in parts is reported complete only with its last part', async () => {
+  const { sent, store, tell } = await begun()
+  store.revision = () => 3
+  store.eventsSince = () => [[put(2, 1)], [put(2, 1)], [put(3, 1)], [put(3, 1)]]
+  tell([])
+  await expect.poll(() => sent.slice(1).map(({ revision }) => revision)).toEqual([1, 2, 2, 3])
 })

@@ -76,18 +76,24 @@ class Watch {
     await this.#sink.writable()
     while (this.next <= store.revision('user')) {
       const upTo = store.revision('user')
+      // Only the next batch shows whether a revision is complete.
+      let held: readonly Event[] = []
       for await (const events of store.eventsSince('user', this.next, this.#span)) {
-        if (!this.#deliver(events)) await this.#sink.writable()
+        const goesOn = events[0]?.kv.modRevision === held[0]?.kv.modRevision
+        if (!this.#deliver(held, goesOn)) await this.#sink.writable()
+        held = events
       }
+      if (!this.#deliver(held)) await this.#sink.writable()
       this.next = Math.max(this.next, upTo + 1)
     }
     this.#synced = true
   }
 
-  /** Whole revisions, in messages of bounded size. False when the client is slow. */
-  #deliver(events: readonly Event[]): boolean {
-    const revision = events.at(-1)?.kv.modRevision
-    if (revision === undefined) return true
+  /** Sends messages of bounded size. `goesOn`: the last revision has further events. False when the client is slow. */
+  #deliver(events: readonly Event[], goesOn = false): boolean {
+    const last = events.at(-1)?.kv.modRevision
+    if (last === undefined) return true
+    const revision = goesOn ? last - 1 : last
     this.next = revision + 1
     const wanted = events.filter((event) => inSpan(this.#span, event.kv.key))
     let open = true

@@ -14,7 +14,7 @@ export function inSpan(span: KeySpan, key: Uint8Array): boolean {
   return order >= 0 && (open || Buffer.compare(key, span.rangeEnd) < 0)
 }
 
-/** Called after an applied entry that has events of the user keyspace, or with none when the state was replaced. */
+/** Called after an applied entry that has events of the user keyspace, or with none when only the history has them. */
 export type UserListener = (events: readonly Event[]) => void
 
 /** The user keyspace's events as they are applied: sorted out once per entry, however many watch. */
@@ -23,8 +23,9 @@ export class UserEvents {
   readonly #stops: readonly (() => void)[]
 
   constructor(member: Pick<Member, 'onApplied' | 'onReplaced'>) {
-    const onApplied = member.onApplied(({ events }) => {
+    const onApplied = member.onApplied(({ events, hasLargeRevision }) => {
       if (this.#listeners.size === 0) return
+      if (hasLargeRevision) return this.#tell([])
       const users = events.filter((event) => event.keyspace === 'user')
       if (users.length > 0) this.#tell(users)
     })

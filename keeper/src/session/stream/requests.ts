@@ -1,6 +1,6 @@
 /** Pipelined requests of sessions: bounded in flight, grouped by what they wait for, answered in batches. */
 
-import { type Reply, type Request__Output, type RequestBatch__Output, roughSize } from '@keeper/proto'
+import { type Reply, type Request__Output, type RequestBatch__Output, roughSize, serverFrame } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { statusOf } from '../wire/frames.js'
@@ -162,7 +162,9 @@ function frameful(replies: Reply[]): Reply[] {
 
 /** Only a transaction can have an answer that no frame holds: it is done by then. */
 function fitting(reply: Reply): Reply {
-  const bytes = roughSize(reply)
+  if (roughSize(reply) <= limits.replyBytesMax) return reply
+  // The estimate is several times too high for many small keys.
+  const bytes = serverFrame.encode({ replies: { replies: [reply] } }).length
   if (bytes <= limits.replyBytesMax) return reply
   const { sequence = '0', revision = 0 } = reply
   const text = `done at revision ${revision}, but its answer has ${bytes} bytes, limit ${limits.replyBytesMax}: ask for less in one transaction`

@@ -7,7 +7,7 @@ import { KeeperError } from '../../base/errors.js'
 import type { CommandBody } from '../types.js'
 
 /** The newest cluster version that this program understands. */
-export const CLUSTER_VERSION = 5
+export const CLUSTER_VERSION = 6
 
 /**
  * A cluster begins at version 0 and stays there until every member has said that it understands more. From this version
@@ -16,8 +16,11 @@ export const CLUSTER_VERSION = 5
  */
 export const smallStateSince = 4
 
-/** From this version on a transaction of a user is bounded by the keys and bytes that it touches, and a large delete goes in steps. */
-export const boundedTxnSince = 5
+/** In this version alone a large delete goes in steps; see `stepped-deletes.ts`. */
+export const steppedDeletesVersion = 5
+
+/** From this version on the history keeps a large revision in parts, and only its answer bounds a user's transaction. */
+export const historyPartsSince = 6
 
 /** From which version of the cluster on a command may be proposed. A new kind gets the next number. */
 const since: Readonly<Record<CommandBody['kind'], number>> = {

@@ -1,13 +1,11 @@
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { type KeyRange, sizeOf } from '../keys/key-range.js'
+import type { KeyRange } from '../keys/key-range.js'
 import type { KeyspaceState } from '../keys/keyspace.js'
 import type { KeyValue } from '../types.js'
 
-/** What one transaction may still do: it is executed in one go, and its history and its answer are in memory at once. */
+/** What a user's transaction may still do. Its answer must fit one frame. */
 export class TxnRoom {
-  #deletes: number = limits.txnDeletesMax
-  #replacedBytes: number = limits.txnReplacedBytesMax
   #answerBytes: number = limits.replyBytesMax
 
   /** How long the next range may be. */
@@ -15,24 +13,22 @@ export class TxnRoom {
     return this.#answerBytes
   }
 
-  /** Throws E_TOO_LARGE before anything of the range is deleted. */
-  expectDelete(keyspace: KeyspaceState, range: KeyRange): void {
-    if (keyspace.fits(range, { keys: this.#deletes, bytes: this.#replacedBytes })) return
-    throw tooLarge(
-      `it would delete more than ${limits.txnDeletesMax} keys or ${limits.txnReplacedBytesMax} bytes: delete a range alone, without compares and previous values`,
-    )
-  }
+  /** Called before a range is deleted. */
+  expectDelete(_keyspace: KeyspaceState, _range: KeyRange): void {}
 
-  /** The versions are no longer the newest. Throws E_TOO_LARGE. */
-  replaced(kvs: readonly KeyValue[], deleted: boolean): void {
-    if (deleted) this.#deletes -= kvs.length
-    for (const { value } of kvs) this.#replacedBytes -= value.length
-    if (this.#replacedBytes < 0) throw tooLarge(`it would replace more than ${limits.txnReplacedBytesMax} bytes`)
+  /** Called with the versions that a put or a delete has ended. */
+  replaced(_kvs: readonly KeyValue[], _deleted: boolean): void {}
+
+  /** Bytes in an answer: a tag and a varint for each field, and the same for the whole. */
+  protected sizeOf({ key, value, createRevision, modRevision, version, lease }: KeyValue): number {
+    let bytes = key.length + value.length + (lease === 0n ? 0 : LEASE_BYTES)
+    for (const number of [key.length, value.length, createRevision, modRevision, version]) bytes += fieldBytes(number)
+    return bytes + fieldBytes(bytes)
   }
 
   /** The answer has these key-values. Throws E_TOO_LARGE. */
   answered(kvs: readonly KeyValue[]): void {
-    for (const kv of kvs) this.#answerBytes -= sizeOf(kv)
+    for (const kv of kvs) this.#answerBytes -= this.sizeOf(kv)
     if (this.#answerBytes < 0)
       throw tooLarge(
         `its answer would have more than ${limits.replyBytesMax} bytes: ask for fewer keys and previous values`,
@@ -40,4 +36,10 @@ export class TxnRoom {
   }
 }
 
-const tooLarge = (reason: string) => new KeeperError('E_TOO_LARGE', `the transaction was not executed: ${reason}`)
+const LEASE_BYTES = 9
+
+const fieldBytes = (number: number): number => (number < 0x80 ? 2 : 1 + fieldBytes(Math.floor(number / 0x80)))
+
+/** The refusal of a transaction. */
+export const tooLarge = (reason: string): KeeperError =>
+  new KeeperError('E_TOO_LARGE', `the transaction was not executed: ${reason}`)

@@ -2,20 +2,10 @@
 
 import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
-import { limits } from '../../base/limits.js'
 import { keyRange } from '../keys/key-range.js'
 import type { Change, KeyspaceState } from '../keys/keyspace.js'
 import { revisionSuffix } from '../records/records.js'
-import type {
-  Compare,
-  Comparison,
-  DeleteOperation,
-  KeyValue,
-  Operation,
-  OperationResult,
-  PutOperation,
-  Txn,
-} from '../types.js'
+import type { Compare, Comparison, KeyValue, Operation, OperationResult, PutOperation, Txn } from '../types.js'
 import { checkPut, checkTxn } from './txn-check.js'
 import type { TxnRoom } from './txn-room.js'
 
@@ -25,9 +15,7 @@ export interface TxnContext {
   /** Raft term of the entry. */
   readonly term: number
   readonly hasBlob: (hash: string) => boolean
-  /** A large delete has begun, and this goes on with it. */
-  readonly goesOn: boolean
-  /** Absent where nothing bounds the transaction: Keeper's own, and those of a cluster before `boundedTxnSince`. */
+  /** Absent where nothing bounds the transaction: Keeper's own, and those of a cluster before version 5. */
   readonly room: TxnRoom | undefined
 }
 
@@ -44,8 +32,6 @@ export function executeTxn(txn: Txn, context: TxnContext): TxnOutcome {
     return { succeeded: true, results: [executePut(put, context)] }
   }
   checkTxn(txn, (one) => putKey(one, context), context.keyspace.keyspace)
-  const large = context.room && onlyRangeDelete(txn)
-  if (large) return { succeeded: true, results: [deleteStep(large, context)] }
   return run(choose(txn, context), context)
 }
 
@@ -55,25 +41,6 @@ function onlyPut({ compares, success, failure }: Txn): PutOperation | undefined 
   return first?.kind === 'put' && success.length === 1 && compares.length === 0 && failure.length === 0
     ? first
     : undefined
-}
-
-/** Few enough that nobody notices one of them. */
-const DELETE_STEP = { keys: 1_000, bytes: 2 * 1024 * 1024 }
-
-/** A delete of a range that stands alone and wants no previous values may take several steps. */
-function onlyRangeDelete({ compares, success, failure }: Txn): DeleteOperation | undefined {
-  const [first] = success
-  const isAlone = success.length === 1 && compares.length === 0 && failure.length === 0
-  return isAlone && first?.kind === 'delete' && first.rangeEnd && !first.prevKv ? first : undefined
-}
-
-function deleteStep(operation: DeleteOperation, { keyspace, change, goesOn }: TxnContext): OperationResult {
-  const range = keyRange(operation)
-  const whole = { keys: limits.txnDeletesMax, bytes: limits.txnReplacedBytesMax }
-  const fits = !goesOn && keyspace.fits(range, whole)
-  const deleted = keyspace.deleteRange(range, change, fits ? undefined : DELETE_STEP).length
-  const hasMore = !fits && keyspace.read(range, 1).length > 0
-  return { kind: 'delete', deleted, prevKvs: [], ...(hasMore && { more: true }) }
 }
 
 /** A transaction whose compares are decided. */
@@ -114,11 +81,16 @@ const executors: Executors = {
   delete: (operation, { keyspace, change, room }) => {
     const range = keyRange(operation)
     room?.expectDelete(keyspace, range)
-    const gone = keyspace.deleteRange(range, change)
-    room?.replaced(gone, true)
-    const prevKvs = operation.prevKv ? gone : []
-    room?.answered(prevKvs)
-    return { kind: 'delete', deleted: gone.length, prevKvs }
+    const prevKvs: KeyValue[] = []
+    let deleted = 0
+    for (let gone = keyspace.deleteFirst(range, change); gone.length > 0; gone = keyspace.deleteFirst(range, change)) {
+      deleted += gone.length
+      room?.replaced(gone, true)
+      if (!operation.prevKv) continue
+      room?.answered(gone)
+      prevKvs.push(...gone)
+    }
+    return { kind: 'delete', deleted, prevKvs }
   },
   range: ({ range }, { keyspace, change, room }) => {
     const now = change.events.length > 0 ? change.revision : keyspace.revision

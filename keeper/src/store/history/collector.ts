@@ -3,9 +3,10 @@
  * left behind, and hands their keys to the next flush. Reads never depend on how far it is.
  */
 
+import { after } from '../keys/key-range.js'
 import { keyText } from '../pages/page.js'
 import type { Keyspace, StateReader } from '../types.js'
-import { endedKeys, historyKey, historyRevision, pointedKeys, pointerKey, readChunk } from './history-codec.js'
+import { endedKeys, historyKey, historyRevision, partKey, pointedKeys, pointerKey, readChunk } from './history-codec.js'
 
 /** At most so many keys and bytes read per flush: it reads what it deletes once more, and takes longer for it. */
 const PIECE_KEYS = 16_384
@@ -21,6 +22,8 @@ export class Collector {
   readonly #reader: StateReader
   /** Chunks that end below it are gone from disk, and pointers up to it. */
   #collected: number
+  /** Parts before this key are deleted, or in a flush that the reader does not see yet. */
+  #nextPart: Uint8Array
   #ready: Piece | undefined
   #running: Promise<void> | undefined
 
@@ -28,6 +31,7 @@ export class Collector {
     this.#keyspace = keyspace
     this.#reader = reader
     this.#collected = collected
+    this.#nextPart = partKey(keyspace, collected, 0)
   }
 
   get collected(): number {
@@ -46,7 +50,8 @@ export class Collector {
   /** Begins to read the next piece, if there is one at or below `upTo` and none is under way. */
   start(upTo: number): void {
     if (this.#running || this.#ready || upTo <= this.#collected) return
-    this.#running = this.#read(upTo)
+    this.#running = this.#readParts(upTo)
+      .then((piece) => piece ?? this.#read(upTo))
       .then((piece) => {
         this.#ready = piece
       })
@@ -60,6 +65,27 @@ export class Collector {
   /** Resolves when no read is under way. */
   async settled(): Promise<void> {
     await this.#running
+  }
+
+  /** Parts of large revisions go before their chunks. Undefined when none is left below `upTo`. */
+  async #readParts(upTo: number): Promise<Piece | undefined> {
+    const keyspace = this.#keyspace
+    const deletes: Uint8Array[] = []
+    let bytes = 0
+    for await (const { key, value } of this.#reader.iterate({
+      low: this.#nextPart,
+      high: partKey(keyspace, upTo, 0),
+    })) {
+      const revision = historyRevision(key)
+      for (const ended of pointedKeys(value)) deletes.push(pointerKey(keyspace, ended, revision))
+      deletes.push(Buffer.from(key))
+      bytes += value.length
+      if (deletes.length > PIECE_KEYS || bytes > PIECE_BYTES) break
+    }
+    const lastPart = deletes.at(-1)
+    if (!lastPart) return undefined
+    this.#nextPart = after(lastPart)
+    return { upTo: this.#collected, deletes }
   }
 
   async #read(upTo: number): Promise<Piece> {

@@ -7,10 +7,12 @@ import {
   CHUNK_FORMAT,
   endedKeys,
   historyKey,
+  partKey,
   pointedKeys,
   pointerKey,
   writeHistory,
 } from './history-codec.js'
+import { type Part, packPart, writeIndex } from './parts.js'
 
 /** From this size on a chunk takes no more. */
 const CHUNK_BYTES = 32 * 1024
@@ -25,8 +27,10 @@ export interface HistoryChunk {
   readonly end: number
   readonly bytes: number
   readonly full: boolean
-  /** Puts the record of revision `end` behind the others; gives its bytes. */
-  append(events: readonly Event[]): number
+  /** Puts the record of revision `end` behind the others; gives its bytes. `packed` precedes `events`. */
+  append(events: readonly Event[], packed?: readonly Part[]): number
+  /** Undefined for a revision without parts. */
+  parts(revision: number): readonly Buffer[] | undefined
   /** A view; valid until the next append. */
   record(revision: number): Buffer
   /**
@@ -46,6 +50,8 @@ class GrowingChunk implements HistoryChunk {
   readonly #ends: number[] = []
   /** Revisions with pointers, where most have none. */
   readonly #pointed: number[] = []
+  readonly #parts = new Map<number, readonly Buffer[]>()
+  #partBytes = 0
 
   constructor(first: number) {
     this.first = first
@@ -56,21 +62,34 @@ class GrowingChunk implements HistoryChunk {
   }
 
   get bytes(): number {
-    return this.#to.length
+    return this.#to.length + this.#partBytes
   }
 
   get full(): boolean {
     return this.#to.length >= CHUNK_BYTES
   }
 
-  append(events: readonly Event[]): number {
+  append(events: readonly Event[], packed?: readonly Part[]): number {
     if (anyPointed(events)) this.#pointed.push(this.end)
     const begin = this.#to.length
-    writeHistory(this.#to.uint32(0), events)
-    const length = this.#to.length - begin - LENGTH_BYTES
-    this.#to.patchUint32(begin, length)
+    const bytesBefore = this.bytes
+    this.#to.uint32(0)
+    if (packed?.length) this.#appendParts([...packed, packPart(events)])
+    else writeHistory(this.#to, events)
+    this.#to.patchUint32(begin, this.#to.length - begin - LENGTH_BYTES)
     this.#ends.push(this.#to.length)
-    return length
+    return this.bytes - bytesBefore - LENGTH_BYTES
+  }
+
+  #appendParts(parts: readonly Part[]): void {
+    writeIndex(this.#to, parts)
+    const records = parts.map(({ record }) => record)
+    this.#parts.set(this.end, records)
+    for (const { length } of records) this.#partBytes += length
+  }
+
+  parts(revision: number): readonly Buffer[] | undefined {
+    return this.#parts.get(revision)
   }
 
   record(revision: number): Buffer {
@@ -89,9 +108,17 @@ class GrowingChunk implements HistoryChunk {
       for (const key of keysOf(this.record(revision)))
         yield { key: pointerKey(keyspace, key, revision), value: EMPTY, fresh: true }
     }
+    for (const [revision, parts] of this.#parts) if (revision >= compacted) yield* partPuts(keyspace, revision, parts)
   }
 
   #all(): number[] {
     return this.#ends.map((_, at) => this.first + at)
+  }
+}
+
+function* partPuts(keyspace: Keyspace, revision: number, parts: readonly Buffer[]): Generator<StatePut> {
+  for (const [at, value] of parts.entries()) {
+    yield { key: partKey(keyspace, revision, at), value, fresh: true }
+    for (const key of pointedKeys(value)) yield { key: pointerKey(keyspace, key, revision), value: EMPTY, fresh: true }
   }
 }

@@ -15,6 +15,8 @@ import type { Event, Keyspace, KeyValue } from '../types.js'
 const HISTORY_FORMAT = 1
 /** First byte of a chunk; a record that stands alone begins with its own format. */
 export const CHUNK_FORMAT = 2
+/** First byte of a record that lists the parts of a large revision; see `parts.ts`. */
+export const INDEX_FORMAT = 3
 const POINTED_EVERY = 16
 const HISTORY = 0x65
 const POINTER = 0x6b
@@ -25,7 +27,11 @@ const keyspaceByte = (keyspace: Keyspace): number => (keyspace === 'user' ? 0 : 
 export const historyKey = (keyspace: Keyspace, revision: number): Buffer =>
   Buffer.concat([Buffer.of(HISTORY, keyspaceByte(keyspace)), numberBytes(revision)])
 
-/** The first revision of a chunk, from its key. */
+/** Key of a part of a large revision. Parts sort behind the chunks of both keyspaces. */
+export const partKey = (keyspace: Keyspace, revision: number, part: number): Buffer =>
+  Buffer.concat([Buffer.of(HISTORY, 2 + keyspaceByte(keyspace)), numberBytes(revision), numberBytes(part)])
+
+/** The first revision of a chunk, or the revision of a part, from its key. */
 export const historyRevision = (key: Uint8Array): number => readNumber(Buffer.from(key), 2)
 
 export const isHistory = (key: Uint8Array): boolean => key[0] === HISTORY || key[0] === POINTER
@@ -129,7 +135,7 @@ export const anyPointed = (events: readonly Event[]): boolean =>
 function keysEnded(record: Uint8Array, sparse: boolean): Buffer[] {
   const from = new ByteReader(record)
   const keys: Buffer[] = []
-  from.byte()
+  if (from.byte() === INDEX_FORMAT) return keys
   for (let left = from.uint(); left > 0; left--) {
     const flags = from.byte()
     const key = from.bytes()

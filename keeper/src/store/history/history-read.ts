@@ -11,6 +11,7 @@ import {
   finishRange,
   type KeyRange,
   keyRange,
+  overlap,
   Page,
   readLimit,
 } from '../keys/key-range.js'
@@ -19,7 +20,16 @@ import { decodeKv, revisionsOf } from '../keys/kv-codec.js'
 import { keyText, keyView } from '../pages/page.js'
 import type { Event, Keyspace, KeyValue, RangeRequest, RangeResult, StateReader } from '../types.js'
 import type { History } from './history.js'
-import { historyKey, historyRevision, pointerBound, readChunk, readHistory, readPointer } from './history-codec.js'
+import {
+  historyKey,
+  historyRevision,
+  partKey,
+  pointerBound,
+  readChunk,
+  readHistory,
+  readPointer,
+} from './history-codec.js'
+import { readIndex } from './parts.js'
 
 /** Records looked at between two pauses. */
 const STEP_RECORDS = 512
@@ -151,12 +161,12 @@ async function undone(
   revision: number,
 ): Promise<KeyValue[]> {
   const found: KeyValue[] = []
-  const versionsBefore = versionReader(past, reader)
+  const versionBefore = versionReader(past, reader)
   for (let left = changes; left.length > 0; ) {
     const further: Change[] = []
     // in the order of revisions: those of one chunk come together
     for (const change of left.toSorted((one, other) => one.revision - other.revision)) {
-      const before = (await versionsBefore(change.revision)).get(keyText(change.key))
+      const before = await versionBefore(change)
       // a delete leaves a pointer, so without one the key did not exist before its creation
       if (!before || before.createRevision > revision) continue
       if (before.modRevision <= revision) found.push(before)
@@ -167,36 +177,49 @@ async function undone(
   return found
 }
 
-/** What stood at each key before a revision changed it; that of the revision asked for last is at hand. */
-function versionReader(
-  past: () => Past,
-  reader: StateReader,
-): (revision: number) => Promise<ReadonlyMap<string, KeyValue | undefined>> {
-  const eventsOf = eventReader(past, reader)
+/** Reads what stood at a key before a change. The record or part that was read last is at hand. */
+function versionReader(past: () => Past, reader: StateReader): (change: Change) => Promise<KeyValue | undefined> {
+  const recordOf = recordReader(past, reader)
   let last: { readonly revision: number; readonly versions: Map<string, KeyValue | undefined> } | undefined
-  return async (revision) => {
-    if (last?.revision === revision) return last.versions
-    const versions = new Map<string, KeyValue | undefined>()
-    for (const { kv, prevKv } of await eventsOf(revision)) {
-      const name = keyText(kv.key)
-      // a second event of the key found what the first one put
-      if (!versions.has(name)) versions.set(name, prevKv)
+  return async ({ key, revision }) => {
+    const name = keyText(key)
+    if (last?.revision === revision && last.versions.has(name)) return last.versions.get(name)
+    for await (const events of eventsOf(past, reader, revision, await recordOf(revision), keyRange({ key }))) {
+      // The first event of a key counts, because a second one found what the first one put.
+      last = { revision, versions: new Map(events.reverse().map(({ kv, prevKv }) => [keyText(kv.key), prevKv])) }
+      if (last.versions.has(name)) return last.versions.get(name)
     }
-    last = { revision, versions }
-    return versions
+    return undefined
   }
 }
 
-/** Reads events of single revisions, from memory or disk; the chunk that was read last is at hand. */
-function eventReader(past: () => Past, reader: StateReader): (revision: number) => Promise<readonly Event[]> {
+/** Reads records of single revisions, from memory or disk; the chunk that was read last is at hand. */
+function recordReader(past: () => Past, reader: StateReader): (revision: number) => Promise<Uint8Array> {
   let chunk: Chunk | undefined
   return async (revision) => {
-    if (chunk && revision >= chunk.first && revision < chunk.first + chunk.records.length)
-      return eventsIn(chunk, revision)
-    const here = past().history.events(revision)
-    if (here) return here
+    const known = chunk?.records[revision - chunk.first] ?? past().history.record(revision)
+    if (known) return known
     chunk = await readChunkOf(past, reader, revision)
-    return eventsIn(chunk, revision)
+    return chunk.records[revision - chunk.first] as Uint8Array
+  }
+}
+
+/** The events of a revision. A large one comes part by part, without the parts that lie outside `range`. */
+async function* eventsOf(
+  past: () => Past,
+  reader: StateReader,
+  revision: number,
+  record: Uint8Array,
+  range: KeyRange,
+): AsyncGenerator<Event[]> {
+  const { keyspace } = past().keyspace
+  const index = readIndex(record)
+  if (!index) yield readHistory(keyspace, revision, record)
+  for (const [at, keys] of index?.entries() ?? []) {
+    if (!overlap(keys, range)) continue
+    const part = past().history.parts(revision)?.[at] ?? (await reader.get(partKey(keyspace, revision, at)))
+    if (!part) throw missing(past().keyspace, revision)
+    yield readHistory(keyspace, revision, part)
   }
 }
 
@@ -206,9 +229,6 @@ interface Chunk {
   /** Of the revisions from `first` on. */
   readonly records: readonly Uint8Array[]
 }
-
-const eventsIn = ({ keyspace, first, records }: Chunk, revision: number): Event[] =>
-  readHistory(keyspace, revision, records[revision - first] as Uint8Array)
 
 /** The chunk on disk that holds `revision`. Throws E_COMPACTED, E_CORRUPT. */
 async function readChunkOf(past: () => Past, reader: StateReader, revision: number): Promise<Chunk> {
@@ -227,7 +247,7 @@ function missing(keyspace: KeyspaceState, revision: number): KeeperError {
     : new KeeperError('E_CORRUPT', `history of revision ${revision} is missing`)
 }
 
-/** Events from revision `from` to the newest one at the call, for keys in the range, whole revisions in order. */
+/** Events from revision `from` to the newest one at the call, for keys in the range, in order. */
 export async function* eventsSince(
   past: () => Past,
   reader: StateReader,
@@ -237,34 +257,35 @@ export async function* eventsSince(
   const to = past().keyspace.revision
   for (let next = Math.max(from, 2); next <= to; ) {
     if (next < past().keyspace.compacted) throw missing(past().keyspace, next)
-    const here = past().history.events(next)
-    const batches = here ? [here] : await readBatches(past, reader, next, to)
-    for (const events of batches) {
-      const wanted = events.filter((event) => contains(range, event.kv.key))
-      if (wanted.length > 0) yield wanted
+    const here = past().history.record(next)
+    for (const record of here ? [here] : await readRecords(past, reader, next, to)) {
+      for await (const events of eventsOf(past, reader, next++, record, range)) {
+        const wanted = events.filter((event) => contains(range, event.kv.key))
+        if (wanted.length > 0) yield wanted
+      }
     }
-    next += batches.length
   }
 }
 
 /** Some revisions from disk, beginning with `first`; the iterator is closed before anybody waits for a consumer. */
-async function readBatches(past: () => Past, reader: StateReader, first: number, to: number): Promise<Event[][]> {
+async function readRecords(past: () => Past, reader: StateReader, first: number, to: number): Promise<Uint8Array[]> {
   const begin = await readChunkOf(past, reader, first)
   const { keyspace } = begin
-  const batches: Event[][] = []
+  const records: Uint8Array[] = []
   let bytes = 0
   const add = (chunk: Chunk) => {
     const end = Math.min(to + 1, chunk.first + chunk.records.length)
-    for (let revision = first + batches.length; revision < end; revision++) {
-      batches.push(eventsIn(chunk, revision))
-      bytes += chunk.records[revision - chunk.first]?.length ?? 0
+    for (let revision = first + records.length; revision < end; revision++) {
+      const record = chunk.records[revision - chunk.first] as Uint8Array
+      records.push(record)
+      bytes += record.length
     }
   }
   add(begin)
-  const [low, high] = [historyKey(keyspace, first + batches.length), historyKey(keyspace, to + 1)]
+  const [low, high] = [historyKey(keyspace, first + records.length), historyKey(keyspace, to + 1)]
   for await (const { key, value } of reader.iterate({ low, high, limit: STEP_CHUNKS })) {
-    if (historyRevision(key) !== first + batches.length || bytes > STEP_BYTES) break
+    if (historyRevision(key) !== first + records.length || bytes > STEP_BYTES) break
     add({ keyspace, first: historyRevision(key), records: readChunk(value) })
   }
-  return batches
+  return records
 }

@@ -9,7 +9,8 @@ import { PagedMap } from '../pages/paged-map.js'
 import { StateHash } from '../pages/state-hash.js'
 import type { Event, Keyspace, StatePut } from '../types.js'
 import { type HistoryChunk, newChunk } from './history-chunk.js'
-import { endedKeys, pointerKey, readHistory } from './history-codec.js'
+import { endedKeys, pointerKey } from './history-codec.js'
+import type { Part } from './parts.js'
 
 const EMPTY = Buffer.alloc(0)
 /** Pointers made in one go. */
@@ -28,6 +29,8 @@ export class History {
   /** Pointers of the records here, made when somebody first reads the past. */
   #pointers: PagedMap | undefined
   #indexed = 0
+  /** Parts of the revision after `#indexed` whose pointers are made. */
+  #indexedParts = 0
 
   constructor(keyspace: Keyspace, revision: number) {
     this.#keyspace = keyspace
@@ -44,23 +47,27 @@ export class History {
     return this.#deletedBytes
   }
 
-  /** Gives the record's bytes. */
-  append(events: readonly Event[]): number {
+  /** Gives the record's bytes. `packed` precedes `events`. */
+  append(events: readonly Event[], packed?: readonly Part[]): number {
     let last = this.#chunks.length > this.#taken ? this.#chunks.at(-1) : undefined
     if (!last || last.full) {
       last = newChunk(this.#next)
       this.#chunks.push(last)
     }
     this.#next++
-    const bytes = last.append(events)
-    if (events[0]?.type === 'delete') this.#deletedBytes += bytes
+    const bytes = last.append(events, packed)
+    if (packed?.length || events[0]?.type === 'delete') this.#deletedBytes += bytes
     return bytes
   }
 
-  /** Events of a revision that is still here. */
-  events(revision: number): Event[] | undefined {
-    const record = this.#chunkOf(revision)?.record(revision)
-    return record && readHistory(this.#keyspace, revision, record)
+  /** The record of a revision that is still here. */
+  record(revision: number): Buffer | undefined {
+    return this.#chunkOf(revision)?.record(revision)
+  }
+
+  /** The parts of a large revision that is still here. */
+  parts(revision: number): readonly Buffer[] | undefined {
+    return this.#chunkOf(revision)?.parts(revision)
   }
 
   /** Makes the pointers of some more records; false when all are made. */
@@ -115,13 +122,18 @@ export class History {
     if (!this.#pointers) {
       this.#pointers = new PagedMap(0, new StateHash(), [])
       this.#indexed = this.diskRevision
+      this.#indexedParts = 0
     }
-    for (let made = 0; made < most && this.#indexed < this.#next - 1; this.#indexed++) {
+    for (let made = 0; made < most && this.#indexed < this.#next - 1; ) {
       const revision = this.#indexed + 1
-      const record = this.#chunkOf(revision)?.record(revision)
+      const records = this.parts(revision) ?? [this.record(revision)]
+      const record = records[this.#indexedParts]
       const ended = record ? endedKeys(record) : []
       for (const key of ended) this.#pointers.put(pointerKey(this.#keyspace, key, revision), EMPTY)
       made += 1 + ended.length
+      this.#pointers.journal.length = 0
+      this.#indexedParts = (this.#indexedParts + 1) % records.length
+      if (this.#indexedParts === 0) this.#indexed++
     }
     return this.#pointers
   }

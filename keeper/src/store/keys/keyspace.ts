@@ -5,12 +5,14 @@
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { PART, type Part, packPart } from '../history/parts.js'
+import { packJournal } from '../pages/journal.js'
 import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
 import { type Portion, takeRecords } from '../pages/take-records.js'
 import type { TreeEvent } from '../tree/types.js'
 import type { Event, Keyspace, KeyValue, Lease, RangeRequest, RangeResult } from '../types.js'
-import { compareBytes, finishRange, isSingle, type KeyRange, keyRange, Page, readLimit } from './key-range.js'
+import { finishRange, isSingle, type KeyRange, keyRange, Page, readLimit } from './key-range.js'
 import { decodeKv, decodeLease, encodeKv, encodeLease, idBytes, type LeaseRow, prefixEnd, readId } from './kv-codec.js'
 
 /** Its tables; see tables.ts. */
@@ -26,7 +28,12 @@ export interface Change {
   /** Revision of whatever the command writes. */
   readonly revision: number
   readonly wallMs: number
+  /** The events behind `packed`. Empty only while the command has written nothing. */
   readonly events: Event[]
+  /** Keys and values of `events`. */
+  eventBytes: number
+  /** The earlier events of a large change. Undefined where all events must stay objects. */
+  readonly packed: Part[] | undefined
   readonly treeEvents: TreeEvent[]
   /** Leases that the command has ended. */
   readonly revoked: bigint[]
@@ -35,7 +42,6 @@ export interface Change {
 }
 
 const EMPTY = Buffer.alloc(0)
-const everything: Portion = { keys: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY }
 
 export class KeyspaceState {
   readonly keyspace: Keyspace
@@ -108,14 +114,15 @@ export class KeyspaceState {
     this.tables.kv.put(key, encodeKv(kv), old)
     this.#moveLease(key, previous?.lease ?? 0n, lease)
     const { keyspace } = this
-    change.events.push(previous ? { keyspace, type: 'put', kv, prevKv: previous } : { keyspace, type: 'put', kv })
+    this.#emit(change, previous ? { keyspace, type: 'put', kv, prevKv: previous } : { keyspace, type: 'put', kv })
     return previous
   }
 
-  /** Of the first keys in a range, or of all; gives the versions that are gone. */
-  deleteRange(range: KeyRange, change: Change, most: Portion = everything): KeyValue[] {
+  /** Deletes the first keys of a range, and gives their last versions. */
+  deleteFirst(range: KeyRange, change: Change, most: Portion = PART): KeyValue[] {
     return takeRecords(this.tables.kv, range.low, range.high, most).map(({ key, value }) => {
       const kv = decodeKv(key, value)
+      this.#moveLease(key, kv.lease, 0n)
       this.#deleted(kv, change)
       return kv
     })
@@ -138,12 +145,14 @@ export class KeyspaceState {
   revoke(id: bigint, change: Change): void {
     this.#leaseRow(id)
     const prefix = idBytes(id)
-    const entries = this.tables.leaseKeys.keys(prefix, prefixEnd(prefix))
-    for (const key of entries.map((entry) => entry.subarray(8)).sort(compareBytes)) {
-      const kv = this.get(key)
-      if (!kv) continue
-      this.tables.kv.delete(key)
-      this.#deleted(kv, change)
+    const takeEntries = () => takeRecords(this.tables.leaseKeys, prefix, prefixEnd(prefix), PART)
+    for (let entries = takeEntries(); entries.length > 0; entries = takeEntries()) {
+      for (const entry of entries) {
+        const kv = this.get(entry.key.subarray(prefix.length))
+        if (!kv) continue
+        this.tables.kv.delete(kv.key)
+        this.#deleted(kv, change)
+      }
     }
     this.tables.leases.delete(prefix)
     change.revoked.push(id)
@@ -187,7 +196,6 @@ export class KeyspaceState {
 
   /** Its record is gone. */
   #deleted(kv: KeyValue, change: Change): void {
-    this.#moveLease(kv.key, kv.lease, 0n)
     const tombstone: KeyValue = {
       key: kv.key,
       value: EMPTY,
@@ -196,7 +204,18 @@ export class KeyspaceState {
       version: 0,
       lease: 0n,
     }
-    change.events.push({ keyspace: this.keyspace, type: 'delete', kv: tombstone, prevKv: kv })
+    this.#emit(change, { keyspace: this.keyspace, type: 'delete', kv: tombstone, prevKv: kv })
+  }
+
+  #emit(change: Change, event: Event): void {
+    const { events, packed } = change
+    if (packed && (events.length >= PART.keys || change.eventBytes >= PART.bytes)) {
+      packed.push(packPart(events.splice(0)))
+      packJournal(this.tables.kv.journal)
+      change.eventBytes = 0
+    }
+    events.push(event)
+    change.eventBytes += event.kv.key.length + event.kv.value.length + (event.prevKv?.value.length ?? 0)
   }
 
   #moveLease(key: Uint8Array, from: bigint, to: bigint): void {

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
 import { del, put, range, TestStore, txnBody } from '../testing/memory-state.js'
 import type { Command, CommandResult, OperationResult } from '../types.js'
-import { boundedTxnSince } from './cluster-version.js'
+import { steppedDeletesVersion } from './cluster-version.js'
 
-const many = limits.txnDeletesMax + 2_500
+const many = 10_000 + 2_500
 
-function storeOf(keys: number, { version = boundedTxnSince, value = 'v' } = {}): TestStore {
+function storeOf(keys: number, { version = steppedDeletesVersion, value = 'v' } = {}): TestStore {
   const s = new TestStore()
   s.run({ kind: 'clusterVersion', version })
   fill(s, keys, value)
@@ -46,6 +46,13 @@ test('a large delete takes a step each time it is proposed, and its answer count
   expect(s.store.hash()).toBe(s.store.recomputeHash())
 })
 
+test('a large delete that began in version 5 ends with one step in version 6', () => {
+  const s = storeOf(many)
+  s.run(wholeRange(1))
+  s.run({ kind: 'clusterVersion', version: 6 })
+  expect(only(s.run(wholeRange(1)))).toEqual({ kind: 'delete', deleted: many, prevKvs: [] })
+})
+
 test('a large delete that is repeated after its end deletes nothing more', () => {
   const s = storeOf(many)
   const command = wholeRange(1)
@@ -65,11 +72,11 @@ test('a large delete goes on though its session had more results since than are 
 })
 
 test('up to the limit a delete is one revision, and in a cluster with an older member any number is', () => {
-  const small = storeOf(limits.txnDeletesMax)
+  const small = storeOf(10_000)
   const revision = small.store.revision('user')
-  expect(only(small.delete('k/', 'k0'))).toEqual({ kind: 'delete', deleted: limits.txnDeletesMax, prevKvs: [] })
+  expect(only(small.delete('k/', 'k0'))).toEqual({ kind: 'delete', deleted: 10_000, prevKvs: [] })
   expect(small.store.revision('user')).toBe(revision + 1)
-  const old = storeOf(many, { version: boundedTxnSince - 1 })
+  const old = storeOf(many, { version: steppedDeletesVersion - 1 })
   expect(only(old.delete('k/', 'k0'))).toEqual({ kind: 'delete', deleted: many, prevKvs: [] })
 })
 
@@ -101,9 +108,9 @@ test('a range in a transaction ends with what an answer holds, and says that the
 
 test('a lease takes more keys than a transaction may delete, and ends with all of them', () => {
   const s = new TestStore()
-  s.run({ kind: 'clusterVersion', version: boundedTxnSince })
+  s.run({ kind: 'clusterVersion', version: steppedDeletesVersion })
   s.run({ kind: 'leaseGrant', keyspace: 'user', id: 5n, ttlSeconds: 60 })
-  for (let from = 0; from < limits.txnDeletesMax; from += 1_000)
+  for (let from = 0; from < 10_000; from += 1_000)
     s.txn({ success: Array.from({ length: 1_000 }, (_, at) => put(`l/${from + at}`, 'v', { lease: 5n })) })
   expect(code(s.put('l/one-more', 'v', { lease: 5n }))).toBe('ok')
   s.run({ kind: 'leaseRevoke', keyspace: 'user', id: 5n })

@@ -1,0 +1,117 @@
+/**
+ * Large deletes as cluster version 5 executes them: in steps, or not at all. This code serves logs of that version, and
+ * clusters that still have such a member. Its results, error texts included, enter the state hash and must not change.
+ */
+
+import { ByteReader, ByteWriter } from '../../base/codec.js'
+import { type KeyRange, keyRange, sizeOf } from '../keys/key-range.js'
+import { type Change, expectKey, type KeyspaceState } from '../keys/keyspace.js'
+import { idBytes, numberBytes } from '../keys/kv-codec.js'
+import { keyView } from '../pages/page.js'
+import type { PagedMap } from '../pages/paged-map.js'
+import type { CommandResult, KeyValue, OperationResult, RequestId, Txn } from '../types.js'
+import { TxnRoom, tooLarge } from './txn-room.js'
+
+/** The most that one revision deletes. */
+const WHOLE = { keys: 10_000, bytes: 32 * 1024 * 1024 }
+const STEP = { keys: 1_000, bytes: 2 * 1024 * 1024 }
+/** Abandoned deletes are forgotten beyond this number. */
+const UNDER_WAY_MAX = 1_000
+
+/** Also bounds the keys and bytes that a transaction deletes or replaces. Throws E_TOO_LARGE. */
+export class SteppedRoom extends TxnRoom {
+  readonly #left = { ...WHOLE }
+
+  override expectDelete(keyspace: KeyspaceState, range: KeyRange): void {
+    if (keyspace.fits(range, this.#left)) return
+    throw tooLarge(
+      `it would delete more than ${WHOLE.keys} keys or ${WHOLE.bytes} bytes: delete a range alone, without compares and previous values`,
+    )
+  }
+
+  override replaced(kvs: readonly KeyValue[], deleted: boolean): void {
+    if (deleted) this.#left.keys -= kvs.length
+    for (const { value } of kvs) this.#left.bytes -= value.length
+    if (this.#left.bytes < 0) throw tooLarge(`it would replace more than ${WHOLE.bytes} bytes`)
+  }
+
+  protected override sizeOf(kv: KeyValue): number {
+    return sizeOf(kv)
+  }
+}
+
+/** One step of a large range delete without compares and previous values. Undefined for any other transaction. */
+export function deleteStep(
+  { compares, success, failure }: Txn,
+  keyspace: KeyspaceState,
+  change: Change,
+  goesOn: boolean,
+): OperationResult | undefined {
+  const [operation] = success
+  const isAlone = success.length === 1 && compares.length === 0 && failure.length === 0
+  if (!isAlone || operation?.kind !== 'delete' || !operation.rangeEnd || operation.prevKv) return undefined
+  expectKey(operation.key)
+  const range = keyRange(operation)
+  if (!goesOn && keyspace.fits(range, WHOLE)) return undefined
+  const deleted = keyspace.deleteFirst(range, change, STEP).length
+  return { kind: 'delete', deleted, prevKvs: [], ...(keyspace.read(range, 1).length > 0 && { more: true }) }
+}
+
+type Delete = Extract<OperationResult, { kind: 'delete' }>
+
+const onlyDelete = (result: CommandResult): Delete | undefined =>
+  result.ok && result.results[0]?.kind === 'delete' ? result.results[0] : undefined
+
+/** Is it a step of a large delete, which the same command goes on with? */
+export const hasMore = (result: CommandResult): boolean => onlyDelete(result)?.more === true
+
+/** How many keys the steps up to this one deleted. */
+export const deletedIn = (result: CommandResult): number => onlyDelete(result)?.deleted ?? 0
+
+/** The result of a step, and so many keys deleted before it. */
+export function withDeleted<Result extends CommandResult>(result: Result, before: number): Result {
+  const step = onlyDelete(result)
+  return step ? { ...result, results: [{ ...step, deleted: step.deleted + before }] } : result
+}
+
+const keyOf = ({ session, sequence }: RequestId): Buffer => Buffer.concat([idBytes(session), numberBytes(sequence)])
+
+/**
+ * How many keys each large delete has deleted so far, by its request: its answer counts all of them, even when another
+ * member goes on with it.
+ */
+export class DeletesUnderWay {
+  readonly #map: PagedMap
+
+  constructor(map: PagedMap) {
+    this.#map = map
+  }
+
+  /** 0: it has not begun, or has ended. */
+  deletedBy(id: RequestId): number {
+    if (this.#map.size === 0) return 0
+    const row = this.#map.get(keyOf(id))
+    return row ? new ByteReader(row).uint() : 0
+  }
+
+  /** Counts what was deleted `before` into the result of a step, and remembers the sum until the last one. */
+  count(id: RequestId, before: number, step: CommandResult): CommandResult {
+    const result = before === 0 ? step : withDeleted(step, before)
+    if (hasMore(result)) {
+      this.#map.put(keyOf(id), new ByteWriter(8).uint(deletedIn(result)).finish())
+      if (this.#map.size > UNDER_WAY_MAX) this.#forgetFirst()
+    } else if (before > 0) {
+      this.#map.delete(keyOf(id))
+    }
+    return result
+  }
+
+  #forgetFirst(): void {
+    let first: Buffer | undefined
+    this.#map.scan(Buffer.alloc(0), undefined, (page, slot) => {
+      first = Buffer.from(keyView(page, slot))
+      return false
+    })
+    if (first) this.#map.delete(first)
+  }
+}
