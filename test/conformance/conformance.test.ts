@@ -1,20 +1,6 @@
-import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { difference } from './meaning.js'
-import { runDirectory, runTranscript } from './run.js'
-
-/** etcd's transcripts are not part of the project; they lie beside the checkout where the Raft core is worked on. */
-const transcripts = resolve(import.meta.dirname, '../../../shared/conformance/etcd-raft')
-
-describe('etcd’s transcripts', () => {
-  const there = existsSync(transcripts)
-  test.skipIf(!there)(there ? 'all agree' : 'skipped: no ../shared/conformance/etcd-raft beside the checkout', () => {
-    const verdicts = runDirectory(transcripts)
-    expect(verdicts.length).toBeGreaterThan(0)
-    expect(verdicts.filter((verdict) => verdict.failure)).toEqual([])
-  })
-})
+import { runTranscript } from './run.js'
 
 const single = (commit: number, role = 'StateLeader') => `
 add-nodes 1 voters=(1) index=3

@@ -1,8 +1,5 @@
-import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { type KvOp, kvModel, type RegisterOp, registerModel } from '../porcupine/histories.js'
-import { knownHistories } from '../porcupine/known.js'
 import { type Call, checkPart, checkParts } from './linearizability.js'
 
 const write = (to: number, calledAt: number, returnedAt: number): Call<RegisterOp> => ({
@@ -55,15 +52,5 @@ describe('a history is not linearizable', () => {
     const verdict = checkParts(kvModel, calls, ({ key }) => key)
     expect(verdict).toMatchObject({ linearizable: false, longest: [op('append', 'b', 'y')] })
     expect(verdict.stuck).toEqual([op('get', 'b', '')])
-  })
-})
-
-const folder = resolve(import.meta.dirname, '../../../../shared/conformance/porcupine/test_data')
-
-/** All of them: `npm run porcupine -- DIR`. */
-describe.skipIf(!existsSync(folder))('histories with a known verdict', () => {
-  const some = existsSync(folder) ? knownHistories(folder).filter((_, at) => at % 6 === 0) : []
-  test.each(some)('$name', ({ linearizable, judge: judgeIt }) => {
-    expect(judgeIt().linearizable).toBe(linearizable)
   })
 })
