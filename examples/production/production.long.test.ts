@@ -9,7 +9,7 @@ import { promisify } from 'node:util'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { freePorts } from '../../test/bench/subjects/scratch.js'
-import { readBlocks } from '../../test/docs/blocks.js'
+import { blocksFor } from '../../test/docs/tested-blocks.js'
 import { until } from '../../test/harness/keeper-process.js'
 
 const root = join(import.meta.dirname, '../..')
@@ -17,9 +17,7 @@ const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'ut
 const lacks = (program: string) => spawnSync(program, ['--version']).error !== undefined
 const cannotRun = process.platform !== 'linux' || lacks('openssl') || lacks('curl')
 
-const [certificates = '', access = '', restore = ''] = readBlocks(read('../../docs/production.md')).map(
-  ({ text }) => text,
-)
+const [certificates = '', access = '', restore = ''] = blocksFor('docs/production.md', import.meta.filename)
 const manifests = (file: string) => parseAllDocuments(read(`kubernetes/${file}`)).map((one) => one.toJS())
 const [service, budget, statefulSet] = manifests('keeper.yaml')
 const [pod] = statefulSet.spec.template.spec.containers

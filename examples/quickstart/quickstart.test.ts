@@ -8,6 +8,9 @@ import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../../test/harness/command-line.js'
 
 const home = import.meta.dirname
+const { scripts } = JSON.parse(await readFile(join(home, '../../package.json'), 'utf8'))
+/** The program that `npm start` runs after the build. */
+const main = join(home, '../..', scripts.start.split(' ').at(-1))
 let folder: string
 let runs: Run[]
 
@@ -18,7 +21,7 @@ class Run {
   #listeners: (() => void)[] = []
 
   constructor() {
-    this.child = spawn(process.execPath, [join(home, 'dist/main.js')], {
+    this.child = spawn(process.execPath, [main], {
       env: {
         ...process.env,
         KEEPER_DATA_DIR: join(folder, 'data'),

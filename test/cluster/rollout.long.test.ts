@@ -70,7 +70,7 @@ test('a config that a room refuses goes back and is held; the corrected one goes
   expect((await keeper('plan', dir)).text).toMatch(
     /step 1: push-0\n.*step 2: push-1, push-2\n.*step 3: push-3, push-6, push-9\n/,
   )
-  const bad = await keeper('apply', dir, '--wait', '100%', '--max-affected', '10%')
+  const bad = await keeper('apply', dir, '--reason', 'room 1.8.2', '--wait', '100%', '--max-affected', '10%')
   expect(bad.text).toContain('on its way: push-0, then 2, 3 and 4 more')
   expect(bad).toMatchObject({ code: 5, text: expect.stringMatching(/went back.*push-2 refused push\/room.*not here/) })
   await soon(() => rooms.map(({ seen }) => seen.join('')).join(' ')).toMatch(/^121 1(21)?( 1){8}$/)

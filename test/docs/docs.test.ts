@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { isCommand, readBlocks, type Step, stepsOf, testedBy } from './blocks.js'
 import { contains, matches } from './compare.js'
 import { Follower } from './follower.js'
+import { untestedWords } from './tested-blocks.js'
 
 const root = join(import.meta.dirname, '../..')
 const pages = ['README.md', ...readdirSync(join(root, 'docs')).map((name) => `docs/${name}`)].filter(
@@ -43,16 +44,21 @@ describe.each(pages)('%s', (page) => {
 
   test('names the test of each command that does not run here', () => {
     const text = textOf(page)
-    const left = readBlocks(text).flatMap((block) => testedBy(block) ?? [])
-    expect(
-      left.filter((file) => !existsSync(join(root, file))),
-      'name the test that runs it',
-    ).toEqual([])
+    const untested = readBlocks(text).flatMap((block) => {
+      const file = testedBy(block)
+      return file
+        ? untestedWords(page, block, file.split(',').map(textOf).join('\n')).map(
+            (word) => `line ${block.line}: ${file} lacks ${word}`,
+          )
+        : []
+    })
+    expect(untested, 'run the command in that test: blocksFor gives its text').toEqual([])
     const indented = text.split('\n').filter((line) => /^ +```|^ {4}(?:\$ )?(?:npx |npm |keeper |curl )/.test(line))
     expect(indented, 'put commands into a fenced block at the start of the line, so that they are run').toEqual([])
   })
 
-  test.skipIf(steps.length === 0)('does what it says', { timeout: 120_000 }, async () => {
+  if (steps.length === 0) return
+  test('does what it says', { timeout: 120_000 }, async () => {
     const follower = await Follower.begin()
     try {
       for (const step of steps) await follower.follow(step)
@@ -60,6 +66,12 @@ describe.each(pages)('%s', (page) => {
       await follower.close()
     }
   })
+})
+
+test('a block is untested if its test has a subcommand or an option only in a comment', () => {
+  const block = { line: 1, language: 'console', info: [], text: '$ keeper kv get a --prefix  # --note\nits output' }
+  expect(untestedWords('a.md', block, "// get --prefix\nrun('kv', 'put')")).toEqual(['get', '--prefix'])
+  expect(untestedWords('a.md', block, "run('kv', 'get', key, '--prefix')")).toEqual([])
 })
 
 describe('the follower of pages', () => {
