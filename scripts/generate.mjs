@@ -1,10 +1,11 @@
-// Writes what is generated from the .proto files into proto/src/gen: the descriptor, the types, and the session stream's
-// codecs. With --check it writes nothing and fails when what stands there is stale.
-import { execFileSync } from 'node:child_process'
+// Writes what is generated from the .proto files into proto/src/gen: the descriptors, the types, and the session stream's
+// codecs. It needs protoc. With --check it writes nothing and fails when what stands there is stale.
+import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import protobuf from 'protobufjs'
+import descriptors from 'protobufjs/ext/descriptor/index.js'
 import { codecsOf } from './write-codecs.mjs'
 
 const files = [
@@ -22,6 +23,24 @@ const files = [
   'grpc/health/v1/health.proto',
 ]
 const target = 'proto/src/gen'
+const header = '// Generated from the .proto files by `npm run generate`.\n'
+
+/**
+ * Reflection serves the descriptors of protoc, because other gRPC tools refuse those of protobuf.js.
+ * @param {string} out
+ */
+function writeFileDescriptors(out) {
+  const set = join(out, 'descriptors.binpb')
+  execFileSync('protoc', ['--proto_path=proto', `--descriptor_set_out=${set}`, ...files], { stdio: 'inherit' })
+  const lines = descriptors.FileDescriptorSet.decode(readFileSync(set)).file.map(
+    (file) => `  // ${file.name}\n  '${descriptors.FileDescriptorProto.encode(file).finish().toString('base64')}',\n`,
+  )
+  rmSync(set)
+  writeFileSync(
+    join(out, 'file-descriptors.ts'),
+    `${header}/** The FileDescriptorProto of each file, in base64. */\nexport const fileDescriptors: readonly string[] = [\n${lines.join('')}]\n`,
+  )
+}
 
 function generate(out) {
   const root = new protobuf.Root()
@@ -50,11 +69,9 @@ function generate(out) {
     join(out, 'messages.ts'),
     messages.map((file) => `export type * from './keeper/v1/${file.replace(/\.ts$/, '.js')}'\n`).join(''),
   )
-  writeFileSync(
-    join(out, 'descriptor.ts'),
-    `// Generated from the .proto files by \`npm run generate\`.\nexport const descriptor: object = ${json}\n`,
-  )
+  writeFileSync(join(out, 'descriptor.ts'), `${header}export const descriptor: object = ${json}\n`)
   writeFileSync(join(out, 'codecs.ts'), codecsOf(root))
+  writeFileDescriptors(out)
 }
 
 const contents = (folder) =>
@@ -66,7 +83,10 @@ const contents = (folder) =>
       .map((file) => [file.slice(folder.length), readFileSync(file, 'utf8')]),
   )
 
-if (process.argv.includes('--check')) {
+if (spawnSync('protoc', ['--version']).error) {
+  console.error('protoc is not on the PATH: install it (Debian: protobuf-compiler, Homebrew: protobuf)')
+  process.exitCode = 1
+} else if (process.argv.includes('--check')) {
   const out = mkdtempSync(join(tmpdir(), 'keeper-generate-'))
   try {
     generate(out)

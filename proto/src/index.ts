@@ -4,5 +4,6 @@
  */
 
 export { type ChannelSecurity, channelSecurity } from './channel-security.js'
+export { fileDescriptors } from './gen/file-descriptors.js'
 export { definition, services } from './services.js'
 export * from './wire.js'

@@ -2,7 +2,7 @@ import type { ServiceDefinition } from '@grpc/grpc-js'
 import { fromJSON, type PackageDefinition } from '@grpc/proto-loader'
 import { descriptor } from './gen/descriptor.js'
 
-/** Every message, enum and service, as gRPC's libraries take it (reflection included). */
+/** Every message, enum and service, as gRPC's libraries take it. */
 export const definition: PackageDefinition = fromJSON(structuredClone(descriptor) as Parameters<typeof fromJSON>[0], {
   longs: String,
   enums: String,

@@ -4,6 +4,9 @@ export const descriptor: object = {
   "keeper": {
    "nested": {
     "v1": {
+     "options": {
+      "go_package": "keeper/v1;keeperv1"
+     },
      "nested": {
       "Sessions": {
        "methods": {
@@ -5788,6 +5791,9 @@ export const descriptor: object = {
     "health": {
      "nested": {
       "v1": {
+       "options": {
+        "go_package": "google.golang.org/grpc/health/grpc_health_v1"
+       },
        "nested": {
         "HealthCheckRequest": {
          "fields": {

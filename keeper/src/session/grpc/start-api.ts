@@ -1,6 +1,5 @@
 import { Server, type UntypedServiceImplementation } from '@grpc/grpc-js'
-import { ReflectionService } from '@grpc/reflection'
-import { definition, services } from '@keeper/proto'
+import { services } from '@keeper/proto'
 import type { HostPort } from '../../base/address.js'
 import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
@@ -11,6 +10,7 @@ import { Calls } from './calls.js'
 import { GrpcListener, type GrpcListenerOptions } from './grpc-listener.js'
 import { Health } from './health-service.js'
 import type { LocalCalls } from './local-calls.js'
+import { addReflection } from './reflection.js'
 import type { Service } from './types.js'
 
 export interface ApiOptions {
@@ -97,6 +97,6 @@ function makeServer({ localCalls, services: ours }: ApiOptions, calls: Calls, he
     localCalls?.serve(one, calls, handlers)
   }
   server.addService(services.health, health.service(calls))
-  new ReflectionService(definition).addToServer(server)
+  addReflection(server)
   return server
 }
