@@ -1,37 +1,53 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { expect, test } from 'vitest'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
 import { createProgram } from '../program.js'
-import { completionScript, type Shell } from './completion.js'
+import { completionScript, type Shell, shells } from './completion.js'
 
 const program = await createProgram()
 
-/** What bash would offer for the line `text`, the cursor at its end. */
-function offered(text: string): string[] {
-  const script = completionScript(program, 'bash')
-  const words = text.split(' ')
-  const run = `${script}
-COMP_WORDS=(${words.map((word) => `'${word}'`).join(' ')}); COMP_CWORD=${words.length - 1}; _keeper
-printf '%s\\n' "\${COMPREPLY[@]}"`
-  return execFileSync('bash', ['--norc', '-c', run], { cwd: '/', encoding: 'utf8' }).split('\n').filter(Boolean)
+/** For each shell, a program that prints the completions of the line `$LINE` by the script `$SCRIPT`. */
+const drivers: Record<Shell, readonly string[]> = {
+  bash: [
+    '--norc',
+    '-c',
+    `source "$SCRIPT"; COMP_WORDS=(\${LINE% *} "\${LINE##* }"); COMP_CWORD=$((\${#COMP_WORDS[@]} - 1))
+    _keeper; printf '%s\\n' "\${COMPREPLY[@]}"`,
+  ],
+  // zsh completes only at a terminal. The widget inserts all matches, and Enter passes them to the function `keeper`.
+  zsh: [
+    '-f',
+    '-c',
+    `zmodload zsh/zpty; zpty shell zsh -f -i
+    zpty -w shell 'autoload -U compinit; compinit -u; source "$SCRIPT"; keeper() { print -l -- "$@" > .offered; exit }'
+    zpty -w shell 'all() { _main_complete; compstate[insert]=all }; zle -C all complete-word all; bindkey "^I" all'
+    zpty -w shell "$LINE"$'\\t'
+    zpty -r shell > /dev/null; typed=(\${=LINE% *}); tail -n +$#typed .offered`,
+  ],
+  fish: ['--no-config', '-c', 'source $SCRIPT; complete --do-complete $LINE'],
 }
 
-test('bash completes commands, those below them, options, and their choices', () => {
-  expect(offered('keeper sec')).toEqual(['secret'])
-  expect(offered('keeper secret r')).toEqual(['rotate', 'rm'])
-  expect(offered('keeper --output json secret r')).toEqual(['rotate', 'rm'])
-  expect(offered('keeper secret put name --from')).toEqual(['--from-file'])
-  expect(offered('keeper types config --lang ')).toEqual(['ts', 'go'])
-  expect(offered('keeper get push/room --output ')).toEqual(['text', 'json'])
-  expect(offered('keeper check us')).toEqual(['usr'])
-  expect(offered('keeper serve --data-dir us')).toEqual(['usr'])
-})
+const cases: Record<string, readonly string[]> = {
+  'keeper sec': ['secret'],
+  'keeper secret r': ['rm', 'rotate'],
+  'keeper --output json secret r': ['rm', 'rotate'],
+  'keeper secret put name --from': ['--from-file'],
+  'keeper types config --lang ': ['go', 'ts'],
+  'keeper get push/room --output ': ['json', 'text'],
+  'keeper check fi': ['file'],
+  'keeper serve --data-dir fi': ['file'],
+}
 
-test.each(['zsh', 'fish'] as const)(
-  '%s takes its script without a complaint, where it is installed',
-  (shell: Shell) => {
-    const script = completionScript(program, shell)
-    expect(script).toContain('keeper')
-    const { error, status, stderr } = spawnSync(shell, ['--no-execute', '-c', script], { encoding: 'utf8' })
-    if (!error) expect([status, stderr]).toEqual([0, ''])
-  },
-)
+for (const shell of shells)
+  test.skipIf(spawnSync(shell, ['--version']).error)(`${shell} completes commands, options, choices and files`, () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'keeper-completion-'))
+    onTestFinished(() => rmSync(cwd, { recursive: true }))
+    writeFileSync(join(cwd, 'file'), completionScript(program, shell))
+    for (const [line, wanted] of Object.entries(cases)) {
+      const env = { PATH: process.env.PATH, HOME: cwd, SCRIPT: './file', LINE: line }
+      const output = execFileSync(shell, drivers[shell], { cwd, env, encoding: 'utf8', timeout: 20_000 })
+      expect.soft(output.match(/^\S+/gm)?.sort(), line).toEqual(wanted)
+    }
+  })

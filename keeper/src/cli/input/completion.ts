@@ -53,7 +53,7 @@ function bash(nodes: readonly Node[]): string {
   const offered = new Map(nodes.flatMap(({ choices }) => [...choices].filter(([, values]) => values.length > 0)))
   return `# keeper completion for bash: source it, or write it to /etc/bash_completion.d/keeper
 _keeper() {
-  local current="\${COMP_WORDS[COMP_CWORD]}" before="\${COMP_WORDS[COMP_CWORD-1]}" path='' words='' at
+  local current="\${COMP_WORDS[COMP_CWORD]}" before="\${COMP_WORDS[COMP_CWORD-1]}" path='' words='' word at
   for ((at = 1; at < COMP_CWORD; at++)); do
     case " ${valued.join(' ')} " in *" \${COMP_WORDS[at]} "*) ((at++)); continue ;; esac
     case "\${path:+$path }\${COMP_WORDS[at]}" in
@@ -67,7 +67,9 @@ ${[...offered].map(([option, values]) => `    ${option}) COMPREPLY=($(compgen -W
   case "$path" in
 ${cases.join('\n')}
   esac
-  COMPREPLY=($(compgen -W "$words" -- "$current"))
+  # The compgen of zsh would give all words, also those that do not match.
+  COMPREPLY=()
+  for word in $words; do [[ "$word" != "$current"* ]] || COMPREPLY+=("$word"); done
   [[ "$current" == -* || \${#COMPREPLY[@]} -gt 0 ]] || COMPREPLY=($(compgen -f -- "$current"))
 }
 complete -o filenames -F _keeper keeper
