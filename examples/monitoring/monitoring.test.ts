@@ -5,9 +5,11 @@ import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { Keeper } from '@keeper/sdk'
+import { collectDefaultMetrics, Registry } from 'prom-client'
 import { afterEach, expect, test } from 'vitest'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { KeeperProcess, withFolder } from '../../test/harness/keeper-process.js'
+import { writeTree } from '../../test/harness/tree.js'
 
 const home = import.meta.dirname
 const isInstalled = (program) => spawnSync(program, ['--version']).status === 0
@@ -20,7 +22,12 @@ afterEach(async () => {
 
 /** A program with a page of metrics; its address. */
 async function pageOfMetrics() {
-  const page = createServer((_, response) => response.end('sockets 3\n')).listen(0, '127.0.0.1')
+  const register = new Registry()
+  collectDefaultMetrics({ register })
+  const page = createServer(async (_, response) => response.end(`sockets 3\n${await register.metrics()}`)).listen(
+    0,
+    '127.0.0.1',
+  )
   ends.push(
     () => page.closeAllConnections(),
     () => page.close(),
@@ -59,23 +66,28 @@ test.skipIf(!isInstalled('promtool'))(
 
 test.skipIf(!isInstalled('prometheus'))('Prometheus finds processes and keepers, and answers each panel', async () => {
   await withFolder(async (folder) => {
-    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
+    const configDir = await writeTree(join(folder, 'config'), { 'push/room.yaml': 'limit: 1' })
+    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir })
+    ends.push(() => keeper.kill('SIGTERM'))
+    const options = { cluster: 'push', role: 'room', endpoints: [keeper.endpoint], stateDir: false }
     const room = await Keeper.join({
-      cluster: 'push',
-      role: 'room',
+      ...options,
       instance: 'room-1',
       labels: { zone: 'bj', 'odd name/1': 'x' },
       addresses: { metrics: await pageOfMetrics() },
       version: '1.9.0',
-      endpoints: [keeper.endpoint],
-      stateDir: false,
     })
+    await room.config('push/room')
+    // Nothing serves the metrics of this process, so the panel of processes that are down has a row.
+    const down = await Keeper.join({ ...options, instance: 'room-2', addresses: { metrics: await freeAddress() } })
+    ends.push(() => Promise.all([room.leave(), down.leave()]))
     const ask = await startPrometheus(folder, keeper.ready.http)
     const targets = async () =>
       (await ask('targets'))?.activeTargets.map(({ labels, health }) => [labels.job, labels.instance, health]).sort()
     await expect.poll(targets, { timeout: 20_000 }).toEqual([
       ['keepers', keeper.ready.http, 'up'],
       ['processes', 'room-1', 'up'],
+      ['processes', 'room-2', 'down'],
     ])
     const sockets = async () => (await ask('query?query=sockets')).result[0]?.metric
     const labels = { cluster: 'push', role: 'room', zone: 'bj', instance: 'room-1', version: '1.9.0' }
@@ -83,11 +95,11 @@ test.skipIf(!isInstalled('prometheus'))('Prometheus finds processes and keepers,
     const { panels } = JSON.parse(await readFile(join(home, 'grafana.json'), 'utf8'))
     for (const { expr } of panels.flatMap(({ targets: all }) => all)) {
       const query = encodeURIComponent(expr.replaceAll('$config', '.*'))
-      expect(await ask(`query?query=${query}`), expr).toBeDefined()
+      const rows = async () => (await ask(`query?query=${query}`)).result.length
+      await expect.poll(rows, { timeout: 5_000, message: expr }).toBeGreaterThan(0)
     }
-    await room.leave()
+    await Promise.all([room.leave(), down.leave()])
     await expect.poll(targets, { timeout: 20_000 }).toEqual([['keepers', keeper.ready.http, 'up']])
     for (const end of ends.splice(0).reverse()) await end()
-    await keeper.kill('SIGTERM')
   })
 })
