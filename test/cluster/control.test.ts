@@ -94,9 +94,8 @@ test('a holder that is paused for three TTLs: its successor has a greater epoch,
   await first.says('write')
   first.signal('SIGSTOP')
   const paused = performance.now()
-  await sleep(100)
-  const before = first.count('write')
   const next = await second.says('start')
+  const before = first.count('write')
   expect(next.epoch).toBeGreaterThan(epoch)
   expect(next.at - paused).toBeLessThan(TTL_MS + 1_000)
   await sleep(paused + 3 * TTL_MS - performance.now())
@@ -233,8 +232,8 @@ test('a leader that is paused, and keepers that restart: all rooms can be picked
   cluster.process(leader).signal('SIGSTOP')
   await sleep(20_000)
   cluster.process(leader).signal('SIGCONT')
-  // It notes what became of its processes soon after it wakes.
-  await sleep(3_000)
+  // The woken keeper has handled its broken streams once it serves a new session.
+  await (await joinAs('ops', 'ops-2', [cluster.process(leader).endpoint])).kv.put('awake', leader)
   for (const name of cluster.names) {
     await cluster.kill(name, 'SIGTERM')
     await cluster.start(name)
@@ -316,7 +315,10 @@ test('with every keeper down rooms start and serve, a holder stops, and nothing 
   await held.says('start', 2)
   await again.says('connection live')
   await stays.says('connection live')
-  await sleep(1_000)
+  // A process gets its assignment before a command.
+  const ops = await joinAs('ops', 'ops-1')
+  for (const name of ['room-1', 'room-2'])
+    expect(await ops.command(name, 'reflush', {})).toMatchObject([{ state: 'done' }])
   expect([stays, again].map((one) => [one.count('start'), one.count('stop')])).toEqual([
     [1, 0],
     [1, 0],

@@ -138,7 +138,8 @@ test('a lock has one holder at a time, each under a greater epoch', async () => 
     order.push('taken')
     return lock
   })
-  await new Promise((resolve) => setTimeout(resolve, 100))
+  // The keeper has seen that request once it has granted a later one of the same process.
+  await two.lock('jobs/later')
   order.push('released')
   await first.release()
   expect(first.signal.aborted).toBe(true)

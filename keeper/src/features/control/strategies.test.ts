@@ -61,6 +61,10 @@ describe('a named strategy', () => {
   })
 })
 
+/** A role gets only the events that follow the registration of its first handler. */
+const registered = (role: string): Promise<void> =>
+  expect.poll(() => server.record('handling', role), eventually).toBeDefined()
+
 describe('a handler', () => {
   test('gets an event once, is called again after it threw, and the next process finishes what one began', async () => {
     const seen = []
@@ -82,8 +86,7 @@ describe('a handler', () => {
     })
     const ids = []
     await serve('w-2', ({ id }) => ids.push(id))
-    // The cursor of the role begins with its first handler.
-    await new Promise((resolve) => setTimeout(resolve, 300))
+    await registered('push/watchers')
     for (const name of ['guest-1', 'guest-2']) await (await server.join('guest', name)).leave()
     await expect.poll(() => seen, eventually).toHaveLength(3)
     expect([...seen].sort()).toEqual(['w-1 guest-1', 'w-1 guest-1', 'w-1 guest-2'])
@@ -99,16 +102,17 @@ describe('a handler', () => {
       const echo = await server.join('echo', 'echo-1')
       await echo.leave()
     }
-    serve.onEvent({ kind: 'instance.left', role: 'push/echo' }, async ({ id }) => {
-      seen.push(id)
-      await again()
+    serve.onEvent({ kind: 'instance.left', role: 'push/echo' }, async ({ instance }) => {
+      seen.push(instance)
+      if (instance === 'echo-1') await again()
     })
-    await new Promise((resolve) => setTimeout(resolve, 300))
+    await registered('push/storm')
     await again()
     await expect.poll(() => seen.length, { timeout: 40_000 }).toBe(10)
     await again()
-    await new Promise((resolve) => setTimeout(resolve, 1_000))
-    expect(seen).toHaveLength(10)
+    // A later event of another instance overtakes the one that waits.
+    await (await server.join('echo', 'echo-2')).leave()
+    await expect.poll(() => seen.slice(10), eventually).toEqual(['echo-2'])
   }, 60_000)
 
   test('of an unknown kind, a wrong schedule or time zone is refused at the call', async () => {

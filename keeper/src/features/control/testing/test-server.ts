@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { Keeper } from '@keeper/sdk'
 import { startKeeper } from '../../../main.js'
+import { readRecord } from '../../../store/records/read.js'
+import { DEFAULT_NAMESPACE, type RecordKind, type RecordTypes } from '../../../store/records/records.js'
 
 /** A real keeper on free ports, and processes that join it by the SDK. */
 export interface TestServer {
@@ -12,6 +14,8 @@ export interface TestServer {
   join(role: string, instance: string, options?: object): Promise<Keeper>
   /** Saves a file of the watched directory. */
   write(path: string, text: string): void
+  /** A record of the keeper's store, for tests that wait until something is committed. */
+  record<K extends RecordKind>(kind: K, path: string): RecordTypes[K] | undefined
   close(): Promise<void>
 }
 
@@ -40,6 +44,7 @@ export async function startTestServer(files: Readonly<Record<string, string>> = 
     http: `http://${server.addresses.http}`,
     client: server.addresses.client,
     write,
+    record: (kind, path) => readRecord(server.member.store, DEFAULT_NAMESPACE, kind, path)?.record,
     async join(name, instance, options = {}) {
       const [cluster, role] = name.includes('/') ? name.split('/') : ['push', name]
       const endpoints = [server.addresses.client]
