@@ -97,11 +97,15 @@ export function controlFeature(platform: Platform, onResume?: OperationsContext[
         'strategy.answer': (session, body) => strategies.answered(String(session.id), body),
         'discover.ask': (_session, body) => find(questionOf(body)),
       },
-      opened: () => ({ serves: SERVES_CONTROL }),
+      opened(session, hello) {
+        if (hello.predatesCommands) delivery.refuseFor(session)
+        return { serves: SERVES_CONTROL }
+      },
       writable: (session) => presence.writable(session),
       detached: (session) => lives.detached(session),
       ended(session) {
         lives.ended(session)
+        delivery.ended(session)
         presence.ended(session)
       },
     },

@@ -15,6 +15,8 @@ export const TAKES_DELTAS = 1n
 /** The process takes differences in the brief form: with a check in place of the hashes. */
 export const TAKES_BRIEF = 2n
 export const FEATURES = TAKES_DELTAS | TAKES_BRIEF
+/** Only the SDK of Keeper 0.1.0 sets this bit. Its version text does not tell it from 0.2.0. */
+const LISTENS_FOR_BEACONS = 4n
 const SECRET_BYTES = 16
 
 /** What a process holds of one config, and what it last reported of it. */
@@ -32,6 +34,8 @@ export interface CheckedHello {
   readonly namespace: string
   readonly identity: ProcessIdentity
   readonly features: bigint
+  /** The process has the SDK of Keeper 0.1.0, which ignores commands. */
+  readonly predatesCommands: boolean
   /** The session to take up again; absent for a new one. */
   readonly resume?: { readonly id: bigint; readonly secret: Uint8Array }
   /** The process' own number of this attempt; 0 where it counts none. */
@@ -54,6 +58,7 @@ export function checkHello(hello: Hello__Output, limits: SessionLimits): Checked
     namespace,
     identity: checkIdentity(hello, limits),
     features: toBigInt(hello.features) & FEATURES,
+    predatesCommands: (toBigInt(hello.features) & LISTENS_FOR_BEACONS) !== 0n,
     ...(id === 0n ? {} : { resume: { id, secret: checkSecret(hello.sessionSecret) } }),
     attempt: toSafe(hello.attempt),
     hadSession: hello.hadSession,

@@ -7,6 +7,7 @@ import type { Logger } from '../../../base/logger.js'
 import type { Member } from '../../../node/types.js'
 import type { Session } from '../../../session/stream/session.js'
 import type { AnswerEntry, AnswerState } from '../../../store/records/control-records.js'
+import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import { type Lives, type LocalLife, pathOf } from '../lives.js'
 import type { ArgumentCheck } from './argument-check.js'
 import { ANSWERS, type Answers, DELIVER, type Delivery, decode, encode, inBatches, type Progress } from './messages.js'
@@ -35,6 +36,8 @@ export class CommandDelivery {
   readonly #options: DeliveryOptions
   /** The unanswered commands of each stream, by their id on the wire. The leader hands them to a new stream again. */
   readonly #open = new WeakMap<Session, Map<string, Delivery>>()
+  /** The sessions here whose SDK has no commands, by their path. */
+  readonly #tooOld = new Map<string, Session>()
   /** Answers that are due at the leader, by the command's id on the wire. */
   #due = new Map<string, { id: string; attempt: number; answers: AnswerEntry[]; progress: Progress[] }>()
   #cancel: CancelTimer = () => {}
@@ -57,6 +60,15 @@ export class CommandDelivery {
     this.#cancel()
   }
 
+  /** Refuses each command for this process, because its SDK would never answer. */
+  refuseFor(session: Session): void {
+    if (session.namespace === DEFAULT_NAMESPACE) this.#tooOld.set(pathOf(session), session)
+  }
+
+  ended(session: Session): void {
+    if (this.#tooOld.get(pathOf(session)) === session) this.#tooOld.delete(pathOf(session))
+  }
+
   /** Gives the paths of the processes that cannot take it yet. */
   async deliver(delivery: Delivery): Promise<string[]> {
     const missed: string[] = []
@@ -64,6 +76,8 @@ export class CommandDelivery {
       const local = this.#options.lives.find(path)
       if (local?.session.connected && local.session.identity.incarnation === incarnation)
         await this.#begin(local, path, delivery)
+      else if (this.#tooOld.get(path)?.identity.incarnation === incarnation)
+        this.#tell(delivery, { path, state: 'refused', reason: 'its SDK takes no commands: upgrade @keeper/sdk' })
       else missed.push(path)
     }
     return missed
