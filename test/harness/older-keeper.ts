@@ -1,49 +1,70 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
+/** The released versions of Keeper, built from their commits. */
+
+import { execFileSync, spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import type { Keeper } from '@keeper/sdk'
 import { build } from 'esbuild'
+import type { startKeeper } from '../../keeper/src/main.js'
 
 const root = join(import.meta.dirname, '../..')
 
-/** The released commit that an upgrade starts from; UPGRADE_FROM names another. */
-const RELEASED = 'eb12846'
-
-const git = (...args: string[]): string =>
-  execFileSync('git', ['-C', root, ...args], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] }).trim()
-
-/** The commit that an upgrade starts from, or why it cannot be built here. */
-export function olderCommit(): { readonly commit: string } | { readonly missing: string } {
-  const { UPGRADE_FROM } = process.env
-  if (UPGRADE_FROM) return { commit: git('rev-parse', '--verify', `${UPGRADE_FROM}^{commit}`) }
-  try {
-    return { commit: git('rev-parse', '--verify', `${RELEASED}^{commit}`) }
-  } catch {
-    return { missing: `commit ${RELEASED} is not here: no git, or a shallow clone` }
-  }
+export interface Release {
+  readonly version: string
+  readonly commit: string
+  /** The release has only configs, secrets and keys: no control, agents, access or ZooKeeper port. */
+  readonly isConfigOnly?: true
 }
 
-/** Builds the keeper of a commit below `folder`; gives its program. It shares the packages that are installed here. */
-export async function buildKeeper(commit: string, folder: string): Promise<string> {
-  mkdirSync(folder, { recursive: true })
-  const tar = execFileSync('git', ['-C', root, 'archive', commit, 'package.json', 'proto', 'keeper'], {
-    maxBuffer: 256 * 1024 * 1024,
-  })
-  execFileSync('tar', ['-x', '-C', folder], { input: tar })
-  sharePackages(folder)
-  for (const name of ['proto', 'keeper']) await transpile(join(folder, name))
-  return join(folder, 'keeper/bin/keeper.js')
+/** The tests in `test/upgrade/` run for each line. */
+export const releases: readonly Release[] = [
+  { version: '0.1.0', commit: 'eb12846', isConfigOnly: true },
+  { version: '0.2.0', commit: '1d7974b' },
+]
+
+export interface BuiltRelease extends Release {
+  readonly folder: string
+  /** Its command `keeper`. */
+  readonly program: string
+  readonly sdk: typeof Keeper
+  readonly startKeeper: typeof startKeeper
 }
 
-/** All but our own, which are those of the commit. chokidar is a development dependency because the commit needs it. */
-function sharePackages(folder: string): void {
+const git = (...args: string[]): Buffer => execFileSync('git', ['-C', root, ...args], { maxBuffer: 2 ** 28 })
+
+/** False without git, and in a shallow clone. */
+export const isInClone = ({ commit }: Release): boolean =>
+  spawnSync('git', ['-C', root, 'cat-file', '-e', commit]).status === 0
+
+/** The kinds of system records that the source of a release declares. */
+export function recordKindsOf({ commit }: Release): string[] {
+  const found = String(git('grep', '-h', '-A200', '^export interface RecordTypes', commit, '--', 'keeper/src'))
+  return found.slice(0, found.indexOf('\n}')).match(/(?<=^ {2})\w+(?=:)/gm) ?? []
+}
+
+/** Builds a release in the empty `folder`. It uses the third-party packages that are installed here. */
+export async function buildRelease(release: Release, folder: string): Promise<BuiltRelease> {
+  execFileSync('tar', ['-x', '-C', folder], { input: git('archive', release.commit) })
   const modules = join(folder, 'node_modules')
   mkdirSync(join(modules, '@keeper'), { recursive: true })
   for (const name of readdirSync(join(root, 'node_modules')))
     if (name !== '@keeper') symlinkSync(join(root, 'node_modules', name), join(modules, name))
-  symlinkSync(join(folder, 'proto'), join(modules, '@keeper/proto'))
-  symlinkSync(join(folder, 'keeper'), join(modules, '@keeper/server'))
-  const own = join(root, 'keeper/node_modules')
-  if (existsSync(own)) symlinkSync(own, join(folder, 'keeper/node_modules'))
+  for (const workspace of ['proto', 'sdk', 'agent', 'keeper']) {
+    const home = join(folder, workspace)
+    if (!existsSync(join(home, 'src'))) continue
+    symlinkSync(home, join(modules, JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')).name))
+    await transpile(home)
+  }
+  // Node must load these modules, because vitest would resolve their `@keeper/…` imports to this tree.
+  const load = createRequire(join(folder, 'package.json'))
+  return {
+    ...release,
+    folder,
+    program: join(folder, 'keeper/bin/keeper.js'),
+    sdk: load('./sdk/dist/index.js').Keeper,
+    startKeeper: load('./keeper/dist/main.js').startKeeper,
+  }
 }
 
 /** Without a look at the types: they were right when it was committed. */

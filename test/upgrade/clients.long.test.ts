@@ -1,0 +1,126 @@
+/** The SDK, command line and agent of each release work against the keepers of this tree. */
+
+import { readFile } from 'node:fs/promises'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { keeperCommand } from '../harness/command-line.js'
+import { writeTree } from '../harness/tree.js'
+import { describeReleases, eventually, listWith, Site } from './site.js'
+
+describeReleases((release, built) => {
+  test('its SDK gets configs, secrets and updates, refuses a value, and uses keys and leases', async () => {
+    const site = await Site.begin(built(), 1, 'new')
+    await site.putSecret('redis', 'hunter2')
+    const files = (limit: number): Record<string, string> => ({
+      'shop/till.yaml': `limit: ${limit}\npassword: \${secret:redis}`,
+      'shop/common.json': JSON.stringify(listWith(`list ${limit}`)),
+    })
+    await site.publish(files(1))
+    const keeper = await site.join('till-1')
+    const validate = ({ limit }: { limit: number }): void => {
+      if (limit > 2) throw new Error('too many')
+    }
+    const [till, list] = [await keeper.config('shop/till', { validate }), await keeper.config('shop/common')]
+    await site.publish(files(2))
+    await expect.poll(() => till.value, eventually).toEqual({ limit: 2, password: 'hunter2' })
+    await site.publish(files(3))
+    await expect.poll(() => site.run('ledger shop/till'), eventually).toMatch(/till-1.*rejected.*too many/)
+    expect(list.value).toEqual(listWith('list 2'))
+
+    const { kv } = keeper
+    const { id } = await kv.grantLease(60)
+    const { revision } = await kv.put('a/1', 'first')
+    const swap = {
+      compare: [{ key: 'a/1', is: '=', value: 'first' }],
+      success: [
+        { put: 'a/1', value: 'second' },
+        { put: 'a/2', value: 'leased', lease: id },
+      ],
+    } as const
+    expect([(await kv.txn(swap)).succeeded, (await kv.txn(swap)).succeeded]).toEqual([true, false])
+    expect((await kv.get('a/1', { revision }))?.text).toBe('first')
+    expect((await kv.range({ prefix: 'a/' })).entries.map(({ text }) => text)).toEqual(['second', 'leased'])
+    expect(await kv.keepLeaseAlive(id)).toEqual({ id, ttlSeconds: 60 })
+    await kv.revokeLease(id)
+    const { previous } = await kv.delete({ prefix: 'a/' }, { previous: true })
+    expect(previous.map(({ text }) => text)).toEqual(['second'])
+  })
+
+  test('its command line publishes, inspects, undoes and backs up', async () => {
+    const site = await Site.begin(built(), 1, 'new')
+    await site.publish({ 'shop/till.yaml': 'limit: 1' })
+    await (await site.join('till-1')).config('shop/till')
+    const config = await writeTree(site.path('config'), { 'shop/till.yaml': 'limit: 2' })
+    const rendered = site.path('till.json')
+    vi.stubEnv('KEEPER_STATE_DIR', site.path('state'))
+    onTestFinished(() => void vi.unstubAllEnvs())
+    const exec = ['--render', `shop/till=${rendered}`, '--', 'cat', rendered]
+    const steps: readonly [words: string, output: RegExp, ...more: string[]][] = [
+      ['plan', /limit +1 → 2/, config],
+      ['apply --wait 100% --reason more', /1\/1/, config],
+      ['get shop/till --as till-1', /"limit": ?2/],
+      ['history shop/till', /more/],
+      ['diff shop/till', /limit +1 → 2/],
+      ['explain shop/till#/limit', /till\.yaml:1/],
+      ['instances', /till-1/],
+      ['undo', /shop\/till/],
+      ['exec --as cluster=shop,role=till,instance=till-2', /"limit": ?1/, ...exec],
+      ['pull --all', /till\.yaml|1 file/, site.path('pulled')],
+      ['release shop/till', /shop\/till/],
+      ['rollback shop/till --to ~1', /shop\/till/],
+      ['events', /till-1/],
+      ['status', /n1/],
+      ['member list', /n1/],
+      ['kv put colour red', /r\d+/],
+      ['kv get colour', /^red\n$/],
+      ['kv del colour', /1/],
+      ['snapshot save', /\d+ records/, site.path('snapshot')],
+    ]
+    for (const [words, output, ...more] of steps) expect(await site.run(words, ...more), words).toMatch(output)
+    expect(await readFile(site.path('pulled/shop/till.yaml'), 'utf8')).toBe('limit: 1')
+  })
+
+  if (release.isConfigOnly) {
+    test('a command to a process with its SDK is refused', async () => {
+      const site = await Site.begin(built(), 1, 'new')
+      await site.join('till-1')
+      const { code, stdout } = await keeperCommand(['cmd', 'till-1', 'count', '--timeout', '5s'], site.deployment.env)
+      expect(stdout).toMatch(/till-1 +refused .*upgrade @keeper\/sdk/)
+      expect(code).toBe(5)
+    })
+    return
+  }
+
+  test('its SDK takes slots and locks, discovers, watches, and handles commands and events', async () => {
+    const site = await Site.begin(built(), 1, 'new')
+    await site.publish({ '_keeper/roles/shop/till.yaml': 'slots: 1' })
+    const [first, second] = [await site.join('till-1'), await site.join('till-2')]
+    const left: unknown[] = []
+    second.onEvent({ kind: 'instance.left' }, ({ instance }) => void left.push(instance))
+    first.onCommand('double', ({ n }) => 2 * n)
+    first.run({ needsSlot: true })
+    const tills = await second.discover('shop/till')
+    await expect.poll(() => tills.pick('key')?.name, eventually).toBe('till-1')
+    second.run({ needsSlot: true })
+    expect(await second.command('till-1', 'double', { n: 2 })).toMatchObject([{ state: 'done', result: 4 }])
+    expect(await site.run('cmd till-1 double {"n":21}')).toMatch(/done +42/)
+    const { revision } = await first.kv.put('watched', 'news')
+    const changes = second.kv.watch('watched', { fromRevision: revision })[Symbol.asyncIterator]()
+    expect((await changes.next()).value.entry.text).toBe('news')
+    await changes.return?.()
+    const { epoch } = await first.lock('ledger')
+    await first.leave()
+    expect((await second.lock('ledger')).epoch).toBeGreaterThan(epoch)
+    await expect.poll(() => [tills.pick('key')?.name, left], eventually).toEqual(['till-2', ['till-1']])
+  })
+
+  test('its agent runs, updates and stops a process', async () => {
+    const site = await Site.begin(built(), 1, 'new')
+    await site.startAgent()
+    expect(await site.run('host list')).toMatch(/h1 +up/)
+    await expect.poll(() => site.run('logs web-0'), eventually).toContain('serving')
+    await site.deploy(2, '100ms', '--wait', '100%')
+    await expect.poll(() => site.run('ps shop/web'), eventually).toMatch(/web-0 .*active .*web-2/)
+    await site.run('stop web-0')
+    await expect.poll(() => site.deployment.pids(), eventually).toEqual([])
+  })
+})

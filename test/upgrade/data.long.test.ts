@@ -1,0 +1,107 @@
+/** This tree finds in the data folders and snapshots of a release all that the release itself finds there. */
+
+import { cp } from 'node:fs/promises'
+import { join } from 'node:path'
+import { Keeper } from '@keeper/sdk'
+import { expect, test } from 'vitest'
+import { loadSealingKeys } from '../../keeper/src/cli/input/sealing-keys.js'
+import { startKeeper } from '../../keeper/src/main.js'
+import type { RunningKeeper } from '../../keeper/src/types.js'
+import { keeperCommand } from '../harness/command-line.js'
+import { recordKindsOf } from '../harness/older-keeper.js'
+import { writeTree } from '../harness/tree.js'
+import { describeReleases, keyFileOf, listWith, outputOf, Site } from './site.js'
+import { keysOf, leaseId, nodesOf, storeConfigsAndKeys, storeControlAndTree } from './stored-data.js'
+
+type Contents = Record<'system' | 'user' | 'nodes', Record<string, unknown>>
+
+/** Opens a data folder with a keeper in this process, so that the test can read its whole store. */
+async function open(site: Site, start: typeof startKeeper, name: string): Promise<Contents> {
+  const address = { host: '127.0.0.1', port: 0 }
+  const keeper = await start({
+    name: 'n1',
+    dataDir: site.path(name),
+    listenPeer: address,
+    listenClient: address,
+    listenHttp: address,
+    sealingKeys: await loadSealingKeys(keyFileOf(site.release), {}),
+    ...(!site.release.isConfigOnly && { zookeeper: { listen: address } }),
+  })
+  try {
+    await keeper.ready()
+    const contents = { system: keysOf(keeper, 'system'), user: keysOf(keeper, 'user'), nodes: await nodesOf(keeper) }
+    if (start === startKeeper) await expectToServe(keeper)
+    return contents
+  } finally {
+    await keeper.close()
+  }
+}
+
+/** Checks the data that is not a current key: large values, sealed secrets, history and leases. */
+async function expectToServe({ addresses }: RunningKeeper): Promise<void> {
+  const names = { cluster: 'shop', role: 'till', instance: 'reader', labels: { zone: 'bj' } }
+  const reader = await Keeper.join({ ...names, endpoints: [addresses.client], stateDir: false })
+  try {
+    expect((await reader.config('shop/till')).value).toEqual({ limit: 100, password: 'hunter2' })
+    expect((await reader.config('shop/common')).value).toEqual(listWith('list 2'))
+    const first = await reader.kv.get('many/0')
+    expect((await reader.kv.get('many/0', { revision: first?.createRevision }))?.text).toBe('0')
+    expect(await reader.kv.keepLeaseAlive(leaseId)).toMatchObject({ ttlSeconds: 300 })
+    const earlier = await keeperCommand(['get', 'shop/common', '--revision', '~1', '--endpoints', addresses.client])
+    expect(JSON.parse(outputOf(earlier))).toEqual(listWith('list 1'))
+  } finally {
+    await reader.leave()
+  }
+}
+
+const kindOf = (key: string): string => key.split('/')[2] ?? ''
+
+/** A start changes these: the member's addresses, the short lease of a publisher, and two cursors. */
+const changing = new Set(['member', 'seat', 'timeline', 'handlers'])
+
+describeReleases((release, built) => {
+  test.each(['SIGKILL', 'SIGTERM'] as const)('a folder opens whose keeper got %s at its start', async (signal) => {
+    const site = await Site.begin(built(), 1, 'released')
+    const { cluster } = site.deployment
+    await cluster.kill('n1', signal)
+    await cluster.start('n1', { program: undefined })
+    await site.run('kv put colour red')
+    await cluster.kill('n1', 'SIGKILL')
+    await cluster.start('n1', { program: undefined })
+    expect(await site.run('kv get colour')).toBe('red\n')
+  })
+
+  test('every kind of data is whole after a crash, a clean stop and a restore', async () => {
+    const watched = await writeTree(join(built().folder, 'watched'), { 'watched/app.yaml': 'a: 1' })
+    const site = await Site.begin(built(), 1, 'released', ['--config-dir', watched])
+    await storeConfigsAndKeys(site)
+    if (!release.isConfigOnly) await storeControlAndTree(site)
+    const { systemRevision } = JSON.parse(await site.run('snapshot save --output json', site.path('snapshot')))
+    await site.deployment.cluster.kill('n1', 'SIGKILL')
+    await cp(site.path('n1'), site.path('crashed'), { recursive: true })
+    await cp(site.path('n1'), site.path('stopped'), { recursive: true })
+
+    const expectWhole = async (name: string, { system, ...rest }: Contents): Promise<void> => {
+      const stored = Object.entries(system).filter(
+        ([key, { modRevision }]) => modRevision <= systemRevision && !changing.has(kindOf(key)),
+      )
+      expect(stored.map(([key]) => key)).toContain('/default/config/shop/till')
+      const wanted = { system: expect.objectContaining(Object.fromEntries(stored)), ...rest }
+      expect(await open(site, startKeeper, name), name).toEqual(wanted)
+      expect(await open(site, startKeeper, name), `${name}, opened again`).toEqual(wanted)
+    }
+    const contents = await open(site, built().startKeeper, 'stopped')
+    const kinds = new Set([...Object.keys(contents.system).map(kindOf), ...changing])
+    expect(kinds, 'store each kind of record in stored-data.ts').toEqual(
+      new Set([...recordKindsOf(release), ...changing]),
+    )
+    expect(Object.keys(contents.user)).toHaveLength(102)
+    await expectWhole('crashed', contents)
+    await expectWhole('stopped', contents)
+
+    const restore = ['restore', site.path('snapshot'), '--data-dir']
+    await site.run('snapshot', ...restore, site.path('restored by the release'))
+    outputOf(await keeperCommand(['snapshot', ...restore, site.path('restored')]))
+    await expectWhole('restored', await open(site, built().startKeeper, 'restored by the release'))
+  })
+})
