@@ -16,27 +16,21 @@ const calls: Record<string, (keeper: Loose) => unknown> = {
   'config of half a character': (keeper) => keeper.config('push/\ud800'),
   'config of a megabyte': (keeper) => keeper.config('x'.repeat(1_000_000)),
   'config with options null': (keeper) => keeper.config('push/room', null),
-  'config with timeoutMs NaN': (keeper) => keeper.config('push/room', { timeoutMs: Number.NaN }),
-  'config with timeoutMs as text': (keeper) => keeper.config('push/room', { timeoutMs: '500' }),
   'config with a schema as validate': (keeper) => keeper.config('push/room', { validate: { type: 'object' } }),
   'config with a controller as signal': (keeper) => keeper.config('push/room', { signal: new AbortController() }),
-  'onChange of a text': (keeper) => keeper.onChange('push/room', () => {}),
-  'onChange of undefined': (keeper) => keeper.onChange(undefined, () => {}),
   'onChange of [undefined]': (keeper) => keeper.onChange([undefined], () => {}),
   'onChange without a callback': (keeper) => keeper.onChange(['push/room']),
-  'onConnection without a callback': (keeper) => keeper.onConnection(),
   'kv.get()': (keeper) => keeper.kv.get(),
   'kv.get with options null': (keeper) => keeper.kv.get('a', null),
   'kv.get at revision NaN': (keeper) => keeper.kv.get('a', { revision: Number.NaN }),
   'kv.get at revision -1': (keeper) => keeper.kv.get('a', { revision: -1 }),
   'kv.get at revision 1.5': (keeper) => keeper.kv.get('a', { revision: 1.5 }),
-  "kv.get at revision '7'": (keeper) => keeper.kv.get('a', { revision: '7' }),
   'kv.range(null)': (keeper) => keeper.kv.range(null),
   'kv.range({})': (keeper) => keeper.kv.range({}),
   'kv.range({ prefix: undefined })': (keeper) => keeper.kv.range({ prefix: undefined }),
   'kv.range({ from })': (keeper) => keeper.kv.range({ from: 'a' }),
-  'kv.range with limit -1': (keeper) => keeper.kv.range('a', { limit: -1 }),
   'kv.put of a number': (keeper) => keeper.kv.put('a', 3),
+  'kv.put of a list of texts': (keeper) => keeper.kv.put('a', ['x']),
   'kv.put without a value': (keeper) => keeper.kv.put('a'),
   "kv.put on lease 'abc'": (keeper) => keeper.kv.put('a', 'b', { lease: 'abc' }),
   'kv.put on a lease as granted': (keeper) => keeper.kv.put('a', 'b', { lease: { id: 7n, ttlSeconds: 5 } }),
@@ -44,14 +38,10 @@ const calls: Record<string, (keeper: Loose) => unknown> = {
   'kv.txn()': (keeper) => keeper.kv.txn(),
   'kv.txn that compares with NaN': (keeper) =>
     keeper.kv.txn({ compare: [{ key: 'a', is: '=', modRevision: Number.NaN }] }),
-  'kv.txn that compares with undefined': (keeper) =>
-    keeper.kv.txn({ compare: [{ key: 'a', is: '=', version: undefined }] }),
-  "kv.txn with '=='": (keeper) => keeper.kv.txn({ compare: [{ key: 'a', is: '==', version: 1 }] }),
+  "kv.txn with '>='": (keeper) => keeper.kv.txn({ compare: [{ key: 'a', is: '>=', version: 1 }] }),
   'kv.txn of one operation': (keeper) => keeper.kv.txn({ success: { put: 'a', value: 'b' } }),
   'kv.txn of nothing known': (keeper) => keeper.kv.txn({ success: [{ get: 'a' }] }),
   'kv.txn of null': (keeper) => keeper.kv.txn({ success: [null] }),
-  'kv.grantLease(NaN)': (keeper) => keeper.kv.grantLease(Number.NaN),
-  'kv.grantLease()': (keeper) => keeper.kv.grantLease(),
   "kv.revokeLease('abc')": (keeper) => keeper.kv.revokeLease('abc'),
   'kv.keepLeaseAlive(undefined)': (keeper) => keeper.kv.keepLeaseAlive(undefined),
 }
@@ -121,3 +111,58 @@ test.each<[string, Loose, NodeJS.ProcessEnv]>([
     expect.objectContaining({ message: `${option} is a file name; it holds a key itself` }),
   )
 })
+
+const hi = new Uint8Array([104, 105])
+const putOfHi = { txn: { success: [{ put: { value: Buffer.from('hi') } }] } }
+const compareOf = (number: string): object => ({ txn: { compares: [{ comparison: 'EQUAL', number }] } })
+
+test.each<[string, unknown[], object]>([
+  ['grantLease', ['30'], { leaseGrant: { ttlSeconds: 30 } }],
+  ['grantLease', [-1], { leaseGrant: { ttlSeconds: 2 ** 32 - 1 } }],
+  ['range', ['a', { limit: '5', revision: 7n, timeoutMs: '500' }], { range: { limit: 5, revision: '7' } }],
+  ['range', ['a', { limit: 2.5, timeoutMs: null }], { range: { limit: 2 } }],
+  ['range', ['a', { limit: -1, timeoutMs: Number.NaN }], { range: { limit: 0 } }],
+  ['range', ['a', { limit: Number.MAX_SAFE_INTEGER, signal: false }], { range: { limit: 0 } }],
+  ['put', ['a', hi.buffer, false], putOfHi],
+  ['put', ['a', new DataView(hi.buffer)], putOfHi],
+  ['put', ['a', [...hi], { lease: '' }], putOfHi],
+  ['put', ['a', Buffer.from(hi).toJSON()], putOfHi],
+  ['txn', [{ compare: [{ key: 'a', is: '==', version: '2' }], failure: null }], compareOf('2')],
+  ['txn', [{ compare: [{ key: 'a', modRevision: undefined }] }], compareOf('0')],
+])('kv.%s converts %o', async (method, given, request) => {
+  const keeper = await new ScriptedKeeper().welcomed()
+  const { kv }: { kv: Loose } = keeper.keeper
+  void kv[method](...given).catch(() => {})
+  await keeper.runtime.settle()
+  expect(keeper.sent('requests').flatMap((batch) => batch.requests)).toMatchObject([request])
+})
+
+test.each<[Loose, object]>([
+  [{ tls: { ca: 'ca.pem', cert: undefined, key: undefined, enabled: true } }, { tls: { ca: 'ca.pem' } }],
+  [{ tls: { ca: new URL(import.meta.url) } }, { tls: { ca: import.meta.filename } }],
+  [{ tls: true }, { tls: {} }],
+  [
+    { tls: false, labels: false, namespace: false, stateDir: true },
+    { tls: undefined, labels: {}, namespace: '', stateDir: false },
+  ],
+  [{ endpoints: ['127.0.0.1:0', '127.0.0.1:1'] }, { endpoints: ['127.0.0.1:1'] }],
+])('join takes the options %j', (given, resolved) => {
+  expect(resolveOptions({ cluster: 'push', role: 'room', logger: {}, ...given }, {})).toEqual(
+    expect.objectContaining(resolved),
+  )
+})
+
+test.each<Loose>([null, false, { warn() {} }])(
+  'a process with the logger %o and unset options gets its changes',
+  async (logger) => {
+    const keepers = createTestKeeper({ configs: { 'push/room': 1 } })
+    const keeper: Loose = await keepers.join({ logger })
+    const room = await keeper.config('push/room', { validate: null, timeoutMs: '5000' })
+    const seen: unknown[] = []
+    keeper.onConnection(undefined)
+    keeper.onChange('push/room', () => seen.push(room.value), false)
+    await keepers.set('push/room', 2)
+    await keepers.close()
+    expect(seen).toEqual([2])
+  },
+)

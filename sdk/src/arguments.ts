@@ -1,6 +1,6 @@
 /** What callers give, checked before anything is done with it: a mistake rejects the call that made it, and no other. */
 
-import { isUint8Array } from 'node:util/types'
+import { isAnyArrayBuffer, isDataView } from 'node:util/types'
 import { KeeperClientError } from './errors.js'
 import { limits } from './limits.js'
 
@@ -34,6 +34,37 @@ export function checkWait(options: { readonly timeoutMs?: unknown; readonly sign
     throw wrong(`signal is ${shown(signal)}, not an AbortSignal`)
 }
 
+/** Options are read from any value but null, because callers pass `isFirst && { … }` or the index of `map`. */
+export function checkOptions(options: unknown): void {
+  if (options === null) throw wrong('options is null, not an object')
+}
+
+/** `timeoutMs` and `signal` of `config` and `kv`. Text is converted, and a time that is no number gives the default. */
+export function waitOf(
+  options: { readonly timeoutMs?: unknown; readonly signal?: AbortSignal | undefined },
+  defaultMs: number,
+): Wait {
+  checkOptions(options)
+  const given = options.timeoutMs === 0 ? 0 : numberOf(options.timeoutMs || defaultMs)
+  const wait = { timeoutMs: Number.isNaN(given) ? defaultMs : given, signal: options.signal || undefined }
+  checkWait(wait)
+  return wait
+}
+
+export interface Wait {
+  readonly timeoutMs: number
+  readonly signal: AbortSignal | undefined
+}
+
+/** As `Number` converts, because numbers often come from variables and queries as text. A missing value is 0. */
+export function numberOf(value: unknown): number {
+  try {
+    return Number(value ?? 0)
+  } catch {
+    return Number.NaN
+  }
+}
+
 /** A config name as far as a keeper can be asked for it; the rest of the rules are the keeper's. */
 export function checkName(name: unknown): asserts name is string {
   if (typeof name !== 'string') throw wrong(`a config name is ${shown(name)}, not text`)
@@ -44,33 +75,43 @@ export function checkName(name: unknown): asserts name is string {
     throw wrong(`config name ${shown(name)} has ${bytes} bytes, limit ${limits.nameBytesMax}`)
 }
 
-/** The names as a list of their own. A text is no list of names, though it can be walked. */
-export function namesOf<Name extends string>(names: Iterable<Name>): Name[] {
-  if (typeof names !== 'object' || names === null || !(Symbol.iterator in names))
+/** The names as a list of their own. A text is one name. */
+export function namesOf<Name extends string>(given: Iterable<Name> | Name | undefined): Name[] {
+  const names = typeof given === 'string' && given !== '' ? [given] : given || []
+  if (typeof names !== 'object' || !(Symbol.iterator in names))
     throw wrong(`names is ${shown(names)}, not a list of config names`)
   const list = [...new Set(names)]
   for (const name of list) checkName(name)
   return list
 }
 
-/** Text as UTF-8, bytes as a copy. */
+/** Text as UTF-8, and a copy of all else that `Buffer.from` takes. */
 export function bytesOf(what: string, bytes: unknown): Buffer {
   if (typeof bytes === 'string') return Buffer.from(bytes, 'utf8')
-  if (isUint8Array(bytes)) return Buffer.from(bytes)
-  throw wrong(`${what} is ${shown(bytes)}, neither text nor a Uint8Array`)
+  // Buffer.from shares the memory of an ArrayBuffer, and takes a DataView for empty.
+  if (isAnyArrayBuffer(bytes)) return Buffer.from(new Uint8Array(bytes))
+  if (isDataView(bytes)) return Buffer.from(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength))
+  if (Array.isArray(bytes) && bytes.some((byte) => Number.isNaN(numberOf(byte))))
+    throw wrong(`${what} is a list, but not of bytes: convert it with JSON.stringify`)
+  try {
+    return Buffer.from(bytes as Uint8Array)
+  } catch {
+    throw wrong(`${what} is ${shown(bytes)}, neither text nor a Uint8Array`)
+  }
 }
 
-/** A whole number from 0 to `max`. */
+/** A whole number from 0 to `max`, converted by numberOf. */
 export function wholeOf(what: string, value: unknown, max: number = Number.MAX_SAFE_INTEGER): number {
-  if (typeof value !== 'number' || !Number.isInteger(value) || value < 0 || value > max)
+  const number = numberOf(value)
+  if (!Number.isInteger(number) || number < 0 || number > max)
     throw wrong(`${what} is ${shown(value)}, not a whole number from 0 to ${max}`)
-  return value
+  return number
 }
 
-/** An id of 64 bits as decimal text: a bigint, or a number or text that says one exactly. */
+/** An id of 64 bits as decimal text: a bigint, or a number, text or `Long` that says one exactly. */
 export function idOf(what: string, value: unknown): string {
-  const isId = typeof value === 'bigint' || typeof value === 'string' || Number.isSafeInteger(value)
-  const text = isId ? String(value) : ''
+  const isId = typeof value === 'number' ? Number.isSafeInteger(value) : typeof value?.toString === 'function'
+  const text = isId ? String(value).trim() || '0' : ''
   // Other clients may count ids as signed.
   if (!/^-?\d{1,20}$/.test(text) || BigInt(text) >= 2n ** 64n || BigInt(text) < -(2n ** 63n))
     throw wrong(`${what} is ${shown(value)}, not the id of a lease`)

@@ -1,4 +1,4 @@
-import { checkFunction, checkObject } from './arguments.js'
+import { checkFunction, checkOptions } from './arguments.js'
 import type { ClientUse } from './core/client-use.js'
 import type { Entry } from './core/entry.js'
 import { Listener } from './core/listener.js'
@@ -24,7 +24,7 @@ export type DeepReadonly<T> = T extends Plain
 export interface ConfigOptions<T> {
   /**
    * Throws when this process cannot run with `value`. Pure and synchronous: it runs before anything changes, also for
-   * values that never become live.
+   * values that never become live. Returning `false` or a checker's failure also refuses the value.
    */
   readonly validate?: (value: DeepReadonly<T>) => unknown
   /** How long to wait for the first value; Infinity waits for ever. */
@@ -79,7 +79,7 @@ export class Config<T> {
    */
   onUpdate(callback: UpdateCallback<T>, options: { readonly initial?: boolean } = {}): () => void {
     checkFunction('the callback', callback)
-    checkObject('options', options)
+    checkOptions(options)
     const listener = new Listener(
       [this.name],
       // A listener keeps its `Config` in use, and with that the `validate` that came with it.

@@ -181,7 +181,6 @@ describe('joining', () => {
     ['a number as label', { labels: { shard: 3 } } as unknown as JoinOptions],
     ['an address that is not set', { addresses: { tcp: undefined } } as unknown as JoinOptions],
     ['a number as instance', { instance: 7 } as unknown as JoinOptions],
-    ['a logger that cannot warn', { logger: { info() {} } } as unknown as JoinOptions],
     ['a time that is none', { joinTimeoutMs: Number.NaN }],
   ])('with %s is wrong use', async (_what, options) => {
     await expect(joinHere(options)).rejects.toMatchObject({ code: 'E_INVALID_ARGUMENT' })

@@ -1,4 +1,15 @@
-import { checkFunction, checkName, checkObject, checkWait, namesOf, shown, wrong } from './arguments.js'
+import {
+  checkFunction,
+  checkName,
+  checkObject,
+  checkOptions,
+  checkWait,
+  namesOf,
+  shown,
+  type Wait,
+  waitOf,
+  wrong,
+} from './arguments.js'
 import { type ChangeCallback, onChange } from './change-set.js'
 import { Config, type ConfigOptions, type ConfigValue, type KnownName } from './config.js'
 import type { CommandHandler, CommandOptions } from './control/commands.js'
@@ -100,15 +111,15 @@ export class Keeper {
   ): Promise<Config<ConfigValue<Name>>>
   async config<T>(name: string, options: ConfigOptions<T> = {}): Promise<Config<T>> {
     checkName(name)
-    checkWait(options)
-    if (options.validate !== undefined) checkFunction('validate', options.validate)
+    const wait = waitOf(options, limits.configTimeoutMs)
+    if (options.validate) checkFunction('validate', options.validate)
     this.#use.check()
-    options.signal?.throwIfAborted()
+    wait.signal?.throwIfAborted()
     const { configs } = this.#parts.client
-    const validate = options.validate as Validate | undefined
+    const validate = (options.validate || undefined) as Validate | undefined
     const entry = configs.want(name, validate, this.#use)
     try {
-      if (!entry.held) await this.#firstValue(entry, options)
+      if (!entry.held) await this.#firstValue(entry, wait)
       this.#use.keep(entry)
       const config = new Config<T>(this.#use, entry)
       if (validate) entry.validators.endWith(config, validate, this.#use)
@@ -131,13 +142,14 @@ export class Keeper {
   ): () => void {
     const list = namesOf(names)
     checkFunction('the callback', callback)
-    checkObject('options', options)
+    checkOptions(options)
     this.#use.check()
     return onChange(this.#use, list, callback, options)
   }
 
   /** Calls `callback` at each change of `status.state`. Returns how to stop it. */
   onConnection(callback: (connection: Connection) => void): () => void {
+    if (!callback) return () => {}
     checkFunction('the callback', callback)
     return this.#use.watch(callback)
   }
@@ -326,7 +338,7 @@ export class Keeper {
     await this.#parts.end()
   }
 
-  #firstValue(entry: Entry, { timeoutMs = limits.configTimeoutMs, signal }: ConfigOptions<never>): Promise<void> {
+  #firstValue(entry: Entry, { timeoutMs, signal }: Wait): Promise<void> {
     const { state, error } = this.status
     if (state === 'fenced') throw error
     const { runtime, client } = this.#parts

@@ -10,7 +10,7 @@ import {
   toBigInt,
   toSafe,
 } from '@keeper/proto/wire'
-import { bytesOf, checkObject, idOf, shown, wholeOf, wrong } from './arguments.js'
+import { bytesOf, checkObject, idOf, numberOf, shown, wholeOf, wrong } from './arguments.js'
 import { KeeperClientError } from './errors.js'
 import {
   type Bytes,
@@ -56,13 +56,16 @@ type RangeFields = {
 
 const limitMax = 2 ** 32 - 1
 
+/** -1, NaN and Infinity mean no limit, which is 0 on the wire. */
+const limitOf = (limit: number): number => (limit > 0 && limit <= limitMax ? Math.floor(limit) : 0)
+
 export function wireRead(range: KeyRange, options: RangeFields, limit: number = options.limit ?? 0): RangeRequest {
   const { key, rangeEnd } = wireRange(range)
   const { revision, keysOnly, countOnly, serializable } = options
   return {
     key,
     rangeEnd,
-    limit: limit === Number.POSITIVE_INFINITY ? 0 : wholeOf('limit', limit, limitMax),
+    limit: limitOf(numberOf(limit)),
     revision: wholeOf('revision', revision ?? 0),
     keysOnly: keysOnly ?? false,
     countOnly: countOnly ?? false,
@@ -95,6 +98,8 @@ export function wireOperation(operation: KvOperation): Operation {
 
 const comparisons = new Map([
   ['=', 'EQUAL'],
+  ['==', 'EQUAL'],
+  ['===', 'EQUAL'],
   ['!=', 'NOT_EQUAL'],
   ['>', 'GREATER'],
   ['<', 'LESS'],
@@ -102,7 +107,7 @@ const comparisons = new Map([
 
 export function wireCompare(condition: Condition): Compare {
   checkObject('a condition', condition)
-  const comparison = comparisons.get(condition.is)
+  const comparison = comparisons.get(condition.is ?? '=')
   if (comparison === undefined) throw wrong(`a condition’s \`is\` is ${shown(condition.is)}: expected =, !=, > or <`)
   const base = { key: bytesOf('key', condition.key), comparison }
   if ('version' in condition) return { ...base, target: 'VERSION', number: wholeOf('version', condition.version) }
@@ -115,7 +120,8 @@ export function wireCompare(condition: Condition): Compare {
 }
 
 export function wireTxn(txn: Txn): TxnRequest {
-  checkObject('a transaction', txn)
+  // `hasWork && { … }` is an empty transaction.
+  if (txn ?? true) checkObject('a transaction', txn)
   return {
     compares: listOf('compare', txn.compare).map(wireCompare),
     success: listOf('success', txn.success).map(wireOperation),
@@ -123,7 +129,8 @@ export function wireTxn(txn: Txn): TxnRequest {
   }
 }
 
-function listOf<Item>(what: string, list: readonly Item[] = []): readonly Item[] {
+function listOf<Item>(what: string, list: readonly Item[] | undefined): readonly Item[] {
+  if (list === undefined || list === null) return []
   if (!Array.isArray(list)) throw wrong(`${what} is ${shown(list)}, not a list`)
   return list
 }

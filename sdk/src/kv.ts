@@ -7,7 +7,7 @@ import {
   toBigInt,
   toSafe,
 } from '@keeper/proto/wire'
-import { bytesOf, checkWait, idOf, wholeOf } from './arguments.js'
+import { bytesOf, idOf, numberOf, waitOf } from './arguments.js'
 import type { ClientUse } from './core/client-use.js'
 import { KeeperClientError } from './errors.js'
 import type {
@@ -53,8 +53,7 @@ export class Kv {
 
   /** All entries of the range, or `limit` of them, as they stood at one revision. */
   async range(range: KeyRange, options: RangeOptions = {}): Promise<RangeResult> {
-    checkWait(options)
-    const { timeoutMs = limits.requestTimeoutMs } = options
+    const { timeoutMs } = waitOf(options, limits.requestTimeoutMs)
     const endMs = performance.now() + timeoutMs
     const ask = (page: RangeRequest) =>
       this.#requests.ask(() => ({ range: page }), rangeOfReply, { ...options, timeoutMs: endMs - performance.now() })
@@ -87,7 +86,7 @@ export class Kv {
   /** A lease that ends `ttlSeconds` after its last renewal, and every key on it with it. A fraction is rounded up. */
   grantLease(ttlSeconds: number, options: CallOptions & { readonly id?: bigint } = {}): Promise<Lease> {
     const body = () => ({
-      leaseGrant: { id: idOf('id', options.id ?? 0n), ttlSeconds: wholeOf('ttlSeconds', ceil(ttlSeconds), ttlMax) },
+      leaseGrant: { id: idOf('id', options.id ?? 0n), ttlSeconds: ttlOf(numberOf(ttlSeconds)) },
     })
     return this.#requests.ask(body, (reply) => leaseOf(expect(reply.leaseGrant)), options)
   }
@@ -113,7 +112,8 @@ export class Kv {
 
 const ttlMax = 2 ** 32 - 1
 
-const ceil = (value: unknown) => (typeof value === 'number' ? Math.ceil(value) : value)
+/** A negative TTL is the longest. For NaN and 0 the keeper grants its shortest. */
+const ttlOf = (seconds: number): number => (seconds <= -1 ? ttlMax : Math.min(Math.ceil(seconds) || 0, ttlMax))
 
 function rangeOfReply(reply: Reply__Output): RangeResponse__Output {
   const range = expect(reply.range)

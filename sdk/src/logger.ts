@@ -15,7 +15,7 @@ export const stderrLogger: Logger = {
   warn: (_fields, message) => void process.stderr.write(`${message}\n`),
 }
 
-/** The same lines through `logger`; what it throws, at once or later, harms no caller. */
+/** The same lines through `logger`; a method that is missing or fails, at once or later, harms no caller. */
 export function guarded(logger: Logger): Logger {
   const write = (level: 'info' | 'warn') => (fields: object, message: string) => {
     try {

@@ -1,6 +1,7 @@
 import { isIPv6 } from 'node:net'
+import { fileURLToPath } from 'node:url'
 import { fileNameTrouble, type TlsFiles, type TokenSource } from '@keeper/proto/wire'
-import { checkFunction, checkObject, checkWait, shown, wrong } from './arguments.js'
+import { checkObject, checkOptions, checkWait, shown, wrong } from './arguments.js'
 import { parseLastGoodKey } from './edge/last-good-seal.js'
 import { limits } from './limits.js'
 import { guarded, type Logger, stderrLogger } from './logger.js'
@@ -98,8 +99,9 @@ export interface ResolvedOptions {
 
 /** Throws E_INVALID_ARGUMENT, naming option and variable, for what is missing or cannot be. */
 export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): ResolvedOptions {
-  checkObject('options', options)
+  checkOptions(options)
   checkWait({ signal: options.signal })
+  const logger = guarded(options.logger ?? stderrLogger)
   return {
     cluster: segment('cluster', options.cluster ?? env.KEEPER_CLUSTER),
     role: segment('role', options.role ?? env.KEEPER_ROLE),
@@ -109,17 +111,16 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     profiling: options.profiling ?? env.KEEPER_PROFILING !== 'off',
     program: options.program,
     version: String(options.version ?? env.KEEPER_VERSION ?? ''),
-    endpoints: endpointsOf(options.endpoints ?? env.KEEPER_ENDPOINTS),
+    endpoints: endpointsOf(options.endpoints ?? env.KEEPER_ENDPOINTS, logger),
     tls: tlsOf(options.tls ?? tlsFrom(env)),
     token: tokenOf(options, env),
-    namespace: textOf('namespace', options.namespace ?? env.KEEPER_NAMESPACE ?? ''),
-    stateDir:
-      options.stateDir === false ? false : fileOf('stateDir', options.stateDir ?? (env.KEEPER_STATE_DIR || undefined)),
+    namespace: textOf('namespace', (options.namespace ?? env.KEEPER_NAMESPACE) || ''),
+    stateDir: stateDirOf(options.stateDir ?? (env.KEEPER_STATE_DIR || undefined), logger),
     lastGoodKey: lastGoodKey(options.lastGoodKey, env),
     lastGoodKeyFile: fileOf('KEEPER_LAST_GOOD_KEY_FILE', env.KEEPER_LAST_GOOD_KEY_FILE || undefined),
     joinTimeoutMs: joinTimeoutMs(options.joinTimeoutMs ?? env.KEEPER_JOIN_TIMEOUT_MS),
     ttlMs: milliseconds('ttlMs', options.ttlMs ?? env.KEEPER_TTL_MS, 0),
-    logger: loggerOf(options.logger),
+    logger,
     signal: options.signal,
     handleSignals: options.handleSignals ?? false,
   }
@@ -134,17 +135,36 @@ const tokenOf = ({ token, tokenFile }: JoinOptions, env: NodeJS.ProcessEnv): Tok
 function mapOf(option: 'labels' | 'addresses', options: JoinOptions, env: NodeJS.ProcessEnv): Record<string, string> {
   const variable = `KEEPER_${option.toUpperCase()}`
   const inherited = options[option] && !env.KEEPER_PROCESS ? {} : pairs(variable, env[variable])
-  return { ...inherited, ...texts(option, options[option] ?? {}) }
+  return { ...inherited, ...texts(option, options[option] || {}) }
 }
 
 const tlsFrom = ({ KEEPER_CACERT: ca, KEEPER_CERT: cert, KEEPER_KEY: key }: NodeJS.ProcessEnv): TlsFiles | undefined =>
   ca || cert || key ? { ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) } : undefined
 
-function tlsOf(tls: TlsFiles | undefined): TlsFiles | undefined {
-  if (tls !== undefined) for (const [name, file] of Object.entries(texts('tls', tls))) fileOf(`tls: ${name}`, file)
-  if (tls && (tls.cert === undefined) !== (tls.key === undefined))
+function tlsOf(given: TlsFiles | undefined): TlsFiles | undefined {
+  if (!given) return undefined
+  const tls: { -readonly [Name in keyof TlsFiles]: string } = {}
+  for (const name of ['ca', 'cert', 'key'] as const) {
+    const file = given[name]
+    if (file !== undefined) tls[name] = fileOf(`tls: ${name}`, pathOf(file))
+  }
+  if ((tls.cert === undefined) !== (tls.key === undefined))
     throw wrong('tls: cert and key go together (KEEPER_CERT, KEEPER_KEY)')
   return tls
+}
+
+/** node:fs also takes a file URL or a Buffer as a path. */
+function pathOf<Value>(value: Value): Value | string {
+  if (value instanceof URL && value.protocol === 'file:') return fileURLToPath(value)
+  return Buffer.isBuffer(value) ? value.toString() : value
+}
+
+/** A process can run without last good values, so a wrong folder does not stop it. */
+function stateDirOf(given: string | false | undefined, logger: Logger): string | false | undefined {
+  const dir = pathOf(given)
+  if (dir === undefined || typeof dir === 'string') return fileOf('stateDir', dir)
+  if (dir) logger.warn({}, `keeper: last good values are not kept: stateDir is ${shown(dir)}, not a path`)
+  return false
 }
 
 function textOf<Value extends string | undefined>(option: string, value: Value): Value {
@@ -185,33 +205,31 @@ function lastGoodKey(given: string | undefined, env: NodeJS.ProcessEnv): Uint8Ar
   return text ? parseLastGoodKey(text, 'KEEPER_LAST_GOOD_KEY') : undefined
 }
 
-function loggerOf(logger: Logger | undefined): Logger {
-  if (logger === undefined) return stderrLogger
-  checkObject('logger', logger)
-  for (const level of ['info', 'warn'] as const) checkFunction(`logger.${level}`, logger[level])
-  return guarded(logger)
-}
-
 const list = (text: string | undefined): string[] =>
   (text ?? '').split(',').flatMap((part) => (part.trim() === '' ? [] : [part.trim()]))
 
 /** One text may hold several, separated by commas, as in the variable. */
-function endpointsOf(given: readonly string[] | string | undefined): readonly string[] {
+function endpointsOf(given: readonly string[] | string | undefined, logger: Logger): readonly string[] {
   if (given !== undefined && typeof given !== 'string' && !Array.isArray(given))
     throw wrong(`endpoints is ${shown(given)}, not a list of host:port`)
-  const endpoints = typeof given === 'object' ? given.map(endpointOf) : list(given).map(endpointOf)
+  const endpoints = typeof given === 'object' ? given.map((one) => String(one).trim()) : list(given)
   if (endpoints.length === 0) return ['127.0.0.1:7400']
   if (endpoints.length > limits.endpointsMax)
     throw wrong(`${endpoints.length} endpoints: at most ${limits.endpointsMax}`)
-  return endpoints
+  const usable = endpoints.filter(isEndpoint)
+  for (const endpoint of endpoints.filter((one) => !isEndpoint(one))) {
+    const text = `endpoint ${shown(endpoint)} is not host:port (KEEPER_ENDPOINTS: several are separated by commas)`
+    // A wrong host or port counts like a keeper that is down.
+    if (usable.length === 0 || !/^[^\s/,]+:\d{1,5}$/.test(endpoint)) throw wrong(text)
+    logger.warn({ endpoint }, `keeper: ${text}`)
+  }
+  return usable
 }
 
-function endpointOf(given: unknown): string {
-  const endpoint = typeof given === 'string' ? given.trim() : ''
+function isEndpoint(endpoint: string): boolean {
   const [, host, port] = /^(\[[^\]\s]+\]|[^\s/,;:@?#[\]]+):(\d{1,5})$/.exec(endpoint) ?? []
   const isHost = host?.startsWith('[') ? isIPv6(host.slice(1, -1)) : host !== undefined
-  if (isHost && Number(port) >= 1 && Number(port) <= 65_535) return endpoint
-  throw wrong(`endpoint ${shown(given)} is not host:port (KEEPER_ENDPOINTS: several are separated by commas)`)
+  return isHost && Number(port) >= 1 && Number(port) <= 65_535
 }
 
 function pairs(variable: string, text: string | undefined): Record<string, string> {

@@ -14,7 +14,11 @@ const answersLikeAjv: Check = Object.assign((value: unknown) => value !== 'lots'
 const issue = { path: ['max'], message: 'expected number' }
 
 const refusing: [string, Check, string][] = [
-  ['false', (value) => value !== 'lots', 'validate answered false'],
+  [
+    'false',
+    (value) => value !== 'lots',
+    'validate answered false, which refuses the value; to accept a value, return true or nothing',
+  ],
   ['false, with errors like ajv’s', answersLikeAjv, '/max must be integer'],
   ['{ success: false }', (value) => ({ success: value !== 'lots' }), 'validate answered { success: false }'],
   ['issues', (value) => (value === 'lots' ? { issues: [issue] } : { value }), 'max expected number'],

@@ -1,5 +1,5 @@
 import { type Reply__Output, type Request, type RequestBatch, roughSize, toSafe } from '@keeper/proto/wire'
-import { checkWait } from '../arguments.js'
+import { type Wait, waitOf } from '../arguments.js'
 import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
@@ -121,12 +121,12 @@ export class Requests {
     options: RequestOptions = {},
   ): Promise<Result> {
     return new Promise((resolve, reject) => {
-      checkWait(options)
+      const wait = waitOf(options, limits.requestTimeoutMs)
       if (this.#closed) throw this.#closed
       if (options.signal?.aborted) throw options.signal.reason
       if (this.#pending.size >= limits.requestsInFlightMax)
         throw new KeeperClientError('E_TOO_MANY', `${this.#pending.size} requests wait for an answer`)
-      this.#add(body(), options, { read, resolve: resolve as (value: unknown) => void, reject })
+      this.#add(body(), wait, { read, resolve: resolve as (value: unknown) => void, reject })
     })
   }
 
@@ -195,7 +195,7 @@ export class Requests {
     for (const pending of [...this.#pending.values()]) this.#fail(pending, error)
   }
 
-  #add(body: RequestBody, { timeoutMs = limits.requestTimeoutMs, signal }: RequestOptions, caller: Caller): void {
+  #add(body: RequestBody, { timeoutMs, signal }: Wait, caller: Caller): void {
     const deadlineMs = this.#runtime.monotonicMs() + timeoutMs
     const pending = new Pending(this.#next, body, timeoutMs, deadlineMs, caller)
     if (pending.bytes > limits.requestBytesMax) {

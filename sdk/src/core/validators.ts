@@ -6,6 +6,8 @@ import { isThenable } from './listener.js'
 /** Throws when the value will not do. Pure: it may be called for values that never become live. */
 export type Validate = (value: unknown) => unknown
 
+const answeredFalse = 'validate answered false, which refuses the value; to accept a value, return true or nothing'
+
 /** So many stay for good; a service may ask for a config only to have it checked. */
 const keptMax = 16
 
@@ -81,7 +83,7 @@ export function runValidate(name: string, validate: Validate, value: unknown): v
 function refusalOf(result: unknown, value: unknown, validate: object): string | undefined {
   if (result === false) {
     const errors = 'errors' in validate ? textOf(validate.errors) : ''
-    return value === false && errors === '' ? undefined : errors || 'validate answered false'
+    return value === false && errors === '' ? undefined : errors || answeredFalse
   }
   if (typeof result !== 'object' || result === null || result === value) return undefined
   if (isError(result)) return messageOf(result)
