@@ -15,13 +15,14 @@ import { readDirectory } from '../files/read-directory.js'
 import { parseDuration, parseLabels } from '../input/arguments.js'
 import { processIdentity } from '../input/as-process.js'
 import { configPollOption, parseConfigPoll } from '../input/config-poll.js'
-import { readSecret } from '../input/secret-input.js'
+import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-input.js'
 import { Narrator } from '../output/narrator.js'
-import { createOutput } from '../output/output.js'
+import { createOutput, type Output } from '../output/output.js'
 
 interface Options {
   as?: string
   configPoll?: string
+  keepNewline?: boolean
   killAfter: string
   secret: string[]
 }
@@ -40,6 +41,7 @@ export function devCommand(): Command {
       (value: string, before: string[]) => [...before, value],
       [] as string[],
     )
+    .addOption(keepNewlineOption())
     .addOption(configPollOption())
     .option('--kill-after <duration>', 'from SIGTERM to SIGKILL', `${limits.childKillAfterMs / 1_000}s`)
     .addHelpText(
@@ -65,7 +67,7 @@ async function dev(
   const killAfterMs = parseDuration('--kill-after', options.killAfter)
   const configPollMs = parseConfigPoll(options.configPoll, dir)
   const identity = await identityOf(dir, options.as)
-  const secrets = await devSecrets(dir, options.secret)
+  const secrets = await devSecrets(dir, options, output)
   const folder = await mkdtemp(join(tmpdir(), 'keeper-dev-'))
   // Standard output belongs to the command.
   const errorOutput = createOutput(output.json, process.stderr, process.stderr)
@@ -173,8 +175,9 @@ const isData = (name: string): boolean => !/^[._]/.test(name)
  * The secrets of `--secret NAME=FILE`. Throws E_SECRET_UNKNOWN when a config of `dir` names another secret, because the
  * command would wait for it forever. The keeper reports errors of the config files.
  */
-async function devSecrets(dir: string, given: readonly string[]): Promise<ReadonlyMap<string, Uint8Array>> {
-  const secrets = new Map(await Promise.all(given.map(readGiven)))
+async function devSecrets(dir: string, options: Options, output: Output): Promise<ReadonlyMap<string, Uint8Array>> {
+  const secrets = new Map(await Promise.all(options.secret.map(readGiven)))
+  if (!options.keepNewline) for (const [name, bytes] of secrets) secrets.set(name, withoutNewline(name, bytes, output))
   const { files } = await readDirectory(dir)
   if (!files.some(({ bytes }) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('${secret:')))
     return secrets
@@ -186,7 +189,7 @@ async function devSecrets(dir: string, given: readonly string[]): Promise<Readon
   return secrets
 }
 
-async function readGiven(text: string): Promise<[string, Uint8Array]> {
+async function readGiven(text: string): Promise<[string, Buffer]> {
   const at = text.indexOf('=')
   if (at < 1 || at === text.length - 1)
     throw new KeeperError(

@@ -8,7 +8,7 @@ import { Command } from 'commander'
 import { type Context, withContext } from '../client/context.js'
 import { authorOf } from '../input/author.js'
 import { addSealingKey } from '../input/sealing-keys.js'
-import { readSecret } from '../input/secret-input.js'
+import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-input.js'
 import { ago, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 
@@ -26,12 +26,14 @@ export function secretCommand(): Command {
 
 interface PutOptions {
   fromFile?: string
+  keepNewline?: boolean
   reason: string
 }
 
 const withInput = (command: Command): Command =>
   command
     .option('--from-file <file>', 'read it from a file, or from standard input (-); one newline at its end is left out')
+    .addOption(keepNewlineOption())
     .option('--reason <text>', 'why, for the list', '')
 
 function putCommand(): Command {
@@ -44,6 +46,7 @@ function putCommand(): Command {
 Examples:
   keeper secret put redis/password                       asks for it
   keeper secret put redis/password --from-file pw.txt
+  keeper secret put deploy/key --from-file id_ed25519 --keep-newline
   vault kv get -field=pw redis | keeper secret put redis/password --from-file -`,
     )
     .action(withContext<PutOptions, [string]>((context, [name], options) => put(context, name, options, false)))
@@ -73,7 +76,8 @@ async function put(
   options: PutOptions,
   mustExist: boolean,
 ): Promise<number> {
-  const value = await readSecret(options.fromFile, `${name}: `)
+  const bytes = await readSecret(options.fromFile, `${name}: `)
+  const value = options.keepNewline ? bytes : withoutNewline(name, bytes, output)
   const request = { namespace, name, value, author: await authorOf(), reason: options.reason, mustExist }
   const done = await client.call<PutSecretResponse__Output>('secrets', 'Put', request)
   if (output.json) output.value({ name, ...(plain(done) as object) })

@@ -1,18 +1,32 @@
 import { readFile } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
 import { Writable } from 'node:stream'
+import { Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { Output } from '../output/output.js'
 
 /**
- * The bytes of a secret: of a file, of standard input (`-`), or typed at a terminal, where it is not shown. One
- * newline at the end is left out. Arguments never hold it, because every user of the machine can read them.
+ * The bytes of a secret: of a file, of standard input (`-`), or typed at a terminal, where it is not shown.
+ * Arguments never hold it, because every user of the machine can read them.
  */
-export async function readSecret(from: string | undefined, prompt: string): Promise<Uint8Array> {
+export async function readSecret(from: string | undefined, prompt: string): Promise<Buffer> {
   if (from === undefined) return Buffer.from(await typed(prompt))
-  const bytes = from === '-' ? await readInput() : await readFrom(from)
-  const end = bytes.at(-1) === 10 ? (bytes.at(-2) === 13 ? -2 : -1) : bytes.length
-  return bytes.subarray(0, end)
+  return from === '-' ? readInput() : readFrom(from)
+}
+
+/** `--keep-newline` of the commands that read secrets. */
+export const keepNewlineOption = (): Option =>
+  new Option('--keep-newline', 'keep the newline at the end of a secret’s file, as PEM and OpenSSH keys need')
+
+/** Leaves out one newline at the end, which `echo` and editors add. Warns when a PEM file loses it. */
+export function withoutNewline(name: string, bytes: Buffer, output: Pick<Output, 'error'>): Buffer {
+  if (bytes.at(-1) !== 10) return bytes
+  if (bytes.includes('-----BEGIN '))
+    output.error(
+      `warning · ${name} looks like PEM and loses its last newline, which some programs need: add --keep-newline`,
+    )
+  return bytes.subarray(0, bytes.at(-2) === 13 ? -2 : -1)
 }
 
 async function readFrom(file: string): Promise<Buffer> {
