@@ -10,7 +10,8 @@ import type { BoundRefs, Resolved } from '../refs/resolve.js'
 import type { SchemaFault } from '../schema/messages.js'
 import type { ConfigSchema, SchemaCompiler } from '../schema/schema.js'
 import { deployFaults } from '../source/deploy-schema.js'
-import { filesOf } from '../source/group.js'
+import { filesOf, ignoredNote } from '../source/group.js'
+import { isForeignToRoles } from '../source/role-files.js'
 import type { Settings } from '../source/settings.js'
 import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
 import { type Finding, inFile } from '../text/finding.js'
@@ -36,6 +37,10 @@ export interface ConfigContext {
  * result has all errors, not only the first.
  */
 export function compileConfig(reader: ConfigReader, context: ConfigContext, referenced: Referenced): ConfigResult {
+  if (reader.base && isForeignToRoles(reader.group.name, reader.base.value)) {
+    const why = 'ignored: it has no key of a role file, such as slots, deploy or rollout'
+    return { isIgnored: true, blobs: new Map(), diagnostics: [ignoredNote(reader.base.file.path, why)] }
+  }
   const findings: Finding[] = [...reader.findings]
   const { refs, isBlocked } = bindRefs(reader, context, referenced, findings)
   const variants =

@@ -6,6 +6,8 @@ import type { CompiledConfig, CompileOutput, Diagnostic } from '../types.js'
 export interface ConfigResult {
   /** Absent when there is an error in the config, or in one that it references. */
   readonly config?: CompiledConfig
+  /** The file turned out to be no config. */
+  readonly isIgnored?: true
   readonly blobs: ReadonlyMap<string, Uint8Array>
   readonly diagnostics: readonly Diagnostic[]
 }

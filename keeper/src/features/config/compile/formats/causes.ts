@@ -6,6 +6,7 @@ import type { Parsed } from './json.js'
 
 const conflictMessage =
   'a merge conflict was left in the file: keep one side, and delete the lines of <<<<<<<, ======= and >>>>>>>'
+const strayReturn = 'a carriage return inside the line ends it: delete that character'
 const outerMarker = /(?:<{7,64}|>{7,64}|\|{7})(?!\S)/y
 const anyMarker = /^(?:(?:<{7,64}|>{7,64})(?!\S)|\|{7} |={7}$)/m
 
@@ -56,6 +57,8 @@ export function withCauses(format: string, text: string, parsed: Parsed): Parsed
   const [first, ...others] = parsed.remarks
   if (!first || format === 'csv' || parsed.value !== undefined || !syntaxRules.test(first.rule)) return parsed
   const number = first.line ?? new LineIndex(text).position(first.offset ?? text.search(/^[^#\s]/m)).line
+  if (/\r./.test(text.split('\n', number).at(-1) ?? ''))
+    return { remarks: [{ ...first, message: `${strayReturn} (${first.message})` }, ...others] }
   const line = text.split(/\r?\n|\r/, number).at(-1) ?? ''
   if (line.length > lineCharsMax || (first.rule === 'value/top-level' && !/[:=：]/.test(line))) return parsed
   const cause = causes.find(([formats, pattern]) => formats.test(format) && pattern.test(line))?.[2]

@@ -30,6 +30,10 @@ export function layoutOf(text: string): CsvLayout {
   const samples = (named === undefined ? separators : [named]).map((one) => sampleOf(text, one, line.length))
   const splits = (sample: Sample): number => Number(sample.isTable && sample.width > 1)
   const [best, next] = samples.toSorted((a, b) => splits(b) - splits(a) || b.width - a.width) as [Sample, Sample?]
+  if (named === undefined && isOneColumn(best, samples[0] as Sample)) {
+    const message = `read as one column, because only the header has ${JSON.stringify(best.separator)}: if that is meant, write a first line sep=,`
+    return { separator: ',', start: 0, remarks: [warning('csv/separator', 0, message)] }
+  }
   const remarks = titleRemarks(text, best, splits(best) ? [best] : samples)
   if (next && splits(next)) {
     const [taken, other] = [best, next].map(({ separator }) => JSON.stringify(separator))
@@ -38,6 +42,13 @@ export function layoutOf(text: string): CsvLayout {
   }
   return { separator: best.separator, start: line.length, remarks }
 }
+
+/** The name of the only column has another separator in it, as `allow|deny`. */
+const isOneColumn = (best: Sample, byComma: Sample): boolean =>
+  byComma.isTable &&
+  !best.isTable &&
+  !best.rows[0]?.slice(1).every(isEmpty) &&
+  best.rows.slice(1).every((row) => row.length === 1)
 
 function sampleOf(text: string, separator: string, start: number): Sample {
   const scanner = new CsvScanner(text, separator, start)
@@ -61,15 +72,12 @@ function titleRemarks(text: string, best: Sample, samples: readonly Sample[]): R
     const message = 'this row names the columns, but stands apart like a title: delete the title or the empty row'
     return standsApart ? [warning('csv/title', first.offset, message)] : []
   }
-  const [header = [], ...rows] = table
+  const [header = []] = table
   const names = header.map((cell) => cell.text).join(', ')
   const message = `a title above the header (${names})? The first row must name every column: delete the rows above it`
   if (!best.isTable || best.width > 1) return [{ rule: 'csv/title', offset: first.offset, message }]
   // The file is also a right list of one column whose cells have semicolons.
-  const hasDigits = (row: readonly Cell[]): boolean => row.some((cell) => /\d/.test(cell.text))
-  const isTitle = !hasDigits(header) && (standsApart || first.text.includes(' ') || rows.some(hasDigits))
-  const remark = warning('csv/title', first.offset, `${message}. For one column, write a first line sep=,`)
-  return [{ ...remark, severity: isTitle ? 'error' : 'warning' }]
+  return [warning('csv/title', first.offset, `${message}. For one column, write a first line sep=,`)]
 }
 
 /** The rows from a later one on, if that row looks like the header of all that follow. */

@@ -17,7 +17,7 @@ export function parseCsv(text: string, onPlace?: OnPlace): Parsed {
   onPlace?.('', 0, 0)
   const header = scanner.row()
   if (!header) return { remarks: [{ rule: 'csv/empty', message: 'empty file: the first row names the columns' }] }
-  const names = header.map((cell) => (isEmpty(cell) ? '' : cell.text))
+  const names = namesOf(header, new CsvScanner(text, layout.separator, layout.start))
   while (names.at(-1) === '') names.pop()
   const remarks = [...layout.remarks, ...headerProblems(header)]
   const rows: Json[] = []
@@ -32,6 +32,15 @@ export function parseCsv(text: string, onPlace?: OnPlace): Parsed {
 }
 
 const offsetOf = (row: readonly Cell[]): number => row[0]?.offset ?? 0
+
+/** '' for a column without a name. Spaces are a name if the column has values. */
+function namesOf(header: readonly Cell[], scanner: CsvScanner): string[] {
+  const names = header.map((cell) => (isEmpty(cell) ? '' : cell.text))
+  const blank = new Map(header.flatMap((cell, at) => (isEmpty(cell) && cell.text !== '' ? [[cell.text, at]] : [])))
+  for (let row = scanner.row(); row && blank.size > 0; row = scanner.row())
+    for (const [name, at] of blank) if (row[at]?.text.trim()) names[at] = name
+  return names
+}
 
 function headerProblems(header: readonly Cell[]): Remark[] {
   const seen = new Set<string>()

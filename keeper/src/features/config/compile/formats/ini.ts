@@ -1,4 +1,4 @@
-import type { OnPlace } from '../text/finding.js'
+import { isError, type OnPlace, warning } from '../text/finding.js'
 import { withLineFeeds } from '../text/text.js'
 import type { Parsed } from './json.js'
 import { closingQuote } from './quotes.js'
@@ -19,12 +19,43 @@ interface Line {
 /**
  * An INI file: `key = value` (or `:`), under `[section]` or `[section.part]`, comments with `;` or `#`, values in quotes
  * where they begin or end with space. Lines that are indented more than their key continue its value, as in Python's
- * configparser. `key[] = x` lines make a list. Values are text.
+ * configparser. `key[] = x` lines make a list. Values are text. Where that reading fails and every line is a
+ * key or a section, indentation means nothing, as in Git.
  */
 export function parseIni(text: string, onPlace?: OnPlace): Parsed {
+  const entries = [...entriesOf(text)]
+  if (!entries.some((entry) => secondLine(entry))) return read(entries, onPlace)
+  const lines = entries
+    .flat()
+    .filter(hasContent)
+    .map((line): Entry => [line])
+  if (read(lines).remarks.some(isError)) return read(entries, onPlace)
+  const areKeys = read(entries).remarks.some(isError)
+  const parsed = read(areKeys ? lines : entries, onPlace)
+  const indented = (areKeys ? entries : entries.filter(mayBeTwoKeys)).map(secondLine).find(Boolean)
+  if (!indented) return parsed
+  const message = areKeys
+    ? 'indented lines are read as keys and sections here, but Python continues the value above: indent all keys alike'
+    : 'this indented line continues the value above it: if it is a key, indent it like the others'
+  return { ...parsed, remarks: [warning('ini/indent', indented.offset, message), ...parsed.remarks] }
+}
+
+type Entry = [Line, ...Line[]]
+
+const hasContent = ({ content }: Line): boolean => content !== ''
+
+const secondLine = (entry: Entry): Line | undefined => entry.slice(1).find(hasContent)
+
+/** A comma or backslash at the end announces that the value goes on. */
+function mayBeTwoKeys(entry: Entry): boolean {
+  const next = secondLine(entry)?.content ?? ''
+  return !/[,\\]$/.test(entry[0].content) && (keyOrSection.test(next) || /^[\p{L}\w. -]+=(?!=)/u.test(next))
+}
+
+function read(entries: readonly Entry[], onPlace?: OnPlace): Parsed {
   const tree = new TextTree(onPlace)
   let section: readonly string[] = []
-  for (const [line, ...more] of entriesOf(text)) {
+  for (const [line, ...more] of entries) {
     if (line.content.startsWith('[')) section = header(line.content, line.offset, tree) ?? section
     else member(line, more, section, tree)
   }
@@ -32,8 +63,8 @@ export function parseIni(text: string, onPlace?: OnPlace): Parsed {
 }
 
 /** Each header, and each key with the indented and empty lines after it. */
-function* entriesOf(text: string): Generator<[Line, ...Line[]]> {
-  let entry: [Line, ...Line[]] | undefined
+function* entriesOf(text: string): Generator<Entry> {
+  let entry: Entry | undefined
   let start = 0
   for (const raw of withLineFeeds(text).split('\n')) {
     const indent = raw.length - raw.trimStart().length
@@ -77,7 +108,7 @@ function member({ content, offset }: Line, more: readonly Line[], section: reado
 
 /** The value of several lines; undefined when it has one. */
 function continued(start: string, more: readonly Line[], tree: TextTree): string | undefined {
-  const next = more.find(({ content }) => content !== '')
+  const next = more.find(hasContent)
   if (!next) return undefined
   const first = uncommented(start)
   // Git, PHP and MySQL read such a line as a key, Python as more of the value.

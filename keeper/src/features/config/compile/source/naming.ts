@@ -37,8 +37,8 @@ export function whyIgnored(segment: string, isTop: boolean): string | undefined 
 /** Where everything lives that is not data. */
 export const keeperFolder = '_keeper'
 export const settingsPath = `${keeperFolder}/settings.yaml`
-/** Files here look as if they had an effect, and have none. */
-export const likeRoleFiles = /^_keeper\/(?:rules|deployments|roles\.yaml|profiling\.yaml)(?:\/|$)/
+/** An ignored file here gets a warning, because it looks as if it had an effect. */
+export const likeRoleFiles = /^_keeper\/(?:roles|rules|deployments|roles\.yaml|profiling\.yaml)(?:\/|$)/
 
 /** Would a file of this name be a config, so that a directory of this name is a mistake? */
 export const looksLikeConfig = (segment: string): boolean => formatOf(segment) !== undefined
@@ -66,15 +66,18 @@ const extensions = [...formats.keys()].map((extension) => `.${extension}`).join(
 function nameOfKeeper(path: string, segment: string): Naming {
   if (path === settingsPath) return { kind: 'settings' }
   if (segment === 'tests') return { kind: 'other' }
+  const role = segment === 'roles' ? nameOfRole(path) : undefined
+  if (role) return role
   if (likeRoleFiles.test(path))
     return { kind: 'ignored', why: `ignored: role files are ${keeperFolder}/roles/CLUSTER/ROLE.yaml` }
-  if (segment === 'roles') return nameOfRole(path)
-  if (/^access[.@]/i.test(segment)) return nameOfAccess(path)
+  if (/^access[.@]/i.test(segment) && !aboutAccess.test(segment)) return nameOfAccess(path)
   return {
     kind: 'ignored',
     why: `${keeperFolder} has settings.yaml, access.yaml, roles, tests`,
   }
 }
+
+const aboutAccess = /\.(?:md|rst|adoc|html|pdf|log|sh)$|\.(?:example|sample|template)(?:\.|$)/i
 
 /** A misspelled name is an error, because a cluster without this file is open to all. */
 function nameOfAccess(path: string): Naming {
@@ -83,16 +86,15 @@ function nameOfAccess(path: string): Naming {
     return { kind: 'base', name: ACCESS_CONFIG, format }
   return refused(
     'name/access',
-    `the access file is named ${ACCESS_CONFIG}.yaml, and has no overlays and no schema file`,
+    `the access file is named ${ACCESS_CONFIG}.yaml, and has no overlays and no schema file: rename this file`,
   )
 }
 
-function nameOfRole(path: string): Naming {
+function nameOfRole(path: string): Naming | undefined {
   const segments = path.split('/')
   const file = segments.at(-1) ?? ''
   const format = formatOf(file)
-  if (segments.length !== 4 || !format || /@|\.(?:schema|overlays)\./.test(file))
-    return refused('name/role', `a role file is named ${keeperFolder}/roles/CLUSTER/ROLE.yaml`)
+  if (segments.length !== 4 || !format || /@|\.(?:schema|overlays)\./.test(file)) return undefined
   return { kind: 'base', name: path.slice(0, path.lastIndexOf('.')), format }
 }
 

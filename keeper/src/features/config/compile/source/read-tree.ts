@@ -8,7 +8,7 @@ import type { Finding } from '../text/finding.js'
 import { fileTooLarge } from '../text/text.js'
 import type { Diagnostic, SourceFile, SourceTree } from '../types.js'
 import { ignoredNote, shownPath } from './group.js'
-import { badPath, likeRoleFiles, looksLikeConfig, nameOf, whyIgnored } from './naming.js'
+import { badPath, looksLikeConfig, nameOf, whyIgnored } from './naming.js'
 
 /**
  * Reads a directory as a tree of config files. What is no config is not read, only noted. Symlinks are followed as
@@ -242,7 +242,7 @@ class TreeWalk {
   #ignore(path: string, name: string, why: string): void {
     // Hidden files of git, editors and Kubernetes (..data, ..2024_…) are nobody's mistake.
     const isHidden = name.startsWith('..') || (name.startsWith('.') && !looksLikeConfig(name))
-    if (!isHidden) this.#say({ ...ignoredNote(path, why), severity: likeRoleFiles.test(path) ? 'warning' : 'note' })
+    if (!isHidden) this.#say(ignoredNote(path, why))
   }
 
   #isOver(count: number, most: number, what: string): boolean {

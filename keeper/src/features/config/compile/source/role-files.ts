@@ -3,6 +3,7 @@
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
 import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
+import type { Json } from '../text/json.js'
 import { accessSchema } from './access-file.js'
 import { deployProperties } from './deploy-schema.js'
 import type { GroupFile } from './group.js'
@@ -55,3 +56,17 @@ const ofAccess = schemaFile(`${ACCESS_CONFIG}.schema.json`, accessSchema)
 /** The schema of a config that comes with the keeper; undefined for the users' own. */
 export const builtInSchema = (name: string): GroupFile | undefined =>
   name.startsWith(rolesFolder) ? ofRoles : name === ACCESS_CONFIG ? ofAccess : undefined
+
+/** The word, and the word without each of its letters. Two words with one typing error between them share a form. */
+const formsOf = (word: string): string[] => [word, ...[...word].map((_, at) => word.slice(0, at) + word.slice(at + 1))]
+const roleKeys = [...Object.keys(schema.properties), 'command'].map((key) => key.toLowerCase())
+
+const isLikeRoleKey = (key: string): boolean =>
+  roleKeys.some((known) => key.length <= known.length + 1 && formsOf(key).some((form) => formsOf(known).includes(form)))
+
+/** Is this a user's own file at the path of a role file? It has keys, and none is a role's key or a misspelling of one. */
+export function isForeignToRoles(name: string, value: Json): boolean {
+  if (!name.startsWith(rolesFolder)) return false
+  const keys = Object.keys(value ?? {})
+  return keys.length > 0 && !keys.some((key) => isLikeRoleKey(key.trim().toLowerCase()))
+}

@@ -34,7 +34,8 @@ export function decodeSource(bytes: Uint8Array): Decoded {
   } catch {
     return { remark: invalidUtf8(bytes) }
   }
-  const zero = text.indexOf('\0')
+  // A single zero byte inside a line may be part of a value. UTF-16 and damage leave them close together.
+  const zero = text.search(/\0[\s\S]?\0|^\0/m)
   if (zero < 0) return { text: tidied(text) }
   const mixed = 'a zero byte: the file is damaged, or a part of it is UTF-16; save it as UTF-8'
   return { remark: { rule: 'text/utf8', ...new LineIndex(text).position(zero), message: mixed } }
