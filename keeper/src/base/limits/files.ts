@@ -10,6 +10,9 @@ export const fileLimits = {
   treeBytesMax: 256 * 1024 * 1024, // all files of a config directory
   treeFilesMax: 50_000, // files of a config directory
   nestingDepthMax: 100, // objects and arrays inside each other
+  listIndicesMax: 4, // indices behind one name in `.properties` and INI: `grid[1][2]` has two
+  keyOrderBytesMax: 32 * 1024, // a file whose order of keys `keeper plan` compares
+  keyOrderFilesMax: 100, // such files in one plan
   yamlScalarsMax: 1_000_000, // keys and values written in a YAML file, about 8 MB of records; JSON has no such limit
   yamlAliasedBytesMax: 128 * 1024 * 1024, // text that the aliases of a YAML file repeat
   valuesPerFileMax: 2_000_000, // values in a file other than JSON and TOML, with YAML's aliases written out

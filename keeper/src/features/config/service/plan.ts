@@ -11,6 +11,7 @@ import type { ConfigContext } from '../context.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
+import { keyOrderNotes } from '../review/key-order.js'
 import { reviewPublish } from '../review/review.js'
 import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/types.js'
 import { gather, wireDiagnostics } from './apply.js'
@@ -53,7 +54,12 @@ export async function plan(
   const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
   const warnings = context.checkChange?.({ rights, namespace, permission: 'read', records: review.records, blob })
   const refusals = [context.publisher.refusedHere() ?? [], review.refusals].flat()
-  const diagnostics = [...output.diagnostics, ...idleReleases(view, options.release), ...accessWarnings(warnings)]
+  const diagnostics = [
+    ...output.diagnostics,
+    ...idleReleases(view, options.release),
+    ...accessWarnings(warnings),
+    ...(await keyOrderNotes(view, output)),
+  ]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
   sink.send({ summary: { ...summary, clusterId, storeEpoch, unreachableMembers: unreachable } })
   for (const config of review.configs) if (!sink.send({ config: wireConfig(config) })) await sink.writable()

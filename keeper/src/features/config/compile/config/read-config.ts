@@ -2,19 +2,21 @@ import { decodeText, encodeText } from '../../../../base/codec.js'
 import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
 import type { Parsed } from '../formats/json.js'
 import type { LocatableText } from '../formats/locate.js'
-import { type Format, isTextFormat, parseConfig } from '../formats/parse.js'
+import { isTextFormat } from '../formats/parse.js'
 import { textDoubtRule } from '../formats/yaml-doubts.js'
 import type { When } from '../overlays/combinations.js'
 import { checkOverlayList, listedOverlays } from '../overlays/overlay-list.js'
 import { byPrecedence, checkBase, checkOverlay, whenKey } from '../overlays/overlays.js'
 import { eachTemplate, placeholderProblems, placeholdersIn, type Ref } from '../refs/placeholders.js'
 import { typesOf, typeText } from '../schema/convert.js'
+import { withIndexedLists } from '../schema/indexed-lists.js'
 import { letterCaseRemarks } from '../schema/letter-case.js'
 import type { ConfigSchema, SchemaResult } from '../schema/schema.js'
 import { schemasAt } from '../schema/walk.js'
 import { accessProblems } from '../source/access-checks.js'
 import { type ConfigGroup, filesOf, type GroupFile, groupProblems } from '../source/group.js'
-import { builtInSchema } from '../source/role-files.js'
+import { builtInSchema, rolesFolder } from '../source/role-files.js'
+import { parseFile } from '../source/role-literals.js'
 import { inOrder } from '../text/canonical.js'
 import { type Finding, inFile, type Remark } from '../text/finding.js'
 import { isArray, isObject, type Json, at as valueAt } from '../text/json.js'
@@ -121,7 +123,9 @@ export class ConfigReader {
   /** Undefined when it did not parse. */
   #read({ file, format }: GroupFile, kind: string, check: (value: Json) => Remark[]): Json | undefined {
     this.#context.onProgress(file.path)
-    const parsed = parseOnce(file.bytes, `${kind} ${format}`, () => parseBytes(file.bytes, format, check))
+    const cacheKind = `${kind} ${format} ${file.path.startsWith(rolesFolder)}`
+    const written = parseOnce(file.bytes, cacheKind, () => parseBytes({ file, format }, check))
+    const parsed = withIndexedLists(written, format, this.schema?.source)
     const { value = null, remarks } = parsed
     const open = remarks.filter(
       ({ rule, pointer = '' }) => rule !== textDoubtRule || !this.#isText(kind, value, pointer),
@@ -239,10 +243,10 @@ function eachDefault(schema: Json, pointer: string, visit: (value: Json, pointer
   }
 }
 
-function parseBytes(bytes: Uint8Array, format: Format, check: (value: Json) => Remark[]): Parsed {
-  const decoded = decodeSource(bytes)
+function parseBytes({ file, format }: GroupFile, check: (value: Json) => Remark[]): Parsed {
+  const decoded = decodeSource(file.bytes)
   if ('remark' in decoded) return { remarks: [decoded.remark] }
-  const parsed = parseConfig(format, decoded.text)
+  const parsed = parseFile(file.path, format, decoded.text)
   if (parsed.value === undefined) return parsed
   const remarks = check(parsed.value)
   eachTemplate(parsed.value, (text, pointer) => remarks.push(...placeholderProblems(text, pointer)))

@@ -8,6 +8,9 @@ export interface Parsed {
   readonly remarks: readonly Remark[]
 }
 
+/** Gives the value for a number, boolean or date that is written as `literal`. It also takes over the check of numbers. */
+export type OnLiteral = (literal: string, value: number | boolean | string) => Json
+
 /** Thrown inside a parser that cannot go on. */
 class SyntaxFault {
   readonly offset: number
@@ -24,10 +27,12 @@ class SyntaxFault {
  * JSON as RFC 8259 has it, but stricter: duplicate keys, prototype keys, nesting beyond limits.nestingDepthMax and
  * numbers that would change are errors. Calls `onPlace` with the place of each value.
  */
-export const parseJson = (text: string, onPlace?: OnPlace): Parsed => parsed(new JsonParser(text, onPlace, false))
+export const parseJson = (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed =>
+  parsed(new JsonParser(text, onPlace, onLiteral, false))
 
 /** JSON with comments, of a line or between slash and star, wherever space may stand, and a comma behind the last item. */
-export const parseJsonc = (text: string, onPlace?: OnPlace): Parsed => parsed(new JsonParser(text, onPlace, true))
+export const parseJsonc = (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed =>
+  parsed(new JsonParser(text, onPlace, onLiteral, true))
 
 function parsed(parser: JsonParser): Parsed {
   try {
@@ -49,12 +54,14 @@ class JsonParser {
   readonly remarks: Remark[] = []
   readonly #text: string
   readonly #onPlace: OnPlace | undefined
+  readonly #onLiteral: OnLiteral | undefined
   readonly #hasComments: boolean
   #at = 0
 
-  constructor(text: string, onPlace: OnPlace | undefined, hasComments: boolean) {
+  constructor(text: string, onPlace: OnPlace | undefined, onLiteral: OnLiteral | undefined, hasComments: boolean) {
     this.#text = text
     this.#onPlace = onPlace
+    this.#onLiteral = onLiteral
     this.#hasComments = hasComments
   }
 
@@ -159,6 +166,7 @@ class JsonParser {
     const literal = this.#match(numberPattern)
     if (literal === undefined) return this.#unexpected('a number')
     const value = Number(literal)
+    if (this.#onLiteral) return this.#onLiteral(literal, value)
     const message = numberProblem(literal, value)
     if (message) this.remarks.push({ rule: 'value/number', offset, pointer, message })
     return value

@@ -4,8 +4,9 @@ import { isArray, isObject } from '../text/json.js'
 import { withCauses } from './causes.js'
 import { parseCsv } from './csv.js'
 import { parseEnv } from './env.js'
+import { hasIndexedKeys, listPointers } from './indexed-keys.js'
 import { parseIni } from './ini.js'
-import { type Parsed, parseJson, parseJsonc } from './json.js'
+import { type OnLiteral, type Parsed, parseJson, parseJsonc } from './json.js'
 import { parseFlatProperties, parseProperties } from './properties.js'
 import { parseToml } from './toml.js'
 import { parseYaml } from './yaml.js'
@@ -32,7 +33,7 @@ export function formatOf(path: string): Format | undefined {
   return dot > 0 ? formats.get(file.slice(dot + 1).toLowerCase()) : undefined
 }
 
-const parsers: Readonly<Record<Format, (text: string, onPlace?: OnPlace) => Parsed>> = {
+const parsers: Readonly<Record<Format, (text: string, onPlace?: OnPlace, onLiteral?: OnLiteral) => Parsed>> = {
   yaml: parseYaml,
   json: parseJson,
   jsonc: parseJsonc,
@@ -50,8 +51,8 @@ const textFormats: ReadonlySet<Format> = new Set(['properties', 'properties-flat
 export const isTextFormat = (format: Format): boolean => textFormats.has(format)
 
 /** The value of a config file, which is an object or an array, with its first warnings; or its errors alone. */
-export function parseConfig(format: Format, text: string): Parsed {
-  const { value, remarks } = parsers[format](text)
+export function parseConfig(format: Format, text: string, onLiteral?: OnLiteral): Parsed {
+  const { value, remarks } = parsers[format](text, undefined, onLiteral)
   if (isObject(value) || isArray(value))
     return withCauses(format, text, { value, remarks: remarks.slice(0, limits.warningsPerFileMax) })
   const topLevel = { rule: 'value/top-level', pointer: '', message: 'expected an object or an array at the top' }
@@ -62,7 +63,15 @@ export function parseConfig(format: Format, text: string): Parsed {
 export function placesOf(format: Format, text: string, pointers: ReadonlySet<string>): Places {
   const places = new Map<string, Place>()
   parsers[format](text, (pointer, key, value) => {
-    if (pointers.has(pointer) && !places.has(pointer)) places.set(pointer, { key, value })
+    for (const one of hasIndexedKeys(format) ? listPointers(pointer) : [pointer])
+      if (pointers.has(one) && !places.has(one)) places.set(one, { key, value })
   })
   return places
+}
+
+/** The pointers of all values, in the order of the text. */
+export function pointersOf(format: Format, text: string): string[] {
+  const pointers: string[] = []
+  parsers[format](text, (pointer) => pointers.push(pointer))
+  return pointers
 }

@@ -3,14 +3,14 @@ import { limits } from '../../../../base/limits.js'
 import type { OnPlace, Remark } from '../text/finding.js'
 import { child, type Json, keyProblem, numberProblem } from '../text/json.js'
 import { toml } from '../text/libraries.js'
-import type { Parsed } from './json.js'
+import type { OnLiteral, Parsed } from './json.js'
 import { tomlPlaces } from './toml-places.js'
 
 /**
  * TOML 1.0 as a JSON value; dates and times become text. Prototype keys, nesting beyond limits.nestingDepthMax and
  * numbers that would change are errors. Offsets of values are looked up in a second reading, only when asked for.
  */
-export function parseToml(text: string, onPlace?: OnPlace): Parsed {
+export function parseToml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed {
   let table: unknown
   try {
     table = toml().parse(text.replaceAll('\r\n', '\n'), {
@@ -23,8 +23,32 @@ export function parseToml(text: string, onPlace?: OnPlace): Parsed {
   }
   if (onPlace) tomlPlaces(text, onPlace)
   const remarks = impossibleDates(text)
-  const value = jsonOf(table, '', 0, remarks)
+  const literals = onLiteral || /:\d\d\.\d{4}/.test(text) ? literalsOf(text) : undefined
+  const value = jsonOf(table, '', 0, { remarks, literals, onLiteral })
   return remarks.length === 0 ? { value, remarks } : { remarks }
+}
+
+interface Conversion {
+  readonly remarks: Remark[]
+  readonly literals: ReadonlyMap<string, string> | undefined
+  readonly onLiteral: OnLiteral | undefined
+}
+
+/** The numbers, dates and times as they are written, by pointer. */
+function literalsOf(text: string): Map<string, string> {
+  const literals = new Map<string, string>()
+  const literal = /[\w+:.-]+(?: \d[\w+:.-]+)?/y
+  tomlPlaces(text, (pointer, _, offset) => {
+    literal.lastIndex = offset
+    literals.set(pointer, literal.exec(text)?.[0] ?? '')
+  })
+  return literals
+}
+
+/** A Date has milliseconds only, so a finer fraction comes from the literal. */
+function timeText(time: Date, literal: string): string {
+  const finer = /\.\d{3}0*[1-9]\d*/.exec(literal)?.[0]
+  return time.toISOString().replace(/\.\d{3}/, (milliseconds) => finer ?? milliseconds)
 }
 
 /** The library turns 31 April into 1 May. */
@@ -48,30 +72,36 @@ const syntaxRemark = ({ message, line, column }: TomlError): Remark => ({
   message: message.split('\n', 1)[0]?.replace('Invalid TOML document: ', '') ?? 'not TOML',
 })
 
-function jsonOf(value: unknown, pointer: string, depth: number, remarks: Remark[]): Json {
-  if (typeof value === 'bigint' || typeof value === 'number') {
-    const message = numberProblem(typeof value === 'number' ? value.toExponential() : String(value), Number(value))
-    if (message) remarks.push({ rule: 'value/number', pointer, message })
-    return Number(value)
-  }
-  if (value instanceof toml().TomlDate) return value.toISOString()
+function jsonOf(value: unknown, pointer: string, depth: number, conversion: Conversion): Json {
+  if (typeof value === 'bigint' || typeof value === 'number' || value instanceof toml().TomlDate)
+    return scalarOf(value, pointer, conversion)
   if (typeof value !== 'object' || value === null) return value as Json
   if (depth >= limits.nestingDepthMax) {
-    remarks.push({ rule: 'limit/nesting', message: `nested deeper than ${limits.nestingDepthMax} levels` })
+    conversion.remarks.push({ rule: 'limit/nesting', message: `nested deeper than ${limits.nestingDepthMax} levels` })
     return null
   }
   return Array.isArray(value)
-    ? value.map((item, index) => jsonOf(item, child(pointer, index), depth + 1, remarks))
-    : objectOf(value as Record<string, unknown>, pointer, depth, remarks)
+    ? value.map((item, index) => jsonOf(item, child(pointer, index), depth + 1, conversion))
+    : objectOf(value as Record<string, unknown>, pointer, depth, conversion)
 }
 
-function objectOf(table: Record<string, unknown>, pointer: string, depth: number, remarks: Remark[]): Json {
+function scalarOf(given: bigint | number | Date, pointer: string, { remarks, literals, onLiteral }: Conversion): Json {
+  const literal = literals?.get(pointer)
+  const value = typeof given === 'object' ? timeText(given, literal ?? '') : Number(given)
+  if (onLiteral) return onLiteral(literal ?? String(value), value)
+  if (typeof value === 'string') return value
+  const message = numberProblem(typeof given === 'number' ? given.toExponential() : String(given), value)
+  if (message) remarks.push({ rule: 'value/number', pointer, message })
+  return value
+}
+
+function objectOf(table: Record<string, unknown>, pointer: string, depth: number, conversion: Conversion): Json {
   const object: Record<string, Json> = {}
   for (const [key, item] of Object.entries(table)) {
     const here = child(pointer, key)
     const message = keyProblem(key)
-    if (message) remarks.push({ rule: 'value/unsafe-key', pointer: here, spot: 'key', message })
-    else object[key] = jsonOf(item, here, depth + 1, remarks)
+    if (message) conversion.remarks.push({ rule: 'value/unsafe-key', pointer: here, spot: 'key', message })
+    else object[key] = jsonOf(item, here, depth + 1, conversion)
   }
   return object
 }

@@ -1,8 +1,10 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Alias, Node, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml'
 import { limits } from '../../../../base/limits.js'
 import { type OnPlace, type Remark, warning } from '../text/finding.js'
 import { child, isArray, isObject, type Json, type JsonObject, keyProblem, numberProblem } from '../text/json.js'
 import { yaml } from '../text/libraries.js'
+import type { OnLiteral } from './json.js'
 import { lacksSpace, numberDoubt, textDoubt, textDoubtRule } from './yaml-doubts.js'
 
 interface Built {
@@ -13,8 +15,16 @@ interface Built {
   readonly depth: number
 }
 
+/** One `<<` and its maps. */
+interface Merge {
+  readonly node: unknown
+  readonly sources: readonly JsonObject[]
+}
+
 const scalar = (value: Json): Built => ({ value, size: 1, depth: 0 })
 const nothing = scalar(null)
+const mergedTwice =
+  'two << give this key different values; Keeper takes the first, some readers the last: write one <<: [*winner, *other]'
 const split = 'split the file into several configs'
 
 /**
@@ -26,15 +36,17 @@ export class YamlBuilder {
   readonly warnings: Remark[] = []
   readonly #text: string
   readonly #onPlace: OnPlace | undefined
+  readonly #onLiteral: OnLiteral | undefined
   /** With the characters that each stands for. */
   readonly #anchors = new Map<string, Built & { readonly chars: number }>()
   /** What all aliases so far stand for. */
   readonly #aliased = { values: 0, chars: 0 }
   #stopped = false
 
-  constructor(text: string, onPlace: OnPlace | undefined) {
+  constructor(text: string, onPlace: OnPlace | undefined, onLiteral: OnLiteral | undefined) {
     this.#text = text
     this.#onPlace = onPlace
+    this.#onLiteral = onLiteral
   }
 
   build(root: Node): Json {
@@ -99,7 +111,7 @@ export class YamlBuilder {
 
   #map(node: YAMLMap, pointer: string): Built {
     const own: Record<string, Json> = {}
-    const merged: JsonObject[] = []
+    const merged: Merge[] = []
     let size = 1
     let depth = 1
     for (const pair of node.items) {
@@ -108,7 +120,29 @@ export class YamlBuilder {
       depth = Math.max(depth, built.depth + 1)
       if (this.#stopped) return nothing
     }
-    return { value: merged.length === 0 ? own : withMerged(own, merged), size, depth }
+    if (merged.length > 1) this.#checkMerges(merged, own, pointer)
+    return {
+      value:
+        merged.length === 0
+          ? own
+          : withMerged(
+              own,
+              merged.flatMap(({ sources }) => sources),
+            ),
+      size,
+      depth,
+    }
+  }
+
+  /** YAML defines the order within one `<<`, but not between two. */
+  #checkMerges(merges: readonly Merge[], own: JsonObject, pointer: string): void {
+    const first = new Map<string, Json>()
+    for (const { node, sources } of merges)
+      for (const [key, value] of Object.entries(withMerged({}, sources))) {
+        if (!first.has(key)) first.set(key, value)
+        else if (!Object.hasOwn(own, key) && !isDeepStrictEqual(first.get(key), value))
+          this.#warn(node, 'yaml/merge-twice', child(pointer, key), mergedTwice)
+      }
   }
 
   #member(pair: Pair, pointer: string, own: Record<string, Json>): Built {
@@ -127,7 +161,7 @@ export class YamlBuilder {
   /** Wrong or missing spaces that leave right YAML of another shape. */
   #checkSpaces({ key, value }: Pair, pointer: string): void {
     if (/^[\u00a0\u200b\u3000]/.test(plainText(key)))
-      this.#say(key, 'yaml/indent', pointer, 'the line is indented with a no-break or wide space: write plain spaces')
+      this.#warn(key, 'yaml/indent', pointer, 'the line is indented with a no-break or wide space: write plain spaces')
     const node = value ?? key
     if (!lacksSpace(plainText(node))) return
     if (node === key || this.#text.slice(offsetOf(key), offsetOf(value)).includes('\n'))
@@ -135,10 +169,12 @@ export class YamlBuilder {
   }
 
   /** `<<: *a` or `<<: [*a, *b]`: keys that the map itself lacks; earlier sources win (yaml.org/type/merge.html). */
-  #merge(pair: Pair, pointer: string, merged: JsonObject[]): Built {
+  #merge(pair: Pair, pointer: string, merged: Merge[]): Built {
     const built = this.#node(pair.value, child(pointer, '<<'), offsetOf(pair.key))
+    const sources: JsonObject[] = []
+    merged.push({ node: pair.key, sources })
     for (const source of isArray(built.value) ? built.value : [built.value]) {
-      if (isObject(source)) merged.push(source)
+      if (isObject(source)) sources.push(source)
       else this.#say(pair.value, 'yaml/merge', pointer, 'a merge key takes a map or a list of maps')
     }
     return built
@@ -148,12 +184,13 @@ export class YamlBuilder {
     const { value, source = '' } = node
     if (typeof value === 'number') {
       const problem = numberProblem(source, value)
-      if (problem) this.#say(node, 'value/number', pointer, problem)
+      if (problem && !this.#onLiteral) this.#say(node, 'value/number', pointer, problem)
       else if (!node.tag) this.#warn(node, 'yaml/number-like', pointer, numberDoubt(source, value, pointer))
-      return scalar(value)
     }
+    if (typeof value === 'number' || typeof value === 'boolean')
+      return scalar(this.#onLiteral?.(source, value) ?? value)
     this.#warn(node, textDoubtRule, pointer, textDoubt(plainText(node)))
-    if (typeof value === 'string' || typeof value === 'boolean' || value === null) return scalar(value)
+    if (typeof value === 'string' || value === null) return scalar(value)
     return this.#say(node, 'yaml/type', pointer, 'a value that JSON does not have')
   }
 
@@ -183,7 +220,7 @@ const plainText = (node: unknown): string =>
 const isMerge = (pair: Pair): boolean =>
   yaml().isScalar(pair.key) && pair.key.value === '<<' && pair.key.type === 'PLAIN'
 
-function withMerged(own: Record<string, Json>, merged: readonly JsonObject[]): Json {
+function withMerged(own: Record<string, Json>, merged: readonly JsonObject[]): JsonObject {
   const value: Record<string, Json> = {}
   for (const source of merged.toReversed()) Object.assign(value, source)
   return Object.assign(value, own)

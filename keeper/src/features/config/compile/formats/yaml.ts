@@ -3,14 +3,14 @@ import { limits } from '../../../../base/limits.js'
 import type { OnPlace, Remark } from '../text/finding.js'
 import { yaml } from '../text/libraries.js'
 import { withLineFeeds } from '../text/text.js'
-import type { Parsed } from './json.js'
+import type { OnLiteral, Parsed } from './json.js'
 import { YamlBuilder } from './yaml-builder.js'
 
 /**
  * One document of YAML 1.2 (core schema) as a JSON value. Keys are text; custom tags, several documents, duplicate and
  * prototype keys, numbers that would change, and more nesting or values than the limits allow are errors.
  */
-export function parseYaml(text: string, onPlace?: OnPlace): Parsed {
+export function parseYaml(text: string, onPlace?: OnPlace, onLiteral?: OnLiteral): Parsed {
   if (hasTooManyScalars(text)) return tooLarge
   const documents = compose(withLineFeeds(text))
   if ('remark' in documents) return { remarks: [documents.remark] }
@@ -27,7 +27,7 @@ export function parseYaml(text: string, onPlace?: OnPlace): Parsed {
     }
   const broken = problems(document)
   if (broken) return broken
-  const builder = new YamlBuilder(text, onPlace)
+  const builder = new YamlBuilder(text, onPlace, onLiteral)
   const value = builder.build(document.contents)
   return builder.remarks.length === 0 ? { value, remarks: builder.warnings } : { remarks: builder.remarks }
 }

@@ -2,8 +2,12 @@ import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { matches } from '../../../../store/records/audience.js'
 import type { ConfigFile, ConfigOverlay, ConfigVariant } from '../../../../store/records/config-records.js'
-import { type Format, formatOf, parseConfig, placesOf } from '../formats/parse.js'
+import { hasIndexedKeys } from '../formats/indexed-keys.js'
+import { type Format, formatOf, placesOf } from '../formats/parse.js'
 import { touches } from '../overlays/overlays.js'
+import { withIndexedLists } from '../schema/indexed-lists.js'
+import { builtInSchema } from '../source/role-files.js'
+import { parseFile } from '../source/role-literals.js'
 import { at, below, child, type Json, steps } from '../text/json.js'
 import { LineIndex, sourceText } from '../text/text.js'
 import { placeholdersIn } from './placeholders.js'
@@ -171,13 +175,16 @@ interface SourceText {
   readonly value: Json
 }
 
-function readSource({ files }: Explainable, path: string, source: ExplainSource): SourceText {
+function readSource({ name, files, schemaHash }: Explainable, path: string, source: ExplainSource): SourceText {
   const file = files.find((one) => one.path === path)
   const bytes = file && source.blob(file.hash)
   const format = (file?.format ?? formatOf(path)) as Format | undefined
   if (!bytes || !format) throw new KeeperError('E_NOT_FOUND', `the text of ${path} is gone`, { path })
   const text = sourceText(bytes)
-  return { text, format, value: parseConfig(format, text).value ?? {} }
+  const parsed = parseFile(path, format, text)
+  const schema = hasIndexedKeys(format) && (schemaHash ? source.blob(schemaHash) : builtInSchema(name)?.file.bytes)
+  const { value } = schema ? withIndexedLists(parsed, format, JSON.parse(sourceText(schema))) : parsed
+  return { text, format, value: value ?? parsed.value ?? {} }
 }
 
 /** The line and column of the value, or of the nearest container that has a place. */

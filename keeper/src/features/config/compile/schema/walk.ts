@@ -36,7 +36,8 @@ export function schemasAt(root: Json, value: Json, pointer: string): Schemas {
   return schemas
 }
 
-const schemasBelow = (root: Json, schemas: Schemas, container: Json | undefined, key: string): Schemas =>
+/** The schemas of the member or item `key`, given those of its container. */
+export const schemasBelow = (root: Json, schemas: Schemas, container: Json | undefined, key: string): Schemas =>
   withBranches(
     root,
     schemas.flatMap((one) => (isArray(container) ? [ofItem(one, Number(key))] : ofMember(one, key))),

@@ -88,7 +88,7 @@ export const deployProperties = {
       render: map('Without the SDK: config → the file to keep.', '/', text('Its extension is the format.'), 100),
       signal: text('Sent when a rendered file has changed.', '^(?:SIG)?(?:HUP|USR1|USR2|INT|TERM|QUIT|WINCH)$'),
       pprof: text('Where a Go program serves net/http/pprof: the name of a port, or a URL on loopback.'),
-      version: { type: ['string', 'integer'], maxLength: 100, description: 'Default: the file name of the artefact.' },
+      version: { type: ['string', 'number'], maxLength: 100, description: 'Default: the file name of the artefact.' },
       limits: object('For each process.', {
         memory: { type: 'integer', unit: 'bytes', minimum: 1_000_000 },
         openFiles: { type: 'integer', minimum: 16 },

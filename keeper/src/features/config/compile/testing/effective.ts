@@ -38,3 +38,9 @@ export function told(files: Files, options: CompileOptions = {}): string[] {
   if (!output.ok && output.configs.length + output.blobs.size > 0) throw new Error('half a change set')
   return output.diagnostics.map(formatDiagnostic)
 }
+
+/** The base value of the first config, from files that have to be right. */
+export function valueOfFiles(files: Files): Json {
+  const { configs, blobs } = compiled(files)
+  return JSON.parse(decodeText(blobs.get(configs[0]?.variants[0]?.hash ?? '') ?? new Uint8Array()))
+}

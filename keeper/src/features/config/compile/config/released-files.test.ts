@@ -1,0 +1,53 @@
+/** Files that a release compiled. */
+
+import { expect, test } from 'vitest'
+import { compiled, told, valueOfFiles } from '../testing/effective.js'
+
+test.each([
+  ['ini', 'a = 1\n  b =\n    c = 3\n  [s]\n\td = 4', { a: '1', b: '', c: '3', s: { d: '4' } }],
+  ['ini', 'a =\n  [s]\na = 2', { a: '', s: { a: '2' } }],
+  ['env', 'SEP=a\0b', { SEP: 'a\0b' }],
+  ['yaml', '\u3000: space', { '\u3000': 'space' }],
+  ['csv', 'allow|deny\nallow', [{ 'allow|deny': 'allow' }]],
+  ['csv', 'name;\nroom', [{ name: 'room' }]],
+  ['csv', 'user agent\na;b\nc;d', [{ 'user agent': 'a;b' }, { 'user agent': 'c;d' }]],
+  ['csv', ' ,b\n1,2', [{ ' ': '1', b: '2' }]],
+])('.%s reads %j', (extension, text, value) => {
+  expect(valueOfFiles({ [`push/a.${extension}`]: text })).toEqual(value)
+})
+
+test.each([
+  ['a =\n  b = 2', /^warning .*:2:3: .*continues the value/],
+  ['a = 1\n  b = 2\nc =\n  more', /^error .*:2:3: .*indented/],
+  ['a = x\ry\nb = 2', /^error .*carriage return/],
+])('the INI text %j has two readings, and the message says why', (text, message) => {
+  expect(told({ 'push/a.ini': text })).toEqual([expect.stringMatching(message)])
+})
+
+test.each([
+  'roles/README.md',
+  'roles/all.yaml',
+  'roles/push/room.yaml',
+  'roles/push/room/x.yaml',
+  'access.md',
+  'access.example.yaml',
+])('an own file _keeper/%s is ignored, and reported', (path) => {
+  const { configs, diagnostics } = compiled({ [`_keeper/${path}`]: 'owner: ops', 'push/a.yaml': '{}' })
+  expect(configs.map(({ name }) => name)).toEqual(['push/a'])
+  expect(diagnostics).toMatchObject([{ rule: 'name/ignored', severity: path.startsWith('roles') ? 'warning' : 'note' }])
+})
+
+test.each(['slot: 2', 'Slots: 2', 'delpoy: {}', 'command: [run]', 'slots: 2\nowner: ops'])(
+  'the role file %j is an error',
+  (text) => {
+    expect(told({ '_keeper/roles/push/room.yaml': text })[0]).toMatch(/^error .*unknown property/)
+  },
+)
+
+test('a reference to an ignored file is an error', () => {
+  const files = {
+    '_keeper/roles/push/room.yaml': 'owner: ops',
+    'push/room.yaml': 'a: ${ref:_keeper/roles/push/room#/owner}',
+  }
+  expect(told(files)[0]).toMatch(/^error .*there is no config/)
+})

@@ -1,0 +1,87 @@
+import { hasIndexedKeys, splitKey } from '../formats/indexed-keys.js'
+import type { Parsed } from '../formats/json.js'
+import type { Format } from '../formats/parse.js'
+import { isError, type Remark } from '../text/finding.js'
+import { below, child, copy, isObject, type Json, type JsonObject } from '../text/json.js'
+import { typesOf } from './convert.js'
+import { schemasBelow, walkSchema } from './walk.js'
+
+interface Item {
+  /** As written: `hosts[0]`. */
+  readonly key: string
+  readonly indices: readonly number[]
+  readonly value: Json
+}
+
+type Report = (item: Item, severity: 'error' | 'warning', message: string) => void
+
+/** Makes the list `hosts` of the keys `hosts[0]` and `hosts[1]`, where the schema asks for a list. */
+export function withIndexedLists(parsed: Parsed, format: Format, root: Json | undefined): Parsed {
+  if (root === undefined || parsed.value === undefined || !hasIndexedKeys(format)) return parsed
+  const remarks: Remark[] = [...parsed.remarks]
+  const value = walkSchema(root, root, copy(parsed.value), (schemas, part, path) => {
+    const report: Report = ({ key }, severity, message) => {
+      const { name = key, indices = [] } = splitKey(key) ?? {}
+      const pointer = [...path, name, ...indices].reduce<string>(child, '')
+      remarks.push({ severity, rule: 'text/list', pointer, spot: 'key', message: `${key} ${message}` })
+    }
+    return isObject(part) ? withLists(root, schemas, part, report) : part
+  })
+  return remarks.some(isError) ? { remarks } : { value, remarks }
+}
+
+function withLists(root: Json, schemas: readonly JsonObject[], object: JsonObject, report: Report): Json {
+  const result: Record<string, Json> = { ...object }
+  for (const [name, items] of itemsByName(schemas, object)) {
+    if (!schemasBelow(root, schemas, object, name).some(isListSchema)) continue
+    if (Object.hasOwn(object, name))
+      report(items[0], 'warning', `is no item, because ${name} has a value: keep one of them`)
+    else {
+      for (const { key } of items) delete result[key]
+      result[name] = valueOfItems(items, 0, report)
+    }
+  }
+  return result
+}
+
+const isListSchema = (schema: JsonObject): boolean =>
+  typesOf(schema).includes('array') || 'items' in schema || 'prefixItems' in schema
+
+type Items = [Item, ...Item[]]
+
+function add<Key>(groups: Map<Key, Items>, key: Key, item: Item): void {
+  const group = groups.get(key)
+  if (group) group.push(item)
+  else groups.set(key, [item])
+}
+
+/** A key that the schema names with its brackets is no item. */
+function itemsByName(schemas: readonly JsonObject[], object: JsonObject): Map<string, Items> {
+  const groups = new Map<string, Items>()
+  for (const [key, value] of Object.entries(object)) {
+    const split = splitKey(key)
+    if (split && schemas.every(({ properties }) => below(properties, key) === undefined))
+      add(groups, split.name, { key, indices: split.indices, value })
+  }
+  return groups
+}
+
+/** `items` agree in their first `depth` indices. */
+function valueOfItems(items: Items, depth: number, report: Report): Json {
+  const groups = new Map<number, Items>()
+  for (const item of items) {
+    const index = item.indices[depth]
+    if (index === undefined) {
+      const other = items.find((one) => one !== item)
+      if (other) report(other, 'error', `and ${item.key} set the same item: keep one of them`)
+      return item.value
+    }
+    add(groups, index, item)
+  }
+  const sorted = [...groups].sort(([a], [b]) => a - b)
+  const gap = sorted.findIndex(([index], at) => index !== at)
+  const behind = sorted[gap]?.[1][0]
+  if (behind)
+    report(behind, 'error', `has no item ${gap} before it: write the whole list, numbered from 0 without gaps`)
+  return sorted.map(([, group]) => valueOfItems(group, depth + 1, report))
+}

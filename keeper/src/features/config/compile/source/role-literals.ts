@@ -1,0 +1,70 @@
+/** Arguments and variables of a role are texts, so `1.10` must not pass through a number. */
+
+import { type OnLiteral, type Parsed, parseJson } from '../formats/json.js'
+import { type Format, isTextFormat, parseConfig } from '../formats/parse.js'
+import type { Remark } from '../text/finding.js'
+import { child, isArray, isObject, type Json, numberProblem } from '../text/json.js'
+import { rolesFolder } from './role-files.js'
+
+const textPointer = /^\/deploy\/(?:version|(?:command|env|place\/hosts)\/[^/]+)$/
+/** Formats without types may have JSON here. */
+const containerPointer = /^\/deploy(?:\/(?:command|env|place|place\/hosts))?$/
+
+/** parseConfig for the file at `path`. In a role file, values that a program gets as text stay as written. */
+export const parseFile = (path: string, format: Format, text: string): Parsed =>
+  path.startsWith(rolesFolder) ? new RoleParser(format).parse(text) : parseConfig(format, text)
+
+/**
+ * Parses in two steps, because aliases and merge keys move a value. First each literal becomes its index in a table. Then
+ * its final pointer decides between its text and its value.
+ */
+class RoleParser {
+  readonly #format: Format
+  readonly #literals: Parameters<OnLiteral>[] = []
+  readonly #indices = new Map<string, number>()
+  readonly #problems: Remark[] = []
+
+  constructor(format: Format) {
+    this.#format = format
+  }
+
+  parse(text: string): Parsed {
+    const parsed = parseConfig(this.#format, text, this.#indexOf)
+    if (parsed.value === undefined) return parsed
+    const value = this.#restore(parsed.value, '')
+    const remarks = parsed.remarks.filter(
+      ({ rule, pointer = '' }) =>
+        rule !== 'yaml/number-like' || !textPointer.test(pointer.replace(/\/<<(?:\/\d+)?/g, '')),
+    )
+    return this.#problems.length > 0 ? { remarks: this.#problems } : { value, remarks }
+  }
+
+  readonly #indexOf: OnLiteral = (literal, value) => {
+    const index = this.#indices.get(literal) ?? this.#literals.push([literal, value]) - 1
+    this.#indices.set(literal, index)
+    return index
+  }
+
+  #restore(value: Json, pointer: string): Json {
+    if (typeof value === 'number') return this.#literal(value, pointer)
+    if (isArray(value)) return value.map((item, at) => this.#restore(item, child(pointer, at)))
+    if (isObject(value))
+      return Object.fromEntries(
+        Object.entries(value).map(([key, part]) => [key, this.#restore(part, child(pointer, key))]),
+      )
+    if (typeof value !== 'string' || !isTextFormat(this.#format) || !containerPointer.test(pointer)) return value
+    const json = parseJson(/^\s*"/.test(value) ? `[${value}]` : value, undefined, this.#indexOf).value
+    return isArray(json) || isObject(json) ? this.#restore(json, pointer) : value
+  }
+
+  #literal(index: number, pointer: string): Json {
+    const [literal, value] = this.#literals[index] as Parameters<OnLiteral>
+    const message = typeof value === 'number' ? numberProblem(literal.replaceAll('_', ''), value) : undefined
+    // `ssd: True` selects the hosts with the label ssd=true.
+    const isFlag = typeof value === 'boolean' && pointer.startsWith('/deploy/place/')
+    // 8080 stays a number, because another value of `env` would restart the role's processes.
+    if (textPointer.test(pointer) && !isFlag) return String(value) === literal && !message ? value : literal
+    if (message) this.#problems.push({ rule: 'value/number', pointer, message })
+    return value
+  }
+}

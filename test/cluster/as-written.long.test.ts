@@ -1,0 +1,53 @@
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { Keeper } from '@keeper/sdk'
+import { expect, test } from 'vitest'
+import { type Ended, keeperCommand } from '../harness/command-line.js'
+import { KeeperProcess, until, withFolder } from '../harness/keeper-process.js'
+
+const pem = '-----BEGIN PRIVATE KEY-----\nMC4CAQAw\n-----END PRIVATE KEY-----\n'
+
+test('a polled config gets a key with its newline, and plan notes reordered keys', () =>
+  withFolder(async (folder) => {
+    const [configDir, sealingKey, keyFile] = [join(folder, 'config'), join(folder, 'seal'), join(folder, 'key.pem')]
+    await mkdir(join(configDir, 'push'), { recursive: true })
+    await writeFile(join(configDir, 'push/room.json'), '{}')
+    await writeFile(keyFile, pem)
+    await keeperCommand(['secret', 'keygen', sealingKey])
+    const extra = ['--secret-key-file', sealingKey, '--config-poll', '100ms', '--source', 'git']
+    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir, extra })
+    const run = (...args: string[]): Promise<Ended> => keeperCommand(args, { KEEPER_ENDPOINTS: keeper.endpoint })
+    let service: Keeper | undefined
+    try {
+      expect(await run('secret', 'put', 'cut', '--from-file', keyFile)).toMatchObject({
+        code: 0,
+        stderr: expect.stringContaining('add --keep-newline'),
+      })
+      expect(await run('secret', 'put', 'whole', '--from-file', keyFile, '--keep-newline')).toMatchObject({
+        code: 0,
+        stderr: '',
+      })
+      service = await Keeper.join({
+        cluster: 'push',
+        role: 'room',
+        instance: 'room-1',
+        endpoints: [keeper.endpoint],
+        stateDir: false,
+      })
+      const room = await service.config<object>('push/room')
+      const [cut, whole] = ['${secret:cut}', '${secret:whole}']
+      await writeFile(join(configDir, 'push/room.json'), JSON.stringify({ cut, whole }))
+      await until('the edit to arrive', async () => 'whole' in room.value)
+      expect(room.value).toEqual({ cut: pem.trimEnd(), whole: pem })
+
+      await mkdir(join(folder, 'copy/push'), { recursive: true })
+      await writeFile(join(folder, 'copy/push/room.json'), JSON.stringify({ whole, cut }))
+      expect(await run('plan', join(folder, 'copy'), '--source', 'git')).toMatchObject({
+        code: 0,
+        stderr: expect.stringContaining('only the order of keys changed'),
+      })
+    } finally {
+      await service?.leave()
+      await keeper.kill('SIGTERM')
+    }
+  }))
