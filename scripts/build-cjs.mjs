@@ -5,12 +5,15 @@ import { copyFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { build } from 'esbuild'
 
+/** @type {(path: string) => string} */
+const cjsPath = (path) => path.replace('../proto/dist/', '../../proto/dist/cjs/').replace(/\.js$/, '.cjs')
+
 /** Relative imports name the CommonJS neighbour; packages are loaded at run time. */
 const cjsNeighbours = {
   name: 'cjs-neighbours',
   setup(builder) {
     builder.onResolve({ filter: /^\./ }, ({ path, kind }) =>
-      kind === 'entry-point' ? undefined : { path: path.replace(/\.js$/, '.cjs'), external: true },
+      kind === 'entry-point' ? undefined : { path: cjsPath(path), external: true },
     )
   },
 }

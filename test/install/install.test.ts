@@ -1,55 +1,83 @@
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cp, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
+import { lstat, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { dirname, join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { createInterface } from 'node:readline'
+import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-
-const run = promisify(execFile)
-const root = resolve(import.meta.dirname, '../..')
-const quickly = ['--prefer-offline', '--no-audit', '--no-fund']
-/** Five minutes: an install may have to download every package. */
-const installMs = 300_000
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { version } from '../../sdk/src/version.js'
+import { cloneOfThisTree, installMs, quickly } from './packages.js'
 
 let folder: string
 let clone: string
+/** The environment of a user's terminal: without the variables of `npm test`, and with the caches of this test. */
+const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_|CI$|NODE_PATH$)/.test(name)))
 
-/** A repository of the files as they are here, committed or not. */
-async function cloneOfThisTree(): Promise<string> {
-  const to = join(folder, 'clone')
-  const list = await run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root })
-  for (const file of list.stdout.split('\0').filter(Boolean)) {
-    await mkdir(dirname(join(to, file)), { recursive: true })
-    await cp(join(root, file), join(to, file)).catch((error) => {
-      // deleted here, and not committed
-      if (error.code !== 'ENOENT') throw error
-    })
-  }
-  const git = (...args: string[]) =>
-    run('git', ['-c', 'user.name=test', '-c', 'user.email=test@test', ...args], { cwd: to })
-  await git('init', '--quiet')
-  await git('add', '--all')
-  await git('commit', '--quiet', '--message', 'All of it')
-  return to
+async function run(cwd: string, ...[command, ...args]: string[]): Promise<string> {
+  const ran = promisify(execFile)(command, args, { cwd, env })
+  return (await ran.catch((error) => Promise.reject(new Error(error.message + error.stdout)))).stdout
+}
+
+/** The package managers and compilers, as seen from a project. */
+const tool = (path: string): string[] => [process.execPath, `../tools/node_modules/${path}`]
+const [pnpm, yarn1, yarn4] = ['pnpm/bin/pnpm.cjs', 'yarn/bin/yarn.js', '@yarnpkg/cli-dist/bin/yarn.js'].map(tool)
+const [keeperFile, sdkFile] = ['keeper', 'keeper-sdk'].map((name) => `../clone/${name}-${version}.tgz`)
+
+async function emptyProject(name: string, manifest: object = {}): Promise<string> {
+  const project = join(folder, name.replaceAll(/\W+/g, '-'))
+  await mkdir(join(project, 'config/push'), { recursive: true })
+  await writeFile(join(project, 'package.json'), JSON.stringify({ private: true, ...manifest }))
+  return project
 }
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-install-'))
-  clone = await cloneOfThisTree()
+  clone = await cloneOfThisTree(folder)
+  const registry = (await promisify(execFile)('npm', ['config', 'get', 'registry'])).stdout.trim()
+  Object.assign(env, {
+    npm_config_registry: registry,
+    npm_config_update_notifier: 'false',
+    TMPDIR: folder,
+    XDG_CACHE_HOME: join(folder, 'cache'),
+    XDG_DATA_HOME: join(folder, 'data'),
+    YARN_GLOBAL_FOLDER: join(folder, 'yarn'),
+    YARN_NPM_REGISTRY_SERVER: registry,
+    YARN_ENABLE_TELEMETRY: 'false',
+  })
+  await writeFile(join(folder, '.yarnrc'), `registry "${registry}"\ndisable-self-update-check true\n`)
+  await run(clone, 'npm', 'ci', '--ignore-scripts', ...quickly)
+  await run(clone, 'npm', 'run', 'package')
+  const compilers = [5, 7].map((major) => `typescript${major}@npm:typescript@${major}`)
+  const tools = ['pnpm@10', 'yarn@1', '@yarnpkg/cli-dist@4', '@types/node@20', ...compilers]
+  await run(await emptyProject('tools'), 'npm', 'install', '--no-bin-links', ...tools, ...quickly)
 }, installMs)
-afterAll(() => rm(folder, { recursive: true, force: true }))
+afterAll(() => rm(folder, { recursive: true, force: true }), installMs)
 
-/** What `npm install` is given, by the way to install. The packed file needs no install script, of any package. */
-const sources = {
-  'a git URL': async () => [`git+file://${clone}`],
-  'the file of npm run package': async () => {
-    await run('npm', ['ci', '--ignore-scripts', ...quickly], { cwd: clone })
-    const { stdout } = await run('npm', ['run', 'package', '--silent'], { cwd: clone })
-    return [join(clone, stdout.trim().split('\n').at(-1) ?? ''), '--ignore-scripts']
-  },
+interface Way {
+  readonly name: string
+  install(): string[]
+  /** Runs the project's programs, where it has no node_modules. */
+  readonly runner?: string[]
+  /** The ways of Keeper 0.2.0 give all four packages. */
+  readonly isReleased?: boolean
 }
+
+/** The packed files need no install script, of any package. */
+const npmInstall = ['npm', 'install', '--ignore-scripts', ...quickly]
+const ways: Way[] = [
+  {
+    name: 'npm from a git URL',
+    install: () => ['npm', 'install', `git+${pathToFileURL(clone)}`, ...quickly],
+    isReleased: true,
+  },
+  { name: 'npm from the keeper file', install: () => [...npmInstall, '--omit=optional', keeperFile], isReleased: true },
+  { name: 'npm from both files', install: () => [...npmInstall, keeperFile, sdkFile] },
+  { name: 'pnpm', install: () => [...pnpm, 'add', '--ignore-scripts', keeperFile, sdkFile] },
+  { name: 'Yarn 1', install: () => [...yarn1, 'add', '--ignore-scripts', keeperFile, sdkFile] },
+  { name: 'Yarn 4', install: () => [...yarn4, 'add', keeperFile, sdkFile, 'typescript@5'], runner: yarn4 },
+]
 
 const program = (instance: string, imports: string) => `${imports}
 async function main() {
@@ -57,7 +85,6 @@ async function main() {
   const room = await keeper.config('push/room')
   console.log(JSON.stringify(room.value))
   room.onUpdate((value) => console.log(JSON.stringify(value)))
-  process.once('SIGTERM', () => void keeper.leave())
 }
 void main()
 `
@@ -66,13 +93,16 @@ const programs = {
   'main.cjs': program('cjs', "const { Keeper } = require('@keeper/sdk')"),
 }
 
-const typed = `import { Keeper, type Config } from '@keeper/sdk'
+const typed = `import { Keeper } from '@keeper/sdk'
 import { createTestKeeper } from '@keeper/sdk/testing'
+declare module '@keeper/sdk' {
+  interface Configs { 'push/room': { port: number } }
+}
 export async function main(): Promise<number> {
   const keeper: Keeper = await createTestKeeper({ configs: { 'push/room': { port: 1 } } }).join()
-  const room: Config<{ port: number }> = await keeper.config<{ port: number }>('push/room')
+  const room = await keeper.config('push/room')
   // @ts-expect-error: a type that is known, not any
-  room.nothing
+  room.value.nothing
   return room.value.port
 }
 `
@@ -83,77 +113,77 @@ const resolutions = {
   'module commonjs, as TypeScript 5 resolves it': { typescript: 5, options: { module: 'commonjs' } },
 }
 
-describe.each(Object.entries(sources))('installed from %s', (name, source) => {
+/** Starts a program for the length of a test. Gives a function that waits for its next line. */
+function start(cwd: string, [command, ...args]: string[], more: NodeJS.ProcessEnv = {}): () => Promise<string> {
+  const child = spawn(command, args, { cwd, env: { ...env, ...more }, stdio: ['ignore', 'pipe', 'inherit'] })
+  const closed = once(child, 'close')
+  onTestFinished(async () => {
+    child.kill('SIGTERM')
+    await closed
+  })
+  const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
+  return async () => (await lines.next()).value
+}
+
+async function typeErrors(project: string, tsc: string[], options: object): Promise<string> {
+  const compilerOptions = { target: 'es2022', strict: true, skipLibCheck: true, noEmit: true, types: [], ...options }
+  const files = ['typed.ts', 'typed.mts']
+  for (const file of files) await writeFile(join(project, file), typed)
+  await writeFile(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }))
+  return run(project, ...tsc)
+}
+
+describe.each(ways)('installed by $name', ({ name, install, runner, isReleased }) => {
+  const node = runner ? [...runner, 'node'] : [process.execPath]
+  const keeper = runner ? [...runner, 'keeper'] : ['node_modules/.bin/keeper']
   let project: string
-  const lines = (child: ReturnType<typeof spawn>) =>
-    createInterface({ input: child.stdout as NodeJS.ReadableStream })[Symbol.asyncIterator]()
 
   beforeAll(async () => {
-    project = join(folder, name.replaceAll(' ', '-'))
-    await mkdir(join(project, 'config/push'), { recursive: true })
-    await writeFile(join(project, 'package.json'), '{ "private": true }')
-    const compilers = [5, 7].map((version) => `typescript${version}@npm:typescript@${version}`)
-    await run('npm', ['install', ...(await source()), ...compilers, ...quickly], { cwd: project })
+    project = await emptyProject(name)
+    await run(project, ...install())
   }, installMs)
 
-  test('a keeper serves a folder; programs get a config and its update', async () => {
+  test('an edit of a YAML file reaches the callback in an ES module and in CommonJS', async () => {
     const file = join(project, 'config/push/room.yaml')
     await writeFile(file, 'port: 1\n')
     const anyPort = ['client', 'peer', 'http'].flatMap((port) => [`--listen-${port}`, '127.0.0.1:0'])
-    const serve = [
-      'serve',
-      '--output',
-      'json',
-      '--log-level',
-      'error',
-      '--data-dir',
-      'data',
-      '--config-dir',
-      'config',
-      ...anyPort,
-    ]
-    const keeper = spawn(join(project, 'node_modules/.bin/keeper'), serve, {
-      cwd: project,
-      stdio: ['ignore', 'pipe', 'inherit'],
-    })
-    const children = [keeper]
-    try {
-      const { client, http } = JSON.parse((await lines(keeper).next()).value)
-      const [script] = /assets\/\S+\.js/.exec(await (await fetch(`http://${http}/`)).text()) ?? []
-      expect((await fetch(`http://${http}/${script}`, { method: 'HEAD' })).status).toBe(200)
-      const outputs = []
-      for (const [path, text] of Object.entries(programs)) {
-        await writeFile(join(project, path), text)
-        const env = { ...process.env, KEEPER_ENDPOINTS: client }
-        const child = spawn(process.execPath, [path], { cwd: project, env, stdio: ['ignore', 'pipe', 'inherit'] })
-        children.push(child)
-        outputs.push(lines(child))
-      }
-      for (const output of outputs) expect((await output.next()).value).toBe('{"port":1}')
-      await writeFile(file, 'port: 2\n')
-      for (const output of outputs) expect((await output.next()).value).toBe('{"port":2}')
-    } finally {
-      for (const child of children.reverse()) {
-        const ended = child.exitCode ?? child.signalCode ?? once(child, 'exit')
-        child.kill('SIGTERM')
-        await ended
-      }
-    }
+    const serve = 'serve --output json --log-level error --data-dir data --config-dir config'.split(' ')
+    const { client, http } = JSON.parse(await start(project, [...keeper, ...serve, ...anyPort])())
+    const [script] = /assets\/\S+\.js/.exec(await (await fetch(`http://${http}/`)).text()) ?? []
+    expect((await fetch(`http://${http}/${script}`, { method: 'HEAD' })).status).toBe(200)
+    for (const [path, text] of Object.entries(programs)) await writeFile(join(project, path), text)
+    const services = Object.keys(programs).map((path) => start(project, [...node, path], { KEEPER_ENDPOINTS: client }))
+    for (const nextLine of services) expect(await nextLine()).toBe('{"port":1}')
+    await writeFile(file, 'port: 2\n')
+    for (const nextLine of services) expect(await nextLine()).toBe('{"port":2}')
+  })
+
+  test('the test keeper compiles a directory, and shares its classes with the SDK', async () => {
+    await writeFile(join(project, 'config/push/room.yaml'), 'port: 3\n')
+    const code = `require('@keeper/sdk/testing').createTestKeeper({ directory: 'config' })
+      .join({ cluster: 'push', role: 'room' }).then(async (keeper) => console.log(JSON.stringify(
+        [keeper instanceof require('@keeper/sdk').Keeper, (await keeper.config('push/room')).value])))`
+    expect(JSON.parse(await run(project, ...node, '-e', code))).toEqual([true, { port: 3 }])
   })
 
   test.each(Object.entries(resolutions))('TypeScript finds the types with %s', async (_, { typescript, options }) => {
-    const compilerOptions = { ...options, target: 'es2022', strict: true, skipLibCheck: true, noEmit: true, types: [] }
-    const files = ['typed.ts', 'typed.mts']
-    for (const file of files) await writeFile(join(project, file), typed)
-    await writeFile(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions, files }))
-    const tsc = join(project, `node_modules/typescript${typescript}/bin/tsc`)
-    const { stdout } = await run(process.execPath, [tsc], { cwd: project }).catch((error) => error)
-    expect(stdout).toBe('')
+    const tsc = runner ? [...runner, 'tsc'] : tool(`typescript${typescript}/bin/tsc`)
+    expect(await typeErrors(project, tsc, options)).toBe('')
   })
 
   test('the command line loads the agent', async () => {
-    const asked = run(join(project, 'node_modules/.bin/keeper'), ['agent', 'ps', '--data-dir', project])
-    await expect(asked).rejects.toMatchObject({ stderr: expect.stringContaining('no agent answers') })
+    const answer = process.platform === 'linux' ? 'no agent answers' : 'the agent needs Linux'
+    await expect(run(project, ...keeper, 'agent', 'ps', '--data-dir', project)).rejects.toThrow(answer)
+  })
+
+  if (!isReleased) return
+
+  test('a program imports the server, the agent and the protocol', async () => {
+    const code = `import { startKeeper } from '@keeper/server/main'
+      import { runAgent } from '@keeper/agent'
+      import { services } from '@keeper/proto'
+      console.log(typeof startKeeper, typeof runAgent, typeof services)`
+    expect(await run(project, ...node, '--input-type=module', '-e', code)).toBe('function function object\n')
   })
 
   test('holds what runs: no tests, no sources, no source maps', async () => {
@@ -163,3 +193,38 @@ describe.each(Object.entries(sources))('installed from %s', (name, source) => {
     expect(installed.filter((file) => needless.test(file))).toEqual([])
   })
 })
+
+test('the SDK alone takes under 2 MB, with complete types and no dependency, native code or install script', async () => {
+  const project = await emptyProject('service')
+  await run(project, ...npmInstall, sdkFile)
+  const modules = join(project, 'node_modules')
+  expect(await readdir(modules)).toEqual(['.package-lock.json', '@keeper'])
+  const files = await readdir(modules, { recursive: true })
+  const stats = await Promise.all(files.map((file) => lstat(join(modules, file))))
+  expect(stats.reduce((bytes, { size, blocks }) => bytes + Math.max(size, blocks * 512), 0)).toBeLessThan(2_000_000)
+  expect(files.filter((file) => /\.(node|gyp|wasm)$/.test(file))).toEqual([])
+  expect(JSON.parse(await readFile(join(modules, '@keeper/sdk/package.json'), 'utf8')).scripts).toBeUndefined()
+  const code = `import('@keeper/sdk').then((sdk) => console.log(typeof sdk.Keeper, typeof require('@keeper/sdk').Keeper))`
+  expect(await run(project, process.execPath, '-e', code)).toBe('function function\n')
+  const options = {
+    module: 'nodenext',
+    skipLibCheck: false,
+    types: ['node'],
+    typeRoots: ['../tools/node_modules/@types'],
+  }
+  expect(await typeErrors(project, tool('typescript7/bin/tsc'), options)).toBe('')
+})
+
+test(
+  'with the resolutions of docs/install.md, Yarn 1 installs from its lockfile without the unpacked files in its cache',
+  async () => {
+    const page = await readFile(join(clone, 'docs/install.md'), 'utf8')
+    const project = await emptyProject('resolutions', JSON.parse(/```json\n([^`]+)/.exec(page)?.[1] ?? ''))
+    await run(project, ...yarn1, 'add', '--ignore-scripts', keeperFile, sdkFile)
+    await rm(join(project, 'node_modules'), { recursive: true })
+    await rm(join(folder, 'cache/yarn/v6/.tmp'), { recursive: true })
+    await run(project, ...yarn1, 'install', '--ignore-scripts', '--frozen-lockfile')
+    expect(await run(project, 'node_modules/.bin/keeper', '--version')).toBe(`${version}\n`)
+  },
+  installMs,
+)

@@ -25,11 +25,17 @@ export function readConfigs(directory: string, labels: Labels): Promise<Director
   })
 }
 
+/** pnpm and Yarn 4 let a project reach only the second, because it does not depend on @keeper/server itself. */
+const compilers = ['@keeper/server/configs-for-test', 'keeper/keeper/dist/cli/run/configs-for-test.js']
+
 function compilerPath(directory: string): string {
-  try {
-    const paths = [resolve(), resolve(directory)]
-    return createRequire(resolve('package.json')).resolve('@keeper/server/configs-for-test', { paths })
-  } catch {
-    throw wrong('`directory` needs the package @keeper/server: run the tests in the project that has installed Keeper')
+  const paths = [resolve(), resolve(directory)]
+  for (const compiler of compilers) {
+    try {
+      return createRequire(resolve('package.json')).resolve(compiler, { paths })
+    } catch {
+      // The next name may be installed.
+    }
   }
+  throw wrong('`directory` needs the compiler in the package keeper: add that package to the devDependencies')
 }
