@@ -30,6 +30,13 @@ const long = [
   'test/install/install.test.ts',
 ]
 
+/** The agent needs Linux, and so do the tests that start one. */
+const linuxOnly = [
+  'agent/src/!(platform).test.ts',
+  'test/cluster/agent*.test.ts',
+  'examples/{deployment,push-cluster}/*.long.test.ts',
+]
+
 const isLong = process.argv.includes('--mode=long') || process.env.KEEPER_TESTS === 'long'
 
 export default defineConfig({
@@ -47,7 +54,11 @@ export default defineConfig({
       ? long
       : ['{proto,keeper,sdk,agent}/src/**/*.test.ts', 'test/**/*.test.ts', 'examples/**/*.test.ts'],
     // a file that is named on the command line is run whatever it is
-    exclude: ['**/node_modules/**', ...(isLong || namesFiles() ? [] : long)],
+    exclude: [
+      '**/node_modules/**',
+      ...(isLong || namesFiles() ? [] : long),
+      ...(process.platform === 'linux' ? [] : linuxOnly),
+    ],
     testTimeout: 30_000,
     hookTimeout: 30_000,
     maxWorkers: 2,

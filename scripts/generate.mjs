@@ -49,8 +49,9 @@ function generate(out) {
   // No types: the loader reads a plain object.
   const json = JSON.stringify(root.toJSON(), null, 1)
   execFileSync(
-    'node_modules/.bin/proto-loader-gen-types',
+    process.execPath,
     [
+      'node_modules/@grpc/proto-loader/build/bin/proto-loader-gen-types.js',
       ...files,
       '--longs=String',
       '--enums=String',

@@ -1,13 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
+import { dirname, join, relative } from 'node:path/posix'
 import { describe, expect, test } from 'vitest'
+import { withSlashes } from '../keeper/src/base/platform.js'
 
 /**
  * The rules that a compiler does not know: which module may import which, what the pure ones may not touch, how long a
  * file may be. Each failure says what to do instead.
  */
 
-const root = resolve(import.meta.dirname, '..')
+const root = join(withSlashes(import.meta.dirname), '..')
 
 /** Module → the modules that it may import. Imports go one way: no module imports one that imports it. */
 const platform: Record<string, readonly string[]> = {
@@ -54,8 +55,8 @@ const linesMax = 400
 
 function filesBelow(folder: string): string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name) && !entry.parentPath.includes('/gen'))
-    .map((entry) => join(entry.parentPath, entry.name))
+    .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name) && !withSlashes(entry.parentPath).includes('/gen'))
+    .map((entry) => join(withSlashes(entry.parentPath), entry.name))
     .filter((file) => !/node_modules|\/dist\//.test(file))
 }
 
@@ -145,13 +146,21 @@ describe('the modules', () => {
         if (file.endsWith('.test.ts') || ownTests.has(relative(root, file))) continue
         for (const specifier of importsOf(readFileSync(file, 'utf8'))) {
           const outside =
-            specifier.startsWith('.') && !resolve(dirname(file), specifier).startsWith(join(root, pkg, 'src'))
+            specifier.startsWith('.') && !join(dirname(file), specifier).startsWith(join(root, pkg, 'src'))
           if (!allowed.test(specifier) || outside) breaches.push(`${relative(root, file)} imports ${specifier}`)
         }
       }
     }
     expect(breaches, 'the sdk lives in other people’s processes').toEqual([])
   })
+})
+
+test('only the platform module of a package asks for the operating system, or syncs a file handle', () => {
+  const breaches = ['keeper', 'sdk', 'proto', 'agent']
+    .flatMap((name) => filesBelow(join(root, name, 'src')))
+    .filter((file) => !/\.test\.ts$|\/platform\.ts$/.test(file))
+    .filter((file) => /process\.platform|\.(?:data)?sync\(\)/.test(readFileSync(file, 'utf8')))
+  expect(breaches, 'use or extend platform.ts').toEqual([])
 })
 
 test('no file is longer than a reader can hold', () => {

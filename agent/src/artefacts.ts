@@ -7,6 +7,7 @@ import type { ReadEntry } from 'tar'
 import { type AllowList, openBelow, pathOf } from './allow-list.js'
 import { reasonOf } from './errors.js'
 import { limits } from './limits.js'
+import { syncFile } from './platform.js'
 import type { Artefact } from './protocol.js'
 
 const isUrl = (from: string): boolean => /^[a-z]+:\/\//i.test(from)
@@ -210,7 +211,7 @@ async function syncAll(folder: string): Promise<void> {
   const syncing = async (): Promise<void> => {
     for (let path = paths.pop(); path !== undefined; path = paths.pop()) {
       const handle = await open(join(folder, path))
-      await handle.sync().finally(() => handle.close())
+      await syncFile(handle).finally(() => handle.close())
     }
   }
   await Promise.all([syncing(), syncing()])

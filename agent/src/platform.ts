@@ -1,3 +1,6 @@
+import { fsync } from 'node:fs'
+import type { FileHandle } from 'node:fs/promises'
+import { promisify } from 'node:util'
 import { AgentError } from './errors.js'
 
 /** Throws E_UNSUPPORTED on every system but Linux, because the agent finds and measures processes in /proc. */
@@ -5,3 +8,6 @@ export function requireLinux(platform: NodeJS.Platform = process.platform): void
   if (platform !== 'linux')
     throw new AgentError('E_UNSUPPORTED', 'the agent needs Linux: run it on a Linux host, or use `keeper exec` here')
 }
+
+/** Makes an open file durable. `handle.sync()` would throw under Yarn's Plug'n'Play. */
+export const syncFile = ({ fd }: FileHandle): Promise<void> => promisify(fsync)(fd)

@@ -2,6 +2,7 @@ import { chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { isPosix } from '../../test/harness/system.js'
 import { defaultStateDir, refuseForeign } from './edge/last-good-store.js'
 import { type JoinOptions, Keeper, silentLogger } from './index.js'
 import { limits } from './limits.js'
@@ -105,7 +106,7 @@ describe('with every keeper down', () => {
 
   test('the file is readable by its user alone, and no draft is left beside it', async () => {
     await ranOnce()
-    expect((await stat(await fileHere())).mode & 0o777).toBe(0o600)
+    if (isPosix) expect((await stat(await fileHere())).mode & 0o777).toBe(0o600)
     expect(await readdir(stateDir)).toHaveLength(1)
   })
 })
@@ -247,15 +248,18 @@ test('a value near the largest message arrives', async () => {
   expect((await (await joinHere()).config('push/room')).value).toBe(text)
 })
 
-test('the folder when none is given is the user’s, or one of ours that nobody else may write', async () => {
-  expect(await defaultStateDir({ XDG_STATE_HOME: stateDir })).toBe(join(stateDir, 'keeper'))
-  expect((await stat(join(stateDir, 'keeper'))).mode & 0o777).toBe(0o700)
-  expect(await defaultStateDir({ STATE_DIRECTORY: `${stateDir}/a:/b` })).toBe(join(stateDir, 'a', 'keeper'))
-  await chmod(stateDir, 0o777)
-  await expect(refuseForeign(stateDir)).rejects.toMatchObject({ code: 'E_PERMISSION' })
-})
+test.runIf(isPosix)(
+  'the folder when none is given is the user’s, or one of ours that nobody else may write',
+  async () => {
+    expect(await defaultStateDir({ XDG_STATE_HOME: stateDir })).toBe(join(stateDir, 'keeper'))
+    expect((await stat(join(stateDir, 'keeper'))).mode & 0o777).toBe(0o700)
+    expect(await defaultStateDir({ STATE_DIRECTORY: `${stateDir}/a:/b` })).toBe(join(stateDir, 'a', 'keeper'))
+    await chmod(stateDir, 0o777)
+    await expect(refuseForeign(stateDir)).rejects.toMatchObject({ code: 'E_PERMISSION' })
+  },
+)
 
-test('a user without a home, as in a container, still has a folder', async () => {
+test.runIf(isPosix)('a user without a home, as in a container, still has a folder', async () => {
   const homeless = () => {
     throw new Error('uv_os_homedir returned ENOENT')
   }

@@ -11,7 +11,18 @@ export interface CertificateFiles {
   readonly key: string
 }
 
-const curve = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-days', '2']
+/** The LibreSSL of macOS names the curve only when asked, and Node accepts only named curves. */
+const curve = [
+  '-newkey',
+  'ec',
+  '-pkeyopt',
+  'ec_paramgen_curve:prime256v1',
+  '-pkeyopt',
+  'ec_param_enc:named_curve',
+  '-nodes',
+  '-days',
+  '2',
+]
 
 /** An authority of its own, and what it signs for 127.0.0.1: files in PEM below `folder`. */
 export class TestAuthority {

@@ -1,11 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdir, open, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { isLinux } from './system.js'
 
 const MEGABYTE = 1024 * 1024
 
 /** May this process make small file systems? */
-export const mayMount = process.getuid?.() === 0 && spawnSync('mount', ['--version']).status === 0
+export const mayMount = isLinux && process.getuid?.() === 0 && spawnSync('mount', ['--version']).status === 0
 
 /** A file system of its own, which others fill up. */
 export class SmallDisk {

@@ -1,7 +1,8 @@
 /** The differences between operating systems. No other file of this package reads `process.platform`. */
 
-import { readFileSync } from 'node:fs'
-import { open } from 'node:fs/promises'
+import { fsync, readFileSync } from 'node:fs'
+import { type FileHandle, open } from 'node:fs/promises'
+import { promisify } from 'node:util'
 
 export interface Platform {
   /** /proc describes the processes. */
@@ -36,11 +37,14 @@ export function platformOf(name: NodeJS.Platform): Platform {
 /** The platform of this process. */
 export const platform: Platform = platformOf(process.platform)
 
+/** Makes an open file durable. `handle.sync()` would throw under Yarn's Plug'n'Play. */
+export const syncFile = ({ fd }: FileHandle): Promise<void> => promisify(fsync)(fd)
+
 /** Makes the names in a folder durable. Does nothing on Windows, which refuses the call. */
 export async function syncFolder(folder: string, on: Platform = platform): Promise<void> {
   if (!on.syncsFolders) return
   const handle = await open(folder, 'r')
-  await handle.sync().finally(() => handle.close())
+  await syncFile(handle).finally(() => handle.close())
 }
 
 /** A file's path with `/` between its parts, as the names of configs have it. */

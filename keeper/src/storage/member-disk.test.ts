@@ -2,6 +2,7 @@ import { cp, mkdtemp, readdir, rm, stat, truncate, writeFile } from 'node:fs/pro
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { isPosix } from '../../../test/harness/system.js'
 import { seededRandom } from '../base/testing/seeded-random.js'
 import type { ConfState, Entry } from '../raft/types.js'
 import { LevelDisk } from './files/level-disk.js'
@@ -63,7 +64,7 @@ describe('a member’s disk', () => {
       condition: 'clean',
       hardState: { term: 0, vote: 0, commit: 0 },
     })
-    expect((await stat(folder)).mode & 0o777).toBe(0o700)
+    if (isPosix) expect((await stat(folder)).mode & 0o777).toBe(0o700)
   })
 
   test('gives back entries and hard state after a restart', async () => {

@@ -1,16 +1,20 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
+import { isPosix } from '../../../test/harness/system.js'
 import { callTreeOf } from './call-tree.js'
 import chinese from './chinese.json' with { type: 'json' }
 import { shellWord, visible } from './safe-text.js'
 
-test('a shell reads each quoted word as the text that it was, and no word has a control character', () => {
-  const pieces = [...' \'"\\$`!*;&|<>(){}#~=a中\n\t\u001b\u202e', '$(echo x)', '']
-  const texts = pieces.flatMap((a) => pieces.map((b) => a + b))
-  const words = texts.map(shellWord).join(' ')
-  expect(visible(words)).toBe(words)
-  expect(String(execFileSync('bash', ['-c', `printf '%s\\0' ${words}`])).split('\0')).toEqual([...texts, ''])
-})
+test.runIf(isPosix)(
+  'a shell reads each quoted word as the text that it was, and no word has a control character',
+  () => {
+    const pieces = [...' \'"\\$`!*;&|<>(){}#~=a中\n\t\u001b\u202e', '$(echo x)', '']
+    const texts = pieces.flatMap((a) => pieces.map((b) => a + b))
+    const words = texts.map(shellWord).join(' ')
+    expect(visible(words)).toBe(words)
+    expect(String(execFileSync('bash', ['-c', `printf '%s\\0' ${words}`])).split('\0')).toEqual([...texts, ''])
+  },
+)
 
 test('a translation uses no value that its English phrase lacks, and leaves none out', () => {
   const slots = (text) => new Set(text.match(/\{\d\}/g))

@@ -10,7 +10,7 @@ import { codeOf, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import { isSealed, type LastGoodKey, openText, sealText } from './last-good-seal.js'
-import { platform } from './platform.js'
+import { platform, syncFile } from './platform.js'
 
 /** Where a process' last good values are kept between its runs. */
 export interface LastGoodStore {
@@ -124,7 +124,7 @@ async function syncFolder(folder: string): Promise<void> {
 
 /** Some places take writes and refuse this, as `node --permission` does: the file is as durable as it gets there. */
 async function sync(handle: FileHandle): Promise<void> {
-  await handle.sync().catch((error: unknown) => {
+  await syncFile(handle).catch((error: unknown) => {
     if (!syncRefused.has(codeOf(error))) throw error
   })
 }

@@ -1,5 +1,9 @@
 /** The differences between operating systems. No other file of the SDK reads `process.platform`. */
 
+import { fsync } from 'node:fs'
+import type { FileHandle } from 'node:fs/promises'
+import { promisify } from 'node:util'
+
 export interface Platform {
   /** The kind of a local socket. Only a `file` outlives its process. */
   readonly sockets: 'abstract' | 'pipe' | 'file'
@@ -15,3 +19,6 @@ export function platformOf(name: NodeJS.Platform): Platform {
 
 /** The platform of this process. */
 export const platform: Platform = platformOf(process.platform)
+
+/** Makes an open file durable. `handle.sync()` would throw under Yarn's Plug'n'Play. */
+export const syncFile = ({ fd }: FileHandle): Promise<void> => promisify(fsync)(fd)

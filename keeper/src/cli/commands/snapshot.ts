@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import type { SnapshotPiece__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
-import { syncFolder } from '../../base/platform.js'
+import { syncFile, syncFolder } from '../../base/platform.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseCluster } from '../input/arguments.js'
 import type { Output } from '../output/output.js'
@@ -130,7 +130,7 @@ async function writePieces(partial: string, pieces: AsyncIterable<SnapshotPiece_
       total = Math.max(total, Number(piece.recordsTotal))
       output.progress(`${records} of ${total} records`)
     }
-    await handle.sync()
+    await syncFile(handle)
   } finally {
     await handle.close()
   }

@@ -15,6 +15,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { isPosix } from '../../../../test/harness/system.js'
 import { checkTargets, parseTargets, rendered, writeAll } from './targets.js'
 
 let folder: string
@@ -66,19 +67,22 @@ test('a part of a value is shown in the file’s own format, and one that is not
   expect(() => rendered(target('room#/kafka=/x.env'), value)).toThrow(expect.objectContaining({ code: 'E_NOT_FOUND' }))
 })
 
-test('a file that holds secrets is its user’s alone, or what was asked for, and never everybody’s', async () => {
-  const [fresh, asked, old] = ['fresh', 'asked', 'old'].map((name) => join(folder, name)) as [string, string, string]
-  await writeFile(old, 'before', { mode: 0o644 })
-  await writeAll(
-    [fresh, old].map((file) => ({ file, text: 'x', isSecret: true })),
-    0o644,
-  )
-  await writeAll([{ file: asked, text: 'x', isSecret: true }], 0o664)
-  const modes = await Promise.all([fresh, asked, old].map(async (file) => (await stat(file)).mode & 0o777))
-  expect(modes).toEqual([0o600, 0o660, 0o640])
-})
+test.runIf(isPosix)(
+  'a file that holds secrets is its user’s alone, or what was asked for, and never everybody’s',
+  async () => {
+    const [fresh, asked, old] = ['fresh', 'asked', 'old'].map((name) => join(folder, name)) as [string, string, string]
+    await writeFile(old, 'before', { mode: 0o644 })
+    await writeAll(
+      [fresh, old].map((file) => ({ file, text: 'x', isSecret: true })),
+      0o644,
+    )
+    await writeAll([{ file: asked, text: 'x', isSecret: true }], 0o664)
+    const modes = await Promise.all([fresh, asked, old].map(async (file) => (await stat(file)).mode & 0o777))
+    expect(modes).toEqual([0o600, 0o660, 0o640])
+  },
+)
 
-test('a new file gets the mode, an old one keeps its own', async () => {
+test.runIf(isPosix)('a new file gets the mode, an old one keeps its own', async () => {
   const [old, fresh] = [join(folder, 'old'), join(folder, 'fresh')]
   await writeFile(old, 'before')
   await chmod(old, 0o600)
@@ -101,7 +105,7 @@ test('when one file cannot be written none is changed, and nothing is left besid
   expect([await readFile(one, 'utf8'), await readdir(folder)]).toEqual(['before', ['one']])
 })
 
-test('symbolic and hard links stay links, and their file gets the text', async () => {
+test.runIf(isPosix)('symbolic and hard links stay links, and their file gets the text', async () => {
   const [real, soft, hard] = [join(folder, 'real'), join(folder, 'soft'), join(folder, 'hard')]
   await symlink('real', soft)
   await writeAll([{ file: soft, text: 'the first' }], 0o644)

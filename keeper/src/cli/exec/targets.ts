@@ -3,6 +3,7 @@ import { constants, type Stats } from 'node:fs'
 import { type FileHandle, lstat, open, readlink, realpath, rename, rm, stat, unlink } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
+import { syncFile } from '../../base/platform.js'
 import { printFormatOf, printValue } from '../../features/config/compile/formats/print.js'
 import type { Json } from '../../features/config/compile/text/json.js'
 import { atPointer } from '../input/arguments.js'
@@ -101,7 +102,7 @@ async function prepare({ file, text, isSecret = false }: Rendering, newMode: num
     const inPlace = old !== undefined && (!(await giveOwner(handle, old)) || old.nlink > 1)
     // The umask may take bits from what `open` is given.
     await handle.chmod(mode)
-    await handle.sync()
+    await syncFile(handle)
     return { path, temporary, text, mode, inPlace }
   } catch (error) {
     await rm(temporary, { force: true })
@@ -135,7 +136,7 @@ async function overwrite({ path, text, mode }: Prepared): Promise<void> {
     if (((await handle.stat()).mode & 0o7777) !== mode) await handle.chmod(mode)
     await handle.writeFile(text)
     await handle.truncate(Buffer.byteLength(text))
-    await handle.sync()
+    await syncFile(handle)
   } finally {
     await handle.close()
   }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { withSlashes } from '../../base/platform.js'
 import { compileTree } from '../../features/config/compile/config/compiler.js'
 import { readTree } from '../../features/config/compile/source/read-tree.js'
 import { type Imported, runImport } from '../commands/import.js'
@@ -93,7 +94,7 @@ test.each([
   const { counts } = await imported({ [path]: '{"a": 1}', 'push/zz': '{}' })
   expect([counts.skipped, (await compiled()).ok]).toEqual([1, true])
   expect(await skipped()).toEqual([{ path, reason }])
-  expect((await readdir(folder, { recursive: true })).sort()).toEqual([
+  expect((await readdir(folder, { recursive: true })).map((path) => withSlashes(path)).sort()).toEqual([
     ...['out', 'out/_import', 'out/_import/skipped.jsonl', 'out/push', 'out/push/zz.json'],
   ])
 })
@@ -155,7 +156,7 @@ test('what is written is never more than a keeper takes, files and folders toget
   const { counts } = await imported(values, { ...limits, treeFilesMax: 20 })
   const entries = await readdir(join(folder, 'out'), { recursive: true })
   // the folder of the list counts, what is in it does not
-  expect(entries.filter((path) => !path.startsWith('_import/'))).toHaveLength(20)
+  expect(entries.filter((path) => !withSlashes(path).startsWith('_import/'))).toHaveLength(20)
   expect(counts.files + counts.skipped).toBe(40)
   expect((await skipped()).at(-1)?.reason).toContain('at most 20 files and folders: import a part of it')
 })

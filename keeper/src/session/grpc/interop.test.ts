@@ -4,6 +4,7 @@ import http2 from 'node:http2'
 import { promisify } from 'node:util'
 import * as grpc from '@grpc/grpc-js'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { isPosix } from '../../../../test/harness/system.js'
 import { allocateShared } from '../../base/shared-bytes.js'
 import type { GrpcListenerOptions } from './grpc-listener.js'
 import { type Attached, openListener } from './testing/listener.js'
@@ -255,7 +256,7 @@ describe('node:http2', () => {
   })
 })
 
-test('curl with prior knowledge is answered', async () => {
+test.runIf(isPosix)('curl with prior knowledge is answered', async () => {
   const { stdout } = await promisify(execFile)('curl', [
     '-s',
     '--max-time',

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { makeFolder } from '../../base/make-folder.js'
-import { syncFolder } from '../../base/platform.js'
+import { syncFile, syncFolder } from '../../base/platform.js'
 import { MARK_SLOT_BYTES, type RawDb, type RawDisk, type RawLog } from '../types.js'
 import { asDiskError, guarded } from './disk-errors.js'
 import { LevelDb, type LevelDbOptions, writeAheadBytes } from './level-db.js'
@@ -215,7 +215,7 @@ async function writeSynced(path: string, bytes: Uint8Array): Promise<void> {
   const file = await open(path, 'w', 0o600)
   try {
     await file.writeFile(bytes)
-    await file.sync()
+    await syncFile(file)
   } finally {
     await file.close()
   }
@@ -251,7 +251,7 @@ class SpareFile {
     const file = await open(this.#path, 'a', 0o600)
     try {
       for (let left = bytes - before; left > 0; left -= noise.length) await file.writeFile(noise.subarray(0, left))
-      await file.datasync()
+      await syncFile(file)
     } catch (thrown) {
       await file.truncate(before).catch(() => {})
       throw thrown

@@ -2,7 +2,7 @@ import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { syncFolder } from '../../base/platform.js'
+import { syncFile, syncFolder } from '../../base/platform.js'
 import type { RawLog, RawSegment } from '../types.js'
 import { asDiskError, guarded } from './disk-errors.js'
 import { InPlaceFile } from './synced-files.js'
@@ -139,7 +139,7 @@ async function fill(path: string, bytes: number): Promise<void> {
   const file = await open(path, 'w', 0o600)
   try {
     for (let left = bytes; left > 0; left -= zeros.length) await file.writeFile(zeros.subarray(0, left))
-    await file.sync()
+    await syncFile(file)
   } finally {
     await file.close()
   }

@@ -1,7 +1,9 @@
 /** Random values and texts, read by Keeper and by the readers of other languages. `SEED=7` tries others. */
+
 import { execFileSync, spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { isPosix } from '../../../../../../test/harness/system.js'
 import { seededRandom } from '../../../../base/testing/seeded-random.js'
 import type { Json } from '../text/json.js'
 import { type Format, formats, parseConfig } from './parse.js'
@@ -105,7 +107,7 @@ describe('printed .env', () => {
   const texts = values.map((value) => printValue('env', value))
   test('reads back the same', () => expectRead('env', texts, values))
 
-  test('is read by a shell as the same texts', () => {
+  test.runIf(isPosix)('is read by a shell as the same texts', () => {
     const output = run('sh', [], texts.map((one) => `${one}printf '%s\\0' "$A"\n`).join(''))
     expect(output.split('\0').slice(0, -1)).toEqual(values.map(({ A }) => A))
   })

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { isLinux, isPosix } from '../../../../../../test/harness/system.js'
 import { decodeText } from '../../../../base/codec.js'
 import { formatDiagnostic } from '../testing/tree.js'
 import type { SourceTree } from '../types.js'
@@ -46,7 +47,7 @@ test('files come sorted, with their bytes; what is no config is noted and not re
   ])
 })
 
-test("Kubernetes' mounts are followed, without a word", async () => {
+test.runIf(isPosix)("Kubernetes' mounts are followed, without a word", async () => {
   write('push/..2026_01/room.yaml', 'a: 2')
   symlinkSync('..2026_01', join(dir, 'push/..data'))
   rmSync(join(dir, 'push/room.yaml'))
@@ -56,7 +57,7 @@ test("Kubernetes' mounts are followed, without a word", async () => {
   expect(tree.problems).toEqual([])
 })
 
-test('symlinks out of the directory, in a circle, or to nowhere', async () => {
+test.runIf(isPosix)('symlinks out of the directory, in a circle, or to nowhere', async () => {
   writeFileSync(join(home, 'secret.yaml'), 'a: 1')
   symlinkSync('../../secret.yaml', join(dir, 'push/out.yaml'))
   symlinkSync(home, join(dir, 'push/outside'))
@@ -88,7 +89,7 @@ test('a directory named like a file, even an empty one', async () => {
   expect(await said()).toEqual(['error push/register.yaml: register.yaml is a directory, not a file: rename it'])
 })
 
-test('pipes and sockets are refused, and hold nobody up', async () => {
+test.runIf(isPosix)('pipes and sockets are refused, and hold nobody up', async () => {
   execFileSync('mkfifo', [join(dir, 'push/pipe.yaml')])
   const server = createServer().listen(join(dir, 'push/socket.json'))
   await new Promise((resolve) => server.once('listening', resolve))
@@ -96,7 +97,7 @@ test('pipes and sockets are refused, and hold nobody up', async () => {
   await new Promise((resolve) => server.close(resolve))
 })
 
-test('names that are not UTF-8, have control characters, or are too long', async () => {
+test.runIf(isLinux)('names that are not UTF-8, have control characters, or are too long', async () => {
   writeFileSync(Buffer.concat([Buffer.from(join(dir, 'push/')), Buffer.from([0xff]), Buffer.from('.yaml')]), 'a: 1')
   write('push/a\nb.yaml', 'a: 1')
   write(`push/${'n'.repeat(200)}.yaml`, 'a: 1')
@@ -116,7 +117,7 @@ test('a directory that is none', async () => {
   await expect(readTree(join(dir, 'push/room.yaml'))).rejects.toMatchObject({ code: 'ENOTDIR' })
 })
 
-test('an unreadable file and an unreadable folder, as a user without rights sees them', async () => {
+test.runIf(isPosix)('an unreadable file and an unreadable folder, as a user without rights sees them', async () => {
   chmodSync(write('push/locked.yaml', 'a: 1'), 0o000)
   write('push/closed/x.yaml', 'a: 1')
   chmodSync(join(dir, 'push/closed'), 0o000)
@@ -164,15 +165,18 @@ test('an update for a file that came or went looks at everything', async () => {
   expect(paths((await reader.update(new Set(['push/room.yaml']))).tree)).toEqual(['push/new.yaml'])
 })
 
-test('a tree with more entries than the limit is refused, and what is said of it stays short', async () => {
-  for (let at = 0; at < 250; at++) write(`push/many/${at}.txt`, '')
-  for (let at = 0; at < 200; at++) symlinkSync('many', join(dir, `push/link${at}`))
-  const { problems } = await readTree(dir)
-  expect(problems.filter(({ severity }) => severity === 'error').map(formatDiagnostic)).toEqual([
-    expect.stringMatching(/^error : more than 50000 files and folders in the directory: keep several directories/),
-  ])
-  expect(problems.length).toBeLessThan(1_010)
-})
+test.runIf(isPosix)(
+  'a tree with more entries than the limit is refused, and what is said of it stays short',
+  async () => {
+    for (let at = 0; at < 250; at++) write(`push/many/${at}.txt`, '')
+    for (let at = 0; at < 200; at++) symlinkSync('many', join(dir, `push/link${at}`))
+    const { problems } = await readTree(dir)
+    expect(problems.filter(({ severity }) => severity === 'error').map(formatDiagnostic)).toEqual([
+      expect.stringMatching(/^error : more than 50000 files and folders in the directory: keep several directories/),
+    ])
+    expect(problems.length).toBeLessThan(1_010)
+  },
+)
 
 test('a large directory says now and then how far the reading is', async () => {
   for (let at = 0; at < 450; at++) write(`push/c${at}.yaml`, 'a: 1')
