@@ -13,7 +13,7 @@ export function contentInName(value: string): string | undefined {
   if (value.startsWith('LS0tLS1CRUdJTi')) return contentInName(Buffer.from(value, 'base64').toString('latin1'))
   if (/[\r\n]/.test(value)) return 'the text of a file'
   if (/^[\w+/-]{22,}={1,2}\s*$/.test(value) && !existsSync(value)) return 'a key'
-  const parts = value.split('/')
+  const parts = value.split(/[/\\]/)
   const isKey = (part: string, at: number): boolean =>
     part.split(/[_-]/).some(looksRandom) && !existsSync(parts.slice(0, at + 1).join('/'))
   return parts.some(isKey) ? 'a key' : undefined

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { captureProfile } from './capture-profile.js'
 
@@ -45,5 +45,5 @@ test('a profile finds sources below the sourceRoot of their map', async () => {
   const timer = setInterval(createRequire(import.meta.url)(join(folder, 'room.cjs')).run, 1, dear)
   onTestFinished(() => clearInterval(timer))
   const frames = async () => (await captureProfile(0.2, new AbortController().signal)).frames
-  await expect.poll(frames, { timeout: 10_000 }).toContainEqual(['run', '/build/src/room.ts', 1])
+  await expect.poll(frames, { timeout: 10_000 }).toContainEqual(['run', resolve(folder, '/build/src/room.ts'), 1])
 })

@@ -13,7 +13,7 @@ import {
   writeFile,
 } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { isPosix } from '../../../../test/harness/system.js'
 import { checkTargets, parseTargets, rendered, writeAll } from './targets.js'
@@ -28,8 +28,8 @@ const target = (text: string) => parseTargets([text])[0] ?? expect.unreachable()
 
 test('a target names a config, perhaps a part of it, and a file', () => {
   expect(parseTargets(['push/room=/a.json', 'push/room#/redis/addr=/b=c'])).toEqual([
-    { name: 'push/room', pointer: '', file: '/a.json' },
-    { name: 'push/room', pointer: '/redis/addr', file: '/b=c' },
+    { name: 'push/room', pointer: '', file: resolve('/a.json') },
+    { name: 'push/room', pointer: '/redis/addr', file: resolve('/b=c') },
   ])
 })
 
@@ -41,7 +41,7 @@ test('one file cannot show two configs', () => {
   expect(() => parseTargets(['a=/x/../y', 'b=/y'])).toThrow(expect.objectContaining({ code: 'E_INVALID_ARGUMENT' }))
 })
 
-test.each([
+test.runIf(isPosix).each([
   ['no/room.json', 'its folder does not exist'],
   ['file/room.json', 'its folder is a file'],
   ['.', 'it is a folder'],

@@ -20,7 +20,7 @@ export function asDiskError(thrown: unknown, doing: string): KeeperError {
 }
 
 /** A file that the database names is not there, or ends before the place that is read. */
-const lostFile = /No such file or directory|Invalid argument|cannot find the (?:file|path)/
+const lostFile = /No such file or directory|Invalid argument|cannot find the (?:file|path)|File not found/
 const fullDisk = /No space left on device|Disk quota exceeded|not enough space on the disk/
 
 /** abstract-level wraps the reason why a database did not open. */
