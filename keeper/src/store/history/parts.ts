@@ -19,9 +19,16 @@ export interface Part {
   readonly high: Uint8Array
 }
 
+/** The usual size of an event's numbers and lengths. A buffer that grows by doubling would waste half of a part. */
+const EVENT_FRAMING_BYTES = 24
+
+/** Bytes of the key and the values. */
+export const eventBytes = ({ kv, prevKv }: Event): number =>
+  kv.key.length + kv.value.length + (prevKv?.value.length ?? 0)
+
 /** Encodes at least one event. */
 export function packPart(events: readonly Event[]): Part {
-  const to = new ByteWriter()
+  const to = new ByteWriter(events.reduce((sum, event) => sum + eventBytes(event) + EVENT_FRAMING_BYTES, 0))
   writeHistory(to, events)
   const keys = events.map(({ kv }) => kv.key).sort(compareBytes)
   return { record: to.finish(), low: Buffer.from(keys[0] as Uint8Array), high: after(keys.at(-1) as Uint8Array) }

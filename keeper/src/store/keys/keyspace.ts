@@ -5,7 +5,7 @@
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { PART, type Part, packPart } from '../history/parts.js'
+import { eventBytes, PART, type Part, packPart } from '../history/parts.js'
 import { packJournal } from '../pages/journal.js'
 import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
@@ -215,7 +215,7 @@ export class KeyspaceState {
       change.eventBytes = 0
     }
     events.push(event)
-    change.eventBytes += event.kv.key.length + event.kv.value.length + (event.prevKv?.value.length ?? 0)
+    change.eventBytes += eventBytes(event)
   }
 
   #moveLease(key: Uint8Array, from: bigint, to: bigint): void {

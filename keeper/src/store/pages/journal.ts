@@ -28,12 +28,18 @@ function restore({ map, key, old }: RecordStep): void {
   else map.delete(key)
 }
 
+/** The table, a flag and two lengths. */
+const STEP_FRAMING_BYTES = 10
+
 /** Packs the newest record steps into one buffer, because objects for millions of them would exhaust the heap. */
 export function packJournal(journal: Journal): void {
   const first = journal.findLastIndex((step) => typeof step === 'function') + 1
   const maps: PagedMap[] = []
-  const to = new ByteWriter()
-  for (const { map, key, old } of journal.splice(first).reverse() as RecordStep[]) {
+  const steps = journal.splice(first).reverse() as RecordStep[]
+  const to = new ByteWriter(
+    steps.reduce((sum, { key, old }) => sum + key.length + (old?.length ?? 0) + STEP_FRAMING_BYTES, 0),
+  )
+  for (const { map, key, old } of steps) {
     maps[map.table] = map
     to.uint(map.table)
       .bytes(key)
