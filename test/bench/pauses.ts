@@ -83,10 +83,13 @@ async function measure(cluster: Cluster, keys: number, bytes: number): Promise<r
       await pause(100)
     }
     await done
+    const seconds = (performance.now() - since) / 1_000
+    // A request that still waits belongs to this row.
+    await Promise.all(others.map((other) => other.round))
     const longest = others.map((other) => other.longest())
     pauses.push({
       during: name,
-      seconds: (performance.now() - since) / 1_000,
+      seconds,
       longestWriteMs: Math.max(...longest.map(({ write }) => write)),
       longestReadMs: Math.max(...longest.map(({ read }) => read)),
       memoryMegabytes: Math.round(memory / 2 ** 20),
@@ -132,6 +135,8 @@ async function fill({ kv }: Keeper, keys: number, bytes: number): Promise<void> 
 class Other {
   readonly #keeper: Keeper
   readonly #key: string
+  /** The write and the read that are in flight. */
+  round: Promise<void> = Promise.resolve()
   #goesOn = true
   #write = 0
   #read = 0
@@ -163,16 +168,21 @@ class Other {
   }
 
   async #ask(): Promise<void> {
-    const { kv } = this.#keeper
     while (this.#goesOn) {
-      const begun = performance.now()
-      await kv.put(this.#key, 'x', { timeoutMs: askTimeoutMs }).catch(() => {})
-      const written = performance.now()
-      await kv.get(this.#key, { timeoutMs: askTimeoutMs }).catch(() => {})
-      this.#write = Math.max(this.#write, written - begun)
-      this.#read = Math.max(this.#read, performance.now() - written)
+      this.round = this.#writeAndRead()
+      await this.round
       await pause(5)
     }
+  }
+
+  async #writeAndRead(): Promise<void> {
+    const { kv } = this.#keeper
+    const begun = performance.now()
+    await kv.put(this.#key, 'x', { timeoutMs: askTimeoutMs }).catch(() => {})
+    const written = performance.now()
+    await kv.get(this.#key, { timeoutMs: askTimeoutMs }).catch(() => {})
+    this.#write = Math.max(this.#write, written - begun)
+    this.#read = Math.max(this.#read, performance.now() - written)
   }
 }
 
