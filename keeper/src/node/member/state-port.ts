@@ -42,6 +42,8 @@ export class StatePort {
   #staged: { readonly snapshot: Snapshot; readonly staged: StagedSnapshot } | undefined
   /** Counts installed snapshots: records staged before one of them are gone. */
   #installs = 0
+  /** The newest snapshot in flight to each member. */
+  readonly #sending = new Map<MemberId, Message>()
   #confState: ConfState
 
   constructor(parts: StatePortParts) {
@@ -149,7 +151,11 @@ export class StatePort {
   /** Streams the last flush to a member that lags behind the log. */
   sendSnapshot(message: Message): void {
     const { raw, wake, fault, logger } = this.#parts
+    this.#sending.set(message.to, message)
     const report = (outcome: 'finished' | 'failed') => {
+      // A newer snapshot aborts the one before. Raft would take that failure for the newer one's, and start a third.
+      if (this.#sending.get(message.to) !== message) return
+      this.#sending.delete(message.to)
       try {
         raw.reportSnapshot(message.to, outcome)
       } catch (thrown) {
