@@ -51,3 +51,21 @@ test('a polled config gets a key with its newline, and plan notes reordered keys
       await keeper.kill('SIGTERM')
     }
   }))
+
+test('apply takes 1.10 for a role whose argument was stored as the number 1.1', () =>
+  withFolder(async (folder) => {
+    const roles = join(folder, 'config/_keeper/roles/push')
+    await mkdir(roles, { recursive: true })
+    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
+    const run = (...args: string[]): Promise<Ended> => keeperCommand(args, { KEEPER_ENDPOINTS: keeper.endpoint })
+    try {
+      for (const version of ['1.1', '1.10']) {
+        await writeFile(join(roles, 'room.yaml'), `deploy: { count: 0, command: [room, ${version}] }`)
+        const { code, stderr } = await run('apply', join(folder, 'config'))
+        expect(code, stderr).toBe(0)
+      }
+      expect((await run('get', '_keeper/roles/push/room#/deploy/command/1')).stdout).toBe('"1.10"\n')
+    } finally {
+      await keeper.kill('SIGTERM')
+    }
+  }))

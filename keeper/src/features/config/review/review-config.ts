@@ -2,6 +2,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { inAudience, variantFor } from '../../../store/records/audience.js'
 import type { ConfigRecord, ConfigVariant, Selector } from '../../../store/records/config-records.js'
+import { builtInSchema } from '../compile/source/role-files.js'
 import type { Comparison } from '../plan/deltas.js'
 import { comparisonOf } from '../plan/deltas.js'
 import { digestOf } from '../records/digest.js'
@@ -144,7 +145,8 @@ function outcomeOf({ from, to, processes }: Step, comparison: Comparison): Outco
 /** The type changes of a config without a schema; empty for one with a schema. */
 export function typesChanged({ record, before }: Draft, between: Comparison['types']): ReviewedConfig['types'] {
   const live = before && !before.record.removed ? before.record : undefined
-  return record.removed || record.schemaHash !== undefined ? [] : typesOf(stepsOf(live, record, []), between)
+  const hasSchema = record.schemaHash !== undefined || builtInSchema(record.name) !== undefined
+  return record.removed || hasSchema ? [] : typesOf(stepsOf(live, record, []), between)
 }
 
 /** Each path once, from the first value that has it. */
