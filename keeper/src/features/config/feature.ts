@@ -51,7 +51,7 @@ export interface ConfigFeature extends Feature {
   onPublished(listener: (published: Published) => void): () => void
   /** Each tree of the watched directory, and what became of it. Returns how to stop it. */
   onOutcome(listener: (outcome: SourceOutcome) => void): () => void
-  /** Resolves once the watched directory was published or refused for the first time; at once without one. */
+  /** Resolves once the watched directory was published, refused or left to another member; at once without one. */
   readonly firstOutcome: Promise<void>
 }
 
@@ -85,7 +85,13 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
   const http = new ConfigsHttp(context)
   const collector = new BlobCollector(platform)
   const sweeper = new Sweeper({ ...platform, surplusEvents: options.surplusEvents })
-  const firstOutcome = new Promise<void>((resolve) => (source ? outcomes.add(() => resolve()) : resolve()))
+  const firstOutcome = new Promise<void>((resolve) => {
+    if (!source) resolve()
+    outcomes.add(({ kind }) => {
+      // The directory may be read before any member has taken the publisher lease.
+      if (kind !== 'standby' || source?.isPublishedElsewhere()) resolve()
+    })
+  })
   return {
     services: [
       { definition: services.configs, handlers: (calls) => configsService(context, calls) },

@@ -114,6 +114,11 @@ export class DirectorySource {
     return { source: this.#source, directory, namespace, ...this.#report.state() }
   }
 
+  /** Does another member hold the publisher lease? */
+  isPublishedElsewhere(): boolean {
+    return this.#lease?.holder() !== undefined && this.#lease.condition() === undefined
+  }
+
   #again(): void {
     if (this.#stop.signal.aborted || !this.#tree) return
     this.#due = true
