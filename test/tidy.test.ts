@@ -17,9 +17,11 @@ const platform: Record<string, readonly string[]> = {
   store: ['base'],
   storage: ['base', 'raft', 'store'],
   transport: ['base', 'raft'],
-  node: ['base', 'raft', 'store', 'storage', 'transport'],
-  session: ['base', 'store', 'node'],
-  http: ['base', 'node', 'session'],
+  model: ['base', 'store'],
+  node: ['base', 'raft', 'store', 'storage', 'transport', 'model'],
+  runtime: ['base', 'store', 'model', 'node'],
+  session: ['base', 'store', 'model', 'node', 'runtime'],
+  http: ['base', 'model', 'node', 'session'],
 }
 
 /** Imports that still break the rules: importing file → imported files, both without their ending. */
@@ -49,7 +51,8 @@ const packageFolders: Record<string, readonly string[]> = {
 const impure =
   /\b(?:Date\.now|new Date\(\)|performance\.now|Math\.random|setTimeout|setInterval|setImmediate|process\.(?:env|hrtime)|queueMicrotask)\b|from 'node:(?:fs|net|http|http2|timers|child_process|worker_threads)[/']/
 const isPure = (path: string): boolean =>
-  /^(?:raft|store)\//.test(path) || (path.startsWith('features/config/compile/') && !/\/(?:source|worker)\//.test(path))
+  /^(?:raft|store|model)\//.test(path) ||
+  (path.startsWith('features/config/compile/') && !/\/(?:source|worker)\//.test(path))
 
 const linesMax = 400
 
@@ -84,7 +87,7 @@ const moduleOf = (path: string): string =>
 /** May a file of the keeper import another one? */
 function isAllowed(from: string, to: string): boolean {
   const [module, target] = [moduleOf(from), moduleOf(to)]
-  if (module === 'main.ts' || module === 'types.ts' || module === target) return true
+  if (['main.ts', 'assemble.ts', 'types.ts'].includes(module) || module === target) return true
   if (target === 'main.ts') return module === 'cli'
   if (module === 'cli') return true
   if (module === 'web') return to === 'features/console/types.ts'

@@ -5,6 +5,7 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { assemble, type Host, rhythm } from './assemble.js'
 import { hostPortOf, isAnyAddress } from './base/address.js'
 import { type CertificateFiles, FileCertificates } from './base/certificate-files.js'
 import { type Clock, delay, systemClock } from './base/clock.js'
@@ -12,40 +13,15 @@ import { KeeperError } from './base/errors.js'
 import { type Logger, silentLogger } from './base/logger.js'
 import { Parts } from './base/opened-parts.js'
 import { systemRandom } from './base/random.js'
-import { version } from './base/version.js'
-import { accessFeature } from './features/access/feature.js'
-import { configFeature } from './features/config/feature.js'
-import { consoleFeature } from './features/console/feature.js'
-import { controlFeature } from './features/control/feature.js'
-import { deployFeature } from './features/deploy/feature.js'
-import type { Feature, Platform } from './features/feature.js'
-import { kvFeature } from './features/kv/feature.js'
-import { createRequestExecutor } from './features/kv/requests.js'
-import { Agreement } from './features/members/agreement.js'
-import { membersFeature } from './features/members/feature.js'
 import { takePlace } from './features/members/place.js'
 import { WaitingFor } from './features/members/waiting.js'
-import { rolloutFeature } from './features/rollout/feature.js'
-import { secretsFeature } from './features/secrets/feature.js'
-import { telemetryFeature } from './features/telemetry/feature.js'
-import { timelineFeature } from './features/timeline/feature.js'
-import type { ProcessRefusal } from './features/timeline/refusals.js'
-import { surplusEvents } from './features/timeline/timeline.js'
-import { zooKeeperFeature } from './features/zookeeper/feature.js'
 import { certificateReadings, readings } from './http/keeper-metrics.js'
 import { type HttpSources, listenHttp } from './http/listener.js'
 import { createRegistry } from './http/metrics.js'
-import { QuorumWatch } from './node/events/quorum-watch.js'
-import { SystemKeys } from './node/events/system-keys.js'
-import { UserEvents } from './node/events/user-events.js'
 import { startMember } from './node/member/member.js'
 import type { Member } from './node/types.js'
 import { requireSecure } from './session/grpc/listen-address.js'
-import { LocalCalls } from './session/grpc/local-calls.js'
 import { startApi } from './session/grpc/start-api.js'
-import { SessionHub } from './session/hub/hub.js'
-import type { LedgerEntry } from './session/types.js'
-import type { MemberSettings } from './store/records/member-settings.js'
 import type { KeeperOptions, RunningKeeper } from './types.js'
 
 export { createLogger } from './base/json-logger.js'
@@ -121,79 +97,25 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   // A member that is one too many is told so, also when it is not the first to speak.
   place.transport.connect(place.voters)
 
-  const access = accessFeature({ member, clock, logger }, { ...options, tls, peerTls })
-  const platform: Platform = {
+  const clients: string[] = []
+  const host: Host = {
     member,
-    memberName: options.name,
-    version,
-    startedUnixMs,
     clock,
     random,
-    logger: logger.child({ module: 'features' }),
-    access: access.gate,
-    systemKeys: new SystemKeys(member),
-    userEvents: new UserEvents(member),
-    quorum: new QuorumWatch(member, clock, (silent) => waiting.set(silent.map((id) => hub.nameOf(id)))),
+    logger,
+    startedUnixMs,
+    place,
+    tls,
+    peerTls,
+    clients: () => clients,
+    borrow: (descriptors) => api.lend(descriptors),
+    onSilent: (names) => waiting.set(names),
   }
-  parts.onClose(() => platform.quorum.close())
-  parts.onClose(() => platform.systemKeys.close())
-  parts.onClose(() => platform.userEvents.close())
-  const agreement = new Agreement({ member, logger, name: options.name, settings: settingsOf(options) })
-  const timeline = timelineFeature(platform)
-  const hub = new SessionHub({ ...platform, executeRequests: createRequestExecutor(member, logger) })
-  const deploy = deployFeature(platform)
-  const config = configFeature(platform, {
-    ...options,
-    hub,
-    surplusEvents,
-    checkChange: access.checkChange,
-    refusedHere: () => agreement.notCommon(),
-    onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
-  })
-  const clients: string[] = []
-  const localCalls = new LocalCalls()
-  const streams = () => hub.stats().streams
-  const borrow = (descriptors: number): void => api.lend(descriptors)
-  const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams, borrow })
-  const control = controlFeature(platform, (author, reason): Promise<void> => rollout.liftBrakes(author, reason))
-  const rollout = rolloutFeature(platform, {
-    configs: config.forRollouts,
-    configsOf: (session) => hub.configsOf(session),
-    errorsOf: control.errorsOf,
-    deployments: deploy.deployments,
-  })
-  const features: readonly Feature[] = [
-    access,
-    config,
-    deploy,
-    kvFeature(platform),
-    zooKeeper,
-    secretsFeature(platform, {
-      ...(options.sealingKeys && { keys: options.sealingKeys }),
-      requireOpenable: () => agreement.requireOpenable(),
-    }),
-    membersFeature(platform, {
-      hub,
-      agreement,
-      place,
-      clients: () => clients,
-      configStatus: config.status,
-      warnings: () => [...shown.flatMap((one) => one.ending() ?? []), ...access.warnings()],
-    }),
-    consoleFeature(platform, localCalls),
-    timeline,
-    control,
-    rollout,
-    telemetryFeature(platform, {
-      file: join(options.dataDir, 'telemetry.json'),
-      profilesFolder: join(options.dataDir, 'profiles'),
-      configsOf: (session) => hub.configsOf(session),
-    }),
-  ]
-  for (const feature of features) {
-    parts.onClose(() => feature.close?.())
-    if (feature.sessions) hub.add(feature.sessions)
-  }
+  const { platform, hub, features, localCalls, agreement, access, config, zooKeeper, start } = assemble(
+    host,
+    options,
+    parts,
+  )
 
   const isReady = () => member.status().condition === 'clean' && member.status().leader !== 0
   const api = await startApi({
@@ -222,10 +144,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   web.routes = features.flatMap(({ routes = [] }) => routes)
   // Before the features that its routes ask.
   parts.onClose(() => http.close())
-  for (const feature of features) {
-    parts.onClose(() => feature.stop?.())
-    feature.start?.()
-  }
+  start()
   const zookeeper = await zooKeeper.listen()
   // First of all: the other members go on while this one leaves.
   parts.onClose(() => member.handOver())
@@ -269,30 +188,7 @@ function reachedAt({ advertiseClient, listenClient: { host } }: KeeperOptions, p
   return []
 }
 
-const refusalOf = (row: LedgerEntry, namespace: string): ProcessRefusal => ({
-  namespace,
-  name: row.name,
-  revision: row.wantedRevision,
-  instance: row.instance,
-  reason: row.reason,
-  state: row.state === 'failed' ? 'failed' : 'rejected',
-  of: `${row.cluster}/${row.role}`,
-})
-
 const reasonOf = (error: KeeperError | undefined): string | undefined => error && `${error.message} (${error.code})`
-
-/** What of it must be the same at all members. */
-const settingsOf = (options: KeeperOptions): MemberSettings => ({
-  sealingKeys: options.sealingKeys?.ids ?? [],
-  labels: options.labels ?? {},
-  ...rhythm(options),
-  clientTls: options.tls ? (options.tls.mutual ? 'mutual' : 'on') : 'off',
-})
-
-const rhythm = ({ heartbeatIntervalMs = 50, electionTimeoutMs = 600 }: KeeperOptions) => ({
-  heartbeatIntervalMs,
-  electionTimeoutMs,
-})
 
 /** One heartbeat is one tick: the election timeout is counted in them. */
 function timing(options: KeeperOptions) {

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util'
 import { clientFrame } from '@keeper/proto'
 import { type Authority, Client } from '../../keeper/src/features/access/client.js'
 import { Grants } from '../../keeper/src/features/access/policy.js'
-import type { AccessLine } from '../../keeper/src/store/records/access-records.js'
+import type { AccessLine } from '../../keeper/src/model/records/access.js'
 import { median, positive } from './report.js'
 
 const help = `npm run bench -- access [--lines 1000]

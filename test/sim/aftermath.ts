@@ -1,7 +1,7 @@
 import { decodeText, encodeText } from '../../keeper/src/base/codec.js'
+import { decodeRecord, recordKey } from '../../keeper/src/model/records.js'
 import { epochAfter, rebuild } from '../../keeper/src/node/snapshots/rebuild.js'
 import type { Member } from '../../keeper/src/node/types.js'
-import { decodeRecord, recordKey } from '../../keeper/src/store/records/records.js'
 import type { Event } from '../../keeper/src/store/types.js'
 import { type Archive, type Archivist, recordsOf } from './archivist.js'
 import type { ClientParts } from './asking.js'

@@ -1,6 +1,6 @@
 /** Very many processes in independent keeper clusters, in virtual time. */
 
-import { readRecords } from '../../keeper/src/store/records/read.js'
+import { readRecords } from '../../keeper/src/model/read.js'
 import { numberOption, toolOptions } from '../harness/tool-options.js'
 import { Fleet } from './rollout/fleet.js'
 

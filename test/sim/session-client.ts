@@ -10,10 +10,10 @@ import {
   toSafe,
 } from '@keeper/proto'
 import type { Random } from '../../keeper/src/base/random.js'
+import { decodeRecord } from '../../keeper/src/model/records.js'
 import type { Attached } from '../../keeper/src/session/hub/hub.js'
 import { allRights } from '../../keeper/src/session/rights.js'
 import { sessionKey } from '../../keeper/src/session/stream/session-records.js'
-import { decodeRecord } from '../../keeper/src/store/records/records.js'
 import type { SessionChecker } from './checkers/sessions.js'
 import { Pipe } from './pipe.js'
 import type { SimProcess } from './process.js'

@@ -1,7 +1,7 @@
 /** Stores every kind of data with a released keeper, and reads all of it from a running keeper. */
 
 import { expect } from 'vitest'
-import { everything } from '../../keeper/src/store/records/read.js'
+import { everything } from '../../keeper/src/model/read.js'
 import type { Keyspace } from '../../keeper/src/store/types.js'
 import type { RunningKeeper } from '../../keeper/src/types.js'
 import { writeTree } from '../harness/tree.js'

@@ -3,10 +3,10 @@
 import type { InstanceView, LedgerRow } from '@keeper/proto'
 import type { Clock } from '../base/clock.js'
 import { limits } from '../base/limits.js'
+import { variantFor } from '../model/audience.js'
+import { readRecord, readRecords } from '../model/read.js'
+import { type FinalStateRecord, labelsOf } from '../model/records/process.js'
 import type { Member } from '../node/types.js'
-import { variantFor } from '../store/records/audience.js'
-import { type FinalStateRecord, labelsOf } from '../store/records/process-records.js'
-import { readRecord, readRecords } from '../store/records/read.js'
 
 interface Reader {
   readonly member: Pick<Member, 'store'>

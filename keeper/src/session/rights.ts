@@ -4,7 +4,7 @@ import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import { KeeperError } from '../base/errors.js'
 import { notTaken } from '../base/tls.js'
-import type { Permission } from '../store/records/access-records.js'
+import type { Permission } from '../model/records/access.js'
 
 /** The principal of a client that proved nothing. */
 export const ANONYMOUS = 'anonymous'

@@ -1,8 +1,8 @@
 import { KeeperError } from '../base/errors.js'
-import { AGENT_ROLE, readPlaced } from '../store/records/deploy-records.js'
-import { type InstanceRecord, labelsOf } from '../store/records/process-records.js'
-import { readRecords } from '../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../store/records/records.js'
+import { readRecords } from '../model/read.js'
+import { AGENT_ROLE, readPlaced } from '../model/records/deploy.js'
+import { type InstanceRecord, labelsOf } from '../model/records/process.js'
+import { DEFAULT_NAMESPACE } from '../model/records.js'
 import type { StoreReader } from '../store/types.js'
 
 type Labels = Readonly<Record<string, string>>

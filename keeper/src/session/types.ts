@@ -5,7 +5,7 @@
 
 import type { SubscribeFailure } from '@keeper/proto'
 import type { KeeperError } from '../base/errors.js'
-import type { ProcessIdentity } from '../store/records/process-records.js'
+import type { ProcessIdentity } from '../model/records/process.js'
 
 /** A server frame, serialized once, however many sessions it goes to. Protobuf bytes of ServerFrame, without gRPC's prefix. */
 export interface EncodedFrame {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { encodeText } from '../../../keeper/src/base/codec.js'
-import type { ConfigRecord } from '../../../keeper/src/store/records/config-records.js'
-import { encodeRecord, recordKey } from '../../../keeper/src/store/records/records.js'
+import type { ConfigRecord } from '../../../keeper/src/model/records/config.js'
+import { encodeRecord, recordKey } from '../../../keeper/src/model/records.js'
 import type { Event } from '../../../keeper/src/store/types.js'
 import { type CommandCall, checkCommands } from './commands.js'
 

@@ -1,5 +1,5 @@
 import { decodeText } from '../../../keeper/src/base/codec.js'
-import { decodeRecord, recordPath } from '../../../keeper/src/store/records/records.js'
+import { decodeRecord, recordPath } from '../../../keeper/src/model/records.js'
 import type { Event } from '../../../keeper/src/store/types.js'
 import { Violation } from '../trace.js'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readRecords } from '../../../keeper/src/store/records/read.js'
+import { readRecords } from '../../../keeper/src/model/read.js'
 import { by, Fleet } from './fleet.js'
 import { ROLE_FILE, settled, version } from './worlds.js'
 

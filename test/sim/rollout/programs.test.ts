@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { DeployedProcess } from '../../../keeper/src/features/rollout/types.js'
-import { readRecord } from '../../../keeper/src/store/records/read.js'
-import { readRoleFiles } from '../../../keeper/src/store/records/rollout-records.js'
+import { readRecord } from '../../../keeper/src/model/read.js'
+import { readRoleFiles } from '../../../keeper/src/model/records/rollout.js'
 import { by, Fleet } from './fleet.js'
 import { ROLE_FILE, settled, version } from './worlds.js'
 

@@ -2,7 +2,7 @@
 
 import type { Files } from '../../../keeper/src/features/config/testing/shop.js'
 import type { DeployedProcess } from '../../../keeper/src/features/rollout/types.js'
-import { type Rollout, readRoleFiles } from '../../../keeper/src/store/records/rollout-records.js'
+import { type Rollout, readRoleFiles } from '../../../keeper/src/model/records/rollout.js'
 import { Violation } from '../trace.js'
 import { Fleet } from './fleet.js'
 import type { Room } from './room.js'

@@ -2,7 +2,7 @@ import type { ListTokensResponse__Output, TokenView__Output } from '@keeper/prot
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { newToken } from '../../features/access/init-file.js'
-import { tokenHash } from '../../store/records/access-records.js'
+import { tokenHash } from '../../model/records/access.js'
 import { type Context, withContext } from '../client/context.js'
 import { parseDuration } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'

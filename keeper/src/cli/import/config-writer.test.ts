@@ -7,7 +7,7 @@ import { limits } from '../../base/limits.js'
 import { withSlashes } from '../../base/platform.js'
 import { compileTree } from '../../features/config/compile/config/compiler.js'
 import { readTree } from '../../features/config/compile/source/read-tree.js'
-import { type Imported, runImport } from '../commands/import.js'
+import { runImport } from '../commands/import.js'
 import type { ImportBounds } from './config-writer.js'
 import { type ImportEntry, isSkipped } from './item.js'
 

@@ -1,4 +1,4 @@
-import { principalOf } from '../../store/records/access-records.js'
+import { principalOf } from '../../model/records/access.js'
 
 /** 64-bit counters and times, which stay below 2^53: JSON shows them as numbers. Ids stay text. */
 const counters = new Set([

@@ -5,7 +5,7 @@
 
 import { decodeText } from '../../base/codec.js'
 import { asKeeperError, ExitCode } from '../../base/errors.js'
-import { inAudience, variantFor } from '../../store/records/audience.js'
+import { inAudience, variantFor } from '../../model/audience.js'
 import { compileDirectory } from '../files/compiled.js'
 import { diagnosticLine } from '../output/published.js'
 

@@ -1,10 +1,10 @@
 /** Checks change sets: the permission for each name in them, and that an access file leaves a way in. */
 
 import { KeeperError } from '../../base/errors.js'
+import { readConfigs, readRecords } from '../../model/read.js'
+import { ACCESS_CONFIG, type AccessLine } from '../../model/records/access.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Rights } from '../../session/rights.js'
-import { ACCESS_CONFIG, type AccessLine } from '../../store/records/access-records.js'
-import { readConfigs, readRecords } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
 import type { StoreReader } from '../../store/types.js'
 import { Grants, linesOf } from './policy.js'
 import { lacks } from './rules.js'

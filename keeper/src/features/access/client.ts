@@ -1,6 +1,6 @@
 import { KeeperError } from '../../base/errors.js'
+import { type Permission, principalOf } from '../../model/records/access.js'
 import { ANONYMOUS, type Rights } from '../../session/rights.js'
-import { type Permission, principalOf } from '../../store/records/access-records.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Grants, needed } from './policy.js'
 import { type Asker, lacks, type Rule } from './rules.js'

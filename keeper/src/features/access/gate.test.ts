@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net'
 import { expect, test, vi } from 'vitest'
 import { systemClock } from '../../base/clock.js'
+import { tokenHash } from '../../model/records/access.js'
 import { SharedLog } from '../../session/testing/shared-log.js'
-import { tokenHash } from '../../store/records/access-records.js'
 import { AccessGate } from './gate.js'
 import { Tokens } from './tokens.js'
 

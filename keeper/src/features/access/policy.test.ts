@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { AccessLine, Permission } from '../../store/records/access-records.js'
+import type { AccessLine, Permission } from '../../model/records/access.js'
 import { fits, Grants } from './policy.js'
 import { nameOfKeys } from './rules.js'
 

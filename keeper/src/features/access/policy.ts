@@ -1,6 +1,6 @@
 /** What the lines of an access file allow. Pure. */
 
-import { type AccessLine, type Permission, permissions } from '../../store/records/access-records.js'
+import { type AccessLine, type Permission, permissions } from '../../model/records/access.js'
 
 const ROLES = '_keeper/roles/'
 /** Names below `_keeper/` that stand for processes. All others are the cluster's own files. */

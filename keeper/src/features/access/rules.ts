@@ -2,12 +2,12 @@
 
 import type { Operation__Output, Request__Output, TxnRequest__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
+import { inAudience } from '../../model/audience.js'
+import { readRecord } from '../../model/read.js'
+import type { Permission } from '../../model/records/access.js'
 import { id64 } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import { pathsOfTarget, targetPath } from '../../session/targets.js'
-import type { Permission } from '../../store/records/access-records.js'
-import { inAudience } from '../../store/records/audience.js'
-import { readRecord } from '../../store/records/read.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** The client that a rule is applied to. */

@@ -4,7 +4,7 @@
  */
 
 import type * as Wire from '@keeper/proto'
-import type { Permission } from '../../store/records/access-records.js'
+import type { Permission } from '../../model/records/access.js'
 import {
   type Asker,
   lacks,

@@ -2,12 +2,12 @@
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import type { TokenRecord } from '../../model/records/access.js'
+import { answerOf, type ClientRequest } from '../../model/records/request.js'
+import { DEFAULT_NAMESPACE, recordKey, recordRange } from '../../model/records.js'
+import { Writes } from '../../model/writes.js'
 import { proposeBody } from '../../node/writes/propose.js'
-import type { TokenRecord } from '../../store/records/access-records.js'
-import { readRecord, readRecords } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE, recordKey, recordRange } from '../../store/records/records.js'
-import { answerOf, type ClientRequest } from '../../store/records/request-records.js'
-import { Writes } from '../../store/records/writes.js'
 import type { Platform } from '../feature.js'
 
 const namespace = DEFAULT_NAMESPACE

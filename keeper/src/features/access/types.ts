@@ -1,5 +1,5 @@
+import type { ConfigRecord } from '../../model/records/config.js'
 import type { Rights } from '../../session/rights.js'
-import type { ConfigRecord } from '../../store/records/config-records.js'
 
 /** A change set that is about to be written, parked or shown. */
 export interface Change {

@@ -1,8 +1,8 @@
 /** Takes out of answers the names that a client may not read. */
 
 import type * as Wire from '@keeper/proto'
-import { readRecord } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import { readRecord } from '../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Asker } from './rules.js'
 
 const readable = (asker: Asker, names: readonly string[] = []): string[] =>

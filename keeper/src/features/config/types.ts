@@ -2,8 +2,8 @@
 
 import type { StatusResponse } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
-import type { Rights } from '../../session/rights.js'
-import type { LedgerEntry } from '../../session/types.js'
+import type { Doomed } from '../../model/doomed.js'
+import type { Stored } from '../../model/read.js'
 import type {
   ChangeSetRecord,
   ConfigRecord,
@@ -14,11 +14,11 @@ import type {
   PendingRecord,
   SourceRecord,
   Verdict,
-} from '../../store/records/config-records.js'
-import type { Doomed } from '../../store/records/doomed.js'
-import type { Stored } from '../../store/records/read.js'
-import type { ClientRequest } from '../../store/records/request-records.js'
-import type { RoleRollout, Rollout } from '../../store/records/rollout-records.js'
+} from '../../model/records/config.js'
+import type { ClientRequest } from '../../model/records/request.js'
+import type { RoleRollout, Rollout } from '../../model/records/rollout.js'
+import type { Rights } from '../../session/rights.js'
+import type { LedgerEntry } from '../../session/types.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from './compile/types.js'
 

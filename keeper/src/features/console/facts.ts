@@ -21,7 +21,7 @@ import type {
 } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Client, withNumbers } from './client.js'
 import type { Rollout, TimelineEvent } from './types.js'
 

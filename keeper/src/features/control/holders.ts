@@ -1,5 +1,5 @@
-import { readRecord } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import { readRecord } from '../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** A process that holds something by its session. */

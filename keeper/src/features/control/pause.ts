@@ -1,8 +1,8 @@
 import type { AutomationView } from '@keeper/proto'
+import { readRecord, readRecords } from '../../model/read.js'
+import { DEFAULT_NAMESPACE, recordKey } from '../../model/records.js'
+import { Writes } from '../../model/writes.js'
 import { proposeBody } from '../../node/writes/propose.js'
-import { readRecord, readRecords } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE, recordKey } from '../../store/records/records.js'
-import { Writes } from '../../store/records/writes.js'
 import type { Platform } from '../feature.js'
 import { roleOf } from './handlers/events-of.js'
 

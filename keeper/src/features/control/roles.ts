@@ -1,5 +1,5 @@
 import { decodeText } from '../../base/codec.js'
-import { decodeRecord, recordKey } from '../../store/records/records.js'
+import { decodeRecord, recordKey } from '../../model/records.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** What a role file says, `_keeper/roles/<cluster>/<role>.yaml`. */

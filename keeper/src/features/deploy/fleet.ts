@@ -1,16 +1,11 @@
 /** All that the scheduler decides by, read from the store. Every member can read it. */
 
 import type { Holder } from '@keeper/agent'
-import type { LifeRecord, PausedRecord, StoppedRecord } from '../../store/records/control-records.js'
-import {
-  AGENT_ROLE,
-  type HostRecord,
-  type PlacementRecord,
-  type RunRecord,
-} from '../../store/records/deploy-records.js'
-import type { ProcessIdentity } from '../../store/records/process-records.js'
-import { readRecord, readRecords } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE as namespace } from '../../store/records/records.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import type { LifeRecord, PausedRecord, StoppedRecord } from '../../model/records/control.js'
+import { AGENT_ROLE, type HostRecord, type PlacementRecord, type RunRecord } from '../../model/records/deploy.js'
+import type { ProcessIdentity } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { StoreReader } from '../../store/types.js'
 import { pathsOf, type Role, readRoles, roleOf } from './roles.js'
 

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../base/limits.js'
-import type { HostRecord } from '../../store/records/deploy-records.js'
+import type { HostRecord } from '../../model/records/deploy.js'
 import { type Fleet, isSilent, isUnmanaged } from './fleet.js'
 
 /** The hosts whose records must change. A host is silent when its agent and all its processes are. */

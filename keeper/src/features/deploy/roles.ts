@@ -3,11 +3,11 @@
 import type { Artefact, Program } from '@keeper/agent'
 import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
-import type { ConfigRecord } from '../../store/records/config-records.js'
-import type { HostRecord } from '../../store/records/deploy-records.js'
-import { readRecords, type Stored } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
-import { readRoleFiles, roleFileName } from '../../store/records/rollout-records.js'
+import { readRecords, type Stored } from '../../model/read.js'
+import type { ConfigRecord } from '../../model/records/config.js'
+import type { HostRecord } from '../../model/records/deploy.js'
+import { readRoleFiles, roleFileName } from '../../model/records/rollout.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { StoreReader } from '../../store/types.js'
 
 type Wanted = Readonly<Record<string, string | number | boolean>>

@@ -1,4 +1,4 @@
-import type { HostRecord } from '../../store/records/deploy-records.js'
+import type { HostRecord } from '../../model/records/deploy.js'
 import type { Fleet } from './fleet.js'
 import { fits, labelOf, type Role } from './roles.js'
 

@@ -1,8 +1,8 @@
 import { KeeperError } from '../../base/errors.js'
+import { DEFAULT_NAMESPACE, type RecordKind, type RecordTypes, recordKey } from '../../model/records.js'
+import { unchanged, Writes } from '../../model/writes.js'
 import type { Member } from '../../node/types.js'
 import { proposeBody } from '../../node/writes/propose.js'
-import { DEFAULT_NAMESPACE, type RecordKind, type RecordTypes, recordKey } from '../../store/records/records.js'
-import { unchanged, Writes } from '../../store/records/writes.js'
 import type { Operation, StoreReader } from '../../store/types.js'
 
 /** A transaction that holds only if the records that it replaces are as they were when it was planned. */

@@ -2,8 +2,8 @@
 
 import type { HostsResponse, PlacementView } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { readRecord } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE as namespace } from '../../store/records/records.js'
+import { readRecord } from '../../model/read.js'
+import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
 import {

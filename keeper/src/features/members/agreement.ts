@@ -1,8 +1,8 @@
 import { KeeperError } from '../../base/errors.js'
 import type { Logger } from '../../base/logger.js'
+import type { MemberSettings } from '../../model/member-settings.js'
+import { readNamespaces, readRecords } from '../../model/read.js'
 import type { Member } from '../../node/types.js'
-import type { MemberSettings } from '../../store/records/member-settings.js'
-import { readNamespaces, readRecords } from '../../store/records/read.js'
 import {
   type Announced,
   announced,

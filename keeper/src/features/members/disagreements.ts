@@ -1,8 +1,8 @@
 /** What members say of how they were started, compared: some of it must be the same at all of them. */
 
 import type { ErrorCode } from '../../base/errors.js'
-import type { MemberSettings } from '../../store/records/member-settings.js'
-import type { MemberRecord } from '../../store/records/records.js'
+import type { MemberSettings } from '../../model/member-settings.js'
+import type { MemberRecord } from '../../model/records.js'
 
 /** A member that has said how it was started; one of an older program says nothing. */
 export interface Announced {

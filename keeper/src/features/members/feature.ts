@@ -1,6 +1,6 @@
 import { services } from '@keeper/proto'
+import { DEFAULT_NAMESPACE, recordRange } from '../../model/records.js'
 import { CLUSTER_VERSION } from '../../store/commands/cluster-version.js'
-import { DEFAULT_NAMESPACE, recordRange } from '../../store/records/records.js'
 import type { Event } from '../../store/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Agreement } from './agreement.js'

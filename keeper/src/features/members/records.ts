@@ -1,11 +1,10 @@
 /** The members' records, read and written. */
 
+import { readRecord, readRecords, type Stored } from '../../model/read.js'
+import { DEFAULT_NAMESPACE, type MemberRecord, recordKey } from '../../model/records.js'
+import { Writes } from '../../model/writes.js'
 import type { Member } from '../../node/types.js'
 import { proposeBody } from '../../node/writes/propose.js'
-import type { Stored } from '../../store/records/read.js'
-import { readRecord, readRecords } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE, type MemberRecord, recordKey } from '../../store/records/records.js'
-import { Writes } from '../../store/records/writes.js'
 import type { Compare, StoreReader } from '../../store/types.js'
 import type { FoundingMember, MemberView } from './types.js'
 

@@ -1,6 +1,6 @@
+import type { ClientRequest } from '../../model/records/request.js'
+import type { MemberRecord } from '../../model/records.js'
 import type { MemberEntry } from '../../node/types.js'
-import type { MemberRecord } from '../../store/records/records.js'
-import type { ClientRequest } from '../../store/records/request-records.js'
 
 /** A member that was there when the cluster began. */
 export interface FoundingMember {

@@ -1,11 +1,8 @@
 import { delay } from '../../base/clock.js'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { type RecordChange, watchRecords } from '../../node/events/record-watch.js'
-import { proposeBody } from '../../node/writes/propose.js'
-import type { Guard } from '../../store/records/config-records.js'
-import { readRecord, readRecords } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE, decodeRecord } from '../../store/records/records.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import type { Guard } from '../../model/records/config.js'
 import {
   isAtLastStep,
   type RoleRollout,
@@ -14,8 +11,11 @@ import {
   readRollouts,
   writeEnd,
   writeRollout,
-} from '../../store/records/rollout-records.js'
-import { Writes } from '../../store/records/writes.js'
+} from '../../model/records/rollout.js'
+import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
+import { Writes } from '../../model/writes.js'
+import { type RecordChange, watchRecords } from '../../node/events/record-watch.js'
+import { proposeBody } from '../../node/writes/propose.js'
 import type { Compare } from '../../store/types.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'

@@ -1,12 +1,12 @@
 /** Where each process stands with a rollout. Each member knows it of its own processes, and the leader asks them all. */
 
 import { limits } from '../../base/limits.js'
+import { type Rollout, readRollout } from '../../model/records/rollout.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { SessionFeature } from '../../session/feature.js'
 import { ClusterRows, otherMembers, type Placed } from '../../session/hub/cluster-rows.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
-import { type Rollout, readRollout } from '../../store/records/rollout-records.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'
 

@@ -1,6 +1,6 @@
 import type { SecretSummary, SecretsHandlers } from '@keeper/proto'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
 import type { Secrets, SecretView } from './secrets.js'
 
 /** keeper.v1.Secrets: their bytes go in, and never come out here. */

@@ -1,9 +1,9 @@
 import type { CancelTimer } from '../../base/clock.js'
 import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { watchRecords } from '../../node/events/record-watch.js'
-import { readRecord, readRecords } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 

@@ -1,9 +1,9 @@
 import { decodeText, encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Topic } from '../../node/member/topics.js'
 import type { Member } from '../../node/types.js'
-import { readRecord, readRecords } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
 
 /** A question that each member answers from its own memory or folder. Questions and answers travel as JSON. */
 export class MemberQuestion<Question, Answer> {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Keeper } from '@keeper/sdk'
 import { afterEach, expect, test } from 'vitest'
 import { startKeeper } from '../../main.js'
-import { encodeRecord, recordKey } from '../../store/records/records.js'
+import { encodeRecord, recordKey } from '../../model/records.js'
 import { makeShop, put } from '../config/testing/shop.js'
 import { KnownProcesses, targetOf } from './service-discovery.js'
 

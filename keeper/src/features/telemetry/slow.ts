@@ -1,9 +1,9 @@
 import type { CancelTimer } from '../../base/clock.js'
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
+import { DEFAULT_NAMESPACE, type TimelineEntry } from '../../model/records.js'
+import { Writes } from '../../model/writes.js'
 import { proposeBody } from '../../node/writes/propose.js'
-import { DEFAULT_NAMESPACE, type TimelineEntry } from '../../store/records/records.js'
-import { Writes } from '../../store/records/writes.js'
 import type { Platform } from '../feature.js'
 
 /** A sample covers ten seconds: its lag is the p99 of that time. */

@@ -4,15 +4,15 @@
  */
 
 import { few } from '../../base/few.js'
-import type { PublisherLeaseRecord } from '../../store/records/config-records.js'
-import type { InstanceRecord, ProcessIdentity } from '../../store/records/process-records.js'
+import type { PublisherLeaseRecord } from '../../model/records/config.js'
+import type { InstanceRecord, ProcessIdentity } from '../../model/records/process.js'
 import {
   decodeRecord,
   type MemberRecord,
   recordPath,
   type TimelineEntry,
   type TimelineKind,
-} from '../../store/records/records.js'
+} from '../../model/records.js'
 import type { Event } from '../../store/types.js'
 
 /** An entry, and the words under which several of one batch become one. */

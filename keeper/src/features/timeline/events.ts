@@ -3,10 +3,10 @@
 import type { ControlHandlers, EventBatch, EventsRequest__Output, EventView } from '@keeper/proto'
 import { Changes } from '../../base/change-flag.js'
 import { few } from '../../base/few.js'
+import { DEFAULT_NAMESPACE, recordPath, type TimelineEntry } from '../../model/records.js'
 import type { Member } from '../../node/types.js'
 import { type Caller, type Calls, type Sink, uint } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
-import { DEFAULT_NAMESPACE, recordPath, type TimelineEntry } from '../../store/records/records.js'
 import type { Platform } from '../feature.js'
 import { eventsAfter, oldestEvent, startOfLast, type TimelineRecord } from './timeline.js'
 

@@ -1,10 +1,10 @@
 import type { CancelTimer, Clock } from '../../base/clock.js'
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
+import type { TimelineEntry } from '../../model/records.js'
+import { Writes } from '../../model/writes.js'
 import type { Member } from '../../node/types.js'
 import { proposeBody } from '../../node/writes/propose.js'
-import type { TimelineEntry } from '../../store/records/records.js'
-import { Writes } from '../../store/records/writes.js'
 
 /** A process' word on a config that it was sent. */
 export interface ProcessRefusal {

@@ -1,15 +1,9 @@
 /** The timeline: one record for each step of the log that has something to tell, in the log's own order. */
 
 import { limits } from '../../base/limits.js'
-import { everything } from '../../store/records/read.js'
-import {
-  decodeRecord,
-  type EventRecord,
-  recordKey,
-  recordPath,
-  recordRange,
-  revisionSuffix,
-} from '../../store/records/records.js'
+import { everything } from '../../model/read.js'
+import { decodeRecord, type EventRecord, recordKey, recordPath, recordRange } from '../../model/records.js'
+import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { StoreReader } from '../../store/types.js'
 
 export interface TimelineRecord {

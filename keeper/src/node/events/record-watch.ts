@@ -1,5 +1,5 @@
 import { encodeText } from '../../base/codec.js'
-import { type RecordKind, recordPath } from '../../store/records/records.js'
+import { type RecordKind, recordPath } from '../../model/records.js'
 import type { KeyValue } from '../../store/types.js'
 import type { Member } from '../types.js'
 

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
+import { encodeRecord, type MemberRecord, recordKey } from '../../model/records.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import type { ConfChangeType } from '../../raft/types.js'
-import { encodeRecord, type MemberRecord, recordKey } from '../../store/records/records.js'
 import type { Command } from '../../store/types.js'
 import { idOf, LocalCluster, put, soon, valueAt } from '../testing/local-cluster.js'
 import { Standing } from './standing.js'

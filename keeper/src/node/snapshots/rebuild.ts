@@ -1,8 +1,8 @@
 import { KeeperError } from '../../base/errors.js'
+import { DEFAULT_NAMESPACE, recordRange } from '../../model/records.js'
 import type { ConfState, Entry } from '../../raft/types.js'
 import type { MemberDisk } from '../../storage/types.js'
 import { encodeBatch } from '../../store/commands/command-codec.js'
-import { DEFAULT_NAMESPACE, recordRange } from '../../store/records/records.js'
 import { createStore } from '../../store/store.js'
 import type { SnapshotHeader } from './format.js'
 

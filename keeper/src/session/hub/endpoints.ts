@@ -1,7 +1,7 @@
 /** The members of the cluster as the log has them: their names, and where clients reach them. */
 
-import { readRecords } from '../../store/records/read.js'
-import { DEFAULT_NAMESPACE, type MemberRecord } from '../../store/records/records.js'
+import { readRecords } from '../../model/read.js'
+import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
 import type { StoreReader } from '../../store/types.js'
 
 export class AddressBook {

@@ -1,10 +1,9 @@
 /** Checks the form of a hello, not the truth of what it says. */
 
-import type { HeldConfig__Output, Hello__Output } from '@keeper/proto'
-import { toBigInt, toSafe } from '@keeper/proto'
+import { type HeldConfig__Output, type Hello__Output, toBigInt, toSafe } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import type { ProcessIdentity } from '../../store/records/process-records.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import type { ProcessIdentity } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type StateNumber, stateOfAck } from '../types.js'
 import { checkMap, checkNamespace, checkSegment, checkText, cutReason } from '../wire/names.js'
 import type { SessionLimits } from '../wire/options.js'

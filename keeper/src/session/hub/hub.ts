@@ -2,7 +2,7 @@
 
 import type { ServerFrame } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { SessionFeature } from '../feature.js'
 import { Renewals } from '../liveness/lease-renewals.js'
 import { allRights, type Rights } from '../rights.js'

@@ -1,4 +1,4 @@
-import { decodeRecord, recordPath } from '../../store/records/records.js'
+import { decodeRecord, recordPath } from '../../model/records.js'
 import type { AppliedEntry, Event } from '../../store/types.js'
 import type { Parts } from './parts.js'
 import type { SessionTable } from './session-table.js'

@@ -1,7 +1,7 @@
 /** The parts of a hub, made once and handed to each other. */
 
 import { limits as defaultLimits } from '../../base/limits.js'
-import { DEFAULT_NAMESPACE } from '../../store/records/records.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { Pace } from '../liveness/pace.js'
 import { SessionLog } from '../stream/session-records.js'
 import type { SessionHubOptions, SessionLimits } from '../wire/options.js'

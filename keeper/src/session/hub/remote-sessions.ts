@@ -3,8 +3,8 @@
  * They appear in the ledger as unknown, so that silence is never taken for success.
  */
 
-import type { SessionRecord } from '../../store/records/process-records.js'
-import { readRecords } from '../../store/records/read.js'
+import { readRecords } from '../../model/read.js'
+import type { SessionRecord } from '../../model/records/process.js'
 import type { StoreReader } from '../../store/types.js'
 import type { InstanceEntry } from '../types.js'
 

@@ -1,7 +1,7 @@
 /** The sessions whose newest stream is, or was, at this member, and how each of them ends. */
 
 import { KeeperError } from '../../base/errors.js'
-import type { FinalStateRecord, SessionRecord } from '../../store/records/process-records.js'
+import type { FinalStateRecord, SessionRecord } from '../../model/records/process.js'
 import type { ClientStream } from '../stream/client-stream.js'
 import type { Session } from '../stream/session.js'
 import { newerStream } from '../stream/session-records.js'

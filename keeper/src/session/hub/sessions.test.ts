@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { decodeRecord, recordKey } from '../../store/records/records.js'
-import type { LogMember } from '../testing/shared-log.js'
-import { hashOf } from '../testing/shared-log.js'
+import { decodeRecord, recordKey } from '../../model/records.js'
+import { hashOf, type LogMember } from '../testing/shared-log.js'
 import { holding, room, settled, TestClient } from '../testing/test-client.js'
 import { makeHub, makeHubAndLog } from '../testing/test-hub.js'
 

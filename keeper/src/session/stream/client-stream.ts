@@ -4,7 +4,7 @@ import { type ClientFrame__Output, clientFrame, type Hello__Output, type ServerF
 import type { CancelTimer, Clock } from '../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import type { Logger } from '../../base/logger.js'
-import type { ProcessIdentity } from '../../store/records/process-records.js'
+import type { ProcessIdentity } from '../../model/records/process.js'
 import { askWhileOpen, type Rights } from '../rights.js'
 import type { Connection, EncodedFrame } from '../types.js'
 import { encodeFrame, goodbyeFrame } from '../wire/frames.js'

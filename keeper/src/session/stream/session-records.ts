@@ -7,15 +7,10 @@ import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import type { Random } from '../../base/random.js'
+import type { FinalStateRecord, InstanceRecord, ProcessIdentity, SessionRecord } from '../../model/records/process.js'
+import { decodeRecord, encodeRecord, recordKey } from '../../model/records.js'
+import { putOf, unchanged } from '../../model/writes.js'
 import type { Member } from '../../node/types.js'
-import type {
-  FinalStateRecord,
-  InstanceRecord,
-  ProcessIdentity,
-  SessionRecord,
-} from '../../store/records/process-records.js'
-import { decodeRecord, encodeRecord, recordKey } from '../../store/records/records.js'
-import { putOf, unchanged } from '../../store/records/writes.js'
 import type { Command, CommandResult, Compare, KeyValue, Operation } from '../../store/types.js'
 
 /** Other streams may change the same records meanwhile. A change is planned anew so many times. */

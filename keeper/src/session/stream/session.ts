@@ -1,7 +1,7 @@
 /** One session on this member: the process that it belongs to, its stream, and when the process was last heard. */
 
 import type { MonotonicMs } from '../../base/clock.js'
-import { labelsOf, type ProcessIdentity } from '../../store/records/process-records.js'
+import { labelsOf, type ProcessIdentity } from '../../model/records/process.js'
 import type { Rights } from '../rights.js'
 import type { EncodedFrame } from '../types.js'
 import type { ClientStream } from './client-stream.js'

@@ -5,8 +5,8 @@ import type { Clock } from '../../base/clock.js'
 import type { limits as defaults } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import type { Random } from '../../base/random.js'
+import type { ProcessIdentity } from '../../model/records/process.js'
 import type { Member } from '../../node/types.js'
-import type { ProcessIdentity } from '../../store/records/process-records.js'
 import type { Rights } from '../rights.js'
 
 /** The entries of base/limits.ts that bound sessions. */

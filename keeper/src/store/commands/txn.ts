@@ -2,9 +2,8 @@
 
 import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
-import { keyRange } from '../keys/key-range.js'
+import { keyRange, revisionSuffix } from '../keys/key-range.js'
 import type { Change, KeyspaceState } from '../keys/keyspace.js'
-import { revisionSuffix } from '../records/records.js'
 import type { Compare, Comparison, KeyValue, Operation, OperationResult, PutOperation, Txn } from '../types.js'
 import { checkPut, checkTxn } from './txn-check.js'
 import type { TxnRoom } from './txn-room.js'

@@ -117,3 +117,6 @@ export function finishRange(
   const kept = request.keysOnly ? cut.map(withoutValue) : cut
   return { revision, kvs: kept, more, count: request.withoutCount ? 0 : count }
 }
+
+/** The suffix that `revisionSuffix` appends to a key. */
+export const revisionSuffix = (revision: number): string => String(revision).padStart(16, '0')

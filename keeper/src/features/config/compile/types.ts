@@ -1,7 +1,7 @@
 /** What the compiler takes and gives. */
 
 import type { ErrorCode } from '../../../base/errors.js'
-import type { ConfigFile, ConfigOverlay, SecretUse, Selector } from '../../../store/records/config-records.js'
+import type { ConfigFile, ConfigOverlay, SecretUse, Selector } from '../../../model/records/config.js'
 
 /** A directory as read: nothing of the file system beyond it matters to the compiler. */
 export interface SourceTree {

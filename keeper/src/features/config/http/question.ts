@@ -1,7 +1,7 @@
 import { limits } from '../../../base/limits.js'
 import { checkParameters, decodePath, invalid, readLabels, readWait } from '../../../http/query.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { checkNamespace } from '../../../session/wire/names.js'
-import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 
 /** The parameters of `GET /v1/configs/NAME?as=…&after=…&wait=…&namespace=…`. */
 export interface Question {

@@ -2,10 +2,10 @@
 
 import { type Clock, delay } from '../../../base/clock.js'
 import { decodeText, encodeText } from '../../../base/codec.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Member } from '../../../node/types.js'
 import { ClusterRows, type Gathered, otherMembers, type Placed } from '../../../session/hub/cluster-rows.js'
 import type { LedgerEntry, LedgerQuery } from '../../../session/types.js'
-import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import { ChangePolls } from './changes.js'
 import { processKey, type Reader, type Readers } from './http-readers.js'
 import type { Ledger } from './ledger.js'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { systemClock } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
-import type { ConfigRecord } from '../../../store/records/config-records.js'
-import { encodeRecord } from '../../../store/records/records.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
+import { encodeRecord } from '../../../model/records.js'
 import type { StoreReader } from '../../../store/types.js'
 import { Readers } from './http-readers.js'
 

@@ -5,8 +5,8 @@
 
 import type { Clock, MonotonicMs } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
+import { meantConfig } from '../../../model/records/rollout.js'
 import type { LedgerEntry } from '../../../session/types.js'
-import { meantConfig } from '../../../store/records/rollout-records.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey } from '../push/interest.js'
 import type { SecretValues } from '../push/secret-values.js'

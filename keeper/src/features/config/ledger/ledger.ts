@@ -1,13 +1,13 @@
 /** The ledger of this member: which process runs which config. Its rows are the subscriptions of sessions. */
 
 import type { Clock } from '../../../base/clock.js'
+import { inAudience } from '../../../model/audience.js'
+import { everything } from '../../../model/read.js'
+import { labelsOf } from '../../../model/records/process.js'
+import { meantConfig } from '../../../model/records/rollout.js'
+import { DEFAULT_NAMESPACE, recordPath, recordRange } from '../../../model/records.js'
 import type { RemoteSession } from '../../../session/hub/remote-sessions.js'
 import type { LedgerChange, LedgerEntry, LedgerQuery } from '../../../session/types.js'
-import { inAudience } from '../../../store/records/audience.js'
-import { labelsOf } from '../../../store/records/process-records.js'
-import { everything } from '../../../store/records/read.js'
-import { DEFAULT_NAMESPACE, recordPath, recordRange } from '../../../store/records/records.js'
-import { meantConfig } from '../../../store/records/rollout-records.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey, type InterestIndex } from '../push/interest.js'
 import type { Subscription } from '../push/subscription.js'

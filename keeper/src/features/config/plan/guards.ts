@@ -2,8 +2,8 @@
 
 import { createHash } from 'node:crypto'
 import { few } from '../../../base/few.js'
-import { ACCESS_CONFIG } from '../../../store/records/access-records.js'
-import type { ConfigRecord, Guard } from '../../../store/records/config-records.js'
+import { ACCESS_CONFIG } from '../../../model/records/access.js'
+import type { ConfigRecord, Guard } from '../../../model/records/config.js'
 import type { AffectedLimit, Draft } from '../types.js'
 import { hashFor } from './deltas.js'
 

@@ -3,9 +3,9 @@
  * writes, holds and guards whether they are published at once or approved later.
  */
 
-import type { ConfigRecord, ParkedIntervention, PendingRecord } from '../../../store/records/config-records.js'
-import { recordKey, recordRange, type TimelineEntry } from '../../../store/records/records.js'
-import { Writes } from '../../../store/records/writes.js'
+import type { ConfigRecord, ParkedIntervention, PendingRecord } from '../../../model/records/config.js'
+import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
+import { Writes } from '../../../model/writes.js'
 import { blobsOf } from '../records/digest.js'
 import { writeDrafts, writeHold } from '../records/writes.js'
 import type { ChangeSetPlan, Draft, PublishOptions, PublishView } from '../types.js'

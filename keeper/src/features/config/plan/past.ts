@@ -1,8 +1,8 @@
 /** What past change sets and revisions changed, from their records. */
 
-import type { ChangeSetRecord, HistoryRecord, PendingRecord } from '../../../store/records/config-records.js'
-import { everything, type Stored } from '../../../store/records/read.js'
-import { decodeRecord, recordRange } from '../../../store/records/records.js'
+import { everything, type Stored } from '../../../model/read.js'
+import type { ChangeSetRecord, HistoryRecord, PendingRecord } from '../../../model/records/config.js'
+import { decodeRecord, recordRange } from '../../../model/records.js'
 import type { StoreReader } from '../../../store/types.js'
 import { historyAt, historyRevisions } from '../records/view.js'
 import type { ConfigDelta, PublishView } from '../types.js'

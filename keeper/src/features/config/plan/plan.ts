@@ -1,9 +1,9 @@
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import type { ConfigRecord, SourceRecord } from '../../../store/records/config-records.js'
-import type { Stored } from '../../../store/records/read.js'
-import { recordKey, recordRange, type TimelineEntry } from '../../../store/records/records.js'
-import { Writes } from '../../../store/records/writes.js'
+import type { Stored } from '../../../model/read.js'
+import type { ConfigRecord, SourceRecord } from '../../../model/records/config.js'
+import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
+import { Writes } from '../../../model/writes.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
 import { blobsOf, digestOf } from '../records/digest.js'
 import {

@@ -1,6 +1,6 @@
 import { KeeperError } from '../../../base/errors.js'
-import type { ConfigRecord } from '../../../store/records/config-records.js'
-import type { Stored } from '../../../store/records/read.js'
+import type { Stored } from '../../../model/read.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
 import { blobsOf, digestOf } from '../records/digest.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { planIntervention } from './intervention.js'

@@ -3,15 +3,15 @@
 import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { few } from '../../../base/few.js'
-import type { ConfigRecord, Guard } from '../../../store/records/config-records.js'
-import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
+import type { ConfigRecord, Guard } from '../../../model/records/config.js'
 import {
   programOf,
   type RoleRollout,
   type Rollout,
   roleFileName,
   rolloutsSince,
-} from '../../../store/records/rollout-records.js'
+} from '../../../model/records/rollout.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { within } from '../compile/overlays/audience.js'
 import type { Draft, PublishOptions, PublishView } from '../types.js'
 import { hashFor } from './deltas.js'

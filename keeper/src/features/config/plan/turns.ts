@@ -1,6 +1,6 @@
 /** Who gets a change in which step of a rollout. Pure. */
 
-import { matches } from '../../../store/records/audience.js'
+import { matches } from '../../../model/audience.js'
 
 type Labels = Readonly<Record<string, string>>
 

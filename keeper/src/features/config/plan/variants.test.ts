@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { seededRandom } from '../../../base/testing/seeded-random.js'
-import { variantFor } from '../../../store/records/audience.js'
-import type { ConfigRecord } from '../../../store/records/config-records.js'
+import { variantFor } from '../../../model/audience.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
 import { carryRevisions } from './variants.js'
 
 type Overlay = ConfigRecord['overlays'][number]

@@ -1,5 +1,5 @@
-import type { ConfigRecord, ConfigVariant } from '../../../store/records/config-records.js'
-import type { Stored } from '../../../store/records/read.js'
+import type { Stored } from '../../../model/read.js'
+import type { ConfigRecord, ConfigVariant } from '../../../model/records/config.js'
 import type { CompiledConfig } from '../compile/types.js'
 
 type When = Readonly<Record<string, string>>

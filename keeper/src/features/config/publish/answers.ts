@@ -1,10 +1,10 @@
 /** The answers of requests that publish, as the store keeps them for a request that is repeated. */
 
 import { inTurns } from '../../../base/in-turns.js'
-import { readRecord } from '../../../store/records/read.js'
-import { revisionSuffix } from '../../../store/records/records.js'
-import { answerOf, type ClientRequest } from '../../../store/records/request-records.js'
-import { type RoleRollout, readRollout } from '../../../store/records/rollout-records.js'
+import { readRecord } from '../../../model/read.js'
+import { answerOf, type ClientRequest } from '../../../model/records/request.js'
+import { type RoleRollout, readRollout } from '../../../model/records/rollout.js'
+import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import { pendingDeltas } from '../plan/parking.js'
 import { deltaAt } from '../plan/past.js'

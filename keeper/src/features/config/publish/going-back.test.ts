@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { readRecord, readRecords } from '../../../store/records/read.js'
-import { recordKey } from '../../../store/records/records.js'
+import { readRecord, readRecords } from '../../../model/read.js'
+import { recordKey } from '../../../model/records.js'
 import { historyKey, historyRevisions } from '../records/view.js'
 import { compiled, type Files, makeShop, type Shop } from '../testing/shop.js'
 

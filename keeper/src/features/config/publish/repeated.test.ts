@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readRecords } from '../../../store/records/read.js'
+import { readRecords } from '../../../model/read.js'
 import { makeShop, type Shop } from '../testing/shop.js'
 
 const room = (max: number) => ({ 'push/room.yaml': `max: ${max}\n` })

@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import type { SealingKeys } from '../../../base/sealing.js'
-import { decodeRecord, recordKey } from '../../../store/records/records.js'
-import { type SecretPlain, secretContext, secretPlaceholder } from '../../../store/records/secret-records.js'
+import { type SecretPlain, secretContext, secretPlaceholder } from '../../../model/records/secret.js'
+import { decodeRecord, recordKey } from '../../../model/records.js'
 import type { StoreReader } from '../../../store/types.js'
 
 /** A value as a process gets it, or why there is none now. */

@@ -1,7 +1,7 @@
 /** What the log does to values: records of configs and secrets become pushes. */
 
 import type { CancelTimer } from '../../../base/clock.js'
-import { recordPath } from '../../../store/records/records.js'
+import { recordPath } from '../../../model/records.js'
 import type { AppliedEntry, Event } from '../../../store/types.js'
 import type { Interest } from './interest.js'
 import type { Outbox } from './outbox.js'

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { ConfigRecord } from '../../../store/records/config-records.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
 import type { CompiledConfig } from '../compile/types.js'
 
 /** The content of a config, from the compiler or the store. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { recordKey } from '../../../store/records/records.js'
+import { recordKey } from '../../../model/records.js'
 import { makeShop, type Shop } from '../testing/shop.js'
 import { ProcessLabels } from './process-labels.js'
 

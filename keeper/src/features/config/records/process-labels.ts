@@ -1,7 +1,7 @@
 import { decodeText } from '../../../base/codec.js'
-import { labelsOf } from '../../../store/records/process-records.js'
-import { everything } from '../../../store/records/read.js'
-import { decodeRecord, recordRange } from '../../../store/records/records.js'
+import { everything } from '../../../model/read.js'
+import { labelsOf } from '../../../model/records/process.js'
+import { decodeRecord, recordRange } from '../../../model/records.js'
 import type { StoreReader } from '../../../store/types.js'
 
 interface Read {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../../base/limits.js'
-import type { ConfigRecord, HistoryRecord } from '../../../store/records/config-records.js'
+import type { ConfigRecord, HistoryRecord } from '../../../model/records/config.js'
 import type { BlobPiece } from '../../../store/types.js'
 import { type RetainedView, revisionsThatFit, revisionsToKeep } from './writes.js'
 

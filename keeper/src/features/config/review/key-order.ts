@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../../base/limits.js'
-import type { ConfigFile } from '../../../store/records/config-records.js'
+import type { ConfigFile } from '../../../model/records/config.js'
 import { type Format, formatOf, pointersOf } from '../compile/formats/parse.js'
 import { sourceText } from '../compile/text/text.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'

@@ -1,5 +1,5 @@
-import { inAudience } from '../../../store/records/audience.js'
-import type { Selector } from '../../../store/records/config-records.js'
+import { inAudience } from '../../../model/audience.js'
+import type { Selector } from '../../../model/records/config.js'
 import type { LiveProcess } from './types.js'
 
 /**

@@ -1,8 +1,8 @@
 /** The result of a review: what a change set would change, and for which processes. */
 
 import type { KeeperError } from '../../../base/errors.js'
-import type { ConfigRecord, Guard, Selector } from '../../../store/records/config-records.js'
-import type { RoleRollout } from '../../../store/records/rollout-records.js'
+import type { ConfigRecord, Guard, Selector } from '../../../model/records/config.js'
+import type { RoleRollout } from '../../../model/records/rollout.js'
 import type { TypeChange } from '../compile/diff/type-changes.js'
 import type { HeldName, PathDelta, PlannedName } from '../types.js'
 

@@ -1,7 +1,7 @@
 import type { LabelledReading, Reading } from '../../../http/metrics.js'
+import { readRecords } from '../../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { LedgerEntry } from '../../../session/types.js'
-import { readRecords } from '../../../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import type { ConfigContext } from '../context.js'
 import type { ConfigPush } from '../push/config-push.js'
 

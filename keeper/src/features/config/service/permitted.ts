@@ -1,10 +1,10 @@
 /** Permissions for requests that name a change set, whose configs only the store knows. */
 
 import { KeeperError } from '../../../base/errors.js'
+import type { Permission } from '../../../model/records/access.js'
+import { answerOf } from '../../../model/records/request.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Caller } from '../../../session/grpc/calls.js'
-import type { Permission } from '../../../store/records/access-records.js'
-import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
-import { answerOf } from '../../../store/records/request-records.js'
 import type { ConfigContext } from '../context.js'
 import { findChangeSet } from '../plan/undo.js'
 import { viewOf } from '../records/view.js'

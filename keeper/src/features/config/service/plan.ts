@@ -2,10 +2,10 @@
 
 import type { ApplyRequest__Output, PlannedConfig, PlannedOutcome, PlanPiece, PlanSummary } from '@keeper/proto'
 import { asKeeperError } from '../../../base/errors.js'
+import { audienceLabels } from '../../../model/audience.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
-import { audienceLabels } from '../../../store/records/audience.js'
-import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'

@@ -1,8 +1,8 @@
 import type { ApplyHeader__Output } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { type Caller, uint } from '../../../session/grpc/calls.js'
-import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { AffectedLimit, PlannedName, PublishRequest } from '../types.js'
 

@@ -1,6 +1,6 @@
 import type { SourceStatus } from '@keeper/proto'
-import type { SourceRecord } from '../../../store/records/config-records.js'
-import { readConfigs, readRecords } from '../../../store/records/read.js'
+import { readConfigs, readRecords } from '../../../model/read.js'
+import type { SourceRecord } from '../../../model/records/config.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { ConfigContext } from '../context.js'
 import { digestOf } from '../records/digest.js'

@@ -2,10 +2,10 @@
 
 import { systemClock } from '../../../base/clock.js'
 import { seededRandom } from '../../../base/testing/seeded-random.js'
+import type { HistoryRecord } from '../../../model/records/config.js'
+import type { ProcessIdentity } from '../../../model/records/process.js'
+import { encodeRecord, recordKey } from '../../../model/records.js'
 import { type LogMember, SharedLog } from '../../../session/testing/shared-log.js'
-import type { HistoryRecord } from '../../../store/records/config-records.js'
-import type { ProcessIdentity } from '../../../store/records/process-records.js'
-import { encodeRecord, recordKey } from '../../../store/records/records.js'
 import { compileTree } from '../compile/config/compiler.js'
 import { tree } from '../compile/testing/tree.js'
 import { Publisher } from '../publish/publisher.js'

@@ -3,18 +3,12 @@ import { encodeText } from '../../../base/codec.js'
 import { asKeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { Logger } from '../../../base/logger.js'
+import { everything, readNamespaces, readRecord, readRecords } from '../../../model/read.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath, recordRange } from '../../../model/records.js'
+import { Writes } from '../../../model/writes.js'
 import type { Member } from '../../../node/types.js'
 import { proposeBody } from '../../../node/writes/propose.js'
-import { everything, readNamespaces, readRecord, readRecords } from '../../../store/records/read.js'
-import {
-  DEFAULT_NAMESPACE,
-  decodeRecord,
-  recordKey,
-  recordPath,
-  recordRange,
-  revisionSuffix,
-} from '../../../store/records/records.js'
-import { Writes } from '../../../store/records/writes.js'
+import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { Compare, KeyValue, Operation, StoreReader } from '../../../store/types.js'
 import { titleOf } from '../plan/intervention.js'
 

@@ -2,7 +2,7 @@
 
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
-import type { AnswerEntry, CommandTarget } from '../../../store/records/control-records.js'
+import type { AnswerEntry, CommandTarget } from '../../../model/records/control.js'
 
 /** From the leader to the member with the streams of these processes. */
 export interface Delivery {

@@ -1,9 +1,9 @@
 import type { Clock } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { readRecord, readRecords } from '../../../model/read.js'
+import type { HandlerEvent, ServesRecord, TaskRecord } from '../../../model/records/control.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Member } from '../../../node/types.js'
-import type { HandlerEvent, ServesRecord, TaskRecord } from '../../../store/records/control-records.js'
-import { readRecord, readRecords } from '../../../store/records/read.js'
-import { DEFAULT_NAMESPACE } from '../../../store/records/records.js'
 import type { Tasks } from './event-queue.js'
 import { roleOf } from './events-of.js'
 

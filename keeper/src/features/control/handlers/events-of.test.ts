@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { encodeRecord, recordKey } from '../../../store/records/records.js'
+import { encodeRecord, recordKey } from '../../../model/records.js'
 import { eventsOf } from './events-of.js'
 
 test('ends of rollouts and lost hosts become events, and their other timeline entries do not', () => {

@@ -1,8 +1,8 @@
 /** What changes of records mean for handlers. Purely from the log, so that each leader finds the same events. */
 
-import type { HandlerEvent } from '../../../store/records/control-records.js'
-import { readRecord, readRecords } from '../../../store/records/read.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath } from '../../../store/records/records.js'
+import { readRecord, readRecords } from '../../../model/read.js'
+import type { HandlerEvent } from '../../../model/records/control.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath } from '../../../model/records.js'
 import type { Event, StoreReader } from '../../../store/types.js'
 
 /** An event, and the slot, instance or change that it is about: events of one subject come in order. */

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { Keeper } from '@keeper/sdk'
 import { startKeeper } from '../../../main.js'
-import { readRecord } from '../../../store/records/read.js'
-import { DEFAULT_NAMESPACE, type RecordKind, type RecordTypes } from '../../../store/records/records.js'
+import { readRecord } from '../../../model/read.js'
+import { DEFAULT_NAMESPACE, type RecordKind, type RecordTypes } from '../../../model/records.js'
 
 /** A real keeper on free ports, and processes that join it by the SDK. */
 export interface TestServer {

@@ -1,6 +1,6 @@
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
-import type { ConfigOverlay, Selector } from '../../../../store/records/config-records.js'
+import type { ConfigOverlay, Selector } from '../../../../model/records/config.js'
 import { locate } from '../formats/locate.js'
 import { audienceText, within } from '../overlays/audience.js'
 import { combinations } from '../overlays/combinations.js'

@@ -1,5 +1,5 @@
 import { decodeText } from '../../../../base/codec.js'
-import { inAudience, variantFor } from '../../../../store/records/audience.js'
+import { inAudience, variantFor } from '../../../../model/audience.js'
 import { diffValues } from '../diff/diff.js'
 import { locate } from '../formats/locate.js'
 import { parseYaml } from '../formats/yaml.js'

@@ -1,5 +1,5 @@
 import { decodeText, encodeText } from '../../../../base/codec.js'
-import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
+import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import type { Parsed } from '../formats/json.js'
 import type { LocatableText } from '../formats/locate.js'
 import { isTextFormat } from '../formats/parse.js'

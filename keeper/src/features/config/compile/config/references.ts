@@ -1,4 +1,4 @@
-import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
+import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import { audienceText, covers } from '../overlays/audience.js'
 import type { Ref } from '../refs/placeholders.js'
 import { BoundRefs } from '../refs/resolve.js'

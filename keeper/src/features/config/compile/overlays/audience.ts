@@ -1,5 +1,5 @@
 import { KeeperError } from '../../../../base/errors.js'
-import type { Selector } from '../../../../store/records/config-records.js'
+import type { Selector } from '../../../../model/records/config.js'
 
 type Labels = Readonly<Record<string, string>>
 

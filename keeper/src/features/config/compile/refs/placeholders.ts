@@ -1,5 +1,5 @@
-import type { SecretUse } from '../../../../store/records/config-records.js'
-import { isSecretName } from '../../../../store/records/secret-records.js'
+import type { SecretUse } from '../../../../model/records/config.js'
+import { isSecretName } from '../../../../model/records/secret.js'
 import type { Remark } from '../text/finding.js'
 import { child, isArray, isObject, type Json } from '../text/json.js'
 

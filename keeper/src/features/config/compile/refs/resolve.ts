@@ -1,4 +1,4 @@
-import type { ConfigOverlay } from '../../../../store/records/config-records.js'
+import type { ConfigOverlay } from '../../../../model/records/config.js'
 import { whenKey } from '../overlays/overlays.js'
 import { child, copy, isArray, isObject, type Json, shown } from '../text/json.js'
 import { placeholdersIn, type Ref } from './placeholders.js'

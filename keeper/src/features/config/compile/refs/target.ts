@@ -1,5 +1,5 @@
 import { decodeText, encodeText } from '../../../../base/codec.js'
-import type { ConfigOverlay } from '../../../../store/records/config-records.js'
+import type { ConfigOverlay } from '../../../../model/records/config.js'
 import { canonicalText, sha256 } from '../text/canonical.js'
 import { at, type Json } from '../text/json.js'
 import type { CompiledConfig } from '../types.js'

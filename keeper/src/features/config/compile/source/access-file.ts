@@ -1,7 +1,7 @@
 /** The schema of the access file, `_keeper/access.yaml`. */
 
 import { limits } from '../../../../base/limits.js'
-import { permissions } from '../../../../store/records/access-records.js'
+import { permissions } from '../../../../model/records/access.js'
 
 const text = (pattern: string, description: string): object => ({
   type: 'string',

@@ -1,5 +1,5 @@
 import { limits } from '../../../../base/limits.js'
-import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
+import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import { type Format, formatOf, formats } from '../formats/parse.js'
 import type { Remark } from '../text/finding.js'
 

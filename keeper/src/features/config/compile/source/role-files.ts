@@ -2,7 +2,7 @@
 
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
-import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
+import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import type { Json } from '../text/json.js'
 import { accessSchema } from './access-file.js'
 import { deployProperties } from './deploy-schema.js'

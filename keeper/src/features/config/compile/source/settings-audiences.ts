@@ -1,4 +1,4 @@
-import type { Selector } from '../../../../store/records/config-records.js'
+import type { Selector } from '../../../../model/records/config.js'
 import { nobody } from '../overlays/audience.js'
 import type { Json } from '../text/json.js'
 

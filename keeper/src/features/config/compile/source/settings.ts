@@ -1,5 +1,5 @@
-import { ACCESS_CONFIG } from '../../../../store/records/access-records.js'
-import type { Selector } from '../../../../store/records/config-records.js'
+import { ACCESS_CONFIG } from '../../../../model/records/access.js'
+import type { Selector } from '../../../../model/records/config.js'
 import { locate } from '../formats/locate.js'
 import { parseConfig } from '../formats/parse.js'
 import { audienceOf } from '../overlays/audience.js'

@@ -1,6 +1,6 @@
 import { type ErrorCode, KeeperError } from '../../base/errors.js'
-import type { StoreReader } from '../types.js'
-import { readRecord } from './read.js'
+import type { StoreReader } from '../../store/types.js'
+import { readRecord } from '../read.js'
 
 /** A client's request for a change. The same request may come again, at another member, when its answer was lost. */
 export interface ClientRequest {

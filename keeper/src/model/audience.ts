@@ -1,6 +1,6 @@
 /** Who gets what: labels against audiences and overlays. Pure. */
 
-import type { ConfigRecord, ConfigVariant, Selector } from './config-records.js'
+import type { ConfigRecord, ConfigVariant, Selector } from './records/config.js'
 
 /** Does every label of `when` match? */
 export const matches = (when: Selector['labels'], labels: Readonly<Record<string, string>>): boolean =>

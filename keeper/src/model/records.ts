@@ -3,10 +3,11 @@
  * keys is one of these; their shapes stand here and in the files `*-records.ts` beside. Keys begin with `/<namespace>/`; values are JSON with a format version `v`.
  */
 
-import { decodeText, encodeText } from '../../base/codec.js'
-import { KeeperError } from '../../base/errors.js'
-import type { StoreReader } from '../types.js'
-import type { CredentialRecord, TokenRecord } from './access-records.js'
+import { decodeText, encodeText } from '../base/codec.js'
+import { KeeperError } from '../base/errors.js'
+import type { StoreReader } from '../store/types.js'
+import type { MemberSettings } from './member-settings.js'
+import type { CredentialRecord, TokenRecord } from './records/access.js'
 import type {
   ChangeSetRecord,
   ConfigRecord,
@@ -15,7 +16,7 @@ import type {
   PendingRecord,
   PublisherLeaseRecord,
   SourceRecord,
-} from './config-records.js'
+} from './records/config.js'
 import type {
   AnswerRecord,
   CommandRecord,
@@ -28,13 +29,12 @@ import type {
   SlotRecord,
   StoppedRecord,
   TaskRecord,
-} from './control-records.js'
-import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './deploy-records.js'
-import type { MemberSettings } from './member-settings.js'
-import type { FinalStateRecord, InstanceRecord, SessionRecord } from './process-records.js'
-import type { RequestRecord } from './request-records.js'
-import type { RolloutRecord } from './rollout-records.js'
-import type { SecretRecord } from './secret-records.js'
+} from './records/control.js'
+import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
+import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
+import type { RequestRecord } from './records/request.js'
+import type { RolloutRecord } from './records/rollout.js'
+import type { SecretRecord } from './records/secret.js'
 
 export const DEFAULT_NAMESPACE = 'default'
 
@@ -174,6 +174,3 @@ export function wasRemoved(store: Pick<StoreReader, 'get'>, id: number): boolean
   const kv = store.get('system', recordKey(DEFAULT_NAMESPACE, 'member', String(id)))
   return kv !== undefined && decodeRecord('member', kv.value).wanted === 'removed'
 }
-
-/** The suffix that `revisionSuffix` appends to a key. */
-export const revisionSuffix = (revision: number): string => String(revision).padStart(16, '0')

@@ -4,8 +4,8 @@
  * that have none then are deleted, and the list with them.
  */
 
-import { decodeText, encodeText } from '../../base/codec.js'
-import type { StoreReader } from '../types.js'
+import { decodeText, encodeText } from '../base/codec.js'
+import type { StoreReader } from '../store/types.js'
 
 export const DOOMED_KEY: Uint8Array = encodeText('/_keeper/blob/doomed')
 

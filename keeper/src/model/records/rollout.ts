@@ -1,11 +1,12 @@
 /** Records of rollouts, and which revision of a config each process is meant to have. */
 
 import { decodeText } from '../../base/codec.js'
-import type { KeyValue, StoreReader } from '../types.js'
-import type { ConfigRecord, Verdict } from './config-records.js'
-import { everything, readRecord, type Stored } from './read.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange, revisionSuffix } from './records.js'
-import type { Writes } from './writes.js'
+import { revisionSuffix } from '../../store/keys/key-range.js'
+import type { KeyValue, StoreReader } from '../../store/types.js'
+import { everything, readRecord, type Stored } from '../read.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../records.js'
+import type { Writes } from '../writes.js'
+import type { ConfigRecord, Verdict } from './config.js'
 
 type Labels = Readonly<Record<string, string>>
 

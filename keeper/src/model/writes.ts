@@ -1,9 +1,9 @@
-import { limits } from '../../base/limits.js'
-import { oneLine } from '../../base/one-line.js'
-import type { Compare, Operation } from '../types.js'
+import { limits } from '../base/limits.js'
+import { oneLine } from '../base/one-line.js'
+import type { Compare, Operation } from '../store/types.js'
 import type { Stored } from './read.js'
+import type { ClientRequest, RequestRecord } from './records/request.js'
 import { encodeRecord, type RecordKind, type RecordTypes, recordKey, type TimelineEntry } from './records.js'
-import type { ClientRequest, RequestRecord } from './request-records.js'
 
 type Put = Extract<Operation, { kind: 'put' }>
 type Delete = Extract<Operation, { kind: 'delete' }>

@@ -1,10 +1,10 @@
 /** Records of deployments: hosts, where each name shall run, and what agents report. All lie in the default namespace. */
 
 import type { Fetched, Program, Report } from '@keeper/agent'
-import type { StoreReader } from '../types.js'
-import type { Verdict } from './config-records.js'
-import { readRecord, readRecords } from './read.js'
-import { DEFAULT_NAMESPACE } from './records.js'
+import type { StoreReader } from '../../store/types.js'
+import { readRecord, readRecords } from '../read.js'
+import { DEFAULT_NAMESPACE } from '../records.js'
+import type { Verdict } from './config.js'
 
 type Labels = Readonly<Record<string, string>>
 

@@ -1,9 +1,9 @@
 /** Reads system records of a store, decoded. */
 
-import { encodeText } from '../../base/codec.js'
-import type { KeyValue, StoreReader } from '../types.js'
-import type { ConfigRecord } from './config-records.js'
-import type { InstanceRecord } from './process-records.js'
+import { encodeText } from '../base/codec.js'
+import type { KeyValue, StoreReader } from '../store/types.js'
+import type { ConfigRecord } from './records/config.js'
+import type { InstanceRecord } from './records/process.js'
 import { decodeRecord, type RecordKind, type RecordTypes, recordKey, recordPath, recordRange } from './records.js'
 
 /** A record with the revision it was last written at. */

@@ -1,0 +1,165 @@
+/** The platform and the features of a keeper, without ports. `main.ts` and the simulator both begin here. */
+
+import { join } from 'node:path'
+import type { FileCertificates } from './base/certificate-files.js'
+import type { Parts } from './base/opened-parts.js'
+import { version } from './base/version.js'
+import { type AccessFeature, accessFeature } from './features/access/feature.js'
+import { type ConfigFeature, configFeature } from './features/config/feature.js'
+import { consoleFeature } from './features/console/feature.js'
+import { controlFeature } from './features/control/feature.js'
+import { deployFeature } from './features/deploy/feature.js'
+import type { Feature, Platform } from './features/feature.js'
+import { kvFeature } from './features/kv/feature.js'
+import { createRequestExecutor } from './features/kv/requests.js'
+import { Agreement } from './features/members/agreement.js'
+import { type MembersFeatureOptions, membersFeature } from './features/members/feature.js'
+import { rolloutFeature } from './features/rollout/feature.js'
+import { secretsFeature } from './features/secrets/feature.js'
+import { telemetryFeature } from './features/telemetry/feature.js'
+import { timelineFeature } from './features/timeline/feature.js'
+import type { ProcessRefusal } from './features/timeline/refusals.js'
+import { surplusEvents } from './features/timeline/timeline.js'
+import { type ZooKeeperFeature, zooKeeperFeature } from './features/zookeeper/feature.js'
+import type { MemberSettings } from './model/member-settings.js'
+import { QuorumWatch } from './node/events/quorum-watch.js'
+import { SystemKeys } from './node/events/system-keys.js'
+import { UserEvents } from './node/events/user-events.js'
+import { LocalCalls } from './session/grpc/local-calls.js'
+import { SessionHub } from './session/hub/hub.js'
+import type { LedgerEntry } from './session/types.js'
+import type { KeeperOptions } from './types.js'
+
+/** What the features get from their surroundings. */
+export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'logger' | 'startedUnixMs'> {
+  readonly place: MembersFeatureOptions['place']
+  readonly tls: FileCertificates | undefined
+  readonly peerTls: FileCertificates | undefined
+  /** Where processes reach this member. */
+  readonly clients: () => readonly string[]
+  /** Takes file descriptors from the gRPC port's share. */
+  readonly borrow: (descriptors: number) => void
+  /** Names the members that a quorum lacks. */
+  readonly onSilent: (names: readonly string[]) => void
+}
+
+export interface Assembly {
+  readonly platform: Platform
+  readonly hub: SessionHub
+  readonly features: readonly Feature[]
+  readonly localCalls: LocalCalls
+  readonly agreement: Agreement
+  readonly access: AccessFeature
+  readonly config: ConfigFeature
+  readonly zooKeeper: ZooKeeperFeature
+  /** Starts the background work. */
+  readonly start: () => void
+}
+
+/** Connects the features. Closing `parts` stops them. */
+export function assemble(host: Host, options: KeeperOptions, parts: Parts): Assembly {
+  const { member, clock, random, logger, startedUnixMs, place, tls, peerTls, borrow, clients } = host
+  const shown = [tls, peerTls].filter((one) => one !== undefined)
+  const access = accessFeature({ member, clock, logger }, { ...options, tls, peerTls })
+  const platform: Platform = {
+    member,
+    memberName: options.name,
+    version,
+    startedUnixMs,
+    clock,
+    random,
+    logger: logger.child({ module: 'features' }),
+    access: access.gate,
+    systemKeys: new SystemKeys(member),
+    userEvents: new UserEvents(member),
+    quorum: new QuorumWatch(member, clock, (silent) => host.onSilent(silent.map((id) => hub.nameOf(id)))),
+  }
+  parts.onClose(() => platform.quorum.close())
+  parts.onClose(() => platform.systemKeys.close())
+  parts.onClose(() => platform.userEvents.close())
+  const agreement = new Agreement({ member, logger, name: options.name, settings: settingsOf(options) })
+  const timeline = timelineFeature(platform)
+  const hub = new SessionHub({ ...platform, executeRequests: createRequestExecutor(member, logger) })
+  const deploy = deployFeature(platform)
+  const config = configFeature(platform, {
+    ...options,
+    hub,
+    surplusEvents,
+    checkChange: access.checkChange,
+    refusedHere: () => agreement.notCommon(),
+    onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
+  })
+  const localCalls = new LocalCalls()
+  const streams = () => hub.stats().streams
+  const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams, borrow })
+  const control = controlFeature(platform, (author, reason): Promise<void> => rollout.liftBrakes(author, reason))
+  const rollout = rolloutFeature(platform, {
+    configs: config.forRollouts,
+    configsOf: (session) => hub.configsOf(session),
+    errorsOf: control.errorsOf,
+    deployments: deploy.deployments,
+  })
+  const features: readonly Feature[] = [
+    access,
+    config,
+    deploy,
+    kvFeature(platform),
+    zooKeeper,
+    secretsFeature(platform, {
+      ...(options.sealingKeys && { keys: options.sealingKeys }),
+      requireOpenable: () => agreement.requireOpenable(),
+    }),
+    membersFeature(platform, {
+      hub,
+      agreement,
+      place,
+      clients,
+      configStatus: config.status,
+      warnings: () => [...shown.flatMap((one) => one.ending() ?? []), ...access.warnings()],
+    }),
+    consoleFeature(platform, localCalls),
+    timeline,
+    control,
+    rollout,
+    telemetryFeature(platform, {
+      file: join(options.dataDir, 'telemetry.json'),
+      profilesFolder: join(options.dataDir, 'profiles'),
+      configsOf: (session) => hub.configsOf(session),
+    }),
+  ]
+  for (const feature of features) {
+    parts.onClose(() => feature.close?.())
+    if (feature.sessions) hub.add(feature.sessions)
+  }
+
+  const start = (): void => {
+    for (const feature of features) {
+      parts.onClose(() => feature.stop?.())
+      feature.start?.()
+    }
+  }
+  return { platform, hub, features, localCalls, agreement, access, config, zooKeeper, start }
+}
+
+const refusalOf = (row: LedgerEntry, namespace: string): ProcessRefusal => ({
+  namespace,
+  name: row.name,
+  revision: row.wantedRevision,
+  instance: row.instance,
+  reason: row.reason,
+  state: row.state === 'failed' ? 'failed' : 'rejected',
+  of: `${row.cluster}/${row.role}`,
+})
+
+/** What of it must be the same at all members. */
+const settingsOf = (options: KeeperOptions): MemberSettings => ({
+  sealingKeys: options.sealingKeys?.ids ?? [],
+  labels: options.labels ?? {},
+  ...rhythm(options),
+  clientTls: options.tls ? (options.tls.mutual ? 'mutual' : 'on') : 'off',
+})
+
+export const rhythm = ({ heartbeatIntervalMs = 50, electionTimeoutMs = 600 }: KeeperOptions) => ({
+  heartbeatIntervalMs,
+  electionTimeoutMs,
+})
