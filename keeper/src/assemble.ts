@@ -5,6 +5,7 @@ import type { FileCertificates } from './base/certificate-files.js'
 import type { Parts } from './base/opened-parts.js'
 import { version } from './base/version.js'
 import { type AccessFeature, accessFeature } from './features/access/feature.js'
+import type { TreeCompiler } from './features/config/compile/types.js'
 import { type ConfigFeature, configFeature } from './features/config/feature.js'
 import { consoleFeature } from './features/console/feature.js'
 import { controlFeature } from './features/control/feature.js'
@@ -41,6 +42,10 @@ export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'lo
   readonly borrow: (descriptors: number) => void
   /** Names the members that a quorum lacks. */
   readonly onSilent: (names: readonly string[]) => void
+  /** Compiles what clients apply. Default: a worker thread. */
+  readonly compiler?: TreeCompiler
+  /** Telemetry keeps its sums in memory only. */
+  readonly isVolatile?: boolean
 }
 
 export interface Assembly {
@@ -84,6 +89,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
   const config = configFeature(platform, {
     ...options,
     hub,
+    compiler: host.compiler,
     surplusEvents,
     checkChange: access.checkChange,
     refusedHere: () => agreement.notCommon(),
@@ -122,7 +128,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     control,
     rollout,
     telemetryFeature(platform, {
-      file: join(options.dataDir, 'telemetry.json'),
+      file: host.isVolatile ? undefined : join(options.dataDir, 'telemetry.json'),
       profilesFolder: join(options.dataDir, 'profiles'),
       configsOf: (session) => hub.configsOf(session),
     }),

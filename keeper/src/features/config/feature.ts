@@ -12,6 +12,7 @@ import type { Feature, Platform } from '../feature.js'
 import { hereLabels } from './compile/overlays/audience.js'
 import { gitCommitOf } from './compile/source/git.js'
 import { watchTree } from './compile/source/watcher.js'
+import type { TreeCompiler } from './compile/types.js'
 import { CompileWorker } from './compile/worker/worker.js'
 import type { ConfigContext } from './context.js'
 import { ConfigsHttp } from './http/configs-http.js'
@@ -32,6 +33,8 @@ import { PublisherLease } from './watched-directory/publisher-lease.js'
 export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOptions, 'surplusEvents'> {
   readonly hub: SessionHub
   readonly dataDir: string
+  /** Compiles what clients apply. Default: a worker thread. */
+  readonly compiler?: TreeCompiler | undefined
   readonly onRefused: NonNullable<ConfigPushOptions['onRefused']>
   readonly checkChange?: CheckChange | undefined
   readonly sealingKeys?: SealingKeys | undefined
@@ -78,7 +81,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     hub,
     push,
     publisher,
-    compiler,
+    compiler: options.compiler ?? compiler,
     checkChange,
     sources: () => (source ? [source.state()] : []),
   }

@@ -15,8 +15,8 @@ import { telemetryService } from './service.js'
 import { ServiceDiscovery } from './service-discovery.js'
 
 export interface TelemetryOptions {
-  /** Where this member keeps its part of the sums by revision. */
-  readonly file: string
+  /** Where this member keeps its part of the sums by revision; undefined: in memory only. */
+  readonly file: string | undefined
   /** Where it keeps profiles. */
   readonly profilesFolder: string
   /** Which configs a process runs with. */
@@ -39,10 +39,11 @@ export function telemetryFeature(platform: Platform, { file, profilesFolder, con
     capture: (instance) => profiles.takeHere({ instance, seconds: limits.backgroundProfileSeconds }),
   })
   // A new member has no file, and a damaged file loses only statistics.
-  let fileWork = sums.load(file).catch(() => {})
+  let fileWork = file === undefined ? Promise.resolve() : sums.load(file).catch(() => {})
   let cancelSave: CancelTimer = () => {}
 
   function save(): Promise<void> {
+    if (file === undefined) return fileWork
     fileWork = fileWork
       .then(() => sums.save(file))
       .catch((err) => logger.warn({ err }, 'sums by revision are not saved'))

@@ -1,3 +1,4 @@
+import type { Socket } from 'node:net'
 import { services } from '@keeper/proto'
 import { hostPortOf } from '../../base/address.js'
 import { delay } from '../../base/clock.js'
@@ -12,6 +13,8 @@ import { proposeTree } from './propose.js'
 export interface ZooKeeperFeature extends Feature {
   /** Opens the port, if there is one, and gives its `host:port`. Rejects E_ADDRESS_IN_USE. */
   listen(): Promise<string | undefined>
+  /** Serves a connection that did not come through the port. */
+  accept(socket: Socket): void
 }
 
 /** ZooKeeper's protocol. A member without the port still takes imports, and reaps nodes while it leads. */
@@ -25,7 +28,11 @@ export function zooKeeperFeature(platform: Platform, options: PortOptions | unde
       await port?.open()
       return port && hostPortOf(port.address.host, port.address.port)
     },
-    start: () => void keepReaping(platform, stopping.signal),
+    accept: (socket) => (port ? port.accept(socket) : socket.destroy()),
+    start() {
+      port?.start()
+      void keepReaping(platform, stopping.signal)
+    },
     async stop() {
       stopping.abort()
       await port?.close()

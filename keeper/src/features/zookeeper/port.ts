@@ -45,7 +45,7 @@ export class ZooKeeperPort {
   constructor(platform: Platform, options: PortOptions) {
     this.#platform = platform
     this.#options = options
-    this.#server = newServer(options.tls, (socket) => this.#accept(socket))
+    this.#server = newServer(options.tls, (socket) => this.accept(socket))
     this.#server.prependListener('connection', (socket: Socket) => this.#count(socket))
     this.#host = {
       ...platform,
@@ -76,7 +76,7 @@ export class ZooKeeperPort {
 
   /** Rejects E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
   async open(): Promise<void> {
-    const { member, logger } = this.#platform
+    const { logger } = this.#platform
     const { host, port } = this.#options.listen
     this.#server.listen({ host, port, backlog: limits.acceptBacklog })
     await once(this.#server, 'listening').catch((cause: NodeJS.ErrnoException) => {
@@ -84,6 +84,11 @@ export class ZooKeeperPort {
       throw new KeeperError(code, `--listen-zookeeper: ${cause.message}`, { host, port }, { cause })
     })
     this.#server.on('error', (err) => logger.warn({ err }, 'a ZooKeeper connection could not be accepted'))
+  }
+
+  /** Follows the store. Call it before the first connection. */
+  start(): void {
+    const { member } = this.#platform
     this.#stops.push(
       member.onApplied(({ treeEvents = [] }) => this.#deliver(treeEvents)),
       // A snapshot brings no events. The clients reconnect, and `setWatches` finds what they missed.
@@ -116,7 +121,8 @@ export class ZooKeeperPort {
     })
   }
 
-  #accept(socket: Socket): void {
+  /** Serves one client. */
+  accept(socket: Socket): void {
     if (socket.destroyed) return
     // A client may end its side behind its last request, as `echo ruok | nc` does.
     socket.allowHalfOpen = true
