@@ -1,7 +1,7 @@
 /** What callers give, checked before anything is done with it: a mistake rejects the call that made it, and no other. */
 
 import { isAnyArrayBuffer, isDataView } from 'node:util/types'
-import { KeeperClientError } from './errors.js'
+import { KeeperClientError, messageOf } from './errors.js'
 import { limits } from './limits.js'
 
 export const wrong = (text: string): KeeperClientError => new KeeperClientError('E_INVALID_ARGUMENT', text)
@@ -116,4 +116,17 @@ export function idOf(what: string, value: unknown): string {
   if (!/^-?\d{1,20}$/.test(text) || BigInt(text) >= 2n ** 64n || BigInt(text) < -(2n ** 63n))
     throw wrong(`${what} is ${shown(value)}, not the id of a lease`)
   return text
+}
+
+/** A value as JSON. Throws E_INVALID_ARGUMENT or E_TOO_LARGE when it cannot travel. */
+export function checkedJson(what: string, value: unknown, bytesMax: number = limits.commandBytesMax): string {
+  let json: string
+  try {
+    json = JSON.stringify(value) ?? ''
+  } catch (error) {
+    throw wrong(`${what} is no JSON: ${messageOf(error)}`)
+  }
+  const bytes = Buffer.byteLength(json)
+  if (bytes > bytesMax) throw new KeeperClientError('E_TOO_LARGE', `${what} has ${bytes} bytes: at most ${bytesMax}`)
+  return json
 }

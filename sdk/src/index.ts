@@ -22,7 +22,7 @@ export type {
   UpdateCallback,
 } from './config.js'
 export type { CommandOptions } from './control/commands.js'
-export { choosable, holderOf, scattered, slotOf } from './control/pick.js'
+export { choosable, chooseAmong, holderOf, scattered, slotOf } from './control/pick.js'
 export type {
   Answer,
   Ask,

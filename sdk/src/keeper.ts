@@ -13,7 +13,6 @@ import {
 import { type ChangeCallback, onChange } from './change-set.js'
 import { Config, type ConfigOptions, type ConfigValue, type KnownName } from './config.js'
 import type { CommandHandler, CommandOptions } from './control/commands.js'
-import type { CallParts } from './control/control.js'
 import type {
   Answer,
   AskedPeers,
@@ -30,6 +29,7 @@ import type {
   Strategy,
   Task,
 } from './control/types.js'
+import type { CallParts } from './core/calls.js'
 import type { Client, Connection } from './core/client.js'
 import { ClientUse } from './core/client-use.js'
 import type { Entry } from './core/entry.js'
@@ -230,7 +230,8 @@ export class Keeper {
   /**
    * Sends a command to a role (`push/room`), an instance or all that have these labels. Resolves with one answer from
    * each, with `[]` when nobody was there to ask. The keepers go through the targets, so that it goes on when this process
-   * ends. The same `id` again asks only those that have not answered `done`.
+   * ends. The same `id` again asks only those that have not answered `done`. Rejects E_TIMEOUT when no keeper accepts it
+   * within `timeoutMs`, E_CONFLICT when the id belongs to another command.
    */
   async command<Result = unknown>(
     to: string | Labels,
@@ -310,7 +311,7 @@ export class Keeper {
 
   /** For Keeper's own agent: a call on this session. Services do not need it, and its methods may change. */
   call<Value>(method: `agent.${string}`, body: unknown, parts?: CallParts): Promise<Value> {
-    return this.#parts.client.control.call(method, body, parts)
+    return this.#parts.client.control.call(method, body, { ...parts, standing: true })
   }
 
   /** Says goodbye, saves the last good values and lets go of everything. Never rejects; calling it again is the same. */
@@ -325,12 +326,9 @@ export class Keeper {
 
   async #leave(reason: string): Promise<void> {
     const { lifecycle, commands } = this.#parts.client.control
-    if (this.#runs) await lifecycle.leave()
+    if (this.#runs) await lifecycle.leave().then(() => commands.end())
     const isLast = this.#parts.release?.() ?? true
-    if (this.#runs && !isLast) {
-      lifecycle.forget()
-      commands.pause()
-    }
+    if (this.#runs && !isLast) lifecycle.forget()
     const gone = isLast ? this.#parts.client.leave(reason) : undefined
     this.#use.end()
     if (!isLast) return

@@ -13,10 +13,27 @@ export type WatchCalls = Pick<Control, 'call'>
  * Changes of a key range in order, without a gap or a repeat, also when keepers die: it goes on behind the newest revision
  * that it has. A slow reader costs no memory without bound: the watch is paused and taken up again from there.
  */
-export async function* watchKeys(
+export function watchKeys(calls: WatchCalls, range: KeyRange, options: WatchOptions = {}): AsyncGenerator<KvChange> {
+  const closed = new AbortController()
+  const changes = changesOf(calls, range, options, closed.signal)
+  const [next, close] = [changes.next.bind(changes), changes.return.bind(changes)]
+  // This opens the watch, so that "watch, read, loop" misses nothing. The first iteration gets the result.
+  const first = [next()]
+  first[0]?.catch(() => {})
+  changes.next = () => first.pop() ?? next()
+  changes.return = (value) => {
+    first.pop()
+    closed.abort()
+    return close(value)
+  }
+  return changes
+}
+
+async function* changesOf(
   calls: WatchCalls,
   range: KeyRange,
-  options: WatchOptions = {},
+  options: WatchOptions,
+  closed: AbortSignal,
 ): AsyncGenerator<KvChange> {
   checkObject('options', options)
   const { key, rangeEnd } = wireRange(range)
@@ -25,11 +42,12 @@ export async function* watchKeys(
   let storeEpoch = 0
   const body = () => ({ ...from, startRevision: next, storeEpoch })
   const queue: KvChange[] = []
-  for (;;) {
+  while (!closed.aborted) {
     options.signal?.throwIfAborted()
     const pause = new AbortController()
     const end = () => pause.abort(options.signal?.reason)
     options.signal?.addEventListener('abort', end, { once: true })
+    closed.onabort = () => pause.abort(paused)
     let wake = () => {}
     let failure: { readonly error: unknown } | undefined
     // A large revision comes in several messages. It waits here for the last one, because a new stream repeats all of it.
@@ -50,13 +68,15 @@ export async function* watchKeys(
       if (queue.length > limits.watchQueueMax) pause.abort(paused)
       wake()
     }
-    const over = calls.call('kv.watch', body, { signal: pause.signal, onPart }).then(
-      () => undefined,
-      (error: unknown) => {
-        failure = { error }
-        wake()
-      },
-    )
+    const over = calls
+      .call('kv.watch', body, { signal: pause.signal, onPart, standing: true, barrier: next === 0 })
+      .then(
+        () => undefined,
+        (error: unknown) => {
+          failure = { error }
+          wake()
+        },
+      )
     try {
       while (queue.length > 0 || !failure) {
         // `shift` would move the whole queue for each change of a large delete.

@@ -27,6 +27,9 @@ export const limits = {
   /** A config that is not there after so long is named in the log, with where to look. */
   configHintAfterMs: 1_000,
   requestTimeoutMs: 10_000,
+  commandTimeoutMs: 30_000,
+  /** A connected keeper has at least so long to accept a command, whatever its `timeoutMs`. */
+  receiptMsMin: 1_000,
   connectTimeoutMs: 5_000,
   /** Patience doubles with each round of attempts without an answer, because keepers may be overloaded. */
   connectTimeoutMsMax: 20_000,
@@ -100,6 +103,10 @@ export const limits = {
   commandBytesMax: 64 * 1024,
   /** Commands whose ids and answers a process remembers: none of them runs twice. */
   commandsKnownMax: 10_000,
+  /** How long `leave` waits for aborted commands. It is short, because a handler may itself wait for `leave`. */
+  commandsEndMs: 3_000,
+  /** Between two attempts to register handlers that the keepers refused. */
+  handlersRetryMs: 2_000,
   /** Waits before `start` is called again after it failed. They double. */
   startRetryFirstMs: 1_000,
   startRetryMsMax: 30_000,

@@ -91,6 +91,14 @@ function readAckBatch(reader: WireReader, end: number): AckBatch__Output {
 }
 
 function writeAssignment(writer: WireWriter, message: Assignment): void {
+  if (message.resized) {
+    writer.byte(1)
+    writer.byte(96)
+  }
+  if (message.slots) {
+    writer.varint(message.slots >>> 0)
+    writer.byte(88)
+  }
   if (message.reason?.length) {
     writer.string(message.reason)
     writer.byte(82)
@@ -141,6 +149,8 @@ function readAssignment(reader: WireReader, end: number): Assignment__Output {
   let drainMs = 0
   let stopMs = 0
   let reason = ''
+  let slots = 0
+  let resized = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -154,11 +164,13 @@ function readAssignment(reader: WireReader, end: number): Assignment__Output {
       case 64: drainMs = reader.varint(); break
       case 72: stopMs = reader.varint(); break
       case 82: reason = reader.string(); break
+      case 88: slots = reader.varint(); break
+      case 96: resized = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { stopped, atOnce, hasSlots, slot, epoch, keepWhenCutOff, startMs, drainMs, stopMs, reason } as Assignment__Output
+  return { stopped, atOnce, hasSlots, slot, epoch, keepWhenCutOff, startMs, drainMs, stopMs, reason, slots, resized } as Assignment__Output
 }
 
 function writeCall(writer: WireWriter, message: Call): void {

@@ -1288,6 +1288,14 @@ export const descriptor: object = {
         "reason": {
          "type": "string",
          "id": 10
+        },
+        "slots": {
+         "type": "uint32",
+         "id": 11
+        },
+        "resized": {
+         "type": "bool",
+         "id": 12
         }
        }
       },

@@ -1,9 +1,10 @@
 import type { Command__Output, CommandAck, CommandInfo } from '@keeper/proto/wire'
-import { checkFunction, checkObject, shown, wrong } from '../arguments.js'
+import { checkedJson, checkFunction, checkObject, shown, wrong } from '../arguments.js'
+import { hashOf } from '../core/values.js'
 import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
-import { type Outcome, runTask } from './task.js'
+import { type Ending, runTask, within } from './task.js'
 import type { Task } from './types.js'
 
 export type CommandHandler = (args: never, task: Task) => unknown
@@ -23,7 +24,15 @@ interface Served {
 /** A command that came, and its last answer once there is one. */
 interface Running {
   readonly controller: AbortController
+  /** Its name and arguments. The keepers forget old ids, so an id may come again with others. */
+  readonly digest: string
+  /** `id/attempt` of the newest attempt, which gets the answer. */
+  wireId: string
   ack?: CommandAck
+  /** The handler resolved. No further attempt runs it. */
+  isDone?: boolean
+  /** Resolves when the handler has ended. */
+  ended?: Promise<void>
 }
 
 export interface CommandsDeps {
@@ -34,11 +43,11 @@ export interface CommandsDeps {
   changed(): void
 }
 
-/** Runs the commands that keepers bring, each id at most once. */
+/** Runs the commands that keepers bring, and each id again only after it has failed. */
 export class Commands {
   readonly #deps: CommandsDeps
   readonly #served = new Map<string, Served>()
-  /** Oldest first. */
+  /** By id, oldest first. */
   readonly #known = new Map<string, Running>()
   /** Commands wait until the process takes part in its role. */
   #waiting: Command__Output[] | undefined = []
@@ -78,33 +87,43 @@ export class Commands {
     for (const command of waiting) this.receive(command)
   }
 
-  /** The process takes no part any more: commands wait as they did before `begin`. */
-  pause(): void {
+  /** The process takes no part any more. Aborts the running commands; new ones wait as they did before `begin`. */
+  async end(): Promise<void> {
     this.#waiting ??= []
+    const running = [...this.#known.values()].filter(({ ack }) => !ack)
+    for (const { controller } of running) controller.abort(new KeeperClientError('E_STOPPED', 'this process leaves'))
+    await within(this.#deps.runtime, limits.commandsEndMs, Promise.all(running.map(({ ended }) => ended)))
   }
 
   receive(command: Command__Output): void {
-    const known = this.#known.get(command.id)
-    if (command.cancel) this.#cancel(command.id, known)
-    else if (known?.ack) this.#deps.answer(known.ack)
-    else if (known) return
-    else if (!this.#waiting) void this.#run(command)
-    else if (!this.#waiting.some(({ id }) => id === command.id)) this.#waiting.push(command)
+    const { id, cancel } = command
+    const known = this.#runOf(command)
+    if (known && attemptOf(id) > attemptOf(known.wireId)) known.wireId = id
+    if (cancel) this.#waiting = this.#waiting?.filter((one) => one.id !== id)
+    if (known?.ack) this.#deps.answer({ ...known.ack, id })
+    else if (known) {
+      if (cancel && id === known.wireId)
+        known.controller.abort(new KeeperClientError('E_STOPPED', 'the command was cancelled'))
+    } else if (cancel) this.#deps.answer({ id, state: 'ACK_STATE_REJECTED', reason: 'it was cancelled before it ran' })
+    else if (!this.#waiting) {
+      const running: Running = { controller: new AbortController(), digest: digestOf(command), wireId: id }
+      this.#remember(idOf(id), running)
+      running.ended = this.#run(command, running)
+    } else if (!this.#waiting.some((one) => one.id === id)) this.#waiting.push(command)
   }
 
-  #cancel(id: string, known: Running | undefined): void {
-    this.#waiting = this.#waiting?.filter((command) => command.id !== id)
-    if (!known) this.#deps.answer({ id, state: 'ACK_STATE_REJECTED', reason: 'it was cancelled before it ran' })
-    else if (known.ack) this.#deps.answer(known.ack)
-    else known.controller.abort(new KeeperClientError('E_STOPPED', 'the command was cancelled'))
+  /** The run whose answer counts for this attempt; undefined when the command has to run. */
+  #runOf(command: Command__Output): Running | undefined {
+    const known = this.#known.get(idOf(command.id))
+    if (!known || (!command.cancel && known.digest !== digestOf(command))) return undefined
+    const hasFailed = known.ack && !known.isDone
+    return hasFailed && attemptOf(command.id) > attemptOf(known.wireId) ? undefined : known
   }
 
-  async #run({ id, kind, payload, timeoutMs }: Command__Output): Promise<void> {
-    const running: Running = { controller: new AbortController() }
-    this.#remember(id, running)
+  async #run({ id, kind, payload, timeoutMs }: Command__Output, running: Running): Promise<void> {
     const served = this.#served.get(kind)
     const finish = (ack: CommandAck) => {
-      running.ack = { ...ack, id }
+      running.ack = { ...ack, id: running.wireId }
       this.#deps.answer(running.ack)
     }
     if (!served) {
@@ -122,15 +141,18 @@ export class Commands {
         controller: running.controller,
         onProgress: (share, text) =>
           this.#deps.answer({
-            id,
+            id: running.wireId,
             state: 'ACK_STATE_RECEIVED',
             progress: Math.round(share * 1_000),
             reason: cutReason(text),
           }),
       },
     )
-    // A handler that is late may have done its work: no answer is the true one.
-    if (outcome.kind !== 'late') finish(ackOf(outcome))
+    const ending = outcome.kind === 'late' ? await outcome.ended : outcome
+    running.isDone = ending.kind === 'done'
+    // The attempt that timed out ends as `unknown`. A later one gets this answer.
+    if (outcome.kind === 'late' && running.wireId === id) running.ack = ackOf(ending)
+    else finish(ackOf(ending))
   }
 
   #remember(id: string, running: Running): void {
@@ -144,7 +166,11 @@ export class Commands {
   }
 }
 
-function ackOf(outcome: Exclude<Outcome, { kind: 'late' }>): CommandAck {
+const idOf = (wireId: string): string => wireId.split('/')[0] ?? ''
+const attemptOf = (wireId: string): number => Number(wireId.split('/')[1] ?? 0)
+const digestOf = ({ kind, payload }: Command__Output): string => `${kind} ${hashOf(payload)}`
+
+function ackOf(outcome: Ending): CommandAck {
   if (outcome.kind === 'failed') {
     const state = outcome.code === 'E_REJECTED' ? 'ACK_STATE_REJECTED' : 'ACK_STATE_FAILED'
     return { state, reason: cutReason(outcome.reason) }
@@ -157,17 +183,4 @@ function ackOf(outcome: Exclude<Outcome, { kind: 'late' }>): CommandAck {
   } catch (error) {
     return { state: 'ACK_STATE_FAILED', reason: cutReason(`done, but its result is no JSON: ${messageOf(error)}`) }
   }
-}
-
-/** A value as JSON. Throws E_INVALID_ARGUMENT or E_TOO_LARGE when it cannot travel. */
-export function checkedJson(what: string, value: unknown, bytesMax: number = limits.commandBytesMax): string {
-  let json: string
-  try {
-    json = JSON.stringify(value) ?? ''
-  } catch (error) {
-    throw wrong(`${what} is no JSON: ${messageOf(error)}`)
-  }
-  const bytes = Buffer.byteLength(json)
-  if (bytes > bytesMax) throw new KeeperClientError('E_TOO_LARGE', `${what} has ${bytes} bytes: at most ${bytesMax}`)
-  return json
 }

@@ -1,10 +1,10 @@
 import type { ClientFrame, Presence__Output } from '@keeper/proto/wire'
 import { shown } from '../arguments.js'
+import type { CallParts } from '../core/calls.js'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
-import type { CallParts } from './control.js'
 import { askedPeersOf, PeerList, peersOf, type RememberedPeers } from './peer-list.js'
 import type { AskedPeers, Instance, Peers, Strategy } from './types.js'
 

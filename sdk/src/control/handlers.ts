@@ -1,9 +1,10 @@
-import { AsyncLocalStorage } from 'node:async_hooks'
 import { checkFunction, checkObject, shown, wrong } from '../arguments.js'
+import type { CallParts } from '../core/calls.js'
 import { cutReason, KeeperClientError, messageOf } from '../errors.js'
+import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
-import type { CallParts } from './control.js'
+import type { HandlerScope } from './handler-scope.js'
 import { namesOf } from './pick.js'
 import { checkCron, checkTimeZone } from './schedule.js'
 import type { Ask, Event, Firing, Instance, Strategy } from './types.js'
@@ -37,6 +38,7 @@ interface Handler {
 export interface HandlersDeps {
   readonly runtime: Runtime
   readonly log: Logger
+  readonly scope: HandlerScope
   call(method: string, body: unknown, parts?: CallParts): Promise<unknown>
   /** Those of a role that may be picked. */
   choosable(role: string): Promise<readonly Instance[]>
@@ -49,17 +51,12 @@ export class Handlers {
   readonly #handlers = new Set<Handler>()
   /** Task → its attempt that runs here, and handlers that have done its event. */
   readonly #running = new Map<string, { readonly attempt: number; readonly id: string; readonly done: Set<Handler> }>()
-  readonly #scope = new AsyncLocalStorage<{ readonly task: string; readonly attempt: number }>()
+  #refusal = ''
   #serving = new AbortController()
   #isDue = false
 
   constructor(deps: HandlersDeps) {
     this.#deps = deps
-  }
-
-  /** The event whose handler calls; keepers refuse commands of one that was replaced. */
-  get current(): { readonly task: string; readonly attempt: number } | undefined {
-    return this.#scope.getStore()
   }
 
   /** As `Keeper.strategy`. */
@@ -128,9 +125,12 @@ export class Handlers {
       schedules: [...this.#handlers].flatMap(({ schedules }) => schedules ?? []),
     }
     const onPart = (value: Buffer) => void this.#receive(JSON.parse(value.toString()) as Message)
-    this.#deps.call('handlers.serve', body, { signal, onPart }).catch((error: unknown) => {
+    this.#deps.call('handlers.serve', body, { signal, onPart, standing: true }).catch((error: unknown) => {
       if (signal.aborted || (error instanceof KeeperClientError && ['E_STOPPED', 'E_FENCED'].includes(error.code)))
         return
+      this.#deps.runtime.setTimer(limits.handlersRetryMs, () => signal.aborted || this.#changed())
+      if (this.#refusal === messageOf(error)) return
+      this.#refusal = messageOf(error)
       this.#deps.log.warn(
         { error },
         `keeper: strategies and handlers of this process are not served: ${messageOf(error)}`,
@@ -163,9 +163,14 @@ export class Handlers {
     this.#running.set(task, { attempt, id: event.id, done })
     const due = [...this.#handlers].filter((handler) => !done.has(handler) && isFor(handler, event))
     const failures = await Promise.all(due.map((handler) => this.#run(handler, task, attempt, event, done)))
-    const reason = failures.find((one) => one !== undefined)
+    // Another process may still handle an event whose handler was removed here.
+    const reason = due.length + done.size === 0 ? 'its handler was removed' : failures.find((one) => one !== undefined)
     await this.#deps
-      .call('handlers.done', { task, attempt, event: event.id, ...(reason !== undefined && { reason }) })
+      .call(
+        'handlers.done',
+        { task, attempt, event: event.id, ...(reason !== undefined && { reason }) },
+        { insistent: true },
+      )
       .catch(() => {})
     if (reason === undefined && this.#running.get(task)?.done === done) this.#running.delete(task)
   }
@@ -179,7 +184,7 @@ export class Handlers {
     done: Set<Handler>,
   ): Promise<string | undefined> {
     try {
-      await this.#scope.run({ task, attempt }, async () => await handler.run(event))
+      await this.#deps.scope.run({ task, attempt }, () => handler.run(event))
       done.add(handler)
       return undefined
     } catch (error) {

@@ -43,7 +43,8 @@ beforeEach(() => {
     log: silentLogger,
     report: ({ state, epoch }) => states.push(epoch ? `${state} ${epoch}` : state),
     hidden: async () => void calls.push('hidden'),
-    aliveUntilMs: () => aliveUntilMs,
+    hadSlots: false,
+lease: { ttlMs: 6_000, isLive: false, get aliveUntilMs() { return aliveUntilMs } },
   })
 })
 

@@ -1,12 +1,11 @@
-import type { Assignment__Output } from '@keeper/proto/wire'
-import { toSafe } from '@keeper/proto/wire'
+import { type Assignment__Output, toSafe } from '@keeper/proto/wire'
 import { cutReason, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
-import { HeldSlot } from './held-slot.js'
-import { type Outcome, runTask } from './task.js'
-import type { Life, LifeState, StartTask } from './types.js'
+import { Hold, type SessionLease } from './hold.js'
+import { type Ending, type Outcome, runTask, within } from './task.js'
+import type { Life, LifeState, Slot, StartTask } from './types.js'
 
 /** What the keepers are told of this process. */
 export interface LifeReport {
@@ -25,13 +24,15 @@ export interface LifecycleDeps {
   report(life: LifeReport): void
   /** Resolves when nobody picks this process any more; soon, if no keeper answers. */
   hidden(): Promise<void>
-  /** Until when the keepers surely take this process for alive, by `runtime.monotonicMs`. */
-  aliveUntilMs(): number
+  readonly lease: SessionLease
+  /** Did the role have slots in an earlier run? */
+  readonly hadSlots: boolean
 }
 
 /** What this process shall do. */
 type Goal = { readonly runs: false; readonly drain: boolean } | { readonly runs: true; readonly slot?: Place }
-type Place = { readonly number: number; readonly epoch: number }
+type Place = Pick<Slot, 'number' | 'epoch' | 'of'>
+type HeldSlot = Hold & Slot
 
 interface Active {
   readonly slot: HeldSlot | undefined
@@ -52,17 +53,21 @@ export class Lifecycle {
   /** No keeper says what it wants: none answers, or it is older than this SDK. */
   #alone = false
   #leaving = false
+  #isFenced = false
+  #hasWarned = false
+  /** Each has a `start` that resolved after the wait for it, and needs its `stop`. */
+  readonly #unstopped: (Life<StartTask> | undefined)[] = []
   /** From the call of `start` until it has failed or `stop` has ended. */
   #active: Active | undefined
   #drain: AbortController | undefined
   #advancing: Promise<void> | undefined
+  #isAdvancing = false
   /** Something changed since the last look. */
   #isDue = false
   /** Epochs up to this one are over for this process. */
   #lostEpoch = 0
   #failures = 0
   #cancelRetry: CancelTimer | undefined
-  #cancelDeadline: CancelTimer = () => {}
 
   constructor(deps: LifecycleDeps) {
     this.#deps = deps
@@ -77,9 +82,14 @@ export class Lifecycle {
     return this.#active?.slot
   }
 
+  /** Has the role slots, as the keepers said last, in this run or an earlier one? */
+  get hasSlots(): boolean {
+    return this.#assignment?.hasSlots ?? this.#deps.hadSlots
+  }
+
   /** Does this process run in a slot, or may it be given one? */
   get takesSlots(): boolean {
-    return this.#needsSlot || this.#assignment?.hasSlots === true
+    return this.#needsSlot || this.hasSlots
   }
 
   /** Throws E_INVALID_ARGUMENT when it was called before. */
@@ -91,7 +101,7 @@ export class Lifecycle {
     this.#advance()
   }
 
-  /** The newest word of the keepers. */
+  /** The newest assignment of the keepers. */
   assigned(assignment: Assignment__Output): void {
     this.#assignment = assignment
     this.#alone = false
@@ -109,8 +119,7 @@ export class Lifecycle {
 
   /** The keepers confirmed that they take this process for alive: `aliveUntilMs` grew. */
   confirmed(): void {
-    if (this.slot) this.#watchDeadline()
-    else if (this.#assignment?.epoch !== '0') this.#advance()
+    if (!this.slot && this.#assignment?.epoch !== '0') this.#advance()
   }
 
   /** Drains and stops, as far as it has started. Never rejects. */
@@ -118,7 +127,7 @@ export class Lifecycle {
     this.#leaving = true
     this.#cancelRetry?.()
     this.#advance()
-    while (this.#advancing) await this.#advancing
+    while (this.#isAdvancing) await this.#advancing
   }
 
   /** After `leave`, while the process stays with its keepers: `run` may be called again. */
@@ -131,22 +140,23 @@ export class Lifecycle {
 
   /** The keepers let this process' session end: its slot may have another holder. */
   sessionEnded(): void {
-    if (!this.#assignment?.keepWhenCutOff) this.slot?.lose('its session ended')
+    if (this.slot && this.#assignment?.keepWhenCutOff) return
+    this.#lostEpoch = Math.max(this.#lostEpoch, toSafe(this.#assignment?.epoch ?? '0'))
+    this.slot?.lose('its session ended')
   }
 
-  /** Another process has this one's name: it gives up its slot, and otherwise goes on as it is. */
+  /** Another process has this one's name: this one stops for good. */
   fenced(): void {
-    this.#assignment = undefined
-    this.#alone = false
+    this.#isFenced = true
     this.slot?.lose('another process has the name of this one')
     this.#advance()
   }
 
   #goal(): Goal {
     const assignment = this.#assignment
-    if (this.#leaving) return { runs: false, drain: !this.slot?.isLost }
+    if (this.#leaving || this.#isFenced) return { runs: false, drain: !this.slot?.isLost }
     if (!assignment) {
-      if (this.#alone && !this.#needsSlot) return { runs: true }
+      if (this.#alone && !this.takesSlots) return { runs: true }
       return this.#active ? { runs: true } : { runs: false, drain: false }
     }
     if (assignment.stopped) return { runs: false, drain: !assignment.atOnce }
@@ -156,25 +166,41 @@ export class Lifecycle {
     // After a lost stream the slot counts only once the keepers have confirmed this process. `takesSlots` makes it ask.
     if (epoch !== this.slot?.epoch && !assignment.keepWhenCutOff && !this.#isAlive())
       return { runs: false, drain: false }
-    return { runs: true, slot: { number: assignment.slot, epoch } }
+    return { runs: true, slot: { number: assignment.slot, epoch, of: assignment.slots } }
   }
 
   #isAlive(): boolean {
-    return this.#deps.runtime.monotonicMs() < this.#deps.aliveUntilMs()
+    return this.#deps.runtime.monotonicMs() < this.#deps.lease.aliveUntilMs
   }
 
   /** Calls callbacks until what is, is what shall be. One such run at a time. */
   #advance(): void {
     this.#isDue = true
     this.#interrupt()
-    if (this.#life) this.#advancing ??= this.#run()
+    this.#warnWithoutSlots()
+    if (this.#isAdvancing || (!this.#life && this.#unstopped.length === 0)) return
+    // A flag, because `#run` may come back here before it has returned its promise.
+    this.#isAdvancing = true
+    this.#advancing = this.#run()
+  }
+
+  #warnWithoutSlots(): void {
+    if (this.#hasWarned || !this.#needsSlot || this.#assignment?.hasSlots !== false) return
+    this.#hasWarned = true
+    const advice = 'set `slots` in _keeper/roles/CLUSTER/ROLE.yaml'
+    this.#deps.log.warn({}, `keeper: this process needs a slot, but its role has no slots: ${advice}`)
   }
 
   /** Aborts the signal of a `start` or `drain` whose work has become pointless. */
   #interrupt(): void {
-    const stopped = () => new KeeperClientError('E_STOPPED', 'this process is stopped')
-    if (this.#state === 'starting' && !this.#goal().runs) this.#active?.controller.abort(stopped())
-    if (this.#assignment?.atOnce || this.slot?.isLost) this.#drain?.abort(stopped())
+    if (this.#state === 'starting' && !this.#goal().runs) this.#active?.controller.abort(this.#stopped())
+    if (this.#assignment?.atOnce || this.slot?.isLost) this.#drain?.abort(this.#stopped())
+  }
+
+  #stopped(): KeeperClientError {
+    return this.#assignment?.resized && !this.#leaving
+      ? new KeeperClientError('E_STOPPED', 'the number of slots changed', { resized: true })
+      : new KeeperClientError('E_STOPPED', 'this process is no longer active')
   }
 
   /** Gives back a slot that this process was given and will not start with, so that another can have it. */
@@ -190,7 +216,7 @@ export class Lifecycle {
       this.#isDue = false
       await this.#approach()
     }
-    this.#advancing = undefined
+    this.#isAdvancing = false
   }
 
   async #approach(): Promise<void> {
@@ -199,9 +225,12 @@ export class Lifecycle {
       const active = this.#active
       if (active) {
         const stays = goal.runs && !active.controller.signal.aborted && goal.slot?.epoch === active.slot?.epoch
-        if (stays) return
+        // The `stop` of an earlier `start` would end the work of this one, too.
+        if (stays && this.#unstopped.length === 0) return
         await this.#end(active, goal.runs || goal.drain)
-      } else {
+      } else if (this.#unstopped.length > 0) await this.#stop(this.#unstopped.shift())
+      else {
+        if (!this.#life) return
         if (!goal.runs || this.#cancelRetry) return this.#decline()
         await this.#begin(goal.slot)
       }
@@ -213,23 +242,47 @@ export class Lifecycle {
     const slot = place && this.#hold(place, controller)
     this.#active = { slot, controller }
     this.#become('starting')
-    const outcome = await this.#call('start', controller, (task) => ({ ...task, ...(slot && { slot }) }))
+    const outcome = await this.#call('start', controller, this.#life, slot)
     if (outcome.kind === 'done') {
       this.#failures = 0
       if (!controller.signal.aborted) this.#become('active')
       return
     }
-    this.#cancelDeadline()
-    this.#active = undefined
     slot?.lose(outcome.reason)
     controller.abort(new KeeperClientError('E_STOPPED', 'start failed'))
+    if (outcome.kind === 'late') await this.#stopLateStart(outcome)
+    this.#active = undefined
     if (this.#leaving || this.#assignment?.stopped) return this.#become('standby')
     this.#warn('start', outcome)
     this.#retryLater()
     this.#become('standby', outcome.reason)
   }
 
+  async #stopLateStart({ ended, reason }: Extract<Outcome, { kind: 'late' }>): Promise<void> {
+    const life = this.#life
+    if (this.slot) this.#become('stopping', reason)
+    if ((await this.#keepSlotUntil(ended))?.kind === 'done') return await this.#stop(life)
+    void ended.then(({ kind }) => {
+      if (kind !== 'done') return
+      this.#unstopped.push(life)
+      this.#advance()
+    })
+  }
+
+  async #stop(life: Life<StartTask> | undefined): Promise<void> {
+    const outcome = await this.#call('stop', new AbortController(), life)
+    this.#warn('stop', outcome)
+    this.slot?.lose('it was given back')
+    if (outcome.kind === 'late') await this.#keepSlotUntil(outcome.ended)
+  }
+
+  /** A late callback may still work. The slot goes back when the callback has ended, or after one TTL. */
+  async #keepSlotUntil(ended: Promise<Ending>): Promise<Ending | undefined> {
+    return this.slot && (await within(this.#deps.runtime, this.#deps.lease.ttlMs, ended))
+  }
+
   async #end({ slot, controller }: Active, drain: boolean): Promise<void> {
+    const why = this.#stopped()
     if (drain && !slot?.isLost) {
       this.#become('draining')
       this.#drain = new AbortController()
@@ -238,12 +291,9 @@ export class Lifecycle {
       this.#drain = undefined
     }
     this.#become('stopping')
-    controller.abort(new KeeperClientError('E_STOPPED', 'this process is no longer active'))
-    const outcome = await this.#call('stop', new AbortController())
-    this.#cancelDeadline()
+    controller.abort(why)
+    await this.#stop(this.#life)
     this.#active = undefined
-    slot?.lose('it was given back')
-    this.#warn('stop', outcome)
     this.#become('standby')
   }
 
@@ -254,42 +304,31 @@ export class Lifecycle {
   #call(
     name: 'start' | 'drain' | 'stop',
     controller: AbortController,
-    complete: (task: StartTask) => StartTask = (task) => task,
+    life: Life<StartTask> | undefined = this.#life,
+    slot?: Slot,
   ): Promise<Outcome> {
-    const life = this.#life
     const given = this.#assignment?.[`${name}Ms`]
-    return runTask(this.#deps.runtime, (task) => life?.[name]?.(complete(task)), {
+    return runTask(this.#deps.runtime, (task) => life?.[name]?.({ ...task, ...(slot && { slot }) }), {
       limitMs: given || limits[`${name}TimeoutMs`],
       controller,
       endsOnAbort: name === 'drain',
     })
   }
 
-  #hold({ number, epoch }: Place, controller: AbortController): HeldSlot {
-    const { runtime, aliveUntilMs } = this.#deps
-    const slot = new HeldSlot(number, epoch, {
-      nowMs: () => runtime.monotonicMs(),
-      untilMs: () => (this.#assignment?.keepWhenCutOff ? Number.POSITIVE_INFINITY : aliveUntilMs()),
-      onLost: (reason) => {
+  #hold({ number, epoch, of }: Place, controller: AbortController): HeldSlot {
+    const hold = new Hold(epoch, {
+      ...this.#deps,
+      what: `slot ${number}`,
+      code: 'E_SLOT_LOST',
+      outlivesLease: () => this.#assignment?.keepWhenCutOff === true,
+      onEnd: (error) => {
         this.#lostEpoch = Math.max(this.#lostEpoch, epoch)
-        controller.abort(new KeeperClientError('E_SLOT_LOST', `slot ${number}, epoch ${epoch}: ${reason}`))
+        controller.abort(error)
         this.#advance()
       },
     })
-    this.#watchDeadline(slot)
-    return slot
-  }
-
-  /** The slot ends by itself when no keeper confirms it in time. */
-  #watchDeadline(slot = this.slot): void {
-    this.#cancelDeadline()
-    const untilMs = this.#deps.aliveUntilMs()
-    if (!slot || slot.isLost || this.#assignment?.keepWhenCutOff || untilMs === Number.POSITIVE_INFINITY) return
-    const { runtime } = this.#deps
-    this.#cancelDeadline = runtime.setTimer(Math.max(1, untilMs - runtime.monotonicMs()), () => {
-      if (runtime.monotonicMs() >= this.#deps.aliveUntilMs()) slot.lose('no keeper confirmed it in time')
-      else this.#watchDeadline(slot)
-    })
+    hold.guard(controller.signal)
+    return Object.assign(hold, { number, of })
   }
 
   #retryLater(): void {

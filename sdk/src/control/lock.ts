@@ -1,22 +1,21 @@
-import { KeeperClientError } from '../errors.js'
+import type { Calls } from '../core/calls.js'
+import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
-import type { CallParts } from './control.js'
+import { Hold, type SessionLease } from './hold.js'
 import type { Lock } from './types.js'
 
 export interface LocksDeps {
   readonly runtime: Runtime
-  /** Until when the keepers surely take this process for alive. */
-  readonly aliveUntilMs: () => number
+  readonly lease: SessionLease
   /** This process waits for its first lock. */
   readonly holdingChanged: () => void
-  /** As `Control.call`. */
-  readonly call: <Value>(method: string, body: unknown, parts?: CallParts) => Promise<Value>
+  readonly calls: Pick<Calls, 'call'>
 }
 
 /** Locks of this process. The keepers know processes alone, so calls of one process wait here for each other. */
 export class Locks {
   readonly #deps: LocksDeps
-  readonly #held = new Set<HeldLock>()
+  readonly #held = new Set<Hold>()
   /** Lock → resolves when all calls until now are done with it. */
   readonly #turns = new Map<string, Promise<void>>()
 
@@ -44,86 +43,43 @@ export class Locks {
     try {
       await unlessAborted(before, signal)
       hasAsked = true
-      const { epoch } = await this.#deps.call<{ epoch: number }>('lock.acquire', { name }, { signal })
-      return this.#hold(name, epoch, done)
+      const { calls, runtime, lease } = this.#deps
+      for (;;) {
+        const { epoch } = await calls.call<{ epoch: number }>('lock.acquire', { name }, { signal })
+        // After an outage the lock counts only once a heartbeat is confirmed.
+        if (runtime.monotonicMs() < lease.aliveUntilMs) return this.#hold(name, epoch, done)
+        await new Promise<void>((resolve) => runtime.setTimer(limits.confirmEveryMs, resolve))
+      }
     } catch (error) {
       // The keepers may have given the lock just before the wait ended: 0 stands for any epoch.
-      if (signal.aborted && hasAsked) void this.#giveBack(name, 0).then(done)
+      if (hasAsked) void this.#giveBack(name, 0).then(done)
       else done()
       throw error
     }
-  }
-
-  /** `aliveUntilMs` grew. */
-  confirmed(): void {
-    for (const lock of this.#held) lock.confirmed()
   }
 
   loseAll(reason: string): void {
     for (const lock of [...this.#held]) lock.lose(reason)
   }
 
-  #hold(name: string, epoch: number, done: () => void): HeldLock {
-    const lock: HeldLock = new HeldLock(epoch, this.#deps, async () => {
-      this.#held.delete(lock)
-      await this.#giveBack(name, epoch)
-      done()
-    })
-    this.#held.add(lock)
-    return lock
+  #hold(name: string, epoch: number, done: () => void): Lock {
+    let released: Promise<void> | undefined
+    const onEnd = (): void => {
+      this.#held.delete(hold)
+      released = this.#giveBack(name, epoch).then(done)
+    }
+    const hold = new Hold(epoch, { ...this.#deps, what: `lock ${name}`, code: 'E_LOCK_LOST', onEnd })
+    this.#held.add(hold)
+    const release = async (): Promise<void> => {
+      hold.lose('it was released')
+      await released
+    }
+    return Object.assign(hold, { release, [Symbol.asyncDispose]: release })
   }
 
-  /** A lock that cannot be given back ends with this process' lease. */
+  /** The call fails only when the session is over, and the lock ends with that. */
   async #giveBack(name: string, epoch: number): Promise<void> {
-    await this.#deps.call('lock.release', { name, epoch }).catch(() => {})
-  }
-}
-
-/** A lock that this process holds, until it is released or no keeper confirms the process in time. */
-class HeldLock implements Lock {
-  readonly epoch: number
-  readonly #deps: LocksDeps
-  readonly #onEnd: () => Promise<void>
-  readonly #controller = new AbortController()
-  #cancel = () => {}
-  #ended: Promise<void> | undefined
-
-  constructor(epoch: number, deps: LocksDeps, onEnd: () => Promise<void>) {
-    this.epoch = epoch
-    this.#deps = deps
-    this.#onEnd = onEnd
-    this.confirmed()
-  }
-
-  get signal(): AbortSignal {
-    return this.#controller.signal
-  }
-
-  /** `aliveUntilMs` may have grown. */
-  confirmed(): void {
-    this.#cancel()
-    if (this.#ended) return
-    const { runtime, aliveUntilMs } = this.#deps
-    this.#cancel = runtime.setTimer(Math.max(1, aliveUntilMs() - runtime.monotonicMs()), () => {
-      if (runtime.monotonicMs() >= aliveUntilMs()) this.lose('no keeper confirmed this process in time')
-      else this.confirmed()
-    })
-  }
-
-  lose(reason: string): void {
-    if (this.#ended) return
-    this.#cancel()
-    this.#ended = this.#onEnd()
-    this.#controller.abort(new KeeperClientError('E_LOCK_LOST', reason))
-  }
-
-  async release(): Promise<void> {
-    this.lose('it was released')
-    await this.#ended
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.release()
+    await this.#deps.calls.call('lock.release', { name, epoch }, { insistent: true }).catch(() => {})
   }
 }
 

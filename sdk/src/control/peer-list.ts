@@ -1,8 +1,7 @@
-import type { Peer__Output, Presence__Output } from '@keeper/proto/wire'
-import { toSafe } from '@keeper/proto/wire'
+import { type Peer__Output, type Presence__Output, toSafe } from '@keeper/proto/wire'
 import { checkFunction, wrong } from '../arguments.js'
 import type { Runtime } from '../runtime.js'
-import { choosable, firstByKey, holderOf, namesOf, scattered, slotOf } from './pick.js'
+import { choosable, chooseAmong, firstByKey, holderOf, namesOf, slotOf } from './pick.js'
 import type { Ask, AskedPeers, Instance, Known, LifeState, Peers, Strategy } from './types.js'
 
 /** Which fields of a Peer a message brings. */
@@ -139,7 +138,7 @@ const loadOf = ({ load }: Peer__Output): number => (load > 0 ? (load - 1) / 20 :
 export function peersOf(list: PeerList, runtime: Pick<Runtime, 'unit'>, strategy?: Strategy): Peers {
   const choose = (ask: Ask): readonly Instance[] => {
     list.used(strategy !== undefined || ask.key === undefined)
-    if (!strategy) return scattered(list.choosable, ask)
+    if (!strategy) return chooseAmong(list.choosable, ask, list.slots)
     // A copy, because a strategy may sort its list.
     const chosen = strategy([...list.choosable], ask)
     namesOf(chosen, list.choosable)

@@ -2,7 +2,7 @@
 
 import { shown } from '../arguments.js'
 import { KeeperClientError } from '../errors.js'
-import type { Instance, Known, Labels, Strategy } from './types.js'
+import type { Ask, Instance, Known, Labels, Strategy } from './types.js'
 
 /**
  * Instances for a question, best first. With a key the order depends on the key and the names alone (rendezvous
@@ -17,6 +17,15 @@ export const scattered: Strategy = (instances, { key, count, near, except }) => 
   const rest = near ? ranked.filter((instance) => !hasLabels(instance, near)) : []
   const chosen = scatter(first, count, [])
   return scatter(rest, count, chosen)
+}
+
+/** As `scattered`. In a role with slots the holder of the key's slot comes first, and no other holder stands in for it. */
+export function chooseAmong(instances: readonly Instance[], ask: Ask, slots: number): readonly Instance[] {
+  if (slots === 0 || ask.key === undefined) return scattered(instances, ask)
+  const holder = holderOf(instances, slotOf(ask.key, slots))
+  if (!holder) return ask.count === 1 ? [] : scattered(instances, ask)
+  const first = ask.except && hasLabels(holder, ask.except) ? [] : [holder]
+  return [...new Set([...first, ...scattered(instances, ask)])].slice(0, ask.count)
 }
 
 /**
@@ -104,7 +113,7 @@ function placesOf({ labels, addresses }: Instance): string[] {
 export const hasLabels = ({ name, role, labels }: Instance, wanted: Labels): boolean =>
   Object.entries(wanted).every(([label, value]) => {
     if (label === 'instance') return name === value
-    if (label === 'role') return role.slice(role.indexOf('/') + 1) === value
+    if (label === 'role') return role === value || role.slice(role.indexOf('/') + 1) === value
     if (label === 'cluster') return role.slice(0, role.indexOf('/')) === value
     return labels[label] === value
   })

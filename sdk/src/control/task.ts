@@ -2,11 +2,13 @@ import { KeeperClientError, messageOf } from '../errors.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
 import type { Task } from './types.js'
 
-/** How a callback ended. `late`: it did not end in its time, and may still run. */
-export type Outcome =
+/** How a callback ended. */
+export type Ending =
   | { readonly kind: 'done'; readonly result: unknown }
   | { readonly kind: 'failed'; readonly reason: string; readonly code?: string }
-  | { readonly kind: 'late'; readonly reason: string }
+
+/** `late`: the time is over, but the callback runs until `ended` resolves. */
+export type Outcome = Ending | { readonly kind: 'late'; readonly reason: string; readonly ended: Promise<Ending> }
 
 export interface TaskOptions {
   /** Time without progress; Infinity: no limit. */
@@ -38,36 +40,42 @@ export function runTask(
       if (limitMs === Number.POSITIVE_INFINITY) return
       cancel = runtime.setTimer(limitMs, () => {
         const reason = `no progress for ${limitMs} ms`
-        finish({ kind: 'late', reason })
+        finish({ kind: 'late', reason, ended })
         controller.abort(new KeeperClientError('E_TIMEOUT', reason))
       })
     }
-    const progress = (share: number, text = '') => {
-      if (!(share >= 0 && share <= 1))
-        throw new KeeperClientError(
-          'E_INVALID_ARGUMENT',
-          `progress: expected a share from 0 to 1, got ${String(share)}`,
-        )
-      if (share <= best) return
+    const progress = (given: number, text = '') => {
+      // A share such as `1 - open / first` may leave its range, or be NaN.
+      const share = Math.min(1, Math.max(0, given))
+      if (!(share > best)) return
       best = share
       arm()
       onProgress?.(share, String(text))
     }
     arm()
     const { signal } = controller
-    if (endsOnAbort) signal.addEventListener('abort', () => finish({ kind: 'late', reason: messageOf(signal.reason) }))
+    if (endsOnAbort)
+      signal.addEventListener('abort', () => finish({ kind: 'late', reason: messageOf(signal.reason), ended }))
     const task: Task = { signal, progress }
     // A callback that throws at once fails as one that rejects.
-    Promise.resolve()
+    const ended = Promise.resolve()
       .then(() => run(task))
       .then(
-        (result) => finish({ kind: 'done', result }),
-        (error: unknown) =>
-          finish({
-            kind: 'failed',
-            reason: messageOf(error),
-            ...(error instanceof KeeperClientError && { code: error.code }),
-          }),
+        (result): Ending => ({ kind: 'done', result }),
+        (error: unknown): Ending => ({
+          kind: 'failed',
+          reason: messageOf(error),
+          ...(error instanceof KeeperClientError && { code: error.code }),
+        }),
       )
+    void ended.then(finish)
+  })
+}
+
+/** The value of `promise`, or undefined when it takes longer than `waitMs`. */
+export function within<Value>(runtime: Runtime, waitMs: number, promise: Promise<Value>): Promise<Value | undefined> {
+  return new Promise((resolve, reject) => {
+    const cancel = runtime.setTimer(waitMs, () => resolve(undefined))
+    void promise.finally(cancel).then(resolve, reject)
   })
 }

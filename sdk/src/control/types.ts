@@ -7,16 +7,24 @@ export interface Task {
   readonly progress: (share: number, text?: string) => void
 }
 
-/** A place in a role that one instance holds at a time. */
-export interface Slot {
-  readonly number: number
-  /** Greater than that of every earlier holder; fits a BIGINT. */
+/** What slots and locks have in common. */
+export interface Holding {
+  /** Greater than that of every earlier holder; fits a BIGINT. Check it where the work takes effect. */
   readonly epoch: number
+  /** Aborts when another process may be the holder. Reading `aborted` reads the clock, so it works in a busy loop. */
+  readonly signal: AbortSignal
   /**
-   * Throws E_SLOT_LOST unless this process holds the slot. `epoch` is the caller's: a smaller one is refused, a greater
-   * one ends this holder at once, also with no keeper in reach.
+   * Throws E_SLOT_LOST or E_LOCK_LOST unless this process is the holder, with the caller's `epoch` if that is given.
+   * With no keeper in reach, a greater epoch also ends this hold.
    */
   check(epoch?: number): void
+}
+
+/** A place in a role that one instance holds at a time. */
+export interface Slot extends Holding {
+  readonly number: number
+  /** How many slots the role has. When that changes, each holder starts anew. 0 from a keeper before 0.3.0. */
+  readonly of: number
 }
 
 /** Callbacks of a process' life. Each may be async; the instance moves on when it has resolved. */
@@ -25,7 +33,7 @@ export interface Life<Start> {
   start?(task: Start): unknown
   /** Nobody new is sent here any more. Resolve when nothing is left. */
   drain?(task: Task): unknown
-  /** Called once for each `start` that resolved. */
+  /** Called once for each `start` that resolved, also for one that resolved after its time limit. */
   stop?(task: Task): unknown
 }
 
@@ -46,16 +54,14 @@ export interface CommandCallOptions {
   readonly id?: string
   /** How many instances run it at a time. Default: all. */
   readonly atOnce?: number
-  /** For each instance, without progress. Default: 30 s. */
+  /** For each instance, without progress. It also bounds each wait for a keeper: E_TIMEOUT. Default: 30 s. */
   readonly timeoutMs?: number
+  /** Ends the whole call with the signal's reason. A command that a keeper has accepted goes on. */
+  readonly signal?: AbortSignal | undefined
 }
 
 /** A lock that this process holds. */
-export interface Lock extends AsyncDisposable {
-  /** Greater than that of every earlier hold: check it where the work takes effect. */
-  readonly epoch: number
-  /** Aborts when the lock may have passed to another. */
-  readonly signal: AbortSignal
+export interface Lock extends Holding, AsyncDisposable {
   release(): Promise<void>
 }
 

@@ -6,6 +6,7 @@ import {
   type Welcome__Output,
 } from '@keeper/proto/wire'
 import { Control } from '../control/control.js'
+import { HandlerScope } from '../control/handler-scope.js'
 import type { RememberedPeers } from '../control/peer-list.js'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
@@ -15,15 +16,17 @@ import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
 import { Applier } from './applier.js'
+import { Calls } from './calls.js'
 import { ConfigSet, initialRound } from './config-set.js'
 import { EndpointRing } from './endpoints.js'
 import type { Entry } from './entry.js'
 import type { Held } from './held.js'
 import { isThenable, type Listener } from './listener.js'
+import type { RequestsHost } from './outstanding.js'
 import { Requests } from './requests.js'
 import { Session } from './session.js'
 
-/** `fenced`: a newer incarnation took this one's place, and it runs on with what it has, for good. */
+/** `fenced`: a newer incarnation took this one's place, for good. It stops, and keeps its configs. */
 export type ConnectionState = 'joining' | 'live' | 'away' | 'fenced' | 'left'
 
 export interface Connection {
@@ -45,6 +48,8 @@ export interface Memory {
   readonly good: ReadonlyMap<string, Held>
   /** Who was in the roles that it followed; absent: none is known. */
   readonly lists?: ReadonlyMap<string, RememberedPeers>
+  /** The role has slots, so the process must not start alone. */
+  readonly hasSlots?: boolean
 }
 
 export interface ClientDeps {
@@ -77,6 +82,7 @@ export class Client {
   readonly requests: Requests
   readonly control: Control
   readonly #deps: ClientDeps
+  readonly #calls: Calls
   readonly #session: Session
   readonly #listeners = new Set<(connection: Connection) => unknown>()
   #state: ConnectionState = 'joining'
@@ -96,8 +102,9 @@ export class Client {
   readonly #endpoints: EndpointRing
 
   constructor(deps: ClientDeps) {
-    this.#deps = deps
-    const { runtime, log, memory } = deps
+    const scope = new HandlerScope()
+    this.#deps = { ...deps, runtime: scope.detached(deps.runtime) }
+    const { runtime, log, memory } = this.#deps
     this.#since = new Date(runtime.wallMs())
     this.#clusterId = memory.clusterId
     this.#goodEndpoint = memory.endpoint
@@ -109,23 +116,28 @@ export class Client {
     }
     this.configs = new ConfigSet({ runtime, log, good: memory.good, goodChanged, subscriptionsChanged })
     this.applier = new Applier({ runtime, log, configs: this.configs, goodChanged, ack: (ack) => this.#ack(ack) })
-    this.requests = new Requests(runtime, {
+    const host: RequestsHost = {
       wake: () => this.#flushSoon(),
       slow: () => this.#session.probe(),
       stuck: (why) => this.#session.move(why),
-    })
+    }
+    this.requests = new Requests(runtime, host)
+    this.#calls = new Calls(runtime, { ...host, send: (frame) => this.#session.send(frame) })
+    this.#session = this.#newSession()
     this.control = new Control({
       runtime,
       log,
       send: (frame) => this.#session.send(frame),
-      aliveUntilMs: () => this.#session.aliveUntilMs,
+      scope,
+      calls: this.#calls,
+      lease: this.#session,
       holdingChanged: () => this.#session.holdingChanged(),
       takeUsage: deps.takeUsage,
       captureProfile: deps.captureProfile,
       remembered: memory.lists ?? new Map(),
-      listChanged: () => goodChanged(),
+      hadSlots: memory.hasSlots === true,
+      memoryChanged: goodChanged,
     })
-    this.#session = this.#newSession()
   }
 
   get connection(): Connection {
@@ -160,7 +172,13 @@ export class Client {
   /** What the last-good file shall remember. */
   get memory(): Memory {
     const good = new Map(this.configs.goodValues().map((held) => [held.name, held]))
-    return { clusterId: this.#clusterId, endpoint: this.#goodEndpoint, good, lists: this.control.discovery.lists }
+    return {
+      clusterId: this.#clusterId,
+      endpoint: this.#goodEndpoint,
+      good,
+      lists: this.control.discovery.lists,
+      hasSlots: this.control.lifecycle.hasSlots,
+    }
   }
 
   start(): void {
@@ -220,6 +238,7 @@ export class Client {
 
   #leave(reason: string): Promise<void> {
     const error = new KeeperClientError('E_STOPPED', 'this process left its keepers')
+    this.#calls.close(error)
     this.#flush()
     this.configs.close(error)
     this.applier.close()
@@ -241,9 +260,9 @@ export class Client {
       onFenced: (error) => this.#fenced(error),
       onPush: (push, clusterId) => this.applier.receive(push, clusterId),
       onFrame: (frame) => this.#receive(frame),
-      isAsking: () => this.requests.waiting,
+      isAsking: () => this.requests.waiting || this.#calls.waiting,
       isHolding: () => this.control.isHolding,
-      onConfirmed: () => this.control.confirmed(),
+      onConfirmed: () => this.control.lifecycle.confirmed(),
       onBeat: () => this.control.beat(),
     })
   }
@@ -258,6 +277,11 @@ export class Client {
   }
 
   #welcomed(welcome: Welcome__Output, endpoint: string): void {
+    // First, because the new lease must not cover what the old session held.
+    if (!welcome.resumed) {
+      this.control.sessionEnded('the session of this process ended')
+      this.control.lifecycle.sessionEnded()
+    }
     this.#acks = []
     this.#clusterId = welcome.clusterId
     if (this.#goodEndpoint !== endpoint) this.#deps.goodChanged()
@@ -266,10 +290,6 @@ export class Client {
     this.configs.live()
     this.configs.answered(welcome)
     this.#become('live', undefined)
-    if (!welcome.resumed) {
-      this.control.sessionEnded('the session of this process ended')
-      this.control.lifecycle.sessionEnded()
-    }
     this.control.welcomed(welcome.serves)
     this.#flushSoon()
   }
@@ -340,6 +360,7 @@ export class Client {
     if (!this.#session.isLive) return
     this.#sendSubscriptions()
     for (const acks of framesOf(this.#acks.splice(0))) this.#session.send({ acks: { acks } })
+    if (this.#calls.hasBarrier) return
     for (const requests of this.requests.take()) this.#session.send({ requests })
   }
 

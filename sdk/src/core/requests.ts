@@ -2,8 +2,8 @@ import { type Reply__Output, type Request, type RequestBatch, roughSize, toSafe 
 import { type Wait, waitOf } from '../arguments.js'
 import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
-import type { CancelTimer, Runtime } from '../runtime.js'
-import { jittered } from './backoff.js'
+import type { Runtime } from '../runtime.js'
+import { type Caller, Outstanding, Pending, type RequestsHost, unavailable } from './outstanding.js'
 import { WriteOrder } from './write-order.js'
 
 /** A request's body as the wire has it, made for this request alone: its sequence is written into it when it is taken up. */
@@ -14,72 +14,10 @@ export interface RequestOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** What a caller waits for. */
-interface Caller {
-  /** Makes the result of the answer, or throws. */
-  readonly read: (reply: Reply__Output) => unknown
-  readonly resolve: (value: unknown) => void
-  readonly reject: (error: unknown) => void
-}
-
-/** A class, not a literal: there is one for each call, and its fields are where the compiler expects them. */
-class Pending {
-  sequence: number
-  readonly body: RequestBody
-  readonly bytes: number
-  readonly timeoutMs: number
-  /** By the monotonic clock. */
-  readonly deadlineMs: number
-  readonly caller: Caller
-  /** Written to the stream of this attachment, or about to be. */
-  sent = false
-  /** Written to some stream of this session: it may have happened. */
-  maybeDone = false
-  sentAtMs = 0
-  /** Refused in a row, and with what last. */
-  refusals = 0
-  refused = ''
-  /** Stops listening to the caller's signal. */
-  release: (() => void) | undefined
-
-  constructor(sequence: number, body: RequestBody, timeoutMs: number, deadlineMs: number, caller: Caller) {
-    this.sequence = sequence
-    this.body = body
-    this.bytes = roughSize(body)
-    this.timeoutMs = timeoutMs
-    this.deadlineMs = deadlineMs
-    this.caller = caller
-  }
-}
+type PendingRequest = Pending<RequestBody, Reply__Output>
 
 /** Asking twice does no harm, whatever the session. */
-const readOnly = ({ body }: Pending): boolean => body.range !== undefined
-
-/**
- * What a keeper answers when it could not try, or does not know: the same request is put again, under the same number.
- * A member whose disk failed is of these: another one serves, and has the request if this one passed it on.
- */
-const repeatable = new Set([
-  'E_UNAVAILABLE',
-  'E_NOT_LEADER',
-  'E_PROPOSAL_DROPPED',
-  'E_UNCERTAIN',
-  'E_STOPPED',
-  'E_TOO_MANY',
-  'E_DISK',
-  'E_HALTED',
-])
-/** Too much to do is no sign that another member could do it. */
-const mayMove = (code: string): boolean => code !== 'E_TOO_MANY'
-
-export interface RequestsHost {
-  /** There is something to write. */
-  wake(): void
-  /** A request waits longer than it should: does the keeper still live? */
-  slow(): void
-  /** For some time this keeper has only refused. */
-  stuck(why: string): void
-}
+const readOnly = ({ body }: PendingRequest): boolean => body.range !== undefined
 
 /**
  * Pipelined requests of one session. A request keeps its sequence until it is answered, over as many streams as that
@@ -89,29 +27,31 @@ export interface RequestsHost {
 export class Requests {
   readonly #runtime: Runtime
   readonly #host: RequestsHost
-  #pending = new Map<number, Pending>()
+  readonly #open: Outstanding<RequestBody, Reply__Output>
   /** Those to be written, in order; one that is settled meanwhile stays here until it is taken. */
-  #unsent: Pending[] = []
+  #unsent: PendingRequest[] = []
   readonly #order = new WriteOrder()
-  #next = 1
   /** Of the requests that were sent and not answered. */
   #bytesInFlight = 0
-  #closed: KeeperClientError | undefined
-  #cancelWatch: CancelTimer | undefined
-  /** One timer for all deadlines: when it is due, and how to stop it. */
-  #sweepAtMs = Number.POSITIVE_INFINITY
-  #cancelSweep: CancelTimer | undefined
-  /** Since when this stream's keeper has served nothing and refused something. */
-  #refusedSinceMs: number | undefined
 
   constructor(runtime: Runtime, host: RequestsHost) {
     this.#runtime = runtime
     this.#host = host
+    this.#open = new Outstanding(runtime, host, {
+      sendAgain: (pending) => {
+        this.#putAgain(pending)
+        host.wake()
+      },
+      ended: (pending) => {
+        if (this.#order.remove(pending) && this.#unsent.length > 0) host.wake()
+        this.#land(pending)
+      },
+    })
   }
 
   /** Does any wait for an answer? */
   get waiting(): boolean {
-    return this.#pending.size > 0
+    return this.#open.pending.size > 0
   }
 
   /** Resolves with what `read` makes of the answer; rejects with what `body` or `read` throws, too. */
@@ -122,10 +62,8 @@ export class Requests {
   ): Promise<Result> {
     return new Promise((resolve, reject) => {
       const wait = waitOf(options, limits.requestTimeoutMs)
-      if (this.#closed) throw this.#closed
-      if (options.signal?.aborted) throw options.signal.reason
-      if (this.#pending.size >= limits.requestsInFlightMax)
-        throw new KeeperClientError('E_TOO_MANY', `${this.#pending.size} requests wait for an answer`)
+      if (this.#open.pending.size >= limits.requestsInFlightMax)
+        throw new KeeperClientError('E_TOO_MANY', `${this.#open.pending.size} requests wait for an answer`)
       this.#add(body(), wait, { read, resolve: resolve as (value: unknown) => void, reject })
     })
   }
@@ -135,18 +73,16 @@ export class Requests {
     let [requests, bytes, taken]: [Request[], number, number] = [[], 0, 0]
     const now = this.#runtime.monotonicMs()
     for (const pending of this.#unsent) {
-      if (this.#waits(pending) && this.#order.mustWait(pending)) break
+      if (this.#open.has(pending) && this.#order.mustWait(pending)) break
       if (this.#bytesInFlight > 0 && this.#bytesInFlight + pending.bytes > limits.bytesInFlightMax) break
       taken++
-      if (!this.#waits(pending)) continue
+      if (!this.#open.has(pending)) continue
       if (requests.length > 0 && bytes + pending.bytes > limits.sentFrameBytes) {
         yield { requests, lowWater: this.#lowWater() }
         requests = []
         bytes = 0
       }
-      pending.sent = true
-      pending.maybeDone = true
-      pending.sentAtMs = now
+      this.#open.sent(pending, now)
       pending.body.sequence = pending.sequence
       this.#bytesInFlight += pending.bytes
       bytes += pending.bytes
@@ -154,33 +90,32 @@ export class Requests {
     }
     this.#unsent = this.#unsent.slice(taken)
     if (requests.length === 0) return
-    this.#watch()
     yield { requests, lowWater: this.#lowWater() }
   }
 
   onReply(reply: Reply__Output): void {
     const sequence = toSafe(reply.sequence)
-    const pending = this.#pending.get(sequence)
+    const pending = this.#open.pending.get(sequence)
     if (!pending) return
-    if (reply.error && repeatable.has(reply.error.code)) {
-      this.#refused(pending, reply.error.code)
+    if (reply.error && (unavailable.has(reply.error.code) || reply.error.code === 'E_TOO_MANY')) {
+      this.#open.retry(pending, reply.error.code)
       return
     }
-    this.#refusedSinceMs = undefined
-    if (reply.error) this.#fail(pending, errorOfStatus(reply.error))
-    else this.#answer(pending, reply)
+    this.#open.served()
+    if (reply.error) this.#open.fail(pending, errorOfStatus(reply.error))
+    else this.#open.answer(pending, reply)
   }
 
   /** A stream was welcomed: what is unanswered goes out again, under the same numbers if the session goes on. */
   welcomed(resumed: boolean): void {
-    this.#refusedSinceMs = undefined
-    const unanswered = [...this.#pending.values()]
+    this.#open.served()
+    const unanswered = [...this.#open.pending.values()]
     this.#unsent = []
     this.#bytesInFlight = 0
     for (const pending of unanswered) pending.sent = false
     if (!resumed) {
-      this.#pending = new Map()
-      this.#next = 1
+      this.#open.pending.clear()
+      this.#open.nextSequence = 1
     }
     for (const pending of unanswered) {
       if (resumed) this.#putAgain(pending)
@@ -189,59 +124,25 @@ export class Requests {
   }
 
   close(error: KeeperClientError): void {
-    this.#closed = error
-    this.#cancelWatch?.()
-    this.#stopSweep()
-    for (const pending of [...this.#pending.values()]) this.#fail(pending, error)
+    this.#open.close(error)
   }
 
-  #add(body: RequestBody, { timeoutMs, signal }: Wait, caller: Caller): void {
-    const deadlineMs = this.#runtime.monotonicMs() + timeoutMs
-    const pending = new Pending(this.#next, body, timeoutMs, deadlineMs, caller)
+  #add(body: RequestBody, wait: Wait, caller: Caller<Reply__Output>): void {
+    const pending = new Pending(body, caller)
+    pending.bytes = roughSize(body)
     if (pending.bytes > limits.requestBytesMax) {
       const text = `a request of about ${pending.bytes} bytes, limit ${limits.requestBytesMax}`
       throw new KeeperClientError('E_TOO_LARGE', text)
     }
-    this.#next++
-    if (signal) {
-      const onAbort = () => this.#fail(pending, signal.reason)
-      signal.addEventListener('abort', onAbort, { once: true })
-      pending.release = () => signal.removeEventListener('abort', onAbort)
-    }
-    this.#pending.set(pending.sequence, pending)
+    this.#open.add(pending, wait)
     this.#order.add(pending)
     // while no keeper is there, they come and fail without being taken
-    if (this.#unsent.length >= 2 * limits.requestsInFlightMax) this.#unsent = this.#unsent.filter(this.#waits)
+    if (this.#unsent.length >= 2 * limits.requestsInFlightMax) this.#unsent = this.#unsent.filter(this.#open.has)
     this.#unsent.push(pending)
-    if (deadlineMs < this.#sweepAtMs) this.#armSweep(deadlineMs)
     this.#host.wake()
   }
 
-  readonly #waits = (pending: Pending): boolean => this.#pending.get(pending.sequence) === pending
-
-  #answer(pending: Pending, reply: Reply__Output): void {
-    this.#forget(pending)
-    try {
-      pending.caller.resolve(pending.caller.read(reply))
-    } catch (thrown) {
-      pending.caller.reject(thrown)
-    }
-  }
-
-  #fail(pending: Pending, error: unknown): void {
-    this.#forget(pending)
-    pending.caller.reject(error)
-  }
-
-  #forget(pending: Pending): void {
-    if (this.#waits(pending)) this.#pending.delete(pending.sequence)
-    pending.release?.()
-    if (this.#order.remove(pending) && this.#unsent.length > 0) this.#host.wake()
-    this.#land(pending)
-    if (this.#pending.size === 0) this.#stopSweep()
-  }
-
-  #putAgain(pending: Pending): void {
+  #putAgain(pending: PendingRequest): void {
     this.#land(pending)
     // In front of later requests, because they may wait for this one.
     const at = this.#unsent.findLastIndex(({ sequence }) => sequence < pending.sequence) + 1
@@ -249,90 +150,27 @@ export class Requests {
   }
 
   /** It is no longer on its way; there may be room for those that wait. */
-  #land(pending: Pending): void {
+  #land(pending: PendingRequest): void {
     if (!pending.sent) return
     pending.sent = false
     this.#bytesInFlight -= pending.bytes
     if (this.#unsent.length > 0) this.#host.wake()
   }
 
-  #takeOver(pending: Pending): void {
+  #takeOver(pending: PendingRequest): void {
     if (pending.maybeDone && !readOnly(pending)) {
-      this.#fail(
+      this.#open.fail(
         pending,
         new KeeperClientError('E_UNCERTAIN', 'the session ended before the answer: it may have happened'),
       )
       return
     }
-    pending.sequence = this.#next++
-    this.#pending.set(pending.sequence, pending)
+    pending.sequence = this.#open.nextSequence++
+    this.#open.pending.set(pending.sequence, pending)
     this.#putAgain(pending)
   }
 
-  #refused(pending: Pending, code: string): void {
-    pending.refused = code
-    const meanMs = Math.min(limits.repeatMaxMs, limits.repeatFirstMs * 2 ** Math.min(pending.refusals++, 8))
-    const before = pending.sentAtMs
-    this.#runtime.setTimer(jittered(meanMs, this.#runtime.unit()), () => {
-      // Not when another stream has put it again meanwhile.
-      if (pending.sentAtMs !== before || !pending.sent) return
-      this.#putAgain(pending)
-      this.#host.wake()
-    })
-    if (!mayMove(code)) return
-    const now = this.#runtime.monotonicMs()
-    this.#refusedSinceMs ??= now
-    if (now - this.#refusedSinceMs < limits.moveAfterMs) return
-    this.#refusedSinceMs = undefined
-    this.#host.stuck(`answers ${code}`)
-  }
-
-  /** Looks again and again at what waits, as long as something does. */
-  #watch(): void {
-    this.#cancelWatch ??= this.#runtime.setTimer(limits.slowAfterMs, () => {
-      this.#cancelWatch = undefined
-      const sent = [...this.#pending.values()].filter((pending) => pending.sent)
-      if (sent.length === 0) return
-      const since = Math.min(...sent.map((pending) => pending.sentAtMs))
-      if (this.#runtime.monotonicMs() - since >= limits.slowAfterMs) this.#host.slow()
-      this.#watch()
-    })
-  }
-
-  #stopSweep(): void {
-    this.#cancelSweep?.()
-    this.#cancelSweep = undefined
-    this.#sweepAtMs = Number.POSITIVE_INFINITY
-  }
-
-  /** Most calls have the same timeout and are answered long before it: while others wait the timer is seldom set. */
-  #armSweep(atMs: number): void {
-    this.#cancelSweep?.()
-    this.#sweepAtMs = atMs
-    const delayMs = Math.min(Math.max(0, atMs - this.#runtime.monotonicMs()), limits.timerMsMax)
-    this.#cancelSweep = this.#runtime.setDeadline(delayMs, () => this.#sweep())
-  }
-
-  #sweep(): void {
-    this.#cancelSweep = undefined
-    this.#sweepAtMs = Number.POSITIVE_INFINITY
-    const now = this.#runtime.monotonicMs()
-    let next = Number.POSITIVE_INFINITY
-    for (const pending of [...this.#pending.values()]) {
-      if (pending.deadlineMs <= now) this.#fail(pending, timeout(pending.timeoutMs, pending.refused))
-      else next = Math.min(next, pending.deadlineMs)
-    }
-    if (next < Number.POSITIVE_INFINITY) this.#armSweep(next)
-  }
-
   #lowWater(): number {
-    return this.#pending.keys().next().value ?? this.#next
+    return this.#open.pending.keys().next().value ?? this.#open.nextSequence
   }
-}
-
-function timeout(timeoutMs: number, refused: string): KeeperClientError {
-  const text = `no answer within ${timeoutMs} ms: it may still happen, look before you repeat`
-  return refused === ''
-    ? new KeeperClientError('E_TIMEOUT', text)
-    : new KeeperClientError('E_TIMEOUT', `${text} (the keepers said ${refused})`, { refused })
 }

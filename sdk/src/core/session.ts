@@ -1,14 +1,15 @@
-import type {
-  ClientFrame,
-  Goodbye__Output,
-  HeartbeatReply__Output,
-  Hello,
-  Push__Output,
-  PushChunk__Output,
-  ServerFrame__Output,
-  Welcome__Output,
+import {
+  type ClientFrame,
+  type Goodbye__Output,
+  type HeartbeatReply__Output,
+  type Hello,
+  type Push__Output,
+  type PushChunk__Output,
+  type ServerFrame__Output,
+  toBigInt,
+  type Welcome__Output,
 } from '@keeper/proto/wire'
-import { toBigInt } from '@keeper/proto/wire'
+import type { SessionLease } from '../control/hold.js'
 import { errorOfStatus, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
@@ -54,7 +55,7 @@ const sessionIsLost = new Set(['E_SESSION_UNKNOWN', 'E_UNAUTHENTICATED'])
  * One session over one stream at a time: hello, welcome, heartbeats, and again after each loss, until it is fenced or
  * closed. Id and secret live in memory only: a new start of the process is a new session.
  */
-export class Session {
+export class Session implements SessionLease {
   readonly #deps: SessionDeps
   readonly #backoff: Backoff
   readonly #heartbeat: Heartbeat
@@ -108,10 +109,10 @@ export class Session {
     return this.#endpoint
   }
 
-  /**
-   * Until when the keepers surely take this process for alive, by `runtime.monotonicMs`: a lease after the last renewal
-   * that a quorum confirmed, less what the clocks of two machines may differ by.
-   */
+  get ttlMs(): number {
+    return this.#ttlMs
+  }
+
   get aliveUntilMs(): number {
     return this.#confirmedAtMs + aliveMs(this.#ttlMs)
   }
@@ -287,7 +288,7 @@ export class Session {
     const ttlMs = Math.min(welcome.ttlMs || 15_000, limits.ttlMsMax)
     this.#ttlMs = ttlMs
     // A new session began with a lease; an earlier one is confirmed by the next heartbeat.
-    if (!welcome.resumed) this.#confirmed(this.#greetedAtMs)
+    if (!welcome.resumed) this.#confirmedAtMs = this.#greetedAtMs
     const intervalMs = Math.min(welcome.heartbeatIntervalMs || ttlMs / 3, ttlMs)
     this.#silenceMs = welcome.silenceMs || ttlMs - intervalMs
     this.#heartbeat.start(intervalMs, this.#deps.isHolding() ? 0 : intervalMs)

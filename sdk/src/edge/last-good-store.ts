@@ -193,6 +193,7 @@ interface Body {
   readonly configs: readonly (Omit<Held, 'value' | 'bytes' | 'clusterId'> & { readonly text: string })[]
   /** Absent in files of earlier versions. */
   readonly lists?: readonly (RememberedPeers & { readonly role: string })[]
+  readonly hasSlots?: boolean
 }
 
 function encodeMemory(memory: Memory): string {
@@ -200,8 +201,14 @@ function encodeMemory(memory: Memory): string {
     return { name, storeEpoch, revision, hash, text: bytes.toString('utf8'), ...(secret && { secret }) }
   })
   const lists = [...(memory.lists ?? [])].map(([role, list]) => ({ role, ...list }))
-  const { clusterId, endpoint = '' } = memory
-  const body = JSON.stringify({ clusterId, endpoint, configs, ...(lists.length > 0 && { lists }) } satisfies Body)
+  const { clusterId, endpoint = '', hasSlots } = memory
+  const body = JSON.stringify({
+    clusterId,
+    endpoint,
+    configs,
+    ...(lists.length > 0 && { lists }),
+    ...(hasSlots && { hasSlots }),
+  } satisfies Body)
   return `${format} ${hashOf(Buffer.from(body))}\n${body}\n`
 }
 
@@ -212,12 +219,13 @@ function decodeMemory(text: string): Memory {
   if (end < 0 || text.slice(0, end) !== `${format} ${hashOf(Buffer.from(body))}`) {
     throw new KeeperClientError('E_CORRUPT', 'its checksum does not match')
   }
-  const { clusterId, endpoint, configs, lists = [] } = JSON.parse(body) as Body
+  const { clusterId, endpoint, configs, lists = [], hasSlots } = JSON.parse(body) as Body
   const good = configs.map((config) => [config.name, heldOf(config, clusterId)] as const)
   return {
     clusterId,
     endpoint: endpoint || undefined,
     good: new Map(good),
+    ...(hasSlots && { hasSlots }),
     lists: new Map(lists.map(({ role, ...list }) => [role, list])),
   }
 }

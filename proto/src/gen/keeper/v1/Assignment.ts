@@ -13,6 +13,8 @@ export interface Assignment {
   'drainMs'?: (number);
   'stopMs'?: (number);
   'reason'?: (string);
+  'slots'?: (number);
+  'resized'?: (boolean);
 }
 
 export interface Assignment__Output {
@@ -26,4 +28,6 @@ export interface Assignment__Output {
   'drainMs': (number);
   'stopMs': (number);
   'reason': (string);
+  'slots': (number);
+  'resized': (boolean);
 }

@@ -1,0 +1,46 @@
+import { AsyncLocalStorage } from 'node:async_hooks'
+import type { Runtime } from '../runtime.js'
+
+/** One attempt at an event. The keepers refuse its commands once the event has gone to another attempt. */
+export interface Fence {
+  readonly task: string
+  readonly attempt: number
+}
+
+interface Running {
+  /** Undefined once the handler has ended, also for the timers that it left behind. */
+  fence: Fence | undefined
+}
+
+/** Knows which event handler the calling code belongs to. */
+export class HandlerScope {
+  readonly #storage = new AsyncLocalStorage<Running | undefined>()
+
+  get current(): Readonly<Running> | undefined {
+    return this.#storage.getStore()
+  }
+
+  async run(fence: Fence, handler: () => unknown): Promise<void> {
+    const running: Running = { fence }
+    try {
+      await this.#storage.run(running, handler)
+    } finally {
+      running.fence = undefined
+    }
+  }
+
+  /** A runtime whose timers belong to no handler. Otherwise the next stream, and all its callbacks, would inherit one. */
+  detached(runtime: Runtime): Runtime {
+    const outside = <Result>(run: () => Result): Result => (this.current ? this.#storage.run(undefined, run) : run())
+    return {
+      monotonicMs: () => runtime.monotonicMs(),
+      wallMs: () => runtime.wallMs(),
+      unit: () => runtime.unit(),
+      randomBytes: (count) => runtime.randomBytes(count),
+      takeLagMs: () => runtime.takeLagMs(),
+      setTimer: (delayMs, fire) => outside(() => runtime.setTimer(delayMs, fire)),
+      setDeadline: (delayMs, fire) => outside(() => runtime.setDeadline(delayMs, fire)),
+      defer: (run) => outside(() => runtime.defer(run)),
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import { wrong } from '../arguments.js'
+import { KeeperClientError } from '../errors.js'
+import { limits } from '../limits.js'
+import type { CancelTimer, Runtime } from '../runtime.js'
+import type { Holding } from './types.js'
+
+/** The lease of this process' session. */
+export interface SessionLease {
+  /**
+   * Until when the keepers surely take this process for alive, by `runtime.monotonicMs`: one TTL after the last renewal
+   * that a quorum confirmed, less the drift between two clocks.
+   */
+  readonly aliveUntilMs: number
+  readonly ttlMs: number
+  /** A keeper is connected. */
+  readonly isLive: boolean
+}
+
+export interface HoldOptions {
+  readonly runtime: Runtime
+  readonly lease: SessionLease
+  /** For messages: `slot 2`, `lock jobs`. */
+  readonly what: string
+  readonly code: 'E_SLOT_LOST' | 'E_LOCK_LOST'
+  /** True: the hold goes on when the lease runs out. */
+  readonly outlivesLease?: () => boolean
+  /** Called once, when the hold ends. */
+  readonly onEnd: (error: KeeperClientError) => void
+}
+
+/** A slot or a lock that this process holds. Every look at it reads the clock, because timers do not run in a busy process. */
+export class Hold implements Holding {
+  readonly epoch: number
+  readonly #options: HoldOptions
+  readonly #controller = new AbortController()
+  #ended: KeeperClientError | undefined
+  #cancel: CancelTimer = () => {}
+
+  constructor(epoch: number, options: HoldOptions) {
+    this.epoch = epoch
+    this.#options = options
+    this.guard(this.signal)
+    this.#watch()
+  }
+
+  get signal(): AbortSignal {
+    return this.#controller.signal
+  }
+
+  get isLost(): boolean {
+    return this.#ended !== undefined
+  }
+
+  check(epoch: number = this.epoch): void {
+    if (!Number.isSafeInteger(epoch)) throw wrong(`epoch: expected an integer, got ${String(epoch)}`)
+    const { lease, code, what } = this.#options
+    this.#readClock()
+    // A confirmed holder has no successor, so a greater epoch belongs to another slot or lock.
+    if (epoch > this.epoch && !(lease.isLive && this.#leftMs > 0)) this.lose(`epoch ${epoch} holds it`)
+    if (this.#ended) throw this.#ended
+    if (epoch < this.epoch)
+      throw new KeeperClientError(code, `epoch ${epoch} of ${what} is over: ${this.epoch} holds it`)
+    if (epoch > this.epoch) throw new KeeperClientError(code, `${what} has no epoch ${epoch}: ${this.epoch} holds it`)
+  }
+
+  lose(reason: string): void {
+    if (this.#ended) return
+    const { code, what, onEnd } = this.#options
+    this.#ended = new KeeperClientError(code, `this process lost ${what}, epoch ${this.epoch}: ${reason}`)
+    this.#cancel()
+    onEnd(this.#ended)
+    this.#controller.abort(this.#ended)
+  }
+
+  /** Makes a signal that aborts with this hold read the clock, too. */
+  guard(signal: AbortSignal): void {
+    for (const name of ['aborted', 'reason', 'throwIfAborted'])
+      Object.defineProperty(signal, name, {
+        get: (): unknown => {
+          this.#readClock()
+          return Reflect.get(AbortSignal.prototype, name, signal)
+        },
+      })
+  }
+
+  get #leftMs(): number {
+    return this.#options.lease.aliveUntilMs - this.#options.runtime.monotonicMs()
+  }
+
+  #readClock(): void {
+    if (this.#leftMs <= 0 && !this.#options.outlivesLease?.()) this.lose('no keeper confirmed it in time')
+  }
+
+  #watch(): void {
+    const leftMs = this.#leftMs
+    const delayMs = leftMs > 0 ? Math.min(Math.ceil(leftMs), limits.timerMsMax) : limits.confirmEveryMs
+    this.#cancel = this.#options.runtime.setTimer(delayMs, () => {
+      this.#readClock()
+      if (!this.#ended) this.#watch()
+    })
+  }
+}

@@ -1,0 +1,231 @@
+import type { Wait } from '../arguments.js'
+import { KeeperClientError } from '../errors.js'
+import { limits } from '../limits.js'
+import type { CancelTimer, Runtime } from '../runtime.js'
+import { jittered } from './backoff.js'
+
+/** What a caller waits for. */
+export interface Caller<Answer> {
+  /** Makes the result of the answer, or throws. */
+  readonly read: (answer: Answer) => unknown
+  readonly resolve: (value: unknown) => void
+  readonly reject: (error: unknown) => void
+}
+
+/** A request without an answer. A class, not a literal: there is one for each call, so all must have one shape. */
+export class Pending<Body, Answer> {
+  sequence = 0
+  readonly body: Body
+  readonly caller: Caller<Answer>
+  bytes = 0
+  timeoutMs = 0
+  /** By the monotonic clock. */
+  deadlineMs = Number.POSITIVE_INFINITY
+  /** Until then, a missing answer makes the SDK check the keeper. */
+  urgentUntilMs = Number.POSITIVE_INFINITY
+  /** Written to the current stream. */
+  sent = false
+  /** Written to some stream: it may have happened. */
+  maybeDone = false
+  sentAtMs = 0
+  /** Refusals in a row, and the last one's code. */
+  refusals = 0
+  refused = ''
+  /** Stops listening to the caller's signal. */
+  release: (() => void) | undefined
+
+  constructor(body: Body, caller: Caller<Answer>) {
+    this.body = body
+    this.caller = caller
+  }
+}
+
+/** The keeper could not try, or does not know the outcome. Another keeper, or the next leader, may serve the request. */
+export const unavailable: ReadonlySet<string> = new Set([
+  'E_UNAVAILABLE',
+  'E_NOT_LEADER',
+  'E_PROPOSAL_DROPPED',
+  'E_UNCERTAIN',
+  'E_STOPPED',
+  'E_DISK',
+  'E_HALTED',
+])
+
+export interface RequestsHost {
+  /** There is something to write. */
+  wake(): void
+  /** A request waits longer than it should: does the keeper still live? */
+  slow(): void
+  /** For some time this keeper has only refused. */
+  stuck(why: string): void
+}
+
+/** How one kind of request travels. */
+interface Framing<Request> {
+  sendAgain(request: Request): void
+  /** The request was answered or has failed. */
+  ended(request: Request): void
+}
+
+/**
+ * The one request mechanism: deadlines, abort signals, retries with backoff, and the check for a hung keeper. `Requests`
+ * and `Calls` add only their frames.
+ */
+export class Outstanding<Body, Answer> {
+  /** By sequence, oldest first. */
+  readonly pending = new Map<number, Pending<Body, Answer>>()
+  nextSequence = 1
+  readonly #runtime: Runtime
+  readonly #host: RequestsHost
+  readonly #framing: Framing<Pending<Body, Answer>>
+  #closed: KeeperClientError | undefined
+  #cancelWatch: CancelTimer | undefined
+  /** One timer for all deadlines: when it is due, and how to stop it. */
+  #sweepAtMs = Number.POSITIVE_INFINITY
+  #cancelSweep: CancelTimer | undefined
+  /** Since when this stream's keeper has served nothing and refused something. */
+  #refusedSinceMs: number | undefined
+
+  constructor(runtime: Runtime, host: RequestsHost, framing: Framing<Pending<Body, Answer>>) {
+    this.#runtime = runtime
+    this.#host = host
+    this.#framing = framing
+  }
+
+  /** Does a caller wait for an answer that should come soon? */
+  get isUrgent(): boolean {
+    for (const { urgentUntilMs } of this.pending.values()) if (urgentUntilMs > this.#runtime.monotonicMs()) return true
+    return false
+  }
+
+  readonly has = (request: Pending<Body, Answer>): boolean => this.pending.get(request.sequence) === request
+
+  /** Throws the error of `close`, or the signal's reason. */
+  add(request: Pending<Body, Answer>, { timeoutMs, signal }: Wait): void {
+    if (this.#closed) throw this.#closed
+    if (signal?.aborted) throw signal.reason
+    if (signal) {
+      const onAbort = (): void => this.fail(request, signal.reason)
+      signal.addEventListener('abort', onAbort, { once: true })
+      request.release = () => signal.removeEventListener('abort', onAbort)
+    }
+    request.sequence = this.nextSequence++
+    request.timeoutMs = timeoutMs
+    this.pending.set(request.sequence, request)
+    this.startDeadline(request)
+  }
+
+  /** A deadline that runs already stays. */
+  startDeadline(request: Pending<Body, Answer>): void {
+    request.deadlineMs = Math.min(request.deadlineMs, this.#runtime.monotonicMs() + request.timeoutMs)
+    if (request.deadlineMs < this.#sweepAtMs) this.#armSweep(request.deadlineMs)
+  }
+
+  sent(request: Pending<Body, Answer>, nowMs: number): void {
+    request.sent = true
+    request.maybeDone = true
+    request.sentAtMs = nowMs
+    this.#watch()
+  }
+
+  /** The keeper answered, or a new stream began: earlier refusals are no reason to leave it. */
+  served(): void {
+    this.#refusedSinceMs = undefined
+  }
+
+  answer(request: Pending<Body, Answer>, answer: Answer): void {
+    this.#forget(request)
+    try {
+      request.caller.resolve(request.caller.read(answer))
+    } catch (thrown) {
+      request.caller.reject(thrown)
+    }
+  }
+
+  fail(request: Pending<Body, Answer>, error: unknown): void {
+    this.#forget(request)
+    request.caller.reject(error)
+  }
+
+  /** Sends a refused request again after a pause. Leaves a keeper that stays unavailable. */
+  retry(request: Pending<Body, Answer>, code: string): void {
+    request.refused = code
+    const meanMs = Math.min(limits.repeatMaxMs, limits.repeatFirstMs * 2 ** Math.min(request.refusals++, 8))
+    const before = request.sentAtMs
+    this.#runtime.setTimer(jittered(meanMs, this.#runtime.unit()), () => {
+      // Not when another stream has sent it meanwhile.
+      if (request.sentAtMs === before && request.sent) this.#framing.sendAgain(request)
+    })
+    const now = this.#runtime.monotonicMs()
+    if (!unavailable.has(code) || request.urgentUntilMs <= now) return
+    this.#refusedSinceMs ??= now
+    if (now - this.#refusedSinceMs < limits.moveAfterMs) return
+    this.#refusedSinceMs = undefined
+    this.#host.stuck(`answers ${code}`)
+  }
+
+  /** Open and later requests reject with `error`. */
+  close(error: KeeperClientError): void {
+    this.#closed = error
+    this.#cancelWatch?.()
+    for (const request of [...this.pending.values()]) this.fail(request, error)
+  }
+
+  #forget(request: Pending<Body, Answer>): void {
+    if (this.has(request)) this.pending.delete(request.sequence)
+    request.release?.()
+    this.#framing.ended(request)
+    request.sent = false
+    if (this.pending.size === 0) this.#stopSweep()
+  }
+
+  /** Looks again and again at what waits, as long as something does. */
+  #watch(): void {
+    this.#cancelWatch ??= this.#runtime.setTimer(limits.slowAfterMs, () => {
+      this.#cancelWatch = undefined
+      const now = this.#runtime.monotonicMs()
+      const sent = [...this.pending.values()].filter((pending) => pending.sent && pending.urgentUntilMs > now)
+      if (sent.length === 0) return
+      const since = Math.min(...sent.map((pending) => pending.sentAtMs))
+      if (now - since >= limits.slowAfterMs) this.#host.slow()
+      this.#watch()
+    })
+  }
+
+  #stopSweep(): void {
+    this.#cancelSweep?.()
+    this.#cancelSweep = undefined
+    this.#sweepAtMs = Number.POSITIVE_INFINITY
+  }
+
+  /** Most calls have the same timeout and are answered long before it: while others wait the timer is seldom set. */
+  #armSweep(atMs: number): void {
+    this.#cancelSweep?.()
+    this.#sweepAtMs = atMs
+    const delayMs = Math.min(Math.max(0, atMs - this.#runtime.monotonicMs()), limits.timerMsMax)
+    this.#cancelSweep = this.#runtime.setDeadline(delayMs, () => this.#sweep())
+  }
+
+  #sweep(): void {
+    this.#cancelSweep = undefined
+    this.#sweepAtMs = Number.POSITIVE_INFINITY
+    const now = this.#runtime.monotonicMs()
+    let next = Number.POSITIVE_INFINITY
+    for (const pending of [...this.pending.values()]) {
+      if (pending.deadlineMs <= now) this.fail(pending, timeout(pending))
+      else next = Math.min(next, pending.deadlineMs)
+    }
+    if (next < Number.POSITIVE_INFINITY) this.#armSweep(next)
+  }
+}
+
+function timeout({
+  timeoutMs,
+  refused,
+  maybeDone,
+}: Pick<Pending<unknown, never>, 'timeoutMs' | 'refused' | 'maybeDone'>): KeeperClientError {
+  const text = `no answer within ${timeoutMs} ms: ${maybeDone ? 'it may still happen, look before you repeat' : 'it was not sent to any keeper'}`
+  return refused === ''
+    ? new KeeperClientError('E_TIMEOUT', text)
+    : new KeeperClientError('E_TIMEOUT', `${text} (the keepers said ${refused})`, { refused })
+}
