@@ -68,7 +68,11 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   const targets = parseTargets(options.render)
   const tell = (line: string) => output.error(`keeper: ${line}`)
   const secret = new Map<string, () => boolean>()
+  let usage: ProgramUsage | undefined
   const supervisor = new Supervisor({
+    onStarted: (pid) => {
+      usage = new ProgramUsage(pid)
+    },
     isSecret: (name) => secret.get(name)?.() ?? false,
     targets,
     command,
@@ -79,13 +83,6 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   })
   await checkTargets(targets)
   const pprof = options.pprof === undefined ? undefined : parsePprof(options.pprof)
-  let usage: ProgramUsage | undefined
-  void supervisor.started.then(
-    ({ pid }) => {
-      usage = new ProgramUsage(pid)
-    },
-    () => {},
-  )
   const join: JoinOptions = {
     ...joinOptions(options, parseDuration('--timeout', options.timeout), signal, tell),
     program: {
@@ -140,8 +137,7 @@ async function supervise(
     if (names.length === 0) update({ values: {}, revision: 0, removed: new Set() }).catch(() => {})
     else keeper.onChange(names, update, { initial: true })
   })
-  const child = await supervisor.started
-  const code = await child.ended
+  const code = await supervisor.ended()
   // The final state of a change is sent before the process leaves, so that a waiting `keeper apply` receives it.
   const died = await running.then(
     () => false,
@@ -163,15 +159,21 @@ function active(
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     signal?.addEventListener('abort', () => reject(signal.reason), { once: true })
+    keeper.onConnection(({ state }) => state === 'fenced' && supervisor.stopping())
+    let run: AbortSignal | undefined
     keeper.run({
-      start: async () => {
-        begin()
+      start: async (task) => {
+        if (!run) begin()
+        run = task.signal
         resolve()
         await supervisor.started
+        await supervisor.resume()
       },
-      stop: async () => {
-        const child = await supervisor.started
-        if (child.code === undefined) await child.stop()
+      stop: async ({ progress }) => {
+        // Progress keeps the slot until the command has ended. --kill-after bounds that time.
+        let ticks = 1
+        const timer = setInterval(() => progress(1 - 1 / ticks++), 50)
+        await supervisor.stop(run?.reason?.details?.resized === true).finally(() => clearInterval(timer))
       },
     })
   })

@@ -12,6 +12,7 @@ export interface SupervisorOptions {
   /** The change is reported as failed when the command ends within this time. */
   readonly settleMs: number
   readonly child: ChildOptions
+  onStarted(pid: number): void
   /** Does the value of the config hold secrets? */
   isSecret(name: string): boolean
 }
@@ -26,6 +27,8 @@ export class Supervisor {
   #tellFailed: (error: unknown) => void = () => {}
   #child: Child | undefined
   #stopping = false
+  /** Set while the command is stopped only to start again. */
+  #suspension: { readonly over: Promise<void>; end(): void } | undefined
 
   constructor(options: SupervisorOptions) {
     this.#options = options
@@ -39,6 +42,34 @@ export class Supervisor {
   /** After this call, an end of the command does not fail a change. */
   stopping(): void {
     this.#stopping = true
+    this.#suspension?.end()
+  }
+
+  /** Stops the command. With `again`, `ended` waits for `resume`. */
+  async stop(again: boolean): Promise<void> {
+    await this.started
+    if (again && !this.#stopping) {
+      let end = (): void => {}
+      const over = new Promise<void>((resolve) => {
+        end = resolve
+      })
+      this.#suspension = { over, end }
+    }
+    if (this.#child?.code === undefined) await this.#child?.stop()
+  }
+
+  async resume(): Promise<void> {
+    if (this.#suspension) await this.#start().finally(this.#suspension.end)
+    this.#suspension = undefined
+  }
+
+  /** The exit code of the command's last run. */
+  async ended(): Promise<number> {
+    for (let child = await this.started; ; child = this.#child ?? child) {
+      const code = await child.ended
+      await this.#suspension?.over
+      if (this.#child === child) return code
+    }
   }
 
   /**
@@ -83,6 +114,7 @@ export class Supervisor {
     this.#child = await Child.start(command, child)
     // Forwards a signal that arrived during the start.
     if (this.#stopping) void this.#child.stop()
+    this.#options.onStarted(this.#child.pid)
     this.#tellStarted(this.#child)
   }
 
@@ -95,7 +127,7 @@ export class Supervisor {
     })
     const code = await Promise.race([child.ended, quiet])
     clearTimeout(timer)
-    if (code !== undefined && code !== 0 && !this.#stopping)
+    if (code !== undefined && code !== 0 && !this.#stopping && !this.#suspension)
       throw new Error(`the command ended with exit code ${code} within ${settleMs} ms of r${revision}`)
   }
 }
