@@ -1,20 +1,17 @@
-import { execFile } from 'node:child_process'
 import { once } from 'node:events'
-import { readdirSync } from 'node:fs'
-import { mkdir, readdir, realpath, stat } from 'node:fs/promises'
+import { mkdir, realpath } from 'node:fs/promises'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { type AllowList, readAllowList } from './allow-list.js'
-import { Artefacts } from './artefacts.js'
-import { AgentError, codeOf, reasonOf } from './errors.js'
+import { AgentError, reasonOf } from './errors.js'
 import type { AgentOptions, Host } from './host.js'
 import { limits } from './limits.js'
 import { Link } from './link.js'
 import { type LocalProcess, type LocalRequest, serveLocally } from './local.js'
+import { type Machine, thisMachine } from './machine.js'
 import { requireLinux } from './platform.js'
-import { descriptorsOf, readMarkers } from './proc.js'
+import { readMarkers } from './proc.js'
 import type { Artefact, Fetched, Inventory, Message, Question, Report, Reports, Used } from './protocol.js'
-import { folderOf, newState, readState, type Saved } from './state-file.js'
+import { folderOf, newState, type Saved } from './state-file.js'
 import { Supervisor } from './supervisor.js'
 
 /**
@@ -30,13 +27,14 @@ export async function runAgent(options: AgentOptions, signal: AbortSignal): Prom
   await mkdir(join(options.dataDir, 'processes'), { recursive: true }).catch((error: unknown) => {
     throw new AgentError('E_INVALID_ARGUMENT', `--data-dir: ${reasonOf(error)}`)
   })
-  const agent = new Agent({ ...options, dataDir: await realpath(options.dataDir) }, allowed, await readMarkers())
+  const dataDir = await realpath(options.dataDir)
+  const agent = new Agent({ ...options, dataDir }, thisMachine, allowed, await readMarkers())
   await serveLocally(options.dataDir, (request) => agent.answer(request))
   await Promise.race([agent.run(), stopped]).finally(() => agent.close())
 }
 
 /** Hands orders to the supervisors of a host, and their reports to the keepers. */
-class Agent {
+export class Agent {
   readonly #host: Host
   readonly #link: Link
   readonly #supervisors = new Map<string, Supervisor>()
@@ -47,13 +45,14 @@ class Agent {
   #reporting: Promise<void> = Promise.resolve()
   #tellInformed: () => void = () => {}
 
-  constructor(options: AgentOptions, allowed: AllowList, survivors: ReadonlySet<string>) {
-    this.#link = new Link(options)
+  constructor(options: AgentOptions, machine: Machine, allowed: AllowList, survivors: ReadonlySet<string>) {
+    this.#link = new Link(options, machine)
     this.#host = {
       ...options,
+      machine,
       allowed,
       survivors,
-      artefacts: new Artefacts(join(options.dataDir, 'artefacts'), allowed),
+      artefacts: machine.openArtefacts(join(options.dataDir, 'artefacts'), allowed),
       informed: new Promise((resolve) => {
         this.#tellInformed = resolve
       }),
@@ -63,20 +62,14 @@ class Agent {
   }
 
   run(): Promise<never> {
-    const { dataDir, tell, connection } = this.#host
-    for (const name of readdirSync(join(dataDir, 'processes'))) {
-      try {
-        this.#supervise(readState(join(dataDir, 'processes', name)))
-      } catch (error) {
-        if (codeOf(error) !== 'ENOENT') tell(`the state of ${name} is ignored: ${reasonOf(error)}`)
-      }
-    }
-    setInterval(() => this.#look(), limits.lookMs)
-    setInterval(() => void this.#tidy().catch(() => {}), limits.tidyMs)
-    setTimeout(() => {
+    const { dataDir, tell, connection, machine } = this.#host
+    for (const saved of machine.readStates(dataDir, tell)) this.#supervise(saved)
+    this.#every(limits.lookMs, () => this.#look())
+    this.#every(limits.tidyMs, () => void this.#tidy().catch(() => {}))
+    machine.setTimer(limits.firstOrdersMs, () => {
       if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
       this.#tellInformed()
-    }, limits.firstOrdersMs)
+    })
     const onStream = (): void => {
       this.#reported = new WeakSet()
     }
@@ -105,6 +98,13 @@ class Agent {
     return supervisor.saved.order
   }
 
+  #every(intervalMs: number, work: () => void): void {
+    this.#host.machine.setTimer(intervalMs, () => {
+      this.#every(intervalMs, work)
+      work()
+    })
+  }
+
   #find(name: string): Supervisor {
     const [found, other] = [...this.#supervisors].filter(([path]) => path === name || path.endsWith(`/${name}`))
     if (!found) throw new AgentError('E_NOT_FOUND', `host ${this.#host.name} has no process ${name}`)
@@ -113,10 +113,11 @@ class Agent {
   }
 
   async #usage(): Promise<Record<string, Used>> {
+    const { proc } = this.#host.machine
     const usage: Record<string, Used> = {}
     for (const [path, { running }] of this.#supervisors) {
       running?.measure(limits.memoryMs)
-      if (running) usage[path] = { ...running.usage, descriptors: await descriptorsOf(running.pid) }
+      if (running) usage[path] = { ...running.usage, descriptors: await proc.descriptorsOf(running.pid) }
     }
     return usage
   }
@@ -129,7 +130,8 @@ class Agent {
   }
 
   #take({ order, inventory, ask }: Message): void {
-    if (order) (this.#supervisors.get(order.path) ?? this.#supervise(newState(order))).follow(order)
+    const { machine } = this.#host
+    if (order) (this.#supervisors.get(order.path) ?? this.#supervise(newState(order, machine.wallMs()))).follow(order)
     if (inventory) this.#takeInventory(inventory)
     if (ask)
       this.answer(ask.question)
@@ -199,16 +201,12 @@ class Agent {
   /** Removes old artefacts, and the folders of names that left long ago. */
   async #tidy(): Promise<void> {
     if (!this.#inventory) return
-    const { artefacts, dataDir } = this.#host
+    const { artefacts, dataDir, machine } = this.#host
     const orders = [...this.#supervisors.values()].flatMap(({ saved }) => [saved.order, saved.started?.launch.order])
     await artefacts.prune([...this.#inventory.fetch, ...orders.flatMap((order) => order?.program.artefact ?? [])])
-    for (const name of await readdir(join(dataDir, 'processes'))) {
-      const folder = join(dataDir, 'processes', name)
-      const isOld = Date.now() - (await stat(folder)).mtimeMs > limits.leftoverMs
-      if (isOld && ![...this.#supervisors.keys()].some((path) => folderOf(dataDir, path) === folder))
-        // The program's user owns a part of the folder. Unlike Node's, this rm follows no link that appears meanwhile.
-        await promisify(execFile)('rm', ['-rf', '--', folder])
-    }
+    await machine.removeLeftovers(join(dataDir, 'processes'), (folder) =>
+      [...this.#supervisors.keys()].some((path) => folderOf(dataDir, path) === folder),
+    )
   }
 }
 

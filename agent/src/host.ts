@@ -1,6 +1,6 @@
 import type { JoinOptions, Profile } from '@keeper/sdk'
 import type { AllowList } from './allow-list.js'
-import type { Artefacts } from './artefacts.js'
+import type { ArtefactFolder, Machine } from './machine.js'
 
 export interface AgentOptions {
   /** The host's name among the keepers. */
@@ -26,8 +26,9 @@ export interface AgentOptions {
 
 /** What the processes of one agent share. */
 export interface Host extends AgentOptions {
+  readonly machine: Machine
   readonly allowed: AllowList
-  readonly artefacts: Artefacts
+  readonly artefacts: ArtefactFolder
   /** The markers of the processes that lived when the agent started. */
   readonly survivors: ReadonlySet<string>
   /** Resolves when the keepers have sent their orders, or cannot be reached. Nothing starts before. */

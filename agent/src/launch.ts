@@ -9,7 +9,7 @@ import type { User } from './allow-list.js'
 import { fileNameOf } from './artefacts.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
-import type { Log } from './log.js'
+import type { ProgramLog } from './machine.js'
 import { type PortNumbers, portNamed } from './ports.js'
 import type { Order, Program } from './protocol.js'
 
@@ -63,7 +63,7 @@ const pairs = (map: object): string =>
 /** The only variables of the agent that a process inherits. */
 const inherited = ['PATH', 'LANG', 'TZ', 'KEEPER_TTL_MS']
 
-function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
+export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
   const { order, user, ports, marker, token, stateDir } = launch
   const own = Object.entries(order.program.env ?? {})
   const refused = own.find(([name]) => /^(?:LD_|NODE_OPTIONS$)|\W/.test(name))
@@ -94,7 +94,7 @@ function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
 }
 
 /** Starts the process in a session of its own, so that it outlives the agent. Rejects with a reason for people. */
-export async function spawnProgram(host: Host, launch: Launch, log: Log): Promise<ChildProcess> {
+export async function spawnProgram(host: Host, launch: Launch, log: ProgramLog): Promise<ChildProcess> {
   const { order, user, cwd } = launch
   const { command, limits: { openFiles } = {} } = order.program
   // Node cannot set a resource limit. prlimit sets it and becomes the program.

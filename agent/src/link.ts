@@ -1,9 +1,8 @@
 import { setMaxListeners } from 'node:events'
-import { setTimeout as sleep } from 'node:timers/promises'
-import { Keeper } from '@keeper/sdk'
 import { codeOf, reasonOf } from './errors.js'
 import type { AgentOptions } from './host.js'
 import { limits } from './limits.js'
+import { type Machine, type Session, sleep } from './machine.js'
 import type { Message } from './protocol.js'
 
 /** Refusals that another attempt does not change. */
@@ -19,12 +18,14 @@ const final: ReadonlySet<string> = new Set([
 /** The agent's session with the keepers. */
 export class Link {
   readonly #options: AgentOptions
-  #keeper: Keeper | undefined
+  readonly #machine: Machine
+  #keeper: Session | undefined
   /** Aborted while the keepers are out of reach. */
   #reach = new AbortController()
-  #awayTimer: NodeJS.Timeout | undefined
+  #cancelAway: () => void = () => {}
 
-  constructor(options: AgentOptions) {
+  constructor(options: AgentOptions, machine: Machine) {
+    this.#machine = machine
     this.#options = options
     this.#reach.abort()
   }
@@ -40,9 +41,9 @@ export class Link {
     this.#reached()
     const fenced = new AbortController()
     keeper.onConnection(({ state, error }) => {
-      clearTimeout(this.#awayTimer)
+      this.#cancelAway()
       if (state === 'fenced') fenced.abort(error)
-      else if (state !== 'live') this.#awayTimer = setTimeout(() => this.#reach.abort(), limits.awayMs)
+      else if (state !== 'live') this.#cancelAway = this.#machine.setTimer(limits.awayMs, () => this.#reach.abort())
       else if (this.#reach.signal.aborted) this.#reached()
     })
     const body = (): object => {
@@ -50,7 +51,7 @@ export class Link {
       return {}
     }
     const onPart = (part: Buffer): void => onMessage(JSON.parse(part.toString()))
-    for (let told = ''; ; await sleep(limits.retryMs)) {
+    for (let told = ''; ; await sleep(this.#machine, limits.retryMs)) {
       const reason = await keeper.call('agent.follow', body, { onPart, signal: fenced.signal }).then(() => '', reasonOf)
       fenced.signal.throwIfAborted()
       if (reason !== told && keeper.status.state === 'live') tell(`no orders: ${reason}`)
@@ -70,13 +71,13 @@ export class Link {
   ): Promise<Answer | undefined> {
     const over = signal ? AbortSignal.any([signal, this.#reach.signal]) : this.#reach.signal
     let failedMs: number | undefined
-    while (!over.aborted && (failedMs === undefined || performance.now() - failedMs < patienceMs)) {
+    while (!over.aborted && (failedMs === undefined || this.#machine.monotonicMs() - failedMs < patienceMs)) {
       try {
         return await this.#keeper?.call<Answer>(method, body, { signal: over })
       } catch (error) {
         if (final.has(codeOf(error))) throw error
-        failedMs ??= performance.now()
-        if (!over.aborted) await sleep(limits.retryMs)
+        failedMs ??= this.#machine.monotonicMs()
+        if (!over.aborted) await sleep(this.#machine, limits.retryMs)
       }
     }
     return undefined
@@ -87,13 +88,13 @@ export class Link {
   }
 
   /** Tries for ever, and says why it fails. */
-  async #join(): Promise<Keeper> {
+  async #join(): Promise<Session> {
     const { name, labels, connection, tell } = this.#options
     const say = (_fields: object, line: string): void => tell(line.replace(/^keeper: /, ''))
     const identity = { cluster: '_keeper', role: 'agent', instance: name, labels }
-    for (let told = ''; ; await sleep(limits.retryMs)) {
+    for (let told = ''; ; await sleep(this.#machine, limits.retryMs)) {
       try {
-        return await Keeper.join({
+        return await this.#machine.join({
           ...connection,
           ...identity,
           stateDir: false,

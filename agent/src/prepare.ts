@@ -1,11 +1,11 @@
 import { constants } from 'node:fs'
-import { chown, cp, mkdir, rm } from 'node:fs/promises'
+import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { allowedUser } from './allow-list.js'
 import type { Host } from './host.js'
 import type { Launch } from './launch.js'
 import { limits } from './limits.js'
+import { sleep } from './machine.js'
 import { isFree, type PortNumbers, type Ports, portNamed } from './ports.js'
 import type { Order, RunState } from './protocol.js'
 import type { Saved } from './state-file.js'
@@ -35,14 +35,11 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   if (saved.token === '') {
     saved.token = host.newToken()
     preparation.say('launching')
-    await whileWanted(Promise.race([host.report(), sleep(limits.credentialMs)]))
+    await whileWanted(Promise.race([host.report(), sleep(host.machine, limits.credentialMs)]))
   }
   const stateDir = join(folder, `state-${user.name}`)
   // On a full disk the process runs without the folder.
-  await mkdir(stateDir, { mode: 0o700 }).then(
-    () => chown(stateDir, user.uid, -1),
-    () => {},
-  )
+  await host.machine.makePrivateFolder(stateDir, user.uid)
   return { order, user, cwd, ports: saved.ports, marker: folder, token: saved.token, stateDir }
 }
 
@@ -60,14 +57,14 @@ async function workingFolder({ host, order, folder, saved, say, whileWanted }: P
 }
 
 /** Waits for the ports that the name had, and takes others when they stay taken. */
-async function freePorts({ order, saved, ports, say, whileWanted }: Preparation): Promise<PortNumbers> {
+async function freePorts({ host, order, saved, ports, say, whileWanted }: Preparation): Promise<PortNumbers> {
   const chosen = await ports.choose(order.program.ports, saved.ports)
-  const deadline = performance.now() + limits.portWaitMs
+  const deadline = host.machine.monotonicMs() + limits.portWaitMs
   for (const port of Object.values(chosen))
     while (!(await isFree(port))) {
-      if (performance.now() > deadline) return ports.choose(order.program.ports, {})
+      if (host.machine.monotonicMs() > deadline) return ports.choose(order.program.ports, {})
       say('launching', `waits for port ${port}, which is still taken`)
-      await whileWanted(sleep(limits.lookMs))
+      await whileWanted(sleep(host.machine, limits.lookMs))
     }
   return chosen
 }

@@ -1,7 +1,7 @@
-import type { ChildProcess } from 'node:child_process'
 import type { Launch } from './launch.js'
 import { limits } from './limits.js'
-import { isAlive, killAll, type ProcessId, seemsAlive, signal, spentBy } from './proc.js'
+import type { Child, Machine } from './machine.js'
+import type { ProcessId } from './proc.js'
 
 /** What an agent must remember of a process to adopt it. */
 export interface Started {
@@ -22,23 +22,25 @@ export class Running {
   exit: { readonly code?: number; readonly reason: string } | undefined
   /** Its age when it was first seen with a session. */
   joinedAtMs: number | undefined
+  readonly #machine: Machine
   readonly #isAdopted: boolean
   readonly #beganMs: number
-  #measured = { cpuSeconds: 0, atMs: performance.now() }
+  #measured: { readonly cpuSeconds: number; readonly atMs: number }
   #looks = 0
   #peakBytes = 0
   #killedFor: string | undefined
   #tellEnded: () => void = () => {}
 
   /** Without `child` the process is adopted. */
-  constructor(started: Started, child?: ChildProcess) {
+  constructor(machine: Machine, started: Started, child?: Child) {
+    this.#machine = machine
     this.started = started
     this.#isAdopted = !child
-    this.#beganMs = performance.now() - Math.max(0, Date.now() - started.wallMs)
-    if (!child) this.#measured.cpuSeconds = spentBy(this.pid).cpuSeconds
+    this.#beganMs = machine.monotonicMs() - Math.max(0, machine.wallMs() - started.wallMs)
+    this.#measured = { cpuSeconds: child ? 0 : machine.proc.spentBy(this.pid).cpuSeconds, atMs: machine.monotonicMs() }
     this.gone = new Promise<void>((resolve) => {
       this.#tellEnded = resolve
-    }).then(() => killAll(started.launch.marker, started.id))
+    }).then(() => machine.proc.killAll(started.launch.marker, started.id))
     child?.once('exit', (code, name) =>
       code === null ? this.#end(`killed by ${name}`) : this.#end(`exit code ${code}`, code),
     )
@@ -49,12 +51,13 @@ export class Running {
   }
 
   get ageMs(): number {
-    return performance.now() - this.#beganMs
+    return this.#machine.monotonicMs() - this.#beganMs
   }
 
   /** Called every `limits.lookMs`. */
   look(): void {
     if (this.exit) return
+    const { isAlive, seemsAlive } = this.#machine.proc
     const memory = this.started.launch.order.program.limits?.memory
     const isInDoubt = this.#isAdopted && (++this.#looks % limits.quickLooks === 0 || !seemsAlive(this.pid))
     if (isInDoubt && !isAlive(this.started.id)) this.#end('ended with an unknown exit code')
@@ -64,16 +67,17 @@ export class Running {
 
   /** Renews `usage` if it is older than `ageMs`. */
   measure(ageMs: number): void {
-    const atMs = performance.now()
+    const atMs = this.#machine.monotonicMs()
     const before = this.#measured
     if (atMs - before.atMs < ageMs && this.#peakBytes > 0) return
-    const { cpuSeconds, rssBytes } = spentBy(this.pid)
+    const { cpuSeconds, rssBytes } = this.#machine.proc.spentBy(this.pid)
     this.usage = { cores: (Math.max(0, cpuSeconds - before.cpuSeconds) * 1_000) / (atMs - before.atMs), rssBytes }
     this.#measured = { cpuSeconds, atMs }
     this.#peakBytes = Math.max(this.#peakBytes, rssBytes)
   }
 
   signal(name: string): void {
+    const { isAlive, signal } = this.#machine.proc
     if (isAlive(this.started.id)) signal(this.pid, name)
   }
 
@@ -85,9 +89,9 @@ export class Running {
   /** SIGTERM goes to the process alone, because many programs end at once on a second one from their parent. */
   async terminate(graceMs: number): Promise<void> {
     this.signal('SIGTERM')
-    const timer = setTimeout(() => this.kill(`ignoring SIGTERM for ${graceMs / 1_000} s`), graceMs)
+    const cancel = this.#machine.setTimer(graceMs, () => this.kill(`ignoring SIGTERM for ${graceMs / 1_000} s`))
     await this.gone
-    clearTimeout(timer)
+    cancel()
   }
 
   #end(how: string, code?: number): void {

@@ -7,7 +7,7 @@ import { newState, readState, StateFile } from './state-file.js'
 test('a state that could not be written is reported once, and written as soon as it can be', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-state-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  const saved = newState({ path: 'push/room/room-0', generation: 1, program: { command: ['room'] } })
+  const saved = newState({ path: 'push/room/room-0', generation: 1, program: { command: ['room'] } }, 0)
   const told = []
   const file = new StateFile(folder, saved, (line) => told.push(line))
   mkdirSync(join(folder, 'state.new'))

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { reasonOf } from './errors.js'
+import { codeOf, reasonOf } from './errors.js'
 import { limits } from './limits.js'
 import type { PortNumbers } from './ports.js'
 import type { Order, Report } from './protocol.js'
@@ -30,7 +30,7 @@ export interface Saved {
 export const folderOf = (dataDir: string, path: string): string =>
   join(dataDir, 'processes', path.replace(/[%,]/g, encodeURIComponent).replaceAll('/', ','))
 
-export function newState(order: Order): Saved {
+export function newState(order: Order, sinceWallMs: number): Saved {
   const { path, generation } = order
   const nothing = {
     reason: '',
@@ -42,7 +42,7 @@ export function newState(order: Order): Saved {
     restarts: 0,
     exits: [],
   }
-  const report: Report = { path, generation, state: 'placed', sinceWallMs: Date.now(), ...nothing }
+  const report: Report = { path, generation, state: 'placed', sinceWallMs, ...nothing }
   return { v: 1, order, report, ports: {}, token: '', lastGoodKey: randomBytes(32).toString('base64') }
 }
 
@@ -54,6 +54,18 @@ export function readState(folder: string): Saved {
     order?.path && order.program && report?.exits && ports && (!started || (started.id && started.launch?.order))
   if (v !== 1 || !isWhole) throw new Error('it is no state of this version')
   return saved
+}
+
+/** The states of all names in a data folder. A damaged one is reported and left out. */
+export function readStates(dataDir: string, tell: (line: string) => void): Saved[] {
+  return readdirSync(join(dataDir, 'processes')).flatMap((name) => {
+    try {
+      return readState(join(dataDir, 'processes', name))
+    } catch (error) {
+      if (codeOf(error) !== 'ENOENT') tell(`the state of ${name} is ignored: ${reasonOf(error)}`)
+      return []
+    }
+  })
 }
 
 /** Writes the state of a name in the background, so that a slow or full disk delays no restart. */

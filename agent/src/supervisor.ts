@@ -1,18 +1,16 @@
 import { createHash } from 'node:crypto'
-import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
-import { addressesOf, type Launch, spawnProgram, versionOf } from './launch.js'
+import { addressesOf, type Launch, versionOf } from './launch.js'
 import { limits } from './limits.js'
-import { Log } from './log.js'
+import type { Machine, ProgramLog, SavedFile } from './machine.js'
 import { Ports } from './ports.js'
 import { prepare } from './prepare.js'
-import { belongs, exists, identify, isAlive, killAll } from './proc.js'
 import type { Holder, Order, Report, RunState } from './protocol.js'
 import { needsProxy, ProxySession } from './proxy.js'
 import { Running } from './running.js'
-import { folderOf, type Saved, StateFile } from './state-file.js'
+import { folderOf, type Saved } from './state-file.js'
 import { whyNotUp } from './up.js'
 
 /** Why a process is stopped. A fault counts as an exit, and a backoff follows. */
@@ -24,12 +22,13 @@ interface Stop {
 /** Keeps one name as its order says. One loop starts, watches and stops its processes, so there are never two. */
 export class Supervisor {
   readonly saved: Saved
-  readonly file: StateFile
-  readonly log: Log
+  readonly file: SavedFile
+  readonly log: ProgramLog
   running: Running | undefined
   /** The keepers have no order for the name on this host. */
   isDismissed = false
   readonly #host: Host
+  readonly #machine: Machine
   readonly #folder: string
   readonly #ports = new Ports()
   #proxy: ProxySession | undefined
@@ -39,10 +38,11 @@ export class Supervisor {
 
   constructor(host: Host, saved: Saved) {
     this.#host = host
+    this.#machine = host.machine
     this.saved = saved
     this.#folder = folderOf(host.dataDir, saved.order.path)
-    this.file = new StateFile(this.#folder, saved, host.tell)
-    this.log = new Log(join(this.#folder, 'log'))
+    this.file = host.machine.openState(this.#folder, saved, host.tell)
+    this.log = host.machine.openLog(join(this.#folder, 'log'))
   }
 
   follow(order: Order): void {
@@ -92,12 +92,12 @@ export class Supervisor {
   async #adopt(): Promise<void> {
     const { started, ports } = this.saved
     for (const port of Object.values(ports)) await this.#ports.reserve(port)
-    if (started && isAlive(started.id)) {
+    if (started && this.#machine.proc.isAlive(started.id)) {
       this.#tell(`adopted pid ${started.id.pid}`)
-      return this.#watch(new Running(started))
+      return this.#watch(new Running(this.#machine, started))
     }
     // An earlier agent may have died between starting a process and saving its pid.
-    if (this.#host.survivors.has(this.#folder)) await killAll(this.#folder)
+    if (this.#host.survivors.has(this.#folder)) await this.#machine.proc.killAll(this.#folder)
     if (started) this.#ended(started.launch.order, { reason: 'ended while no agent ran' })
   }
 
@@ -117,7 +117,8 @@ export class Supervisor {
     const { holder } = this.saved.order
     if (!holder || holder.session === this.saved.session || holder.session === this.saved.report.ended?.session)
       return undefined
-    return holder.machine === hostname() && (holder.pid === process.pid || !exists(holder.pid)) ? undefined : holder
+    const { hostname, pid, proc } = this.#machine
+    return holder.machine === hostname() && (holder.pid === pid || !proc.exists(holder.pid)) ? undefined : holder
   }
 
   #holds({ generation, hasSlots }: Order): boolean {
@@ -138,16 +139,16 @@ export class Supervisor {
         whileWanted: (work) => this.#while(() => this.#holds(order), work),
       })
       await this.#awaitTurn(launch)
-      const child = await spawnProgram(this.#host, launch, this.log)
+      const child = await this.#machine.spawn(this.#host, launch, this.log)
       const pid = child.pid ?? 0
-      this.saved.started = { id: identify(pid), launch, wallMs: Date.now() }
+      this.saved.started = { id: this.#machine.proc.identify(pid), launch, wallMs: this.#machine.wallMs() }
       this.#say('launching', '', {
         pid,
         version: versionOf(order.program),
         addresses: addressesOf(this.#host, launch.ports),
       })
       this.#tell(`started pid ${pid}`)
-      await this.#watch(new Running(this.saved.started, child))
+      await this.#watch(new Running(this.#machine, this.saved.started, child))
     } catch (error) {
       await this.#closeProxy(reasonOf(error))
       if (!this.#holds(order)) return
@@ -156,8 +157,9 @@ export class Supervisor {
       this.#say('failed', reasonOf(error))
     }
     if (this.#failures === 0) return
-    const until = performance.now() + Math.min(limits.backoffMsMax, limits.backoffFirstMs * 2 ** (this.#failures - 1))
-    while (this.#holds(order) && performance.now() < until) await this.#nextChange(until - performance.now())
+    const { monotonicMs } = this.#machine
+    const until = monotonicMs() + Math.min(limits.backoffMsMax, limits.backoffFirstMs * 2 ** (this.#failures - 1))
+    while (this.#holds(order) && monotonicMs() < until) await this.#nextChange(until - monotonicMs())
   }
 
   /** A program without the SDK starts when its files are written and, in a role with slots, when it has one. */
@@ -223,7 +225,7 @@ export class Supervisor {
     }
     const { holder } = this.saved.order
     // A second session would take the name from a program that has the SDK after all.
-    const hasOwnSession = holder && holder.pid !== process.pid && exists(holder.pid)
+    const hasOwnSession = holder && holder.pid !== this.#machine.pid && this.#machine.proc.exists(holder.pid)
     if (!this.#proxy && !hasOwnSession) this.#openProxy(started.launch)
     if (this.saved.report.state !== 'running') return
     this.#proxy?.up()
@@ -233,8 +235,9 @@ export class Supervisor {
   /** Notes the session of the name if it is that of this process. */
   async #recognise({ pid, started }: Running): Promise<void> {
     const { holder } = this.saved.order
+    const { hostname, pid: agentPid, proc } = this.#machine
     if (!holder || holder.session === this.saved.session || holder.machine !== hostname()) return
-    if (holder.pid !== pid && holder.pid !== process.pid && !(await belongs(holder.pid, this.#folder, started.id)))
+    if (holder.pid !== pid && holder.pid !== agentPid && !(await proc.belongs(holder.pid, this.#folder, started.id)))
       return
     this.saved.session = holder.session
     this.#say(this.saved.report.state, this.saved.report.reason, {})
@@ -269,7 +272,10 @@ export class Supervisor {
     const { session, order, report } = this.saved
     // The session of a program without the SDK cannot drain before the program is up, or after its agent has ended.
     const mayDrain =
-      session && !isFault && exists(order.holder?.pid ?? 0) && (!this.#proxy || report.state === 'running')
+      session &&
+      !isFault &&
+      this.#machine.proc.exists(order.holder?.pid ?? 0) &&
+      (!this.#proxy || report.state === 'running')
     this.#say('stopping', why)
     this.#tell(`stops: ${why}`)
     if (mayDrain) {
@@ -288,7 +294,7 @@ export class Supervisor {
     const wasAsked = stop !== undefined && !stop.isFault
     const reason = (stop?.why ?? exit.reason).slice(0, limits.reasonChars)
     const gone = { pid: 0, ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }) }
-    const exits = [...report.exits, { wallMs: Date.now(), reason }].slice(-limits.exitsKept)
+    const exits = [...report.exits, { wallMs: this.#machine.wallMs(), reason }].slice(-limits.exitsKept)
     this.saved.started = this.saved.session = undefined
     this.#failures = wasAsked ? 0 : this.#failures + 1
     this.#tell(exit.reason)
@@ -317,12 +323,12 @@ export class Supervisor {
 
   /** Resolves when something has changed since it last resolved, or after `timeoutMs`. */
   async #nextChange(timeoutMs?: number): Promise<void> {
-    const timer = timeoutMs === undefined ? undefined : setTimeout(() => this.#changed(), timeoutMs)
+    const cancel = timeoutMs === undefined ? undefined : this.#machine.setTimer(timeoutMs, () => this.#changed())
     if (!this.#isWoken)
       await new Promise<void>((resolve) => {
         this.#wake = resolve
       })
-    clearTimeout(timer)
+    cancel?.()
     this.#isWoken = false
   }
 
@@ -338,7 +344,7 @@ export class Supervisor {
       reason,
       credential,
       hasJoined: session !== undefined,
-      sinceWallMs: state === report.state ? report.sinceWallMs : Date.now(),
+      sinceWallMs: state === report.state ? report.sinceWallMs : this.#machine.wallMs(),
     }
     void this.file.save()
     void this.#host.report()

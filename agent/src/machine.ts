@@ -1,0 +1,81 @@
+/** The clock, processes, files and connections that an agent uses. The simulator hands in its own. */
+
+import { execFile } from 'node:child_process'
+import { chown, mkdir, readdir, stat } from 'node:fs/promises'
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { type JoinOptions, Keeper } from '@keeper/sdk'
+import type { AllowList } from './allow-list.js'
+import { Artefacts } from './artefacts.js'
+import type { Host } from './host.js'
+import { type Launch, spawnProgram } from './launch.js'
+import { limits } from './limits.js'
+import { Log } from './log.js'
+import * as proc from './proc.js'
+import { readStates, type Saved, StateFile } from './state-file.js'
+
+export interface Child {
+  readonly pid?: number | undefined
+  once(event: 'exit', listener: (code: number | null, signal: string | null) => void): unknown
+}
+
+export type Session = Pick<Keeper, 'call' | 'leave' | 'onConnection' | 'status'>
+export type ProgramLog = Pick<Log, 'open' | 'note' | 'trim' | 'read'>
+export type SavedFile = Pick<StateFile, 'save' | 'remove'>
+export type ArtefactFolder = Pick<Artefacts, 'fetch' | 'prune'>
+
+export interface Machine {
+  /** Of the agent's own process. */
+  readonly pid: number
+  readonly proc: Omit<typeof proc, 'readMarkers'>
+  hostname(): string
+  monotonicMs(): number
+  wallMs(): number
+  /** Returns how to cancel the timer. */
+  setTimer(delayMs: number, fire: () => void): () => void
+  join(options: JoinOptions): Promise<Session>
+  spawn(host: Host, launch: Launch, log: ProgramLog): Promise<Child>
+  readStates(dataDir: string, tell: (line: string) => void): Saved[]
+  openState(folder: string, saved: Saved, tell: (line: string) => void): SavedFile
+  openLog(file: string): ProgramLog
+  openArtefacts(folder: string, allowed: AllowList): ArtefactFolder
+  /** Makes a folder that only this user may read. Does nothing on a full disk. */
+  makePrivateFolder(folder: string, uid: number): Promise<void>
+  /** Removes the old folders below `parent` that are not in use. */
+  removeLeftovers(parent: string, isUsed: (folder: string) => boolean): Promise<void>
+}
+
+export const sleep = (machine: Machine, delayMs: number): Promise<void> =>
+  new Promise((resolve) => machine.setTimer(delayMs, resolve))
+
+export const thisMachine: Machine = {
+  pid: process.pid,
+  proc,
+  hostname,
+  monotonicMs: () => performance.now(),
+  wallMs: () => Date.now(),
+  setTimer(delayMs, fire) {
+    const timer = setTimeout(fire, delayMs)
+    return () => clearTimeout(timer)
+  },
+  join: (options) => Keeper.join(options),
+  spawn: spawnProgram,
+  readStates,
+  openState: (folder, saved, tell) => new StateFile(folder, saved, tell),
+  openLog: (file) => new Log(file),
+  openArtefacts: (folder, allowed) => new Artefacts(folder, allowed),
+  makePrivateFolder: (folder, uid) =>
+    mkdir(folder, { mode: 0o700 }).then(
+      () => chown(folder, uid, -1),
+      () => {},
+    ),
+  async removeLeftovers(parent, isUsed) {
+    for (const name of await readdir(parent)) {
+      const folder = join(parent, name)
+      const isOld = Date.now() - (await stat(folder)).mtimeMs > limits.leftoverMs
+      // The program's user owns a part of the folder. Unlike Node's, this rm follows no link that appears meanwhile.
+      if (isOld && !isUsed(folder)) await promisify(execFile)('rm', ['-rf', '--', folder])
+    }
+  },
+}
