@@ -1,9 +1,8 @@
 import { decodeText, encodeText } from '../../keeper/src/base/codec.js'
 import { decodeRecord, recordKey } from '../../keeper/src/model/records.js'
-import { epochAfter, rebuild } from '../../keeper/src/node/snapshots/rebuild.js'
 import type { Member } from '../../keeper/src/node/types.js'
 import type { Event } from '../../keeper/src/store/types.js'
-import { type Archive, type Archivist, recordsOf } from './archivist.js'
+import { type Archivist, restore } from './archivist.js'
 import type { ClientParts } from './asking.js'
 import { checkBlind, checkKept, checkLinearizable, checkOrdered, type Operation } from './checkers/registers.js'
 import { missingNewest, type Newest } from './checkers/sessions.js'
@@ -76,23 +75,13 @@ export class Aftermath {
     keepers.trace.note(`all is lost but the snapshot of ${index}, e${storeEpoch} r${userRevision}`)
     this.restored++
     this.#clients = []
-    await this.#refound(archive)
+    await restore(keepers, archive, this.#parts.plan.voters)
     await keepers.finish(() => keepers.unwell(), healMs)
     for (const { member } of keepers.processes) if (member) this.#expectPast(member)
     publisher.newest.clear()
     for (const [name, newest] of this.#published()) publisher.newest.set(name, newest)
     await keepers.finish(() => this.#behind(publisher.newest), healMs)
     if (!keepers.failure) await this.#live()
-  }
-
-  async #refound({ header, bytes }: Archive): Promise<void> {
-    const { keepers, plan } = this.#parts
-    const { index, term } = header
-    // a file of the cluster before the last is restored a second time, if need be
-    const storeEpoch = epochAfter(header, keepers.storeEpoch + 1)
-    await keepers.refound({ clusterId: `sim-${storeEpoch}`, storeEpoch }, plan.voters, async (disk, voters) => {
-      await rebuild(disk, { index, term, records: await recordsOf(bytes), entries: [] }, voters)
-    })
   }
 
   /** The new cluster has what the earlier events say. */

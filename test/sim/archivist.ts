@@ -1,6 +1,7 @@
 import type { Random } from '../../keeper/src/base/random.js'
 import { type SavingContext, savedState } from '../../keeper/src/features/members/snapshots/service.js'
 import { decodeSnapshot, type SnapshotHeader } from '../../keeper/src/node/snapshots/format.js'
+import { epochAfter, rebuild } from '../../keeper/src/node/snapshots/rebuild.js'
 import { createStore } from '../../keeper/src/store/store.js'
 import type { StateReader } from '../../keeper/src/store/types.js'
 import type { Keepers } from './keepers.js'
@@ -85,8 +86,18 @@ export class Archivist {
   }
 }
 
+/** All members are lost, and `members` new ones go on from the file, as after `keeper snapshot restore`. */
+export async function restore(keepers: Keepers, { header, bytes }: Archive, members: number): Promise<void> {
+  const { index, term } = header
+  // a file of the cluster before the last is restored a second time, if need be
+  const storeEpoch = epochAfter(header, keepers.storeEpoch + 1)
+  await keepers.refound({ clusterId: `sim-${storeEpoch}`, storeEpoch }, members, async (disk, voters) => {
+    await rebuild(disk, { index, term, records: await recordsOf(bytes), entries: [] }, voters)
+  })
+}
+
 /** The state in a file. */
-export async function recordsOf(bytes: Buffer): Promise<AsyncIterable<{ key: Uint8Array; value: Uint8Array }>> {
+async function recordsOf(bytes: Buffer): Promise<AsyncIterable<{ key: Uint8Array; value: Uint8Array }>> {
   return (await decodeSnapshot(piecesOf(bytes))).records
 }
 

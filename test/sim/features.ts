@@ -3,9 +3,23 @@ import { silentLogger } from '../../keeper/src/base/logger.js'
 import type { Random } from '../../keeper/src/base/random.js'
 import { Members } from '../../keeper/src/features/members/members.js'
 import type { FoundingMember } from '../../keeper/src/features/members/types.js'
-import type { Member } from '../../keeper/src/node/types.js'
+import type { Member, StartedMember } from '../../keeper/src/node/types.js'
 import { TestHub } from '../../keeper/src/session/testing/test-hub.js'
+import type { MemberDisk } from '../../keeper/src/storage/types.js'
 import { CLUSTER_VERSION } from '../../keeper/src/store/commands/cluster-version.js'
+import type { SimProcess } from './process.js'
+import type { Owner } from './virtual-time.js'
+
+/** A member that has just started, and what it runs on. */
+export interface Booted {
+  readonly process: SimProcess
+  readonly member: StartedMember
+  readonly disk: MemberDisk
+  readonly owner: Owner
+}
+
+/** Starts the features of a keeper. `close` is called on SIGTERM, before the member stops. */
+export type OpenFeatures = (booted: Booted) => { close(): Promise<void> }
 
 interface FeatureParts {
   readonly clock: Clock

@@ -9,6 +9,7 @@ import type { AppliedEntry } from '../../keeper/src/store/types.js'
 import { Ambush } from './ambush.js'
 import { RaftChecker } from './checkers/raft.js'
 import { Encounters } from './encounters.js'
+import type { OpenFeatures } from './features.js'
 import { Interregnum } from './interregnum.js'
 import { SimNetwork } from './network.js'
 import { SimProcess } from './process.js'
@@ -31,6 +32,7 @@ export interface KeepersOptions {
   /** A member leads from now on. */
   readonly crowned?: (member: Member) => void
   readonly firstApplied?: (process: SimProcess, member: Member, entry: AppliedEntry) => void
+  readonly openFeatures?: OpenFeatures
 }
 
 /** A cluster, from its founding to the loss of all of its members. */
@@ -40,7 +42,7 @@ interface Era {
   readonly raft: RaftChecker
 }
 
-const calmPlan: MemberPlan = {
+export const calmPlan: MemberPlan = {
   flush: {
     stateBytes: 1024 * 1024,
     valueBytes: 512 * 1024,
@@ -130,6 +132,7 @@ export class Keepers {
       streamsLost: options.streamsLost ?? (() => {}),
       firstApplied: options.firstApplied ?? (() => {}),
       crowned: options.crowned ?? (() => {}),
+      openFeatures: options.openFeatures,
       removed: (process: SimProcess) => this.retire(process),
       network: () => this.network,
       fail: (error: unknown) => this.fail(error),

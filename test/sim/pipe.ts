@@ -8,7 +8,7 @@ export interface PipeParts {
   readonly random: Random
   readonly arrive: (bytes: Uint8Array) => void
   /** The keeper ended the stream, after everything it sent. */
-  readonly closed: () => void
+  readonly closed: (error?: KeeperError) => void
 }
 
 const windowBytes = 4 * 1024
@@ -57,8 +57,8 @@ export class Pipe implements Connection {
     if (!this.#broken) this.#out(() => this.#parts.closed())
   }
 
-  fail(_error: KeeperError): void {
-    this.end()
+  fail(error: KeeperError): void {
+    if (!this.#broken) this.#out(() => this.#parts.closed(error))
   }
 
   break(): void {

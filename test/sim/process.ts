@@ -16,7 +16,7 @@ import { DoubleDisk } from './disk/double-disk.js'
 import type { Fault, RestFault, WriteFault } from './disk/faults.js'
 import type { Encounters } from './encounters.js'
 import { kindOf } from './fault-kinds.js'
-import { openHub, openMembers } from './features.js'
+import { type OpenFeatures, openHub, openMembers } from './features.js'
 import { MachineClock } from './machine-clock.js'
 import type { SimNetwork } from './network.js'
 import type { MemberPlan } from './swarm.js'
@@ -48,6 +48,8 @@ export interface ProcessParts {
   /** Streams to the process broke. */
   readonly streamsLost: (process: SimProcess) => void
   readonly fail: (error: unknown) => void
+  /** Default: only sessions and members. */
+  readonly openFeatures?: OpenFeatures | undefined
 }
 
 interface Life {
@@ -56,7 +58,7 @@ interface Life {
   hub?: TestHub
   userEvents?: UserEvents
   members?: Members
-  disk?: MemberDisk
+  features?: ReturnType<OpenFeatures>
 }
 
 /** One keeper's process on its own machine: started, killed, stopped, paused; its disk outlives it. */
@@ -174,7 +176,8 @@ export class SimProcess {
     this.#note('stops')
     life.hub?.close()
     void life.members?.close()
-    member.stop().then(
+    const stopped = life.features?.close().then(() => member.stop()) ?? member.stop()
+    stopped.then(
       () => {
         if (this.#life !== life) return
         this.#note('stopped')
@@ -264,15 +267,14 @@ export class SimProcess {
     const where = `f${flush.index}+${entries.length} t${term} v${vote}`
     trace.note(`n${this.id} opened ${found} ${reason ?? ''} ${where} ${notes.join('; ')}`)
     if (found === 'recovering') this.#expectDamaged(reason)
-    life.disk = opened
     const member = await startMember({
-      disk: life.disk,
+      disk: opened,
       clock,
       random,
       logger: silentLogger,
       voters: founders.map(({ id }) => id),
       transport: network().local.connect(this.id),
-      tickMs: 50,
+      tickMs: plan.tickMs ?? 50,
       electionTimeoutTicks: plan.electionTimeoutTicks,
       messageBytesMax: plan.messageBytesMax,
       flush: plan.flush,
@@ -283,9 +285,13 @@ export class SimProcess {
     if (life.owner.dead) return
     this.#watch(member, raft)
     life.member = member
-    life.userEvents = new UserEvents(member)
-    life.hub = openHub(life.member, { clock, random, name })
-    life.members = openMembers(life.member, { clock, random, name, founders, disks: this.#disks })
+    const { openFeatures } = this.#parts
+    if (openFeatures) life.features = openFeatures({ process: this, member, disk: opened, owner: life.owner })
+    else {
+      life.userEvents = new UserEvents(member)
+      life.hub = openHub(life.member, { clock, random, name })
+      life.members = openMembers(life.member, { clock, random, name, founders, disks: this.#disks })
+    }
     this.#stands(member)
     this.#note(`up at ${member.store.appliedIndex}`)
     if (found === 'clean') this.damaged = false

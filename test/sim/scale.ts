@@ -1,8 +1,8 @@
 /** Very many processes in independent keeper clusters, in virtual time. */
 
-import { readRecords } from '../../keeper/src/model/read.js'
 import { numberOption, toolOptions } from '../harness/tool-options.js'
-import { Fleet } from './rollout/fleet.js'
+import { Fleet } from './fleet/fleet.js'
+import { Room } from './fleet/room.js'
 
 const help = `npx tsx test/sim/scale.ts [OPTIONS]
 
@@ -28,10 +28,12 @@ const files = (n: number): Record<string, string> => ({ 'push/room.json': `{"n":
 
 async function simulate(seed: number, count: number): Promise<string> {
   const fleet = new Fleet({ seed })
-  const { time, processes } = fleet.keepers
-  await fleet.start(files(1))
-  const rooms = fleet.add(count)
-  const sessions = (): string[] => readRecords(fleet.store, 'default', 'instance').map(({ record }) => record.session)
+  const { time } = fleet.keepers
+  const apply = (n: number): Promise<unknown> => fleet.awaited(fleet.operator.apply(files(n)))
+  await fleet.start()
+  await apply(1)
+  const rooms = Array.from({ length: count }, (_, at) => new Room(fleet, at))
+  const sessions = (): string[] => fleet.records('instance').map(({ record }) => record.session)
   /** Milliseconds from `act` until every process runs the value `n`. */
   const reach = async (n: number, act: () => unknown): Promise<number> => {
     const [began, missing] = [time.now, new Set(rooms)]
@@ -43,12 +45,12 @@ async function simulate(seed: number, count: number): Promise<string> {
   const joinMs = await reach(1, () => {
     for (const room of rooms) time.after(100 * fleet.keepers.random.unit(), () => room.start())
   })
-  const changeMs = await reach(2, () => fleet.apply(files(2)))
+  const changeMs = await reach(2, () => apply(2))
   const before = sessions()
-  const leader = processes.find(({ member }) => member?.status().role === 'leader')
+  const { leader } = fleet
   if (!leader) throw new Error(`seed ${seed}: no keeper leads`)
   leader.crash('kill')
-  const failoverMs = await reach(3, () => fleet.apply(files(3)))
+  const failoverMs = await reach(3, () => apply(3))
   const after = new Set(sessions())
   const lost = before.filter((id) => !after.has(id)).length
   return `${count} joined in ${joinMs} ms · a change in ${changeMs} ms · with the leader killed in ${failoverMs} ms · ${lost} sessions lost`

@@ -74,7 +74,11 @@ export interface InterregnumPlan {
 }
 
 /** What of it concerns each member. */
-export type MemberPlan = Pick<Plan, 'flush' | 'compaction' | 'walBytesMax' | 'electionTimeoutTicks' | 'messageBytesMax'>
+export interface MemberPlan
+  extends Pick<Plan, 'flush' | 'compaction' | 'walBytesMax' | 'electionTimeoutTicks' | 'messageBytesMax'> {
+  /** Default: 50. */
+  readonly tickMs?: number
+}
 
 /** Of all kinds of harm a seed has some: many at once hide what a few of them, often, would show (swarm testing). */
 const harmShare = 0.45
@@ -196,7 +200,7 @@ function ambushOf(random: Random): AmbushPlan {
 }
 
 /** From snapshots all the time (hardly any log is kept) to hardly ever. */
-function flushOf(random: Random): FlushPolicy {
+export function flushOf(random: Random): FlushPolicy {
   const large = { stateBytes: 1024 * 1024, valueBytes: 512 * 1024, restBytes: 1024 * 1024, restMs: 3_000 }
   const storm = { ...large, entries: 6, tailEntries: 1, intervalMs: 300, logBytes: 4 * 1024, tailBytes: 1024 }
   const brisk = {

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers'
 import { Violation } from './trace.js'
 
 /** One life of a process, which owns events. Events of a dead one never happen; a paused one gets them later. */

@@ -1,0 +1,153 @@
+import { EventEmitter } from 'node:events'
+import { Agent } from '../../../agent/src/agent.js'
+import type { AllowList } from '../../../agent/src/allow-list.js'
+import type { AgentOptions, Host } from '../../../agent/src/host.js'
+import { environmentOf, type Launch } from '../../../agent/src/launch.js'
+import type { Child, Machine, Session } from '../../../agent/src/machine.js'
+import type { Artefact } from '../../../agent/src/protocol.js'
+import { Computer } from './computer.js'
+import type { Fleet } from './fleet.js'
+import { Service } from './service.js'
+
+/** How a program was started. */
+export interface Invocation {
+  readonly command: readonly string[]
+  readonly env: NodeJS.ProcessEnv
+  /** Of the order that the agent follows. */
+  readonly generation: number
+  /** Resolves on SIGTERM. */
+  readonly terminated: Promise<void>
+}
+
+export type Program = (service: Service, invocation: Invocation) => Promise<unknown>
+
+const allowed: AllowList = { users: [{ name: 'app', uid: 1_000, gid: 1_000, home: '/' }], folders: ['/srv'] }
+
+const notSimulated = (): never => {
+  throw new Error('the simulator has no programs without the SDK, and no logs')
+}
+
+/** A computer with the real agent. Its processes and its state files outlive the agent. */
+export class AgentHost {
+  readonly computer: Computer
+  agent: Service | undefined
+  /** Stands in for the download and the check of an artefact. */
+  fetch: (artefact: Artefact) => Promise<unknown> = async () => {}
+  readonly #program: Program
+  readonly #token: string | undefined
+  /** Folder → the text of its state file. */
+  readonly #states = new Map<string, string>()
+  /** The living programs, by pid. */
+  readonly #children = new Map<number, { readonly marker: string; terminate(): void }>()
+
+  constructor(fleet: Fleet, name: string, program: Program, token?: string) {
+    this.computer = new Computer(fleet, name)
+    this.#program = program
+    this.#token = token
+  }
+
+  /** Does nothing while an agent runs. An agent that the keepers refuse exits. */
+  startAgent(): void {
+    if (this.agent?.isAlive) return
+    const { name, fleet } = this.computer
+    const service = new Service(this.computer, 'agent')
+    const options: AgentOptions = {
+      name,
+      labels: {},
+      address: name,
+      dataDir: '/data',
+      allowUsers: [],
+      allowDirs: [],
+      connection: { endpoints: fleet.endpoints },
+      render: notSimulated,
+      profile: notSimulated,
+      newToken: () => Buffer.from(fleet.keepers.random.bytes(16)).toString('hex'),
+      tell: (line) => service.note(line),
+    }
+    const survivors = new Set([...this.#children.values()].map(({ marker }) => marker))
+    this.agent = service
+    new Agent(options, this.#machine(service), allowed, survivors).run().catch((error: Error) => {
+      service.note(error.message)
+      service.exit(1)
+    })
+  }
+
+  /** The agent and all programs end at once, and nobody is told. */
+  losePower(): void {
+    const { computer } = this
+    const { isCutOff } = computer
+    computer.isCutOff = true
+    for (const service of computer.processes.values()) service.exit()
+    computer.isCutOff = isCutOff
+  }
+
+  #machine(agent: Service): Machine {
+    const { clock } = agent
+    const { ttlMs } = this.computer.fleet
+    return {
+      pid: agent.pid,
+      proc: this.#proc(),
+      hostname: () => this.computer.name,
+      monotonicMs: clock.monotonic,
+      wallMs: clock.wall,
+      setTimer: clock.setTimer,
+      // The agent is typed against the built SDK, and the simulator runs its source.
+      join: (options) => agent.join({ ...(options as object), token: this.#token, ttlMs }) as Promise<Session>,
+      spawn: async (host, launch) => this.#spawn(agent, host, launch),
+      readStates: () => [...this.#states.values()].map((text) => JSON.parse(text)),
+      openState: (folder, saved) => {
+        let isRemoved = false
+        return {
+          save: () => agent.sleep(2).then(() => void (isRemoved || this.#states.set(folder, JSON.stringify(saved)))),
+          remove: () => {
+            isRemoved = true
+            this.#states.delete(folder)
+          },
+        }
+      },
+      openLog: () => ({ open: () => undefined, note() {}, trim: async () => {}, read: notSimulated }),
+      openArtefacts: () => ({ fetch: (artefact) => this.fetch(artefact).then(() => '/srv'), prune: async () => {} }),
+      makePrivateFolder: async () => {},
+      removeLeftovers: async () => {},
+    }
+  }
+
+  /** Pids are never used twice, and programs start no children. */
+  #proc(): Machine['proc'] {
+    const { processes } = this.computer
+    const exists = (pid: number): boolean => processes.has(pid)
+    return {
+      identify: (pid) => ({ bootId: '', pid, startTicks: 0 }),
+      exists,
+      seemsAlive: exists,
+      isAlive: ({ pid }) => exists(pid),
+      belongs: async (pid, marker) => this.#children.get(pid)?.marker === marker,
+      signal: (pid, name) => {
+        if (name === 'SIGKILL') processes.get(pid)?.exit()
+        else this.#children.get(pid)?.terminate()
+        return true
+      },
+      killAll: async (marker) => {
+        for (const [pid, child] of this.#children) if (child.marker === marker) processes.get(pid)?.exit()
+      },
+      spentBy: () => ({ cpuSeconds: 0, rssBytes: 1e6 }),
+      descriptorsOf: async () => 0,
+    }
+  }
+
+  #spawn(agent: Service, host: Host, launch: Launch): Child {
+    const env = { ...environmentOf(host, launch), KEEPER_TTL_MS: String(this.computer.fleet.ttlMs) }
+    const service = new Service(this.computer, launch.order.path.split('/')[2] ?? '')
+    const child = Object.assign(new EventEmitter(), { pid: service.pid })
+    const terminated = new Promise<void>((resolve) => {
+      this.#children.set(service.pid, { marker: launch.marker, terminate: () => service.clock.setTimer(0, resolve) })
+    })
+    service.onExit = (code) => {
+      this.#children.delete(service.pid)
+      agent.clock.setTimer(0, () => child.emit('exit', code, 'SIGKILL'))
+    }
+    const { program, generation } = launch.order
+    service.run(() => this.#program(service, { command: program.command, generation, env, terminated }))
+    return child
+  }
+}

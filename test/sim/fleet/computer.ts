@@ -1,0 +1,133 @@
+import type { KeeperError } from '../../../keeper/src/base/errors.js'
+import type { StreamHandler } from '../../../keeper/src/session/grpc/types.js'
+import { MachineClock } from '../machine-clock.js'
+import { Pipe } from '../pipe.js'
+import type { SimProcess } from '../process.js'
+import type { Owner } from '../virtual-time.js'
+import type { Fleet } from './fleet.js'
+import type { SimKeeper } from './keeper.js'
+import type { Service } from './service.js'
+
+/** What a client asks for when it connects, and what it is told. */
+export interface Dial {
+  readonly endpoint: string
+  readonly owner: Owner
+  /** Opens the keeper's end. */
+  accept(keeper: SimKeeper, pipe: Pipe): Promise<StreamHandler | undefined>
+  onReached?(): void
+  onBytes(bytes: Uint8Array): void
+  /** `reset`: the connection broke, or no keeper listens. */
+  onClosed(why: KeeperError | 'reset' | undefined): void
+}
+
+/** The client's end of a connection. */
+export interface Line {
+  send(bytes: Uint8Array): void
+  /** Closes it behind all that was sent. */
+  end(): void
+  /** Closes it at once. The client is told nothing more. */
+  cancel(): void
+}
+
+interface Open {
+  readonly keeper: SimProcess | undefined
+  readonly owner: Owner
+  /** Both ends learn that the connection is gone, unless its packets vanish. */
+  reset(): void
+  /** Its packets vanish from now on. */
+  swallow(): void
+}
+
+/** A machine for clients of the keepers: its clocks, its processes and their connections. */
+export class Computer {
+  readonly fleet: Fleet
+  readonly name: string
+  readonly clock: MachineClock
+  /** The living ones, by pid. */
+  readonly processes = new Map<number, Service>()
+  readonly #open = new Set<Open>()
+  #isCutOff = false
+  #pids = 100
+
+  constructor(fleet: Fleet, name: string) {
+    this.fleet = fleet
+    this.name = name
+    this.clock = new MachineClock(fleet.keepers.time)
+    fleet.computers.push(this)
+  }
+
+  get isCutOff(): boolean {
+    return this.#isCutOff
+  }
+
+  /** While it is set, all packets vanish. A connection that lost a packet carries no later one. */
+  set isCutOff(isCutOff: boolean) {
+    this.#isCutOff = isCutOff
+    if (isCutOff) for (const open of this.#open) open.swallow()
+  }
+
+  cutOff(forMs: number): void {
+    const { time, trace } = this.fleet.keepers
+    trace.note(`${this.name} is cut off for ${forMs} ms`)
+    this.isCutOff = true
+    time.after(forMs, () => {
+      this.isCutOff = false
+    })
+  }
+
+  nextPid(): number {
+    return ++this.#pids
+  }
+
+  /** Resets the connections of a process or to a keeper; without an argument, all. */
+  reset(of?: Owner | SimProcess): void {
+    for (const { keeper, owner, reset } of this.#open) if (!of || of === keeper || of === owner) reset()
+  }
+
+  connect(dial: Dial): Line {
+    const { time, random } = this.fleet.keepers
+    const { owner } = dial
+    const { process, keeper } = this.fleet.keeperAt(dial.endpoint)
+    const keeperLife = process?.owner
+    let handler: StreamHandler | undefined
+    let early: Uint8Array[] | undefined = []
+    let isSwallowed = false
+    let isCancelled = false
+    const tell = (event: () => void): unknown => time.after(0, () => isCancelled || event(), owner)
+    const close = (why: KeeperError | 'reset' | undefined): void => {
+      if (!this.#open.delete(open) || isSwallowed) return
+      pipe.break()
+      time.after(1, () => void accepted?.then(() => handler?.onClosed()), keeperLife)
+      time.after(1, () => isCancelled || dial.onClosed(why), owner)
+    }
+    const pipe = new Pipe({ time, random, arrive: (bytes) => tell(() => dial.onBytes(bytes)), closed: close })
+    const swallow = (): void => {
+      isSwallowed = true
+      pipe.break()
+    }
+    const open: Open = { keeper: process, owner, swallow, reset: () => close('reset') }
+    let accepted: Promise<void> | undefined
+    const accept = async (): Promise<void> => {
+      handler = keeper && (await dial.accept(keeper, pipe))
+      for (const bytes of early ?? []) handler?.onFrame(bytes)
+      early = undefined
+    }
+    this.#open.add(open)
+    if (this.#isCutOff) swallow()
+    else if (!keeper) open.reset()
+    else {
+      tell(() => dial.onReached?.())
+      pipe.back(() => {
+        accepted = accept()
+      }, keeperLife)
+    }
+    return {
+      send: (bytes) => pipe.back(() => (early ? early.push(bytes) : handler?.onFrame(bytes)), keeperLife),
+      end: () => pipe.back(() => close(undefined), keeperLife),
+      cancel() {
+        isCancelled = true
+        open.reset()
+      },
+    }
+  }
+}
