@@ -30,6 +30,7 @@ export type {
   CommandCallOptions,
   Event,
   Firing,
+  Holding,
   Instance,
   Labels,
   Life,

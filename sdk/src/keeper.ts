@@ -215,8 +215,8 @@ export class Keeper {
   }
 
   /**
-   * Serves a command. The keepers send it at most once to each incarnation of a process; `task.signal` aborts when it is
-   * cancelled or late. What the handler returns is the answer, up to 64 KiB of JSON. Returns how to stop serving it.
+   * Serves a command. A process runs an id again only after it has failed. `task.signal` aborts when the command is
+   * cancelled or late, and at `leave`. What the handler returns is the answer, up to 64 KiB of JSON. Returns how to stop serving it.
    */
   onCommand<Args = unknown>(
     name: string,
@@ -314,7 +314,7 @@ export class Keeper {
     return this.#parts.client.control.call(method, body, { ...parts, standing: true })
   }
 
-  /** Says goodbye, saves the last good values and lets go of everything. Never rejects; calling it again is the same. */
+  /** Drains, stops, ends running commands, says goodbye and saves the last good values. Never rejects; may be called again. */
   leave(reason = ''): Promise<void> {
     this.#left ??= this.#leave(cutReason(messageOf(reason))).catch(() => {})
     return this.#left
@@ -325,8 +325,9 @@ export class Keeper {
   }
 
   async #leave(reason: string): Promise<void> {
-    const { lifecycle, commands } = this.#parts.client.control
-    if (this.#runs) await lifecycle.leave().then(() => commands.end())
+    const { lifecycle, handlers } = this.#parts.client.control
+    if (this.#runs) await lifecycle.leave()
+    if (handlers.isBusy) await handlers.finish()
     const isLast = this.#parts.release?.() ?? true
     if (this.#runs && !isLast) lifecycle.forget()
     const gone = isLast ? this.#parts.client.leave(reason) : undefined

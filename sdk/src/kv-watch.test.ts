@@ -1,5 +1,6 @@
 import { kvWatchResponse } from '@keeper/proto/wire'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { outcomeOf, ScriptedControl } from './control/testing/scripted-control.js'
 import { type WatchCalls, watchKeys } from './kv-watch.js'
 
 /** A watch from r5 whose keeper the test plays. `resumesAt` is the revision that a new stream would ask for. */
@@ -34,4 +35,44 @@ test('a watch whose stream breaks within a large revision repeats nothing', asyn
   keeper.send({ revision: 5, events: [put('b', 6)] })
   keeper.send({ revision: 6, events: [put('c', 6)] })
   expect(await keys).toEqual(['a', 'b', 'c'])
+})
+
+describe('a watch that nobody has read yet', () => {
+  async function opened() {
+    const scene = await new ScriptedControl().welcomed()
+    const tell = (message) => scene.answer('kv.watch', Buffer.from(kvWatchResponse.encode(message)), true)
+    return { scene, tell, watch: scene.keeper.kv.watch({ prefix: '' }) }
+  }
+
+  test('is open before a later read is sent, and keeps its changes', async () => {
+    const { scene, tell, watch } = await opened()
+    outcomeOf(scene.keeper.kv.get('a'))
+    await scene.runtime.settle()
+    expect(scene.sent('requests')).toHaveLength(0)
+    await tell({ created: true, revision: 5 })
+    expect(scene.sent('requests')).toHaveLength(1)
+    await tell({ revision: 6, events: [put('a', 6)] })
+    expect((await watch.next()).value).toMatchObject({ revision: 6 })
+  })
+
+  test('delays no request once it is refused', async () => {
+    const { scene, watch } = await opened()
+    outcomeOf(scene.keeper.kv.get('a'))
+    await scene.refuse('kv.watch', 'E_PERMISSION')
+    expect(scene.sent('requests')).toHaveLength(1)
+    await expect(watch.next()).rejects.toMatchObject({ code: 'E_PERMISSION' })
+  })
+
+  test.each([
+    ['return', { done: true, value: undefined }],
+    ['throw', 'RangeError'],
+  ])('ends at %s, with a pending read', async (name, result) => {
+    const { scene, tell, watch } = await opened()
+    await tell({ created: true, revision: 5 })
+    const read = outcomeOf(watch.next())
+    const ended = outcomeOf(watch[name](name === 'throw' ? new RangeError('enough') : undefined))
+    await scene.runtime.settle()
+    expect([read.now, ended.now]).toEqual([{ done: true, value: undefined }, result])
+    expect(scene.sent('calls').at(-1)?.calls).toMatchObject([{ cancel: true }])
+  })
 })

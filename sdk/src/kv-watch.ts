@@ -16,15 +16,19 @@ export type WatchCalls = Pick<Control, 'call'>
 export function watchKeys(calls: WatchCalls, range: KeyRange, options: WatchOptions = {}): AsyncGenerator<KvChange> {
   const closed = new AbortController()
   const changes = changesOf(calls, range, options, closed.signal)
-  const [next, close] = [changes.next.bind(changes), changes.return.bind(changes)]
+  const next = changes.next.bind(changes)
   // This opens the watch, so that "watch, read, loop" misses nothing. The first iteration gets the result.
   const first = [next()]
   first[0]?.catch(() => {})
   changes.next = () => first.pop() ?? next()
-  changes.return = (value) => {
-    first.pop()
-    closed.abort()
-    return close(value)
+  // A generator queues these behind a pending read, which may wait for ever.
+  for (const name of ['return', 'throw'] as const) {
+    const end = changes[name].bind(changes)
+    changes[name] = (value: unknown) => {
+      first.pop()
+      closed.abort()
+      return end(value)
+    }
   }
   return changes
 }

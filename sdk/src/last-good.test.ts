@@ -37,6 +37,12 @@ const memory: Memory = {
   good: new Map([held('push/room', '{"pw":"hunter2"} \t\n', true), held('push/common', '{"a":1}', false)]),
 }
 
+test('the policy of the role is kept', async () => {
+  const policy = { hasSlots: true, keepWhenCutOff: false, startMs: 1, drainMs: 2, stopMs: 3 }
+  await store().save({ ...memory, policy })
+  expect((await store().load())?.policy).toEqual(policy)
+})
+
 describe('last good values with secrets', () => {
   test('are not kept without a key, which is said once for each; the others are', async () => {
     const open = store()

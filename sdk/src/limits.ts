@@ -71,6 +71,9 @@ export const limits = {
   ttlMsMax: 3_600_000,
   /** A process gives up what it holds by a lease so much earlier than the keepers: clocks may be 5 % wrong each. */
   clockDriftShare: 0.1,
+  /** Shares of the TTL that `stop` of a cut-off holder gets before a successor may start. */
+  cutOffStopShareMin: 0.05,
+  cutOffStopShareMax: 0.25,
   /** Time without progress that callbacks of `run` get where no role file says otherwise. */
   startTimeoutMs: 60_000,
   drainTimeoutMs: 30_000,
@@ -103,8 +106,8 @@ export const limits = {
   commandBytesMax: 64 * 1024,
   /** Commands whose ids and answers a process remembers: none of them runs twice. */
   commandsKnownMax: 10_000,
-  /** How long `leave` waits for aborted commands. It is short, because a handler may itself wait for `leave`. */
-  commandsEndMs: 3_000,
+  /** How long `leave` waits for running commands and event handlers. It is short, because one may itself wait for `leave`. */
+  handlersEndMs: 3_000,
   /** Between two attempts to register handlers that the keepers refused. */
   handlersRetryMs: 2_000,
   /** Waits before `start` is called again after it failed. They double. */

@@ -51,6 +51,7 @@ export class Commands {
   readonly #known = new Map<string, Running>()
   /** Commands wait until the process takes part in its role. */
   #waiting: Command__Output[] | undefined = []
+  #ending: Promise<unknown> | undefined
 
   constructor(deps: CommandsDeps) {
     this.#deps = deps
@@ -83,7 +84,7 @@ export class Commands {
   /** The process takes part from now on: commands that waited are run. */
   begin(): void {
     const waiting = this.#waiting ?? []
-    this.#waiting = undefined
+    this.#waiting = this.#ending = undefined
     for (const command of waiting) this.receive(command)
   }
 
@@ -92,7 +93,8 @@ export class Commands {
     this.#waiting ??= []
     const running = [...this.#known.values()].filter(({ ack }) => !ack)
     for (const { controller } of running) controller.abort(new KeeperClientError('E_STOPPED', 'this process leaves'))
-    await within(this.#deps.runtime, limits.commandsEndMs, Promise.all(running.map(({ ended }) => ended)))
+    this.#ending ??= within(this.#deps.runtime, limits.handlersEndMs, Promise.all(running.map(({ ended }) => ended)))
+    await this.#ending
   }
 
   receive(command: Command__Output): void {

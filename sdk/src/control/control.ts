@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { ClientFrame, ServerFrame__Output } from '@keeper/proto/wire'
 import { checkedJson, checkObject, waitOf, wrong } from '../arguments.js'
 import { type CallParts, type Calls, Serves } from '../core/calls.js'
@@ -16,6 +17,7 @@ import type { SessionLease } from './hold.js'
 import { Lifecycle } from './lifecycle.js'
 import { Locks } from './lock.js'
 import type { RememberedPeers } from './peer-list.js'
+import type { RolePolicy } from './role-policy.js'
 import { Shares } from './shares.js'
 import { within } from './task.js'
 import type { Answer, CommandCallOptions, Labels } from './types.js'
@@ -34,8 +36,7 @@ export interface ControlDeps {
   readonly captureProfile: CaptureProfile | undefined
   /** Lists of roles as an earlier run had them. */
   readonly remembered: ReadonlyMap<string, RememberedPeers>
-  /** Did the role have slots in an earlier run? */
-  readonly hadSlots: boolean
+  readonly rememberedPolicy: RolePolicy | undefined
   /** Something that the last-good file keeps has changed. */
   memoryChanged(): void
 }
@@ -62,7 +63,7 @@ export class Control {
 
   constructor(deps: ControlDeps) {
     this.#deps = deps
-    const { runtime, log, lease, scope, hadSlots } = deps
+    const { runtime, log, lease, scope, rememberedPolicy } = deps
     this.metrics = new Metrics(runtime, log)
     this.shares = new Shares(runtime, () => this.#tellLifeSoon())
     this.#sampler = new Sampler({
@@ -113,7 +114,9 @@ export class Control {
       report: () => this.#tellLife(),
       hidden: () => this.#hidden(),
       lease,
-      hadSlots,
+      rememberedPolicy,
+      endCommands: () => this.commands.end(),
+      outside: scope.outside,
     })
   }
 
@@ -149,13 +152,14 @@ export class Control {
 
   receive(frame: ServerFrame__Output): void {
     if (frame.assignment) {
-      if (frame.assignment.hasSlots !== this.lifecycle.hasSlots) this.#deps.memoryChanged()
+      const before = this.lifecycle.policy
       this.lifecycle.assigned(frame.assignment)
+      if (!isDeepStrictEqual(before, this.lifecycle.policy)) this.#deps.memoryChanged()
       this.#deps.holdingChanged()
     }
     for (const command of frame.commands?.commands ?? [])
       if (command.kind === 'keeper:profile') void this.#profiler.receive(command)
-      else this.commands.receive(command)
+      else this.#deps.scope.outside(() => this.commands.receive(command))
     for (const result of frame.results?.results ?? []) this.#deps.calls.onResult(result)
     if (frame.presence) this.discovery.receive(frame.presence)
   }
@@ -181,21 +185,33 @@ export class Control {
         throw wrong(`${option}: expected a whole number above 0, got ${String(value)}`)
     const call = newId(this.#deps.runtime)
     const handler = this.#deps.scope.current
-    checkedJson('args', args)
+    // A copy, because a repeated call must have the same arguments.
+    const json = checkedJson('args', args)
+    const sent = { id: String(id), call, to, name, args: json === '' ? undefined : JSON.parse(json), atOnce, timeoutMs }
     // Answers come in numbered parts, because together they may exceed a frame. A repeated call sends them again.
     const parts: Answer<Result>[][] = []
-    const onPart = (value: Buffer) => {
+    const onPart = (value: Buffer): void => {
+      if (value.length === 0) return
       const { part, answers } = JSON.parse(value.toString()) as { part: number; answers: Answer<Result>[] }
       parts.splice(part, Infinity, answers)
     }
-    const body = (): object => ({ id: String(id), call, to, name, args, atOnce, timeoutMs, handler: handler?.fence })
+    const body = (): object => ({ ...sent, handler: handler?.fence })
     await this.call('command.run', body, { ...waitOf(options, limits.commandTimeoutMs), onPart })
     return parts.flat()
   }
 
   /** The keepers let this process' session end: what it held may have another holder. */
-  sessionEnded(reason: string): void {
-    this.locks.loseAll(reason)
+  sessionEnded(): void {
+    this.locks.loseAll('its session ended')
+    this.lifecycle.sessionEnded()
+  }
+
+  /** Another process has this one's name. No list gets a change any more, so none is picked from after `stop`. */
+  fenced(error: KeeperClientError): void {
+    this.away()
+    this.locks.loseAll('another process has the name of this one')
+    this.close(error)
+    void this.lifecycle.fenced().then(() => this.discovery.fenced(error))
   }
 
   /** The process left or was fenced: open and later calls reject with `error`. */
@@ -205,7 +221,7 @@ export class Control {
     this.#sampler.stop()
     this.#profiler.stop()
     this.#live = false
-    this.sessionEnded('this process left its keepers')
+    this.locks.loseAll('this process left its keepers')
     this.#deps.calls.close(error)
   }
 
@@ -241,11 +257,10 @@ export class Control {
   /** Resolves when no process picks this one any more, or when that cannot be learned in time. */
   async #hidden(): Promise<void> {
     if (!this.#live || !this.#serves) return
-    await within(
-      this.#deps.runtime,
-      limits.hiddenTimeoutMs,
-      this.call('life.hidden', {}).catch(() => {}),
-    )
+    const over = new AbortController()
+    const hidden = this.call('life.hidden', {}, { signal: over.signal }).catch(() => {})
+    await within(this.#deps.runtime, limits.hiddenTimeoutMs, hidden)
+    over.abort()
   }
 }
 

@@ -34,6 +34,7 @@ export class Discovery {
   readonly #followed = new Map<string, Followed>()
   #ids = 0
   #live = false
+  #fenced: KeeperClientError | undefined
   #cancelSave: CancelTimer | undefined
 
   constructor(deps: DiscoveryDeps) {
@@ -69,6 +70,15 @@ export class Discovery {
     followed.isTold = true
   }
 
+  /** Empties every list for good, because an old list names processes that have left. */
+  fenced(error: KeeperClientError): void {
+    this.#fenced = error
+    for (const { list, told } of this.#followed.values()) {
+      list.clear()
+      told()
+    }
+  }
+
   close(): void {
     if (!this.#cancelSave) return
     this.#cancelSave()
@@ -85,7 +95,7 @@ export class Discovery {
 
   /**
    * As `Keeper.discover`. While no keeper answers, the list is that of an earlier run, if there is one. Rejects E_BAD_NAME,
-   * E_TIMEOUT when no keeper tells the list.
+   * E_FENCED, E_TIMEOUT when no keeper tells the list.
    */
   async discover(role: string, strategy?: Strategy): Promise<Peers> {
     return peersOf(await this.list(role), this.#deps.runtime, strategy)
@@ -101,6 +111,7 @@ export class Discovery {
   async list(role: string): Promise<PeerList> {
     if (typeof role !== 'string' || role.length > limits.nameBytesMax || !/^[^/]+\/[^/]+$/.test(role))
       throw new KeeperClientError('E_BAD_NAME', `role ${shown(role)}: expected CLUSTER/ROLE, e.g. push/room`)
+    if (this.#fenced) throw this.#fenced
     const { list, first } = this.#followed.get(role) ?? this.#open(role)
     const { runtime, remembered } = this.#deps
     if (!this.#live && remembered.has(role)) return list
@@ -113,6 +124,7 @@ export class Discovery {
         resolve()
       })
     })
+    if (this.#fenced) throw this.#fenced
     return list
   }
 

@@ -29,9 +29,12 @@ export class HandlerScope {
     }
   }
 
+  /** Runs code that belongs to no handler, although a handler may have caused it. */
+  readonly outside = <Result>(run: () => Result): Result => (this.current ? this.#storage.run(undefined, run) : run())
+
   /** A runtime whose timers belong to no handler. Otherwise the next stream, and all its callbacks, would inherit one. */
   detached(runtime: Runtime): Runtime {
-    const outside = <Result>(run: () => Result): Result => (this.current ? this.#storage.run(undefined, run) : run())
+    const { outside } = this
     return {
       monotonicMs: () => runtime.monotonicMs(),
       wallMs: () => runtime.wallMs(),

@@ -7,6 +7,7 @@ import type { Runtime } from '../runtime.js'
 import type { HandlerScope } from './handler-scope.js'
 import { namesOf } from './pick.js'
 import { checkCron, checkTimeZone } from './schedule.js'
+import { within } from './task.js'
 import type { Ask, Event, Firing, Instance, Strategy } from './types.js'
 
 const kinds = [
@@ -51,12 +52,23 @@ export class Handlers {
   readonly #handlers = new Set<Handler>()
   /** Task → its attempt that runs here, and handlers that have done its event. */
   readonly #running = new Map<string, { readonly attempt: number; readonly id: string; readonly done: Set<Handler> }>()
+  /** Each resolves when its handlers have ended and the keepers know it. */
+  readonly #inFlight = new Set<Promise<void>>()
   #refusal = ''
   #serving = new AbortController()
   #isDue = false
 
   constructor(deps: HandlersDeps) {
     this.#deps = deps
+  }
+
+  get isBusy(): boolean {
+    return this.#inFlight.size > 0
+  }
+
+  /** Waits a short time for the running handlers, so that no other process handles their events beside them. */
+  async finish(): Promise<void> {
+    await within(this.#deps.runtime, limits.handlersEndMs, Promise.all(this.#inFlight))
   }
 
   /** As `Keeper.strategy`. */
@@ -145,7 +157,9 @@ export class Handlers {
       const answer = await this.#choose(question).catch((error: unknown) => ({ reason: cutReason(messageOf(error)) }))
       await this.#deps.call('strategy.answer', { id: ask, ...answer }).catch(() => {})
     }
-    if (task !== undefined && attempt !== undefined && event) await this.#handle(task, attempt, event)
+    if (task === undefined || attempt === undefined || !event) return
+    const handling: Promise<void> = this.#handle(task, attempt, event).finally(() => this.#inFlight.delete(handling))
+    this.#inFlight.add(handling)
   }
 
   async #choose({ role, strategy: name, ...ask }: NonNullable<Message['question']>): Promise<{ names: string[] }> {

@@ -12,20 +12,19 @@ export interface SessionLease {
    */
   readonly aliveUntilMs: number
   readonly ttlMs: number
-  /** A keeper is connected. */
-  readonly isLive: boolean
 }
 
 export interface HoldOptions {
   readonly runtime: Runtime
-  readonly lease: SessionLease
+  /** When the hold ends, by `runtime.monotonicMs`. Each confirmed heartbeat moves it. */
+  readonly untilMs: () => number
   /** For messages: `slot 2`, `lock jobs`. */
   readonly what: string
   readonly code: 'E_SLOT_LOST' | 'E_LOCK_LOST'
-  /** True: the hold goes on when the lease runs out. */
+  /** True: the hold goes on after `untilMs`. */
   readonly outlivesLease?: () => boolean
-  /** Called once, when the hold ends. */
-  readonly onEnd: (error: KeeperClientError) => void
+  /** Called once, when the hold has ended and its signals have aborted. */
+  readonly onEnd?: () => void
 }
 
 /** A slot or a lock that this process holds. Every look at it reads the clock, because timers do not run in a busy process. */
@@ -33,13 +32,14 @@ export class Hold implements Holding {
   readonly epoch: number
   readonly #options: HoldOptions
   readonly #controller = new AbortController()
+  readonly #bound = new Set<AbortController>()
   #ended: KeeperClientError | undefined
   #cancel: CancelTimer = () => {}
 
   constructor(epoch: number, options: HoldOptions) {
     this.epoch = epoch
     this.#options = options
-    this.guard(this.signal)
+    this.bind(this.#controller)
     this.#watch()
   }
 
@@ -53,10 +53,10 @@ export class Hold implements Holding {
 
   check(epoch: number = this.epoch): void {
     if (!Number.isSafeInteger(epoch)) throw wrong(`epoch: expected an integer, got ${String(epoch)}`)
-    const { lease, code, what } = this.#options
+    const { code, what } = this.#options
     this.#readClock()
     // A confirmed holder has no successor, so a greater epoch belongs to another slot or lock.
-    if (epoch > this.epoch && !(lease.isLive && this.#leftMs > 0)) this.lose(`epoch ${epoch} holds it`)
+    if (epoch > this.epoch && this.#leftMs <= 0) this.lose(`epoch ${epoch} holds it`)
     if (this.#ended) throw this.#ended
     if (epoch < this.epoch)
       throw new KeeperClientError(code, `epoch ${epoch} of ${what} is over: ${this.epoch} holds it`)
@@ -68,12 +68,15 @@ export class Hold implements Holding {
     const { code, what, onEnd } = this.#options
     this.#ended = new KeeperClientError(code, `this process lost ${what}, epoch ${this.epoch}: ${reason}`)
     this.#cancel()
-    onEnd(this.#ended)
-    this.#controller.abort(this.#ended)
+    for (const controller of this.#bound) controller.abort(this.#ended)
+    onEnd?.()
   }
 
-  /** Makes a signal that aborts with this hold read the clock, too. */
-  guard(signal: AbortSignal): void {
+  /** Aborts `controller` when this hold ends. Reading its signal reads the clock. Returns how to undo it. */
+  bind(controller: AbortController): () => void {
+    const { signal } = controller
+    if (this.#ended) controller.abort(this.#ended)
+    this.#bound.add(controller)
     for (const name of ['aborted', 'reason', 'throwIfAborted'])
       Object.defineProperty(signal, name, {
         get: (): unknown => {
@@ -81,10 +84,11 @@ export class Hold implements Holding {
           return Reflect.get(AbortSignal.prototype, name, signal)
         },
       })
+    return () => this.#bound.delete(controller)
   }
 
   get #leftMs(): number {
-    return this.#options.lease.aliveUntilMs - this.#options.runtime.monotonicMs()
+    return this.#options.untilMs() - this.#options.runtime.monotonicMs()
   }
 
   #readClock(): void {

@@ -43,8 +43,15 @@ beforeEach(() => {
     log: silentLogger,
     report: ({ state, epoch }) => states.push(epoch ? `${state} ${epoch}` : state),
     hidden: async () => void calls.push('hidden'),
-    hadSlots: false,
-lease: { ttlMs: 6_000, isLive: false, get aliveUntilMs() { return aliveUntilMs } },
+    endCommands: async () => {},
+    outside: (run) => run(),
+    rememberedPolicy: undefined,
+    lease: {
+      ttlMs: 6_000,
+      get aliveUntilMs() {
+        return aliveUntilMs
+      },
+    },
   })
 })
 
@@ -139,11 +146,13 @@ describe('a process that needs a slot', () => {
     expect(() => given.slot.check(6)).toThrow(expect.objectContaining({ code: 'E_SLOT_LOST' }))
   })
 
-  test('stops without draining when a caller shows a greater epoch, and does not take the old one again', async () => {
-    lifecycle.assigned(holds(7))
+  test('that is cut off stops without draining when a caller shows a greater epoch, and does not take the old one again', async () => {
+    lifecycle.assigned(holds(7, { keepWhenCutOff: true }))
+    aliveUntilMs = 0
     await runtime.settle()
     expect(() => given.slot.check(8)).toThrow(expect.objectContaining({ code: 'E_SLOT_LOST' }))
     expect(given.signal.aborted).toBe(true)
+    aliveUntilMs = Number.POSITIVE_INFINITY
     await runtime.settle()
     lifecycle.assigned(holds(7))
     await runtime.settle()
@@ -202,8 +211,7 @@ describe('a process that needs a slot', () => {
   test('stops when its name went to another process', async () => {
     lifecycle.assigned(holds(7))
     await runtime.settle()
-    lifecycle.fenced()
-    await runtime.settle()
+    await lifecycle.fenced()
     expect(calls).toEqual(['start 1/7', 'stop'])
   })
 })

@@ -3,7 +3,8 @@ import { cutReason, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { CancelTimer, Runtime } from '../runtime.js'
-import { Hold, type SessionLease } from './hold.js'
+import { Hold, type HoldOptions, type SessionLease } from './hold.js'
+import { defaultPolicy, policyOf, type RolePolicy, slotEndsAtMs, stopEndsAtMs } from './role-policy.js'
 import { type Ending, type Outcome, runTask, within } from './task.js'
 import type { Life, LifeState, Slot, StartTask } from './types.js'
 
@@ -25,8 +26,12 @@ export interface LifecycleDeps {
   /** Resolves when nobody picks this process any more; soon, if no keeper answers. */
   hidden(): Promise<void>
   readonly lease: SessionLease
-  /** Did the role have slots in an earlier run? */
-  readonly hadSlots: boolean
+  /** Of an earlier run. */
+  readonly rememberedPolicy: RolePolicy | undefined
+  /** Aborts the running commands, and resolves when they have ended. */
+  endCommands(): Promise<void>
+  /** As `HandlerScope.outside`. */
+  outside<Result>(run: () => Result): Result
 }
 
 /** What this process shall do. */
@@ -35,8 +40,10 @@ type Place = Pick<Slot, 'number' | 'epoch' | 'of'>
 type HeldSlot = Hold & Slot
 
 interface Active {
-  readonly slot: HeldSlot | undefined
   readonly controller: AbortController
+  readonly slot?: HeldSlot
+  /** Outlasts `slot`: it ends when the keepers may name a successor, and `stop` must have ended by then. */
+  readonly sole?: Hold
 }
 
 /**
@@ -50,11 +57,12 @@ export class Lifecycle {
   #state: LifeState = 'joined'
   #reason = ''
   #assignment: Assignment__Output | undefined
+  #policy: RolePolicy
   /** No keeper says what it wants: none answers, or it is older than this SDK. */
   #alone = false
   #leaving = false
   #isFenced = false
-  #hasWarned = false
+  #warning = ''
   /** Each has a `start` that resolved after the wait for it, and needs its `stop`. */
   readonly #unstopped: (Life<StartTask> | undefined)[] = []
   /** From the call of `start` until it has failed or `stop` has ended. */
@@ -71,6 +79,7 @@ export class Lifecycle {
 
   constructor(deps: LifecycleDeps) {
     this.#deps = deps
+    this.#policy = deps.rememberedPolicy ?? defaultPolicy
   }
 
   get report(): LifeReport {
@@ -82,14 +91,14 @@ export class Lifecycle {
     return this.#active?.slot
   }
 
-  /** Has the role slots, as the keepers said last, in this run or an earlier one? */
-  get hasSlots(): boolean {
-    return this.#assignment?.hasSlots ?? this.#deps.hadSlots
+  /** As the keepers said last, in this run or an earlier one. */
+  get policy(): RolePolicy {
+    return this.#policy
   }
 
   /** Does this process run in a slot, or may it be given one? */
   get takesSlots(): boolean {
-    return this.#needsSlot || this.hasSlots
+    return this.#needsSlot || this.#policy.hasSlots
   }
 
   /** Throws E_INVALID_ARGUMENT when it was called before. */
@@ -104,10 +113,12 @@ export class Lifecycle {
   /** The newest assignment of the keepers. */
   assigned(assignment: Assignment__Output): void {
     this.#assignment = assignment
+    this.#policy = policyOf(assignment)
     this.#alone = false
     const { slot } = this
     const epoch = toSafe(assignment.epoch)
-    if (slot && epoch !== slot.epoch) slot.lose(epoch > slot.epoch ? `epoch ${epoch} holds it` : 'the keepers took it')
+    if (slot && epoch !== slot.epoch)
+      this.#takenOver(epoch > slot.epoch ? `epoch ${epoch} holds it` : 'the keepers took it')
     this.#advance()
   }
 
@@ -122,12 +133,13 @@ export class Lifecycle {
     if (!this.slot && this.#assignment?.epoch !== '0') this.#advance()
   }
 
-  /** Drains and stops, as far as it has started. Never rejects. */
+  /** Drains and stops, as far as it has started, and ends the commands. Never rejects. */
   async leave(): Promise<void> {
     this.#leaving = true
     this.#cancelRetry?.()
     this.#advance()
     while (this.#isAdvancing) await this.#advancing
+    await this.#deps.endCommands()
   }
 
   /** After `leave`, while the process stays with its keepers: `run` may be called again. */
@@ -140,16 +152,22 @@ export class Lifecycle {
 
   /** The keepers let this process' session end: its slot may have another holder. */
   sessionEnded(): void {
-    if (this.slot && this.#assignment?.keepWhenCutOff) return
+    if (this.slot && this.#policy.keepWhenCutOff) return
     this.#lostEpoch = Math.max(this.#lostEpoch, toSafe(this.#assignment?.epoch ?? '0'))
-    this.slot?.lose('its session ended')
+    this.#takenOver('its session ended')
   }
 
   /** Another process has this one's name: this one stops for good. */
-  fenced(): void {
+  async fenced(): Promise<void> {
     this.#isFenced = true
     this.slot?.lose('another process has the name of this one')
-    this.#advance()
+    await this.leave()
+  }
+
+  /** A successor may run already. A role with `whenCutOff: keep` accepts that, so its `stop` keeps its time. */
+  #takenOver(reason: string): void {
+    if (!this.#policy.keepWhenCutOff) this.#active?.sole?.lose(reason)
+    this.slot?.lose(reason)
   }
 
   #goal(): Goal {
@@ -170,7 +188,7 @@ export class Lifecycle {
   }
 
   #isAlive(): boolean {
-    return this.#deps.runtime.monotonicMs() < this.#deps.lease.aliveUntilMs
+    return this.#deps.runtime.monotonicMs() < slotEndsAtMs(this.#deps.lease, this.#policy)
   }
 
   /** Calls callbacks until what is, is what shall be. One such run at a time. */
@@ -181,14 +199,18 @@ export class Lifecycle {
     if (this.#isAdvancing || (!this.#life && this.#unstopped.length === 0)) return
     // A flag, because `#run` may come back here before it has returned its promise.
     this.#isAdvancing = true
-    this.#advancing = this.#run()
+    this.#advancing = this.#deps.outside(() => this.#run())
   }
 
+  /** Says once why a process that needs a slot will get none. */
   #warnWithoutSlots(): void {
-    if (this.#hasWarned || !this.#needsSlot || this.#assignment?.hasSlots !== false) return
-    this.#hasWarned = true
-    const advice = 'set `slots` in _keeper/roles/CLUSTER/ROLE.yaml'
-    this.#deps.log.warn({}, `keeper: this process needs a slot, but its role has no slots: ${advice}`)
+    const why = this.#assignment
+      ? !this.#policy.hasSlots && 'its role has none: set `slots` in _keeper/roles/CLUSTER/ROLE.yaml'
+      : this.#alone && 'no keeper can give it one'
+    const warning = this.#life && this.takesSlots && why
+    if (warning && warning !== this.#warning)
+      this.#deps.log.warn({}, `keeper: this process stands by, because it needs a slot and ${warning}`)
+    this.#warning = warning || ''
   }
 
   /** Aborts the signal of a `start` or `drain` whose work has become pointless. */
@@ -197,8 +219,13 @@ export class Lifecycle {
     if (this.#assignment?.atOnce || this.slot?.isLost) this.#drain?.abort(this.#stopped())
   }
 
+  /** The reason for the signal of `start`. */
   #stopped(): KeeperClientError {
-    return this.#assignment?.resized && !this.#leaving
+    if (this.#isFenced) return new KeeperClientError('E_FENCED', 'another process has the name of this one')
+    const { stopped, resized, hasSlots } = this.#assignment ?? {}
+    // A role that gets its first slots, or loses all, stops nobody.
+    const isResized = stopped ? resized : hasSlots === !this.slot
+    return isResized && !this.#leaving
       ? new KeeperClientError('E_STOPPED', 'the number of slots changed', { resized: true })
       : new KeeperClientError('E_STOPPED', 'this process is no longer active')
   }
@@ -239,8 +266,8 @@ export class Lifecycle {
 
   async #begin(place: Place | undefined): Promise<void> {
     const controller = new AbortController()
-    const slot = place && this.#hold(place, controller)
-    this.#active = { slot, controller }
+    this.#active = { controller, ...(place && this.#hold(place, controller)) }
+    const { slot } = this
     this.#become('starting')
     const outcome = await this.#call('start', controller, this.#life, slot)
     if (outcome.kind === 'done') {
@@ -251,7 +278,7 @@ export class Lifecycle {
     slot?.lose(outcome.reason)
     controller.abort(new KeeperClientError('E_STOPPED', 'start failed'))
     if (outcome.kind === 'late') await this.#stopLateStart(outcome)
-    this.#active = undefined
+    this.#giveBack()
     if (this.#leaving || this.#assignment?.stopped) return this.#become('standby')
     this.#warn('start', outcome)
     this.#retryLater()
@@ -270,10 +297,19 @@ export class Lifecycle {
   }
 
   async #stop(life: Life<StartTask> | undefined): Promise<void> {
-    const outcome = await this.#call('stop', new AbortController(), life)
+    const controller = new AbortController()
+    const unbind = this.#active?.sole?.bind(controller)
+    const outcome = await this.#call('stop', controller, life)
+    unbind?.()
     this.#warn('stop', outcome)
     this.slot?.lose('it was given back')
     if (outcome.kind === 'late') await this.#keepSlotUntil(outcome.ended)
+  }
+
+  /** The next report frees the slot. */
+  #giveBack(): void {
+    this.#active?.sole?.lose('it was given back')
+    this.#active = undefined
   }
 
   /** A late callback may still work. The slot goes back when the callback has ended, or after one TTL. */
@@ -293,7 +329,8 @@ export class Lifecycle {
     this.#become('stopping')
     controller.abort(why)
     await this.#stop(this.#life)
-    this.#active = undefined
+    if (this.#leaving) await this.#deps.endCommands()
+    this.#giveBack()
     this.#become('standby')
   }
 
@@ -307,28 +344,29 @@ export class Lifecycle {
     life: Life<StartTask> | undefined = this.#life,
     slot?: Slot,
   ): Promise<Outcome> {
-    const given = this.#assignment?.[`${name}Ms`]
     return runTask(this.#deps.runtime, (task) => life?.[name]?.({ ...task, ...(slot && { slot }) }), {
-      limitMs: given || limits[`${name}TimeoutMs`],
+      limitMs: this.#policy[`${name}Ms`],
       controller,
       endsOnAbort: name === 'drain',
     })
   }
 
-  #hold({ number, epoch, of }: Place, controller: AbortController): HeldSlot {
-    const hold = new Hold(epoch, {
-      ...this.#deps,
+  #hold({ number, epoch, of }: Place, controller: AbortController): Pick<Required<Active>, 'slot' | 'sole'> {
+    const { runtime, lease } = this.#deps
+    const options: HoldOptions = {
+      runtime,
       what: `slot ${number}`,
       code: 'E_SLOT_LOST',
-      outlivesLease: () => this.#assignment?.keepWhenCutOff === true,
-      onEnd: (error) => {
-        this.#lostEpoch = Math.max(this.#lostEpoch, epoch)
-        controller.abort(error)
-        this.#advance()
-      },
-    })
-    hold.guard(controller.signal)
-    return Object.assign(hold, { number, of })
+      untilMs: () => stopEndsAtMs(lease),
+      outlivesLease: () => this.#policy.keepWhenCutOff,
+    }
+    const onEnd = (): void => {
+      this.#lostEpoch = Math.max(this.#lostEpoch, epoch)
+      this.#advance()
+    }
+    const slot = new Hold(epoch, { ...options, untilMs: () => slotEndsAtMs(lease, this.#policy), onEnd })
+    slot.bind(controller)
+    return { slot: Object.assign(slot, { number, of }), sole: new Hold(epoch, options) }
   }
 
   #retryLater(): void {

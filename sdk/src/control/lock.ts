@@ -47,7 +47,7 @@ export class Locks {
       for (;;) {
         const { epoch } = await calls.call<{ epoch: number }>('lock.acquire', { name }, { signal })
         // After an outage the lock counts only once a heartbeat is confirmed.
-        if (runtime.monotonicMs() < lease.aliveUntilMs) return this.#hold(name, epoch, done)
+        if (runtime.monotonicMs() < lease.aliveUntilMs) return this.#hold(name, epoch, own, done)
         await new Promise<void>((resolve) => runtime.setTimer(limits.confirmEveryMs, resolve))
       }
     } catch (error) {
@@ -62,13 +62,19 @@ export class Locks {
     for (const lock of [...this.#held]) lock.lose(reason)
   }
 
-  #hold(name: string, epoch: number, done: () => void): Lock {
-    let released: Promise<void> | undefined
+  #hold(name: string, epoch: number, released: Promise<void>, done: () => void): Lock {
+    const { runtime, lease } = this.#deps
     const onEnd = (): void => {
       this.#held.delete(hold)
-      released = this.#giveBack(name, epoch).then(done)
+      void this.#giveBack(name, epoch).then(done)
     }
-    const hold = new Hold(epoch, { ...this.#deps, what: `lock ${name}`, code: 'E_LOCK_LOST', onEnd })
+    const hold = new Hold(epoch, {
+      runtime,
+      untilMs: () => lease.aliveUntilMs,
+      what: `lock ${name}`,
+      code: 'E_LOCK_LOST',
+      onEnd,
+    })
     this.#held.add(hold)
     const release = async (): Promise<void> => {
       hold.lose('it was released')
@@ -77,7 +83,7 @@ export class Locks {
     return Object.assign(hold, { release, [Symbol.asyncDispose]: release })
   }
 
-  /** The call fails only when the session is over, and the lock ends with that. */
+  /** Repeats until a keeper confirms it. It fails when this process leaves, and the lock ends with the session. */
   async #giveBack(name: string, epoch: number): Promise<void> {
     await this.#deps.calls.call('lock.release', { name, epoch }, { insistent: true }).catch(() => {})
   }

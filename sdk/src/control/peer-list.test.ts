@@ -71,6 +71,28 @@ describe('pick with a key', () => {
   })
 })
 
+describe('pickMany with a key in a role with slots', () => {
+  const holders = (count) => numbers(count).map((number) => peer(number, { slot: number - 1, epoch: '9' }))
+  const keys = numbers(200).map((key) => `user-${key}`)
+
+  test('gives what pick gives for a count of 1, also for a slot without a holder', () => {
+    const { list, peers } = rooms(0)
+    list.update(presence(holders(3), { slots: 5 }))
+    expect(keys.map((key) => peers.pickMany(1, { key })[0])).toEqual(keys.map((key) => peers.pick(key)))
+  })
+
+  test('begins with the holder, and scatters the others away from it', () => {
+    const { list, peers } = rooms(0)
+    list.update(presence(holders(12), { slots: 13 }))
+    for (const key of keys) {
+      const two = peers.pickMany(2, { key })
+      expect(two[0]).toBe(peers.pick(key))
+      expect(two[1].labels.zone).not.toBe(two[0].labels.zone)
+      expect(peers.pickMany(12, { key, except: { instance: two[0].name } })).not.toContain(two[0])
+    }
+  })
+})
+
 test('pick without a key is the less loaded of two', () => {
   const chances = [0, 0.9]
   const { list, peers } = rooms(2, () => chances.shift() ?? 0)

@@ -86,12 +86,20 @@ export class PeerList {
     const target = this.#staged ?? this.#known
     for (const peer of peers) this.#updateOne(target, peer)
     if (more) return false
-    this.#known = target
+    this.#show(target)
+    return whole || peers.length === 0 || peers.some(({ fields }) => fields !== Fields.load)
+  }
+
+  clear(): void {
+    this.#show(new Map())
+  }
+
+  #show(known: Map<number, Known>): void {
+    this.#known = known
     this.#staged = undefined
-    this.#all = [...this.#known.values()].map(({ instance }) => instance)
+    this.#all = [...known.values()].map(({ instance }) => instance)
     this.#choosable = undefined
     for (const listener of [...this.#listeners]) void this.#call(listener)
-    return whole || peers.length === 0 || peers.some(({ fields }) => fields !== Fields.load)
   }
 
   onChange(listener: () => void): () => void {

@@ -9,23 +9,29 @@ import type { Ask, Instance, Known, Labels, Strategy } from './types.js'
  * hashing), so that an instance that comes or goes moves only its own share of the keys. Without a key the less loaded
  * come first. Several are scattered over zones, hosts and ports.
  */
-export const scattered: Strategy = (instances, { key, count, near, except }) => {
-  const candidates = except ? instances.filter((instance) => !hasLabels(instance, except)) : instances
-  const ranked = key === undefined ? byLoad(candidates) : byKey(candidates, key)
-  const first = near ? ranked.filter((instance) => hasLabels(instance, near)) : ranked
-  if (count === 1) return [...first, ...ranked].slice(0, 1)
-  const rest = near ? ranked.filter((instance) => !hasLabels(instance, near)) : []
-  const chosen = scatter(first, count, [])
-  return scatter(rest, count, chosen)
-}
+export const scattered: Strategy = (instances, ask) => scatteredAfter([], instances, ask)
 
-/** As `scattered`. In a role with slots the holder of the key's slot comes first, and no other holder stands in for it. */
+/** As `scattered`. In a role with slots the holder of the key's slot comes first. Without a holder, a count of 1 gives none. */
 export function chooseAmong(instances: readonly Instance[], ask: Ask, slots: number): readonly Instance[] {
   if (slots === 0 || ask.key === undefined) return scattered(instances, ask)
   const holder = holderOf(instances, slotOf(ask.key, slots))
   if (!holder) return ask.count === 1 ? [] : scattered(instances, ask)
-  const first = ask.except && hasLabels(holder, ask.except) ? [] : [holder]
-  return [...new Set([...first, ...scattered(instances, ask)])].slice(0, ask.count)
+  if (ask.except && hasLabels(holder, ask.except)) return scattered(instances, ask)
+  const others = instances.filter((instance) => instance !== holder)
+  return scatteredAfter([holder], others, ask).slice(0, ask.count)
+}
+
+function scatteredAfter(
+  chosen: readonly Instance[],
+  instances: readonly Instance[],
+  { key, count, near, except }: Ask,
+): readonly Instance[] {
+  const candidates = except ? instances.filter((instance) => !hasLabels(instance, except)) : instances
+  const ranked = key === undefined ? byLoad(candidates) : byKey(candidates, key)
+  const first = near ? ranked.filter((instance) => hasLabels(instance, near)) : ranked
+  if (count === 1) return [...chosen, ...first, ...ranked].slice(0, 1)
+  const rest = near ? ranked.filter((instance) => !hasLabels(instance, near)) : []
+  return scatter(rest, count, scatter(first, count, chosen))
 }
 
 /**

@@ -15,7 +15,7 @@ export interface Holding {
   readonly signal: AbortSignal
   /**
    * Throws E_SLOT_LOST or E_LOCK_LOST unless this process is the holder, with the caller's `epoch` if that is given.
-   * With no keeper in reach, a greater epoch also ends this hold.
+   * A greater epoch also ends a hold that has outlived its TTL, as one with `whenCutOff: keep` may.
    */
   check(epoch?: number): void
 }
@@ -23,7 +23,7 @@ export interface Holding {
 /** A place in a role that one instance holds at a time. */
 export interface Slot extends Holding {
   readonly number: number
-  /** How many slots the role has. When that changes, each holder starts anew. 0 from a keeper before 0.3.0. */
+  /** How many slots the role has. When that changes, each holder starts anew. Keepers before 0.3.0 do not tell it: 0. */
   readonly of: number
 }
 
@@ -33,7 +33,10 @@ export interface Life<Start> {
   start?(task: Start): unknown
   /** Nobody new is sent here any more. Resolve when nothing is left. */
   drain?(task: Task): unknown
-  /** Called once for each `start` that resolved, also for one that resolved after its time limit. */
+  /**
+   * Called once for each `start` that resolved, also for one that resolved after its time limit. With `whenCutOff: stop`,
+   * `signal` aborts with E_SLOT_LOST when a successor may start: end all work at once then.
+   */
   stop?(task: Task): unknown
 }
 
@@ -112,7 +115,7 @@ export interface Peers {
    * loaded of two.
    */
   pick(key?: string): Instance | undefined
-  /** Several, scattered over zones, hosts and ports, stable for a key. */
+  /** Several, scattered over zones, hosts and ports, stable for a key. The holder of the key's slot comes first. */
   pickMany(count: number, ask?: Omit<Ask, 'count'>): readonly Instance[]
   /** The slot that a key belongs to, held or not. */
   slot(key: string): { readonly number: number; readonly holder: Instance | undefined }

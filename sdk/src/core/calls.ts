@@ -71,7 +71,7 @@ export class Calls {
       // A keeper ends the stream at a frame that is too large, and the call would be sent again for ever.
       checkedJson(`the call ${method}`, bodyOf(), limits.sentFrameBytes)
       const call = new Pending({ ...parts, method, json: () => JSON.stringify(bodyOf()) }, { read, resolve, reject })
-      call.urgentUntilMs = parts.standing ? 0 : this.#runtime.monotonicMs() + limits.requestTimeoutMs
+      call.isUrgent = !parts.standing || parts.barrier === true
       const leastMs = this.#serves === undefined ? 0 : limits.receiptMsMin
       this.#open.add(call, { timeoutMs: Math.max(parts.timeoutMs ?? Infinity, leastMs), signal: parts.signal })
       if (parts.barrier) this.#barriers.add(call)
@@ -107,6 +107,7 @@ export class Calls {
     else if (!more) this.#open.answer(call, value)
     else {
       call.deadlineMs = Infinity
+      call.isUrgent = !call.body.standing
       if (this.#barriers.delete(call)) this.#host.wake()
       call.body.onPart?.(value)
     }

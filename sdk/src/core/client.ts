@@ -1,20 +1,15 @@
-import {
-  type Ack,
-  type ProcessIdentity,
-  roughSize,
-  type ServerFrame__Output,
-  type Welcome__Output,
-} from '@keeper/proto/wire'
+import type { Ack, ProcessIdentity, ServerFrame__Output, Welcome__Output } from '@keeper/proto/wire'
 import { Control } from '../control/control.js'
 import { HandlerScope } from '../control/handler-scope.js'
 import type { RememberedPeers } from '../control/peer-list.js'
+import type { RolePolicy } from '../control/role-policy.js'
 import { KeeperClientError, messageOf } from '../errors.js'
-import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
 import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
 import type { Transport } from '../transport.js'
+import { framesOf } from './ack-frames.js'
 import { Applier } from './applier.js'
 import { Calls } from './calls.js'
 import { ConfigSet, initialRound } from './config-set.js'
@@ -48,8 +43,8 @@ export interface Memory {
   readonly good: ReadonlyMap<string, Held>
   /** Who was in the roles that it followed; absent: none is known. */
   readonly lists?: ReadonlyMap<string, RememberedPeers>
-  /** The role has slots, so the process must not start alone. */
-  readonly hasSlots?: boolean
+  /** Absent in files of earlier versions. */
+  readonly policy?: RolePolicy | undefined
 }
 
 export interface ClientDeps {
@@ -135,7 +130,7 @@ export class Client {
       takeUsage: deps.takeUsage,
       captureProfile: deps.captureProfile,
       remembered: memory.lists ?? new Map(),
-      hadSlots: memory.hasSlots === true,
+      rememberedPolicy: memory.policy,
       memoryChanged: goodChanged,
     })
   }
@@ -177,7 +172,7 @@ export class Client {
       endpoint: this.#goodEndpoint,
       good,
       lists: this.control.discovery.lists,
-      hasSlots: this.control.lifecycle.hasSlots,
+      policy: this.control.lifecycle.policy,
     }
   }
 
@@ -278,10 +273,7 @@ export class Client {
 
   #welcomed(welcome: Welcome__Output, endpoint: string): void {
     // First, because the new lease must not cover what the old session held.
-    if (!welcome.resumed) {
-      this.control.sessionEnded('the session of this process ended')
-      this.control.lifecycle.sessionEnded()
-    }
+    if (!welcome.resumed) this.control.sessionEnded()
     this.#acks = []
     this.#clusterId = welcome.clusterId
     if (this.#goodEndpoint !== endpoint) this.#deps.goodChanged()
@@ -313,10 +305,7 @@ export class Client {
       : 'a newer process took this one’s place: it has the same cluster, role and instance'
     const error = new KeeperClientError(cause.code, why, cause.details, { cause })
     this.#fencedOut = true
-    this.control.away()
-    this.control.sessionEnded('another process has the name of this one')
-    this.control.close(error)
-    this.control.lifecycle.fenced()
+    this.control.fenced(error)
     this.configs.away()
     this.configs.failWaiting(error)
     this.requests.close(error)
@@ -376,23 +365,6 @@ export class Client {
     const id = ++this.#subscribeId
     this.#session.send({ subscribe: { id, names, cancel, held: this.configs.claims(names, this.#clusterId) } })
   }
-}
-
-const acksPerFrame = 64
-
-function* framesOf(acks: readonly Ack[]): Generator<Ack[]> {
-  let [frame, bytes]: [Ack[], number] = [[], 0]
-  for (const ack of acks) {
-    const size = roughSize(ack)
-    if (frame.length === acksPerFrame || (frame.length > 0 && bytes + size > limits.sentFrameBytes)) {
-      yield frame
-      frame = []
-      bytes = 0
-    }
-    frame.push(ack)
-    bytes += size
-  }
-  if (frame.length > 0) yield frame
 }
 
 /** Bits in hello: values may come as differences (1), and those in the brief form (2). */

@@ -21,8 +21,8 @@ export class Pending<Body, Answer> {
   timeoutMs = 0
   /** By the monotonic clock. */
   deadlineMs = Number.POSITIVE_INFINITY
-  /** Until then, a missing answer makes the SDK check the keeper. */
-  urgentUntilMs = Number.POSITIVE_INFINITY
+  /** A caller waits, so a missing answer makes the SDK check the keeper. */
+  isUrgent = true
   /** Written to the current stream. */
   sent = false
   /** Written to some stream: it may have happened. */
@@ -94,7 +94,7 @@ export class Outstanding<Body, Answer> {
 
   /** Does a caller wait for an answer that should come soon? */
   get isUrgent(): boolean {
-    for (const { urgentUntilMs } of this.pending.values()) if (urgentUntilMs > this.#runtime.monotonicMs()) return true
+    for (const { isUrgent } of this.pending.values()) if (isUrgent) return true
     return false
   }
 
@@ -157,7 +157,7 @@ export class Outstanding<Body, Answer> {
       if (request.sentAtMs === before && request.sent) this.#framing.sendAgain(request)
     })
     const now = this.#runtime.monotonicMs()
-    if (!unavailable.has(code) || request.urgentUntilMs <= now) return
+    if (!unavailable.has(code) || !request.isUrgent) return
     this.#refusedSinceMs ??= now
     if (now - this.#refusedSinceMs < limits.moveAfterMs) return
     this.#refusedSinceMs = undefined
@@ -184,7 +184,7 @@ export class Outstanding<Body, Answer> {
     this.#cancelWatch ??= this.#runtime.setTimer(limits.slowAfterMs, () => {
       this.#cancelWatch = undefined
       const now = this.#runtime.monotonicMs()
-      const sent = [...this.pending.values()].filter((pending) => pending.sent && pending.urgentUntilMs > now)
+      const sent = [...this.pending.values()].filter((pending) => pending.sent && pending.isUrgent)
       if (sent.length === 0) return
       const since = Math.min(...sent.map((pending) => pending.sentAtMs))
       if (now - since >= limits.slowAfterMs) this.#host.slow()

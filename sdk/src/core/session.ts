@@ -128,8 +128,7 @@ export class Session implements SessionLease {
 
   /** Sends on the live stream; without one the frame is dropped: hello says all that matters. */
   send(frame: ClientFrame): void {
-    if (this.#phase !== 'live') return
-    this.#stream?.send(frame)
+    if (this.#phase === 'live') this.#stream?.send(frame)
   }
 
   /** A call waits for this keeper: asks whether it still lives. */

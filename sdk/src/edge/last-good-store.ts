@@ -3,6 +3,7 @@ import { access, constants, type FileHandle, lstat, mkdir, open, readFile, renam
 import { homedir, tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import type { RememberedPeers } from '../control/peer-list.js'
+import type { RolePolicy } from '../control/role-policy.js'
 import type { Memory } from '../core/client.js'
 import type { Held } from '../core/held.js'
 import { hashOf, parseValue } from '../core/values.js'
@@ -193,7 +194,7 @@ interface Body {
   readonly configs: readonly (Omit<Held, 'value' | 'bytes' | 'clusterId'> & { readonly text: string })[]
   /** Absent in files of earlier versions. */
   readonly lists?: readonly (RememberedPeers & { readonly role: string })[]
-  readonly hasSlots?: boolean
+  readonly policy?: RolePolicy
 }
 
 function encodeMemory(memory: Memory): string {
@@ -201,13 +202,13 @@ function encodeMemory(memory: Memory): string {
     return { name, storeEpoch, revision, hash, text: bytes.toString('utf8'), ...(secret && { secret }) }
   })
   const lists = [...(memory.lists ?? [])].map(([role, list]) => ({ role, ...list }))
-  const { clusterId, endpoint = '', hasSlots } = memory
+  const { clusterId, endpoint = '', policy } = memory
   const body = JSON.stringify({
     clusterId,
     endpoint,
     configs,
     ...(lists.length > 0 && { lists }),
-    ...(hasSlots && { hasSlots }),
+    ...(policy && { policy }),
   } satisfies Body)
   return `${format} ${hashOf(Buffer.from(body))}\n${body}\n`
 }
@@ -219,13 +220,13 @@ function decodeMemory(text: string): Memory {
   if (end < 0 || text.slice(0, end) !== `${format} ${hashOf(Buffer.from(body))}`) {
     throw new KeeperClientError('E_CORRUPT', 'its checksum does not match')
   }
-  const { clusterId, endpoint, configs, lists = [], hasSlots } = JSON.parse(body) as Body
+  const { clusterId, endpoint, configs, lists = [], policy } = JSON.parse(body) as Body
   const good = configs.map((config) => [config.name, heldOf(config, clusterId)] as const)
   return {
     clusterId,
     endpoint: endpoint || undefined,
     good: new Map(good),
-    ...(hasSlots && { hasSlots }),
+    ...(policy && { policy }),
     lists: new Map(lists.map(({ role, ...list }) => [role, list])),
   }
 }
