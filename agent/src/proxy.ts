@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto'
+import { once } from 'node:events'
 import { type FileHandle, open, rename, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Config, Keeper, type Life, silentLogger, type Task } from '@keeper/sdk'
 import { openBelow, pathOf, type User } from './allow-list.js'
-import { reasonOf } from './errors.js'
+import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { expand, identityOf, type Launch } from './launch.js'
 import { limits } from './limits.js'
@@ -96,15 +97,30 @@ export class ProxySession {
           this.#closed.signal.throwIfAborted()
           this.#starting = { resolve, reject }
           if (this.#isUp) resolve()
-          signal.addEventListener('abort', () => this.#become('over'))
+          signal.addEventListener('abort', () => {
+            // A program that has the SDK after all takes the name itself, and runs on.
+            if (codeOf(signal.reason) !== 'E_FENCED') this.#become('over')
+            // The program may run, so it needs `stop`.
+            resolve()
+          })
           this.#become('wanted')
         }),
       drain: () => running() && sleep(limits.lastRequestsMs),
-      stop: () => running()?.gone,
+      stop: ({ signal }) => this.#awaitEnd(signal),
     }
     // Without `needsSlot` the program would start alone while the keepers are down.
     if (launch.order.hasSlots) keeper.run({ ...life, needsSlot: true })
     else keeper.run(life)
+  }
+
+  /** Keeps the slot until the supervisor has ended the program and closes this session. Kills it before a successor starts. */
+  async #awaitEnd(overdue: AbortSignal): Promise<void> {
+    const kill = (): void => {
+      if (codeOf(overdue.reason) === 'E_SLOT_LOST') this.#options.running()?.kill('the loss of its slot')
+    }
+    kill()
+    overdue.addEventListener('abort', kill)
+    if (!this.#closed.signal.aborted) await once(this.#closed.signal, 'abort')
   }
 
   /** Writes the files, and again after each change. The ledger shows a change as failed when a file cannot be written. */

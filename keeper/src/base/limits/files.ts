@@ -48,6 +48,8 @@ export const fileLimits = {
   /** A signal that the others of the group got longer ago is another one. */
   childSignalAgeMs: 1_000,
   childFinalStateMs: 500,
+  /** Between two reports of progress while `keeper exec` waits for the end of its program. */
+  childProgressMs: 50,
   // imports
   importPlainMax: 200_000, // plain values of one folder that an import writes
   importPageBytes: 4 * 1024 * 1024,

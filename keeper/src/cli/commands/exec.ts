@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js'
 import { type Context, type GlobalOptions, tlsFiles, withContext } from '../client/context.js'
 import { parseSignal } from '../exec/child.js'
 import { goProfile, parsePprof } from '../exec/go-profile.js'
+import { takePart } from '../exec/life.js'
 import { ProgramUsage } from '../exec/program-usage.js'
 import { Supervisor } from '../exec/supervisor.js'
 import { checkTargets, parseTargets, type Target } from '../exec/targets.js'
@@ -53,7 +54,7 @@ export function execCommand(): Command {
     .option('--timeout <duration>', 'how long to wait for the configs before giving up', '30s')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper exec --as cluster=push,role=gate --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are there. Its exit code is the exit code, 128 + n after signal n; signals reach it once.\nWith every keeper down it starts from the last good values. The instance is the machine’s name if nothing else says it, with a number where several run there.\nOthers find it while the command runs. `keeper stop` ends the command, and `keeper exec` with it.',
+      '\nExamples:\n  keeper exec --as cluster=push,role=gate --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are there. Its exit code is the exit code, 128 + n after signal n; signals reach it once.\nWith every keeper down it starts from the last good values, unless its role has slots. The instance is the machine’s name if nothing else says it, with a number where several run there.\nOthers find it while the command runs. `keeper stop` ends the command, and `keeper exec` with it.',
     )
     .action(
       withContext<Options, [string[]]>((context, [command], options) => exec(context, command, options), {
@@ -132,7 +133,7 @@ async function supervise(
     running = supervisor.update(change)
     return running
   }
-  await active(keeper, signal, supervisor, () => {
+  await takePart(keeper, signal, supervisor, () => {
     // `started` tells why the command cannot start, `ended` how it ended.
     if (names.length === 0) update({ values: {}, revision: 0, removed: new Set() }).catch(() => {})
     else keeper.onChange(names, update, { initial: true })
@@ -145,38 +146,6 @@ async function supervise(
   )
   if (died) await new Promise((resolve) => setTimeout(resolve, limits.childFinalStateMs))
   return code
-}
-
-/**
- * Calls `begin` when the keepers want the command to run: in a role with slots, when there is one for it. Others find the
- * process while the command runs. Rejects with the signal's reason.
- */
-function active(
-  keeper: Keeper,
-  signal: AbortSignal | undefined,
-  supervisor: Supervisor,
-  begin: () => void,
-): Promise<void> {
-  return new Promise((resolve, reject) => {
-    signal?.addEventListener('abort', () => reject(signal.reason), { once: true })
-    keeper.onConnection(({ state }) => state === 'fenced' && supervisor.stopping())
-    let run: AbortSignal | undefined
-    keeper.run({
-      start: async (task) => {
-        if (!run) begin()
-        run = task.signal
-        resolve()
-        await supervisor.started
-        await supervisor.resume()
-      },
-      stop: async ({ progress }) => {
-        // Progress keeps the slot until the command has ended. --kill-after bounds that time.
-        let ticks = 1
-        const timer = setInterval(() => progress(1 - 1 / ticks++), 50)
-        await supervisor.stop(run?.reason?.details?.resized === true).finally(() => clearInterval(timer))
-      },
-    })
-  })
 }
 
 function joinOptions(

@@ -10,6 +10,8 @@ export interface ChildOptions {
   readonly env?: NodeJS.ProcessEnv
   /** Time between SIGTERM and SIGKILL; unlimited if absent. */
   readonly killAfterMs?: number
+  /** The child is killed if this process dies first. Not on Windows. */
+  readonly diesWithParent?: boolean
   /** Prints one line at the terminal. */
   tell(line: string): void
 }
@@ -42,6 +44,7 @@ export class Child {
         resolve(this.#code)
       })
     })
+    if (options.diesWithParent) relay?.killWithThisProcess(this.pid)
     relay?.listen((signal, toAll) => {
       if (!toAll || !sharesGroup(this.pid)) this.signal(signal)
       // A program may go on after any other signal: Java prints its threads at SIGQUIT.

@@ -17,9 +17,14 @@ const relayed = [
   'SIGABRT',
 ] as const
 
-/** Prints each signal that it gets, and an empty line for each line that it reads. Ends with its input. */
+/**
+ * Prints each signal that it gets, and an empty line for each line that it reads. Ends with its input, and then kills the
+ * process of the last line `pid N`, unless N is 0.
+ */
 const witnessScript = `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
-while got=; read -r line && echo || [ "$got" ]; do :; done`
+pid=0
+while got=; read -r _ given && pid=\${given:-$pid} && echo || [ "$got" ]; do :; done
+[ "$pid" = 0 ] || kill -KILL "$pid"`
 
 /** `toAll`: the signal went to the whole process group or control group, not to this process alone. */
 export type OnSignal = (signal: NodeJS.Signals, toAll: boolean) => void
@@ -62,9 +67,14 @@ export class SignalRelay {
     this.#onSignal = onSignal
   }
 
+  /** Has the witness kill `pid` if this process dies before `close`. */
+  killWithThisProcess(pid: number): void {
+    void this.#ask(`pid ${pid}`)
+  }
+
   close(): void {
     for (const signal of relayed) process.off(signal, this.#caught)
-    this.#witness.stdin.end()
+    this.#witness.stdin.end('pid 0\n')
   }
 
   readonly #caught = async (signal: NodeJS.Signals): Promise<void> => {
@@ -83,9 +93,9 @@ export class SignalRelay {
   }
 
   /** Resolves when the witness has reported all signals that it got so far. */
-  async #ask(): Promise<void> {
+  async #ask(line = ''): Promise<void> {
     if (!this.#hasWitness) return
-    this.#witness.stdin.write('\n')
+    this.#witness.stdin.write(`${line}\n`)
     await new Promise<void>((resolve) => this.#asked.push(resolve))
   }
 }

@@ -27,6 +27,7 @@ export class Supervisor {
   #tellFailed: (error: unknown) => void = () => {}
   #child: Child | undefined
   #stopping = false
+  #hasSlot = false
   /** Set while the command is stopped only to start again. */
   #suspension: { readonly over: Promise<void>; end(): void } | undefined
 
@@ -45,8 +46,15 @@ export class Supervisor {
     this.#suspension?.end()
   }
 
-  /** Stops the command. With `again`, `ended` waits for `resume`. */
-  async stop(again: boolean): Promise<void> {
+  /** Starts the command again after `stop(true)`. Before the first `update` it only notes whether there is a slot. */
+  async activate(hasSlot: boolean): Promise<void> {
+    this.#hasSlot = hasSlot
+    if (this.#suspension) await this.#start().finally(this.#suspension.end)
+    this.#suspension = undefined
+  }
+
+  /** Stops the command, and kills it when `overdue` aborts. With `again`, `ended` waits for `activate`. */
+  async stop(again: boolean, overdue: AbortSignal): Promise<void> {
     await this.started
     if (again && !this.#stopping) {
       let end = (): void => {}
@@ -55,12 +63,12 @@ export class Supervisor {
       })
       this.#suspension = { over, end }
     }
-    if (this.#child?.code === undefined) await this.#child?.stop()
-  }
-
-  async resume(): Promise<void> {
-    if (this.#suspension) await this.#start().finally(this.#suspension.end)
-    this.#suspension = undefined
+    const kill = (): void => {
+      if (this.#child?.signal('SIGKILL')) this.#options.child.tell(`killing the command: ${overdue.reason.message}`)
+    }
+    if (overdue.aborted) kill()
+    overdue.addEventListener('abort', kill)
+    await this.#child?.stop()
   }
 
   /** The exit code of the command's last run. */
@@ -111,7 +119,7 @@ export class Supervisor {
   async #start(): Promise<void> {
     const { command, child } = this.#options
     if (this.#stopping) throw new Error('stopped before the command ran')
-    this.#child = await Child.start(command, child)
+    this.#child = await Child.start(command, { ...child, diesWithParent: this.#hasSlot })
     // Forwards a signal that arrived during the start.
     if (this.#stopping) void this.#child.stop()
     this.#options.onStarted(this.#child.pid)

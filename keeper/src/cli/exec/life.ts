@@ -1,0 +1,43 @@
+import type { Keeper } from '@keeper/sdk'
+import { limits } from '../../base/limits.js'
+import type { Supervisor } from './supervisor.js'
+
+/**
+ * Calls `begin` and resolves when the keepers first want the command to run: in a role with slots, when there is one for it.
+ * Others find the process while the command runs. Rejects with the signal's reason, or E_FENCED.
+ */
+export function takePart(
+  keeper: Keeper,
+  signal: AbortSignal | undefined,
+  supervisor: Supervisor,
+  begin: () => void,
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted()
+    signal?.addEventListener('abort', () => reject(signal.reason), { once: true })
+    if (keeper.status.state === 'fenced') throw keeper.status.error
+    keeper.onConnection(({ state, error }) => {
+      if (state !== 'fenced') return
+      supervisor.stopping()
+      reject(error)
+    })
+    /** The signal of the newest `start`. Its reason says why the command stops. */
+    let run: AbortSignal | undefined
+    keeper.run({
+      async start(task) {
+        const isFirst = !run
+        run = task.signal
+        const activated = supervisor.activate(task.slot !== undefined)
+        if (isFirst) begin()
+        resolve()
+        await Promise.all([activated, supervisor.started])
+      },
+      async stop({ signal: overdue, progress }) {
+        // Progress keeps the slot until the command has ended. --kill-after bounds that time.
+        let ticks = 1
+        const timer = setInterval(() => progress(1 - 1 / ticks++), limits.childProgressMs)
+        await supervisor.stop(run?.reason?.details?.resized === true, overdue).finally(() => clearInterval(timer))
+      },
+    })
+  })
+}

@@ -1,0 +1,119 @@
+/** `keeper exec` in roles with slots, with a real keeper. */
+
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, test } from 'vitest'
+import { keeperCommand } from '../harness/command-line.js'
+import { KeeperProcess, until } from '../harness/keeper-process.js'
+import { RunningCommand } from '../harness/running-command.js'
+import { writeTree } from '../harness/tree.js'
+
+let folder: string
+let keeper: KeeperProcess
+let commands: RunningCommand[]
+
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'keeper-exec-slots-'))
+  keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
+  commands = []
+})
+
+afterEach(async () => {
+  await keeper.kill('SIGKILL')
+  await Promise.all(commands.map((command) => command.kill()))
+  await rm(folder, { recursive: true, force: true })
+})
+
+const env = () => ({ KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_STATE_DIR: join(folder, 'state') })
+
+async function cli(...args) {
+  const { code, stdout, stderr } = await keeperCommand(args, env())
+  expect(code, stderr).toBe(0)
+  return stdout
+}
+
+const setRole = async (text) =>
+  cli('apply', await writeTree(join(folder, 'config'), { '_keeper/roles/push/job.yaml': text }))
+
+const program = 'echo "works $$"; exec sleep 600'
+const stubborn = `trap '' TERM; ${program}`
+
+function exec(name, script = program, { killAfter = '10s', ttlMs = 15_000 } = {}) {
+  const args = ['exec', '--as', `cluster=push,role=job,instance=${name}`, '--kill-after', killAfter]
+  const command = new RunningCommand([...args, '--', 'sh', '-c', script], { ...env(), KEEPER_TTL_MS: String(ttlMs) })
+  commands.push(command)
+  return command
+}
+
+const pidsOf = ({ stdout }) => [...stdout.matchAll(/works (\d+)\n/g)].map(([, pid]) => Number(pid))
+const pidOf = (command, run = 0) => until('the program', () => pidsOf(command)[run], 20_000)
+const standsBy = (name) => until(`${name} stands by`, async () => new RegExp(`${name} .*standby`).test(await cli('ps')))
+
+test('a program whose role has slots does not start while the keeper is down', async () => {
+  await setRole('slots: 1')
+  const first = exec('a')
+  await pidOf(first)
+  await first.kill()
+  const [file = ''] = (await readdir(join(folder, 'state'))).filter((name) => name.endsWith('.last-good'))
+  expect(await readFile(join(folder, 'state', file), 'utf8')).toContain('"hasSlots":true')
+  await keeper.kill('SIGKILL')
+  const again = exec('a')
+  await until('the reason', () => again.stderr.includes('stands by, because it needs a slot'))
+  await again.kill()
+  expect(again.stdout).toBe('')
+})
+
+test('the slot stays with a program that outlives the stop time of its role', async () => {
+  await setRole('slots: 1\nstop: 200ms')
+  // The SDK alone would give the slot back after one TTL.
+  const pid = await pidOf(exec('a', stubborn, { killAfter: '5s', ttlMs: 3_000 }))
+  const next = exec('b', `kill -0 ${pid} && echo overlaps; ${program}`)
+  await standsBy('b')
+  await cli('stop', 'a')
+  await pidOf(next)
+  expect(next.stdout).not.toContain('overlaps')
+})
+
+test('a program that is cut off is killed before a successor may start', async () => {
+  await setRole('slots: 1')
+  const holder = exec('a', stubborn, { killAfter: '20s', ttlMs: 3_000 })
+  await pidOf(holder)
+  await keeper.kill('SIGKILL')
+  expect(await holder.ended()).toBe(128 + 9)
+  expect(holder.stderr).toContain('killing the command: this process lost slot 0')
+})
+
+test.runIf(process.platform === 'linux')('a program with a slot dies with a keeper exec that is killed', async () => {
+  await setRole('slots: 1')
+  const holder = exec('a', 'echo "works $$"; exec sleep 20')
+  await pidOf(holder)
+  await until('it is active', async () => /a .*active/.test(await cli('ps')))
+  let hasEnded = false
+  // The program shares the pipes, so they close only when it has ended.
+  void holder.ended().then(() => {
+    hasEnded = true
+  })
+  holder.signal('SIGKILL')
+  await expect.poll(() => hasEnded, { timeout: 10_000 }).toBe(true)
+})
+
+test('a program starts anew when its role gets slots', async () => {
+  const holder = exec('a')
+  const pid = await pidOf(holder)
+  await setRole('slots: 1')
+  await pidOf(holder, 1)
+  expect(() => process.kill(pid, 0)).toThrow('ESRCH')
+})
+
+test('a namesake ends a program, and a keeper exec that stands by', async () => {
+  await setRole('slots: 1')
+  const holder = exec('a')
+  await pidOf(holder)
+  const standby = exec('b')
+  await standsBy('b')
+  exec('b')
+  expect([await standby.ended(), standby.stderr]).toEqual([1, expect.stringContaining('E_FENCED')])
+  exec('a')
+  expect(await holder.ended()).toBe(128 + 15)
+})
