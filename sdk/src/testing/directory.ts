@@ -10,6 +10,8 @@ export interface DirectoryConfigs {
   readonly values: readonly (readonly [name: string, value: unknown])[]
   /** Configs for other audiences. */
   readonly refused: readonly string[]
+  /** Keeper's own configs, whatever their audience: role files and access rules. An older compiler leaves them out. */
+  readonly own?: readonly (readonly [name: string, value: unknown])[]
 }
 
 /**

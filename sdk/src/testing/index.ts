@@ -1,11 +1,7 @@
 /** @keeper/sdk/testing: an in-memory keeper for the tests of services. It knows no test framework. */
-export type { Reply, TestInstance } from './memory-control.js'
-export type { TestAck } from './memory-keeper.js'
-export {
-  createTestKeeper,
-  type TestConfigs,
-  type TestEvent,
-  type TestJoinOptions,
-  type TestKeeper,
-  type TestKeeperOptions,
-} from './test-keeper.js'
+export type { Reply } from './memory-commands.js'
+export type { TestAck } from './memory-configs.js'
+export type { TestInstance } from './memory-presence.js'
+export type { TestSlot } from './memory-slots.js'
+export { createTestKeeper } from './test-keeper.js'
+export type { TestConfigs, TestEvent, TestJoinOptions, TestKeeper, TestKeeperOptions } from './types.js'

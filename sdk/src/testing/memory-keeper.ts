@@ -1,243 +1,154 @@
-import {
-  type Ack__Output,
-  type AckState,
-  type ClientFrame__Output,
-  type ConfigChange,
-  type HeldConfig__Output,
-  type Hello__Output,
-  type SubscribeFailure,
-  toSafe,
-} from '@keeper/proto/wire'
-import { shown, wrong } from '../arguments.js'
-import { hashOf } from '../core/values.js'
-import { KeeperClientError, messageOf } from '../errors.js'
-import type { DirectoryConfigs } from './directory.js'
-import { MemoryControl } from './memory-control.js'
+import type { ClientFrame__Output, Hello__Output } from '@keeper/proto/wire'
+import { Serves } from '../core/calls.js'
+import { KeeperClientError } from '../errors.js'
+import { Deliveries } from './deliveries.js'
+import { Idle } from './idle.js'
+import { keeperLimits } from './keeper-limits.js'
+import { MemoryCalls, type Methods, type OpenCall } from './memory-calls.js'
+import { MemoryCommands } from './memory-commands.js'
+import { MemoryConfigs, type TestAck } from './memory-configs.js'
+import { type Done, MemoryEvents } from './memory-events.js'
 import { MemoryKv } from './memory-kv.js'
+import { MemoryLocks } from './memory-locks.js'
+import { MemoryPresence } from './memory-presence.js'
+import { MemorySlots } from './memory-slots.js'
+import { type Choice, MemoryStrategies, type Question } from './memory-strategies.js'
 import type { Peer, PeerHandler } from './memory-transport.js'
+import { type Process, Processes } from './processes.js'
+import { statusOf } from './refusals.js'
+import { type Served, Serving } from './serving.js'
+import { Timers } from './timers.js'
 
-/** What a process reported about a revision of a config. */
-export interface TestAck {
-  readonly instance: string
-  readonly config: string
-  readonly revision: number
-  readonly state: 'received' | 'applied' | 'rejected' | 'failed'
-  readonly reason: string
-}
-
-interface Attached {
-  readonly peer: Peer
-  readonly instance: string
-  readonly incarnation: string
-  readonly sessionId: string
-  readonly subscribed: Set<string>
-  /** Revision of the push that brought each config last. */
-  readonly sent: Map<string, number>
-  /** Configs of which the final state of what was sent last is not known. */
-  readonly owes: Set<string>
-}
-
-/** Bit of `Welcome.serves`. */
-const SERVES_CONTROL = 1
-
-/** One keeper's side of the session protocol, in memory: configs, subscriptions, acks, keys and values. */
+/** One keeper's side of the session protocol, in memory. It connects the parts and hands each frame to its part. */
 export class MemoryKeeper {
-  readonly acks: TestAck[] = []
-  readonly kv = new MemoryKv()
-  readonly control = new MemoryControl(this.kv)
-  /** Instance → what the config directory holds for it, as revision 1. Published values take precedence. */
-  readonly files = new Map<string, DirectoryConfigs>()
-  readonly #configs = new Map<string, ConfigChange & { name: string; revision: number }>()
-  readonly #refused = new Map<string, string>()
-  readonly #attached = new Map<string, Attached>()
-  readonly #secrets = new Map<string, Buffer>()
-  readonly #waiting = new Set<() => void>()
-  #revision = 0
-  #sessions = 0
+  readonly timers = new Timers()
+  readonly idle = new Idle()
+  readonly processes = new Processes(this.timers)
+  readonly configs = new MemoryConfigs(this.processes)
+  // After a change, the parts below act in this order: a list and an event show the slots that were just given.
+  readonly slots = new MemorySlots(this.processes, this.idle, (role) => this.configs.roleFile(role))
+  readonly presence = new MemoryPresence(this.processes, this.slots)
+  readonly #serving = new Serving()
+  readonly events = new MemoryEvents(this.processes, this.#serving, this.timers)
+  readonly deliveries = new Deliveries(this.processes, this.timers)
+  readonly commands = new MemoryCommands(this)
+  readonly #strategies = new MemoryStrategies(this.#serving, this.presence, this.timers)
+  readonly #locks = new MemoryLocks(this.processes)
+  readonly #kv = new MemoryKv(this.timers)
+  #isDown = false
 
-  /** Publishes one change set and gives its revision; undefined removes a config. */
+  readonly #methods: Methods = {
+    'command.run': (call) => this.commands.run(call),
+    'lock.acquire': (call) => this.#locks.acquire(call),
+    'lock.release': (call) => this.#locks.release(call),
+    'kv.watch': (call) => this.#kv.watch(call),
+    // Every list has the change already, and no request is in flight between the processes of a test.
+    'life.hidden': () => {},
+    'handlers.serve': async (call: OpenCall<Served>) => {
+      const replaced = this.#serving.open(call)
+      this.events.serves(call)
+      await replaced
+    },
+    'handlers.done': ({ process, body }: OpenCall<Done>) => this.events.done(process, body),
+    'strategy.answer': ({ body }: OpenCall<Choice>) => this.#strategies.answered(body),
+    'discover.ask': ({ body }: OpenCall<Question>) => this.#strategies.choose(body),
+  }
+
+  /** As `MemoryConfigs.publish`. */
   publish(values: Readonly<Record<string, unknown>>): number {
-    const revision = ++this.#revision
-    const changes = Object.entries(values).map(([name, value]) => this.#change(name, value, revision))
-    for (const change of changes) this.#configs.set(change.name, change)
-    for (const session of this.#attached.values()) this.#push(session, changes)
-    return revision
+    return this.configs.publish(values)
   }
 
-  /** Subscriptions to `name` get this code from now on. */
-  refuse(name: string, code: string): void {
-    this.#refused.set(name, code)
+  /** As `MemoryConfigs.settled`. */
+  settled(names: readonly string[], revision: number): Promise<TestAck[]> {
+    return this.configs.settled(names, revision)
   }
 
-  /** Resolves with the final state of every process that is attached now and wants any of `names`. */
-  async settled(names: readonly string[], revision: number): Promise<TestAck[]> {
-    const asked = [...this.#attached.values()].flatMap((session) =>
-      names.filter((name) => session.subscribed.has(name)).map((name) => ({ session, name })),
-    )
-    const isOpen = ({ session, name }: (typeof asked)[number]) =>
-      this.#attached.get(session.instance) === session &&
-      session.subscribed.has(name) &&
-      !this.#finalState(session.instance, name, revision)
-    while (asked.some(isOpen)) await new Promise<void>((resolve) => this.#waiting.add(resolve))
-    return asked.flatMap(({ session, name }) => this.#finalState(session.instance, name, revision) ?? [])
-  }
-
-  /** Breaks every stream. */
-  dropAll(): void {
-    for (const session of [...this.#attached.values()]) {
-      this.#attached.delete(session.instance)
-      this.control.detach(session.instance, session.peer)
-      session.peer.end()
+  /** Breaks every stream and takes no new one. No session or lease ends meanwhile. */
+  goDown(): void {
+    this.#isDown = true
+    this.#kv.pause()
+    for (const process of this.processes.all()) {
+      process.cancelExpiry()
+      process.peer?.end()
+      process.peer = undefined
     }
-    this.#wake()
+    this.processes.changed()
   }
 
-  /** Resolves when every process that is attached has reported the final state of all that it was sent. */
-  async quiet(): Promise<void> {
-    const owing = () => [...this.#attached.values()].some(({ owes }) => owes.size > 0)
-    while (owing()) await new Promise<void>((resolve) => this.#waiting.add(resolve))
+  /** Each session and lease begins anew, as with a new leader. */
+  comeBack(): void {
+    if (!this.#isDown) return
+    this.#isDown = false
+    this.#kv.resume()
+    for (const process of this.processes.all()) this.processes.renew(process)
   }
 
+  /** Throws E_CONNECTION while the keeper is down. */
   attach(peer: Peer): PeerHandler {
-    let session: Attached | undefined
+    if (this.#isDown) throw new KeeperClientError('E_CONNECTION', 'the test keeper is disconnected')
+    const calls = new MemoryCalls(this.#methods, peer)
+    const stream: Peer = {
+      send: (frame) => peer.send(frame),
+      end: (error) => {
+        calls.close()
+        peer.end(error)
+      },
+    }
+    let process: Process | undefined
     return {
       onFrame: (frame) => {
-        if (frame.hello) session = this.#hello(peer, frame.hello)
-        else if (session) this.#onFrame(session, frame)
-        this.#wake()
+        this.idle.interrupt()
+        if (frame.hello) process = this.#hello(stream, frame.hello)
+        else if (process?.peer === stream) this.#onFrame(process, stream, calls, frame)
+        if (!frame.heartbeat && !frame.requests) this.processes.changed()
       },
       onClosed: () => {
-        if (session && this.#attached.get(session.instance) === session) this.#attached.delete(session.instance)
-        if (session) this.control.detach(session.instance, peer)
-        this.#wake()
+        calls.close()
+        if (process?.peer === stream) this.processes.detach(process)
       },
     }
   }
 
-  #change(name: string, value: unknown, revision: number) {
-    if (value === undefined) return { name, revision, removed: true }
-    const bytes = Buffer.from(jsonOf(name, value))
-    return { name, revision, hash: hashOf(bytes), value: bytes }
-  }
-
-  #hello(peer: Peer, hello: Hello__Output): Attached {
-    const { instance = '', incarnation = '', cluster, role } = hello.identity ?? {}
-    this.#fence(instance, incarnation)
-    const resumed = this.#secrets.get(hello.sessionId)?.equals(hello.sessionSecret) ?? false
-    const sessionId = resumed ? hello.sessionId : String(++this.#sessions)
-    const sessionSecret = resumed ? Buffer.alloc(0) : Buffer.from(`secret of ${sessionId}`)
-    if (!resumed) this.#secrets.set(sessionId, sessionSecret)
-    const told = { subscribed: new Set<string>(), sent: new Map<string, number>(), owes: new Set<string>() }
-    const session: Attached = { peer, instance, incarnation, sessionId, ...told }
-    this.#attached.set(instance, session)
-    this.control.attach(instance, `${cluster}/${role}`, peer)
-    const { lacking, ...answer } = this.#subscribe(session, hello.subscriptions, hello.held)
-    const times = { ttlMs: 15_000, heartbeatIntervalMs: 5_000, reconnectDelayMs: 100 }
-    const place = { clusterId: 'test', memberName: 'test', storeEpoch: 1, revision: this.#revision }
-    const welcome = { sessionId, sessionSecret, attachment: 1, resumed, serves: SERVES_CONTROL }
-    peer.send({ welcome: { ...welcome, ...place, ...times, ...answer } })
-    this.#push(session, lacking)
-    return session
-  }
-
-  #fence(instance: string, incarnation: string): void {
-    const before = this.#attached.get(instance)
-    if (!before) return
-    this.#attached.delete(instance)
-    if (before.incarnation === incarnation) return
-    before.peer.send({ goodbye: { status: { code: 'E_FENCED', message: `${instance} was started again` } } })
-    before.peer.end()
-  }
-
-  #onFrame(session: Attached, frame: ClientFrame__Output): void {
-    const sequence = frame.heartbeat?.sequence
-    if (sequence) session.peer.send({ heartbeat: { sequence, confirmed: sequence, ttlMs: 15_000 } })
-    this.control.onFrame(session.instance, frame)
-    if (frame.leave) this.control.left(session.instance)
-    for (const ack of frame.acks?.acks ?? []) this.#onAck(session, toSafe(ack.revision), ack)
-    if (frame.subscribe) {
-      const { id, names, cancel, held } = frame.subscribe
-      for (const name of cancel) {
-        session.subscribed.delete(name)
-        session.owes.delete(name)
-      }
-      const { lacking, ...answer } = this.#subscribe(session, names, held)
-      session.peer.send({ subscribed: { id, ...answer } })
-      this.#push(session, lacking)
-    }
-    if (frame.requests) {
-      session.peer.send({ replies: { replies: this.kv.answer(session.sessionId, frame.requests.requests) } })
+  #hello(peer: Peer, hello: Hello__Output): Process | undefined {
+    try {
+      if (this.#isDown) throw new KeeperClientError('E_UNAVAILABLE', 'the test keeper is disconnected')
+      const process = this.processes.admit(peer, hello)
+      this.#welcome(process, peer, hello)
+      return process
+    } catch (error) {
+      peer.send({ goodbye: { status: statusOf(error) } })
+      peer.end()
+      return undefined
     }
   }
 
-  #subscribe(session: Attached, names: readonly string[], held: readonly HeldConfig__Output[]) {
-    const hashes = new Map(held.map((one) => [one.name, one.hash]))
-    const refused: SubscribeFailure[] = []
-    const [absent, current, lacking]: [string[], string[], ConfigChange[]] = [[], [], []]
-    for (const name of names) {
-      const files = this.files.get(session.instance)
-      const inFile = files?.values.find(([one]) => one === name)
-      const code = this.#refused.get(name) ?? (files?.refused.includes(name) ? 'E_NOT_IN_AUDIENCE' : undefined)
-      const config = this.#configs.get(name) ?? (inFile && this.#change(name, inFile[1], 1))
-      if (code) refused.push({ name, status: { code, message: `${name} is not for ${session.instance}` } })
-      else session.subscribed.add(name)
-      if (code) continue
-      if (!config || config.removed) absent.push(name)
-      else if (hashes.get(name) === config.hash) current.push(name)
-      else lacking.push(config)
-    }
-    return { refused, absent, current, lacking, pending: lacking.length }
-  }
-
-  #push(session: Attached, all: readonly ConfigChange[]): void {
-    const changes = all.filter((change) => session.subscribed.has(change.name ?? ''))
-    const revision = Math.max(...changes.map((change) => Number(change.revision)))
-    if (changes.length === 0) return
-    for (const { name = '' } of changes) {
-      session.sent.set(name, revision)
-      session.owes.add(name)
-    }
-    session.peer.send({ push: { storeEpoch: 1, revision, changes } })
-  }
-
-  /** An ack is for the configs that its push brought and no later one did; it names those that differ. */
-  #onAck(session: Attached, revision: number, ack: Ack__Output): void {
-    const named = new Map(ack.configs.map((held) => [held.name, held.state]))
-    for (const config of session.subscribed) {
-      if (!named.has(config) && session.sent.get(config) !== revision) continue
-      const state = states[named.get(config) ?? ack.state]
-      if (!state) continue
-      if (state !== 'received') session.owes.delete(config)
-      this.acks.push({ instance: session.instance, config, revision, state, reason: ack.reason })
-    }
-  }
-
-  #finalState(instance: string, config: string, revision: number): TestAck | undefined {
-    return this.acks.findLast(
-      (ack) =>
-        ack.instance === instance && ack.config === config && ack.revision >= revision && ack.state !== 'received',
+  #welcome(process: Process, peer: Peer, { sessionId: given, subscriptions: names, held }: Hello__Output): void {
+    const { sessionId, ttlMs } = process
+    const session = { sessionId, attachment: 1, resumed: given === sessionId, ttlMs }
+    const heartbeatIntervalMs = Math.floor(Math.min(keeperLimits.heartbeatIntervalMs, ttlMs / 3))
+    const place = { clusterId: 'test', memberName: 'test', storeEpoch: 1, revision: this.configs.revision }
+    const serves = String(Serves.control | Serves.receipts)
+    this.configs.attach(process, peer)
+    this.configs.subscribe(process, { names, held, cancel: [] }, (answer) =>
+      peer.send({ welcome: { ...session, ...place, ...answer, serves, heartbeatIntervalMs, reconnectDelayMs: 100 } }),
     )
   }
 
-  #wake(): void {
-    for (const wake of [...this.#waiting]) wake()
-    this.#waiting.clear()
+  #onFrame(process: Process, peer: Peer, calls: MemoryCalls, frame: ClientFrame__Output): void {
+    const { heartbeat, life, discover, subscribe, requests } = frame
+    if (heartbeat) {
+      this.processes.renew(process)
+      peer.send({ heartbeat: { sequence: heartbeat.sequence, confirmed: heartbeat.sequence, ttlMs: process.ttlMs } })
+    }
+    if (life) this.processes.report(process, life)
+    if (discover) this.presence.follow(peer, discover.role)
+    if (subscribe)
+      this.configs.subscribe(process, subscribe, (answer) => peer.send({ subscribed: { id: subscribe.id, ...answer } }))
+    if (requests) peer.send({ replies: { replies: this.#kv.answer(process, requests) } })
+    for (const ack of frame.acks?.acks ?? []) this.configs.onAck(process, ack)
+    for (const ack of frame.commandAcks?.acks ?? []) this.deliveries.onAck(process, ack)
+    for (const call of frame.calls?.calls ?? []) void calls.take(process, call)
+    if (frame.leave) this.processes.end(process, 'left')
   }
-}
-
-function jsonOf(name: string, value: unknown): string {
-  try {
-    const text: string | undefined = JSON.stringify(value)
-    if (text !== undefined) return text
-  } catch (cause) {
-    throw new KeeperClientError('E_INVALID_ARGUMENT', `${name}: no JSON: ${messageOf(cause)}`, {}, { cause })
-  }
-  throw wrong(`${name}: ${shown(value)} is no JSON`)
-}
-
-const states: Partial<Record<AckState, TestAck['state']>> = {
-  ACK_STATE_RECEIVED: 'received',
-  ACK_STATE_APPLIED: 'applied',
-  ACK_STATE_REJECTED: 'rejected',
-  ACK_STATE_FAILED: 'failed',
 }

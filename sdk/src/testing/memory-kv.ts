@@ -1,157 +1,156 @@
-import {
-  type Compare__Output,
-  type KeyValue,
-  kvWatchResponse,
-  type Operation__Output,
-  type OperationResult,
-  type RangeRequest__Output,
-  type Reply,
-  type Request__Output,
-  type TxnRequest__Output,
-  toBigInt,
-  toSafe,
-} from '@keeper/proto/wire'
+import { once } from 'node:events'
+import { kvWatchResponse, type Reply, type Request__Output, type RequestBatch__Output } from '@keeper/proto/wire'
+import { wrong } from '../arguments.js'
+import { KeeperClientError } from '../errors.js'
+import type { CancelTimer } from '../runtime.js'
+import { keeperLimits } from './keeper-limits.js'
+import { contains, KeySpace } from './key-space.js'
+import type { OpenCall } from './memory-calls.js'
+import type { Process } from './processes.js'
+import { statusOf, unsupported } from './refusals.js'
+import type { Timers } from './timers.js'
+import { readRange, runTxn } from './transaction.js'
 
-interface Row {
-  readonly key: Buffer
-  readonly value: Buffer
-  readonly createRevision: number
-  readonly modRevision: number
-  readonly version: number
-  readonly lease: string
+/** The body of `kv.watch`. Keys are base64. */
+interface WatchRequest {
+  readonly key: string
+  readonly rangeEnd: string
+  readonly startRevision: number
+  readonly prevKv: boolean
 }
 
-interface Change {
-  readonly kv: Row
-  readonly prevKv: Row | null
-  readonly deleted: boolean
+interface Lease {
+  readonly ttlSeconds: number
+  endMs: number
+  cancel: CancelTimer
 }
 
-/** Keys and values as a keeper serves them, without reads of old revisions: enough for the tests of a service. */
+const allKeys = { key: Buffer.of(0), rangeEnd: Buffer.of(0) }
+
+/** Serves `keeper.kv`: requests, leases and watches. */
 export class MemoryKv {
-  #rows = new Map<string, Row>()
-  #leases = new Map<string, number>()
-  #answered = new Map<string, Reply>()
-  readonly #changes: Change[] = []
+  readonly #timers: Timers
+  readonly #space = new KeySpace()
+  readonly #leases = new Map<string, Lease>()
+  /** By sequence, for requests that the SDK repeats. */
+  readonly #answered = new WeakMap<Process, Map<string, Reply>>()
   readonly #watchers = new Set<() => void>()
-  #revision = 1
-  #nextLease = 1n
+  /** As a keeper's ids, these do not fit a number. */
+  #lastLease = 2n ** 62n
+
+  constructor(timers: Timers) {
+    this.#timers = timers
+  }
 
   /** The replies to a batch; a repeated request gets its first answer. */
-  answer(sessionId: string, requests: readonly Request__Output[]): Reply[] {
+  answer(process: Process, { requests, lowWater }: RequestBatch__Output): Reply[] {
+    const answered = this.#answered.get(process) ?? new Map<string, Reply>()
+    this.#answered.set(process, answered)
+    for (const sequence of answered.keys()) if (Number(sequence) < Number(lowWater)) answered.delete(sequence)
     return requests.map((request) => {
-      const id = `${sessionId}/${request.sequence}`
-      const reply = this.#answered.get(id) ?? this.#answerOnce(request)
-      this.#answered.set(id, reply)
-      for (const tell of this.#watchers) tell()
+      const reply = answered.get(request.sequence) ?? this.#replyTo(request)
+      answered.set(request.sequence, reply)
       return reply
     })
   }
 
-  /** Serves the call `kv.watch`. Returns how to stop it. */
-  watch(body: Readonly<Record<string, unknown>>, send: (part: Uint8Array) => void): () => void {
-    const within = inRange(Buffer.from(String(body.key), 'base64'), Buffer.from(String(body.rangeEnd), 'base64'))
-    const from = Number(body.startRevision) || this.#revision + 1
-    let told = 0
-    const tell = () => {
-      const news = this.#changes.slice(told).filter(({ kv }) => kv.modRevision >= from && within(kv))
-      told = this.#changes.length
+  /** Serves `kv.watch`. Rejects E_FUTURE_REVISION. */
+  async watch({ body, signal, send }: OpenCall<WatchRequest>): Promise<void> {
+    const space = this.#space
+    const span = { key: Buffer.from(body.key, 'base64'), rangeEnd: Buffer.from(body.rangeEnd, 'base64') }
+    let next = body.startRevision || space.revision + 1
+    if (next > space.revision + 1)
+      throw new KeeperClientError('E_FUTURE_REVISION', `there is no r${next - 1} yet, only r${space.revision}`)
+    const tell = (): void => {
+      const news = space.since(next).filter(({ kv }) => contains(span, kv.key))
       const events = body.prevKv ? news : news.map((change) => ({ ...change, prevKv: null }))
-      send(kvWatchResponse.encode({ events, revision: Math.max(this.#revision, from - 1) }))
+      next = space.revision + 1
+      if (events.length > 0) send(kvWatchResponse.encode({ events, revision: space.revision }))
     }
+    send(kvWatchResponse.encode({ created: true, storeEpoch: 1, revision: space.revision }))
     tell()
     this.#watchers.add(tell)
-    return () => this.#watchers.delete(tell)
+    this.#armAll()
+    await once(signal, 'abort')
+    this.#watchers.delete(tell)
+    this.#armAll()
   }
 
-  #delete(row: Row): void {
-    this.#rows.delete(row.key.toString('latin1'))
-    this.#changes.push({ kv: { ...row, modRevision: this.#revision }, prevKv: row, deleted: true })
+  /** No lease ends while the keeper is down. */
+  pause(): void {
+    for (const lease of this.#leases.values()) lease.endMs = Number.POSITIVE_INFINITY
+    this.#armAll()
   }
 
-  #answerOnce(request: Request__Output): Reply {
-    const base = { sequence: request.sequence }
-    if (request.range) return { ...base, range: this.#range(request.range), revision: this.#revision }
-    if (request.txn) {
-      const txn = this.#txn(request.txn)
-      return { ...base, txn, revision: this.#revision }
+  /** Each lease begins anew, as with a new leader. */
+  resume(): void {
+    for (const id of this.#leases.keys()) this.#renew(id)
+  }
+
+  #replyTo(request: Request__Output): Reply {
+    const { sequence } = request
+    try {
+      return { sequence, ...this.#execute(request), revision: this.#space.revision }
+    } catch (error) {
+      return { sequence, error: statusOf(error) }
+    } finally {
+      for (const tell of this.#watchers) tell()
     }
-    return { ...base, revision: this.#revision, ...this.#lease(request) }
   }
 
-  #lease({ leaseGrant, leaseRevoke, leaseKeepAlive }: Request__Output): Partial<Reply> {
-    if (leaseGrant) {
-      const id = leaseGrant.id === '0' ? String(this.#nextLease++) : leaseGrant.id
-      this.#leases.set(id, leaseGrant.ttlSeconds)
-      return { leaseGrant: { id, ttlSeconds: leaseGrant.ttlSeconds } }
+  #execute({ range, txn, leaseGrant, leaseRevoke, leaseKeepAlive }: Request__Output): Reply {
+    if (range) return { range: readRange(this.#space, range) }
+    if (txn) return { txn: runTxn(this.#space, txn, (id) => this.#lease(id)) }
+    if (leaseGrant) return { leaseGrant: this.#grant(leaseGrant.id, leaseGrant.ttlSeconds) }
+    if (leaseKeepAlive) return { leaseKeepAlive: this.#renew(leaseKeepAlive.id) }
+    if (!leaseRevoke) throw unsupported('this request')
+    this.#revoke(leaseRevoke.id)
+    return { leaseRevoke: {} }
+  }
+
+  #lease(id: string): Lease {
+    const lease = this.#leases.get(id)
+    if (!lease) throw new KeeperClientError('E_LEASE_NOT_FOUND', `no lease ${id}`)
+    return lease
+  }
+
+  #grant(given: string, seconds: number): { id: string; ttlSeconds: number } {
+    if (given.startsWith('-')) throw wrong(`lease id ${given} is negative`)
+    if (this.#leases.has(given)) throw new KeeperClientError('E_LEASE_EXISTS', `lease ${given} exists`)
+    const id = given === '0' ? String(++this.#lastLease) : given
+    this.#leases.set(id, { ttlSeconds: Math.max(keeperLimits.leaseTtlSecondsMin, seconds), endMs: 0, cancel() {} })
+    return this.#renew(id)
+  }
+
+  /** A TTL of 0 says that the lease has ended. */
+  #renew(id: string): { id: string; ttlSeconds: number } {
+    const lease = this.#leases.get(id)
+    if (!lease) return { id, ttlSeconds: 0 }
+    lease.endMs = this.#timers.nowMs() + lease.ttlSeconds * 1_000
+    this.#arm(id, lease)
+    return { id, ttlSeconds: lease.ttlSeconds }
+  }
+
+  #armAll(): void {
+    for (const [id, lease] of this.#leases) this.#arm(id, lease)
+  }
+
+  /** Only through a watch can a test wait for the end of a lease without a timer of its own. */
+  #arm(id: string, lease: Lease): void {
+    const expire = (): void => {
+      this.#revoke(id)
+      for (const tell of this.#watchers) tell()
     }
-    if (leaseKeepAlive) {
-      return { leaseKeepAlive: { id: leaseKeepAlive.id, ttlSeconds: this.#leases.get(leaseKeepAlive.id) ?? 0 } }
-    }
-    if (leaseRevoke && this.#leases.delete(leaseRevoke.id)) {
-      this.#revision++
-      for (const row of this.#rows.values()) if (row.lease === leaseRevoke.id) this.#delete(row)
-      return { leaseRevoke: {} }
-    }
-    if (leaseRevoke) return { error: { code: 'E_LEASE_NOT_FOUND', message: `no lease ${leaseRevoke.id}` } }
-    return { error: { code: 'E_UNSUPPORTED', message: 'the test keeper does not know the request' } }
+    lease.cancel()
+    lease.cancel = this.#timers.set(lease.endMs - this.#timers.nowMs(), expire, this.#watchers.size > 0)
   }
 
-  #txn(txn: TxnRequest__Output) {
-    const succeeded = txn.compares.every((compare) => this.#holds(compare))
-    const operations = succeeded ? txn.success : txn.failure
-    if (operations.some((operation) => operation.put || operation.delete)) this.#revision++
-    return { succeeded, results: operations.map((operation) => this.#run(operation)) }
+  #revoke(id: string): void {
+    const space = this.#space
+    this.#lease(id).cancel()
+    this.#leases.delete(id)
+    space.transact(() => {
+      for (const row of space.read(allKeys)) if (row.lease === id) space.delete(row)
+    })
   }
-
-  #run({ put, delete: remove, range }: Operation__Output): OperationResult {
-    if (put) return { put: { prevKv: this.#put(put.key, put.value, put.lease, put.prevKv) } }
-    if (!remove) return { range: range ? this.#range(range) : {} }
-    const gone = this.#select(remove.key, remove.rangeEnd)
-    for (const row of gone) this.#delete(row)
-    return { delete: { deleted: gone.length, prevKvs: remove.prevKv ? gone : [] } }
-  }
-
-  #put(key: Buffer, value: Buffer, lease: string, wantPrevious: boolean): KeyValue | null {
-    const before = this.#rows.get(key.toString('latin1'))
-    const createRevision = before?.createRevision ?? this.#revision
-    const version = (before?.version ?? 0) + 1
-    const kv = { key, value, lease, createRevision, version, modRevision: this.#revision }
-    this.#rows.set(key.toString('latin1'), kv)
-    this.#changes.push({ kv, prevKv: before ?? null, deleted: false })
-    return wantPrevious ? (before ?? null) : null
-  }
-
-  #range({ key, rangeEnd, limit, keysOnly, countOnly }: RangeRequest__Output) {
-    const rows = this.#select(key, rangeEnd)
-    const shown = countOnly ? [] : rows.slice(0, limit || rows.length)
-    const kvs = keysOnly ? shown.map((row) => ({ ...row, value: Buffer.alloc(0) })) : shown
-    return { kvs, count: rows.length, more: !countOnly && shown.length < rows.length, revision: this.#revision }
-  }
-
-  #select(key: Buffer, end: Buffer): Row[] {
-    return [...this.#rows.values()].filter(inRange(key, end)).sort((a, b) => a.key.compare(b.key))
-  }
-
-  #holds(compare: Compare__Output): boolean {
-    const row = this.#rows.get(compare.key.toString('latin1'))
-    const order = compareTo(compare, row)
-    if (compare.comparison === 'EQUAL') return order === 0
-    if (compare.comparison === 'NOT_EQUAL') return order !== 0
-    return compare.comparison === 'GREATER' ? order > 0 : order < 0
-  }
-}
-
-function inRange(key: Buffer, end: Buffer): (row: Row) => boolean {
-  const toTheEnd = end.length === 1 && end[0] === 0
-  return (row) =>
-    end.length === 0 ? row.key.equals(key) : row.key.compare(key) >= 0 && (toTheEnd || row.key.compare(end) < 0)
-}
-
-/** Below zero, zero or above: the row's side against the asked one. A missing row has only zeros. */
-function compareTo(compare: Compare__Output, row: Row | undefined): number {
-  if (compare.target === 'VALUE') return row ? row.value.compare(compare.value) : Number.NaN
-  if (compare.target === 'LEASE') return Number(toBigInt(row?.lease ?? 0) - toBigInt(compare.lease))
-  const fields = { VERSION: row?.version, CREATE: row?.createRevision, MOD: row?.modRevision }
-  return (fields[compare.target] ?? 0) - toSafe(compare.number)
 }

@@ -1,3 +1,4 @@
+import { AsyncResource } from 'node:async_hooks'
 import { type ClientFrame__Output, clientFrame, type ServerFrame, serverFrame } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
 import type { StreamEvents, Transport } from '../transport.js'
@@ -26,7 +27,8 @@ export type Accept = (peer: Peer, endpoint: string) => PeerHandler
  * order.
  */
 export function memoryTransport(accept: Accept, defer: (run: () => void) => void): Transport {
-  return { open: (endpoint, events) => openStream(accept, defer, endpoint, events) }
+  // As on a socket, a frame arrives in the async context of its stream, not in that of the code that sent it.
+  return { open: (endpoint, events) => openStream(accept, AsyncResource.bind(defer), endpoint, events) }
 }
 
 function openStream(accept: Accept, defer: (run: () => void) => void, endpoint: string, events: StreamEvents) {

@@ -1,6 +1,7 @@
 /**
  * A program for @keeper/sdk/testing, which has no compiler. Arguments: a config directory and the labels of a process as JSON.
- * It prints the values that the process gets and the names that it may not read, or exits with the errors of the files.
+ * It prints the values that the process gets, the names that it may not read, and Keeper's own configs, such as role files.
+ * Or it exits with the errors of the files.
  */
 
 import { decodeText } from '../../base/codec.js'
@@ -16,12 +17,14 @@ async function configsFor(directory: string, labels: Readonly<Record<string, str
     throw new Error(errors.map((one) => diagnosticLine({ line: 0, column: 0, pointer: '', ...one })).join('\n'))
   const values: [string, unknown][] = []
   const refused: string[] = []
+  const own: [string, unknown][] = []
   for (const config of compiled.configs) {
     const bytes = compiled.blobs.get(variantFor(config, labels)?.hash ?? '')
     if (bytes && inAudience(config.audience, labels)) values.push([config.name, JSON.parse(decodeText(bytes))])
     else refused.push(config.name)
+    if (bytes && config.name.startsWith('_keeper/')) own.push([config.name, JSON.parse(decodeText(bytes))])
   }
-  return { values, refused }
+  return { values, refused, own }
 }
 
 const [directory = '', labels = '{}'] = process.argv.slice(2)

@@ -1,0 +1,103 @@
+import { KeeperClientError } from '../errors.js'
+
+/** One version of a key. */
+export interface Row {
+  readonly key: Buffer
+  readonly value: Buffer
+  readonly createRevision: number
+  readonly modRevision: number
+  readonly version: number
+  /** '0': none. */
+  readonly lease: string
+}
+
+export interface Change {
+  readonly kv: Row
+  readonly prevKv: Row | null
+  readonly deleted: boolean
+}
+
+/** As etcd: no end means one key, and an end of one zero byte means all keys from `key` on. */
+export interface Span {
+  readonly key: Buffer
+  readonly rangeEnd: Buffer
+}
+
+export const EMPTY: Buffer = Buffer.alloc(0)
+
+export function contains({ key: low, rangeEnd }: Span, key: Buffer): boolean {
+  if (rangeEnd.length === 0) return key.equals(low)
+  return key.compare(low) >= 0 && ((rangeEnd.length === 1 && rangeEnd[0] === 0) || key.compare(rangeEnd) < 0)
+}
+
+const idOf = (key: Buffer): string => key.toString('latin1')
+
+/** Keys with their whole history. */
+export class KeySpace {
+  /** Oldest first, with those of the open transaction. */
+  readonly changes: Change[] = []
+  readonly #rows = new Map<string, Row>()
+  /** Without the open transaction. */
+  #committed = 1
+
+  /** Of the newest change; 1 for the empty store. */
+  get revision(): number {
+    return this.changes.at(-1)?.kv.modRevision ?? 1
+  }
+
+  /** All that `write` changes gets one revision. If it throws, nothing has changed. */
+  transact<Result>(write: () => Result): Result {
+    const before = this.changes.length
+    try {
+      return write()
+    } catch (error) {
+      undo(this.#rows, this.changes.splice(before))
+      throw error
+    } finally {
+      this.#committed = this.revision
+    }
+  }
+
+  get(key: Buffer): Row | undefined {
+    return this.#rows.get(idOf(key))
+  }
+
+  /** In key order, as of `revision`; 0 stands for now. Throws E_FUTURE_REVISION. */
+  read(span: Span, revision = 0): Row[] {
+    if (revision > this.revision)
+      throw new KeeperClientError('E_FUTURE_REVISION', `revision ${revision}, newest ${this.revision}`)
+    if (revision === 0 && span.rangeEnd.length === 0) return [this.get(span.key) ?? []].flat()
+    const rows = revision === 0 ? this.#rows : undo(new Map(this.#rows), this.since(revision + 1))
+    return [...rows.values()].filter(({ key }) => contains(span, key)).sort((a, b) => a.key.compare(b.key))
+  }
+
+  /** The changes of this revision and of later ones. */
+  since(revision: number): Change[] {
+    return this.changes.slice(this.changes.findLastIndex(({ kv }) => kv.modRevision < revision) + 1)
+  }
+
+  /** Gives the version before. */
+  put(key: Buffer, value: Buffer, lease: string): Row | undefined {
+    const before = this.get(key)
+    const modRevision = this.#committed + 1
+    const createRevision = before?.createRevision ?? modRevision
+    const kv = { key, value, lease, createRevision, modRevision, version: (before?.version ?? 0) + 1 }
+    this.#rows.set(idOf(key), kv)
+    this.changes.push({ kv, prevKv: before ?? null, deleted: false })
+    return before
+  }
+
+  delete(row: Row): void {
+    const kv = { key: row.key, value: EMPTY, lease: '0', createRevision: 0, version: 0 }
+    this.#rows.delete(idOf(row.key))
+    this.changes.push({ kv: { ...kv, modRevision: this.#committed + 1 }, prevKv: row, deleted: true })
+  }
+}
+
+function undo(rows: Map<string, Row>, changes: Change[]): Map<string, Row> {
+  for (const { kv, prevKv } of changes.reverse()) {
+    if (prevKv) rows.set(idOf(kv.key), prevKv)
+    else rows.delete(idOf(kv.key))
+  }
+  return rows
+}

@@ -1,0 +1,142 @@
+import { shown, wrong } from '../arguments.js'
+import type { Fence } from '../control/handler-scope.js'
+import type { Answer, Labels } from '../control/types.js'
+import { KeeperClientError } from '../errors.js'
+import type { Deliveries } from './deliveries.js'
+import { keeperLimits } from './keeper-limits.js'
+import { jsonOf, type OpenCall } from './memory-calls.js'
+import type { MemoryEvents } from './memory-events.js'
+import type { Process, Processes } from './processes.js'
+import { matcherOf } from './targets.js'
+import type { Timers } from './timers.js'
+
+/** What a test answers to a command: answers, or a function that makes them of the arguments. */
+export type Reply = readonly Answer[] | ((args: unknown, to: string | Labels) => readonly Answer[])
+
+/** The body of `command.run`. */
+interface Request {
+  readonly id: string
+  /** The same when the SDK repeats the call on a new stream. */
+  readonly call: string
+  readonly to: string | Labels
+  readonly name: string
+  readonly args?: unknown
+  readonly atOnce?: number
+  readonly timeoutMs?: number
+  readonly handler?: Fence
+}
+
+/** A command, over all attempts under its id. */
+interface Command {
+  readonly name: string
+  args: string
+  attempt: number
+  /** The call that began the newest attempt. */
+  call: string
+  /** By the path of the process. */
+  readonly answers: Map<string, Answer>
+  running?: Promise<void> | undefined
+}
+
+export interface CommandsDeps {
+  readonly processes: Processes
+  readonly timers: Timers
+  readonly deliveries: Deliveries
+  readonly events: MemoryEvents
+}
+
+/** Commands between processes, and between a test and a process. */
+export class MemoryCommands {
+  /** By the name of a command: what the test answers in place of the processes. */
+  readonly replies = new Map<string, Reply>()
+  readonly #deps: CommandsDeps
+  readonly #commands = new Map<string, Command>()
+  readonly #budgets = new WeakMap<Process, { readonly tokens: number; readonly atMs: number }>()
+  #sent = 0
+
+  constructor(deps: CommandsDeps) {
+    this.#deps = deps
+  }
+
+  /** Serves `command.run`. */
+  async run({ process, body, send }: OpenCall<Request>): Promise<void> {
+    if (this.#commands.get(body.id)?.call !== body.call) this.#spend(process)
+    if (body.handler) this.#deps.events.checkFence(process, body.handler)
+    checkRequest(body)
+    const isTarget = matcherOf(body.to)
+    const command = this.#commandOf(body)
+    const reply = this.replies.get(body.name)
+    const tell = (answers: readonly Answer[]): void => send(jsonOf({ part: 0, answers }))
+    if (reply) return tell(typeof reply === 'function' ? reply(body.args, body.to) : reply)
+    // This first part is the receipt: the command is accepted.
+    tell([])
+    if (!command.running && command.call !== body.call)
+      command.running = this.#attempt(command, body, this.#deps.processes.all().filter(isTarget)).finally(() => {
+        command.running = undefined
+      })
+    await command.running
+    tell([...command.answers.values()])
+  }
+
+  /** A command of the test itself, without a time limit and without the check of the schema. */
+  send(process: Process, name: string, given: unknown): Promise<Answer> {
+    // No process can choose this id, because it has a space.
+    const id = `test ${++this.#sent}/1`
+    return this.#deps.deliveries.ask(process, { id, name, args: argsOf(given), timeoutMs: 0, checksSchema: false })
+  }
+
+  #commandOf({ id, name, args: given }: Request): Command {
+    const args = argsOf(given)
+    const command: Command = this.#commands.get(id) ?? { name, args, attempt: 0, call: '', answers: new Map() }
+    // A command that no process has done may be asked again with corrected arguments.
+    const isBound = command.running || [...command.answers.values()].some(({ state }) => state === 'done')
+    if (command.name !== name || (isBound && command.args !== args)) {
+      const other = command.name === name ? `${name} with other arguments` : command.name
+      throw new KeeperClientError('E_CONFLICT', `the id ${id} belongs to the command ${other}: give each its own id`)
+    }
+    command.args = args
+    this.#commands.set(id, command)
+    return command
+  }
+
+  /** Asks the targets that have not answered `done`. */
+  async #attempt(command: Command, request: Request, targets: readonly Process[]): Promise<void> {
+    const { name, args, answers } = command
+    const { commandsAtOnceMax, commandTimeoutMs } = keeperLimits
+    const { atOnce = commandsAtOnceMax, timeoutMs = commandTimeoutMs } = request
+    const delivery = { id: `${request.id}/${++command.attempt}`, name, args, timeoutMs, checksSchema: true }
+    command.call = request.call
+    for (const [path, { state }] of answers) if (state !== 'done') answers.delete(path)
+    const queue = targets.filter(({ path }) => !answers.has(path))
+    const work = async (): Promise<void> => {
+      for (let next = queue.shift(); next; next = queue.shift())
+        answers.set(next.path, await this.#deps.deliveries.ask(next, delivery))
+    }
+    await Promise.all(Array.from({ length: Math.min(atOnce, commandsAtOnceMax, queue.length) }, work))
+  }
+
+  /** A token bucket that holds the commands of two seconds. */
+  #spend(process: Process): void {
+    const perSecond = keeperLimits.commandsPerSecond
+    const atMs = this.#deps.timers.nowMs()
+    const before = this.#budgets.get(process) ?? { tokens: 2 * perSecond, atMs }
+    const tokens = Math.min(2 * perSecond, before.tokens + ((atMs - before.atMs) * perSecond) / 1_000)
+    if (tokens < 1) throw new KeeperClientError('E_TOO_MANY', `a process sends at most ${perSecond} commands a second`)
+    this.#budgets.set(process, { tokens: tokens - 1, atMs })
+  }
+}
+
+function checkRequest({ id, name, atOnce = 0, timeoutMs = 0 }: Request): void {
+  for (const [what, text] of Object.entries({ id, command: name }))
+    if (!/^[\w.:-]{1,128}$/.test(text))
+      throw wrong(`${what} ${shown(text)}: expected 1 to 128 letters, digits, "_", "-", "." or ":"`)
+  if (name.startsWith('keeper:')) throw wrong(`command ${name}: names that begin with "keeper:" are reserved`)
+  if (Math.max(atOnce, timeoutMs) > 2 ** 31) throw wrong('atOnce and timeoutMs are at most 2^31')
+}
+
+function argsOf(given: unknown): string {
+  const json = jsonOf(given)
+  if (json.length > keeperLimits.commandBytesMax)
+    throw new KeeperClientError('E_TOO_LARGE', `the arguments have more than ${keeperLimits.commandBytesMax} bytes`)
+  return json.toString()
+}

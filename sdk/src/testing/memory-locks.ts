@@ -1,0 +1,33 @@
+import type { OpenCall } from './memory-calls.js'
+import { checkLockName } from './names.js'
+import type { Process, Processes } from './processes.js'
+
+/** Locks, held by sessions. */
+export class MemoryLocks {
+  readonly #processes: Processes
+  readonly #holders = new Map<string, { readonly process: Process; readonly epoch: number }>()
+
+  constructor(processes: Processes) {
+    this.#processes = processes
+  }
+
+  /** A holder gets its epoch again, because an answer may have been lost. */
+  acquire({ process, body: { name }, signal }: OpenCall<{ name: string }>): Promise<{ epoch: number }> {
+    checkLockName(name)
+    return this.#processes.until(() => {
+      signal.throwIfAborted()
+      const holder = this.#holders.get(name)
+      if (holder?.process === process) return { epoch: holder.epoch }
+      if (process.ended || (holder && !this.#processes.isOver(holder.process))) return undefined
+      const epoch = this.#processes.nextEpoch()
+      this.#holders.set(name, { process, epoch })
+      return { epoch }
+    })
+  }
+
+  /** Epoch 0 stands for any hold of the process. */
+  release({ process, body: { name, epoch } }: OpenCall<{ name: string; epoch: number }>): void {
+    const holder = this.#holders.get(name)
+    if (holder?.process === process && [0, holder.epoch].includes(epoch)) this.#holders.delete(name)
+  }
+}

@@ -1,0 +1,233 @@
+import type { Assignment } from '@keeper/proto/wire'
+import { wrong } from '../arguments.js'
+import type { Idle } from './idle.js'
+import type { Peer } from './memory-transport.js'
+import type { Process, Processes } from './processes.js'
+import type { RoleFile } from './role-files.js'
+
+/** A slot that a test gives. */
+export interface TestSlot {
+  readonly slot: number
+  /** Default: greater than all before. */
+  readonly epoch?: number
+  /** How many slots the role has. Default: as its role file says, or just enough. */
+  readonly of?: number
+}
+
+interface Held {
+  readonly number: number
+  readonly epoch: number
+  readonly of: number
+  /** The test gave it. */
+  readonly isScripted?: boolean
+  /** The test took it away. It is free when the process has stopped. */
+  readonly isTaken?: boolean
+}
+
+/** The newest hold of a slot. */
+interface Newest {
+  readonly incarnation: string
+  readonly held: Held
+}
+
+/** Gives the slots of roles to standbys, and tells each process its assignment. */
+export class MemorySlots {
+  /** Only the test gives slots, in every role. */
+  isManual = false
+  readonly #processes: Processes
+  readonly #idle: Idle
+  readonly #fileOf: (role: string) => RoleFile
+  /** An entry outlives its session until the process is over. */
+  readonly #held = new Map<Process, Held>()
+  /** By `cluster/role/number`. */
+  readonly #newest = new Map<string, Newest>()
+  /** Roles in which the test has given a slot, with their number of slots. From then on only the test gives them. */
+  readonly #scripted = new Map<string, number>()
+  /** What the test has said of a process: whether it needs a slot to start, and that it gets none by itself. */
+  readonly #needsSlot = new WeakMap<Process, boolean>()
+  readonly #told = new WeakMap<Peer, string>()
+  #isFilling = false
+
+  constructor(processes: Processes, idle: Idle, fileOf: (role: string) => RoleFile) {
+    this.#processes = processes
+    this.#idle = idle
+    this.#fileOf = fileOf
+    processes.onChange(() => this.#reconcile())
+  }
+
+  /** How many slots a role has; 0: none. */
+  countOf(role: string): number {
+    return this.#scripted.get(role) ?? this.#fileOf(role).slots ?? 0
+  }
+
+  heldBy(process: Process): Held | undefined {
+    return this.#held.get(process)
+  }
+
+  /** Does a process stand by for a slot that it will not get? */
+  isWaiting(process: Process): boolean {
+    const { role, state, needsSlot } = process
+    const { hasSlots, epoch } = this.#assignmentOf(process)
+    const settled = this.#holdersOf(role).filter(([one, held]) => one.state === 'active' && !this.#isResized(one, held))
+    const mayGetOne = this.#isAutomatic(role) && settled.length < this.countOf(role)
+    return state === 'standby' && (hasSlots || needsSlot) && epoch === 0 && !mayGetOne
+  }
+
+  /** Only the test gives the slots of this role from now on. */
+  script(role: string, { slot, of }: TestSlot): void {
+    this.#scripted.set(role, of ?? Math.max(this.countOf(role), slot + 1))
+  }
+
+  /** Gives a slot. A holder that the test has named keeps it, so that a test can have two. */
+  give(process: Process, { slot: number, epoch }: TestSlot): void {
+    const before = this.#held.get(process)
+    const isKept = before?.number === number && (epoch === undefined ? !before.isScripted : epoch === before.epoch)
+    if (!isKept && epoch !== undefined && epoch <= Math.max(process.epoch, before?.epoch ?? 0))
+      throw wrong(
+        `epoch ${epoch} is over: ${process.identity.instance} has had a slot with this epoch or a greater one`,
+      )
+    for (const [other, held] of this.#holdersOf(process.role))
+      if (other !== process && held.number === number && !held.isScripted) this.#free(other)
+    this.#needsSlot.set(process, true)
+    const of = this.countOf(process.role)
+    if (isKept) this.#held.set(process, { ...before, isScripted: true })
+    else this.#hold(process, { number, epoch: this.#processes.nextEpoch(epoch), of, isScripted: true })
+  }
+
+  /** Lets a process run: in a free slot where the role file decides, else without one. */
+  admit(process: Process): void {
+    if (this.#isAutomatic(process.role)) {
+      this.#needsSlot.delete(process)
+      return
+    }
+    this.#needsSlot.set(process, false)
+    this.#withdraw(process)
+  }
+
+  /** The process loses its slot, and gets none until `give` or `admit`. */
+  take(process: Process): void {
+    this.#needsSlot.set(process, true)
+    this.#withdraw(process)
+  }
+
+  #withdraw(process: Process): void {
+    const held = this.#held.get(process)
+    if (held) this.#held.set(process, { ...held, isTaken: true })
+  }
+
+  #isAutomatic(role: string): boolean {
+    return !this.isManual && !this.#scripted.has(role) && this.countOf(role) > 0
+  }
+
+  #isResized({ role }: Process, { of, isScripted }: Held): boolean {
+    return !isScripted && !this.#scripted.has(role) && of !== this.countOf(role)
+  }
+
+  #reconcile(): void {
+    for (const [process, { epoch }] of this.#held)
+      if (hasGivenBack(process, epoch) || this.#processes.isOver(process)) this.#free(process)
+    const all = this.#processes.all()
+    for (const process of all) this.#restore(process)
+    // A test expects a process without `needsSlot` to start at once.
+    for (const [one, number] of this.#vacancies()) if (!one.needsSlot && one.epoch === 0) this.#name(one, number)
+    if (!this.#isFilling && this.#vacancies().length > 0) void this.#fill()
+    for (const process of all) this.#tell(process)
+  }
+
+  /** With `whenCutOff: keep`, a holder that returns with a new session keeps its slot, unless another has had it. */
+  #restore(process: Process): void {
+    if (process.epoch === 0 || this.#held.has(process) || hasGivenBack(process, process.epoch)) return
+    if (this.#fileOf(process.role).whenCutOff !== 'keep') return
+    const isOwn = ({ incarnation, held }: Newest): boolean =>
+      incarnation === process.identity.incarnation && held.epoch === process.epoch
+    const own = [...this.#newest.values()].find(isOwn)
+    if (own) this.#held.set(process, own.held)
+  }
+
+  /** It waits, because a test that is setting up may go on to give the slots itself, and a standby may be leaving. */
+  async #fill(): Promise<void> {
+    this.#isFilling = true
+    await this.#idle.reached()
+    this.#isFilling = false
+    for (const [process, number] of this.#vacancies()) this.#name(process, number)
+    this.#processes.changed()
+  }
+
+  #name(holder: Process, number: number): void {
+    this.#hold(holder, { number, epoch: this.#processes.nextEpoch(), of: this.countOf(holder.role) })
+  }
+
+  /** Pairs standbys with free slots. The longest standby comes first, and one whose `start` failed last. */
+  #vacancies(): (readonly [Process, number])[] {
+    const standbys = this.#processes
+      .all()
+      .filter((one) => one.state === 'standby' && one.peer && !one.isStopped && this.#isAutomatic(one.role))
+      .filter((one) => !this.#held.has(one) && !this.#needsSlot.has(one))
+      .sort((a, b) => Number(a.reason !== '') - Number(b.reason !== '') || Number(a.sessionId) - Number(b.sessionId))
+    const free = new Map([...new Set(standbys.map(({ role }) => role))].map((role) => [role, this.#freeSlots(role)]))
+    return standbys.flatMap((one) => (free.get(one.role)?.splice(0, 1) ?? []).map((number) => [one, number] as const))
+  }
+
+  /** None while a holder from before a change of their number is left. */
+  #freeSlots(role: string): number[] {
+    const holders = this.#holdersOf(role)
+    if (holders.some(([process, held]) => this.#isResized(process, held))) return []
+    const taken = new Set(holders.map(([, { number }]) => number))
+    return [...Array(this.countOf(role)).keys()].filter((number) => !taken.has(number))
+  }
+
+  #holdersOf(role: string): [Process, Held][] {
+    return [...this.#held].filter(([process]) => process.role === role)
+  }
+
+  #hold(process: Process, held: Held): void {
+    this.#free(process)
+    this.#held.set(process, held)
+    this.#newest.set(`${process.role}/${held.number}`, { incarnation: process.identity.incarnation, held })
+    this.#emit('slot.taken', process, held)
+  }
+
+  #free(process: Process): void {
+    const held = this.#held.get(process)
+    this.#held.delete(process)
+    if (held && process.ended !== 'replaced') this.#emit('slot.free', process, held)
+  }
+
+  #emit(kind: 'slot.taken' | 'slot.free', { role, identity }: Process, { number, epoch }: Held): void {
+    const { instance } = identity
+    const labels = kind === 'slot.taken' ? identity.labels : {}
+    this.#processes.emit(`slot/${role}/${number}`, { kind, role, instance, slot: { number, epoch }, labels })
+  }
+
+  #tell(process: Process): void {
+    const { peer, hasReported } = process
+    if (!peer || !hasReported) return
+    const assignment = this.#assignmentOf(process)
+    const text = JSON.stringify(assignment)
+    if (this.#told.get(peer) === text) return
+    this.#told.set(peer, text)
+    peer.send({ assignment })
+  }
+
+  #assignmentOf(process: Process): Assignment {
+    const file = this.#fileOf(process.role)
+    const given = this.#held.get(process)
+    const held = given?.isTaken ? undefined : given
+    const isResized = held !== undefined && this.#isResized(process, held)
+    return {
+      stopped: process.isStopped || isResized,
+      resized: isResized && !process.isStopped,
+      hasSlots: this.#needsSlot.get(process) ?? (!this.isManual && file.slots !== undefined),
+      slot: held?.number ?? 0,
+      epoch: held?.epoch ?? 0,
+      slots: held?.of ?? 0,
+      keepWhenCutOff: file.whenCutOff === 'keep',
+      startMs: file.start ?? 0,
+      drainMs: file.drain ?? 0,
+      stopMs: file.stop ?? 0,
+    }
+  }
+}
+
+const hasGivenBack = ({ state, epoch: told }: Process, epoch: number): boolean =>
+  told > epoch || (told === epoch && (state === 'standby' || state === 'joined'))

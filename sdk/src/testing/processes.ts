@@ -1,0 +1,198 @@
+import {
+  type CommandInfo__Output,
+  type Hello__Output,
+  type Life__Output,
+  type ProcessIdentity__Output,
+  toSafe,
+} from '@keeper/proto/wire'
+import type { Event, LifeState } from '../control/types.js'
+import { KeeperClientError } from '../errors.js'
+import type { CancelTimer } from '../runtime.js'
+import { keeperLimits } from './keeper-limits.js'
+import type { Peer } from './memory-transport.js'
+import { checkIdentity, checkNamespace } from './names.js'
+import { statusOf } from './refusals.js'
+import type { Timers } from './timers.js'
+
+/** One session of a process. */
+export class Process {
+  readonly sessionId: string
+  readonly identity: ProcessIdentity__Output
+  /** `cluster/role` */
+  readonly role: string
+  /** `cluster/role/instance` */
+  readonly path: string
+  readonly ttlMs: number
+  /** Its stream; undefined while it has none. */
+  peer: Peer | undefined
+  /** It has reported its state on this stream. */
+  hasReported = false
+  /** It lost its stream while the keeper was up. */
+  isAway = false
+  state: LifeState = 'joined'
+  /** Of the slot that it holds or gave back last. */
+  epoch = 0
+  needsSlot = false
+  /** Why its `start` failed. */
+  reason = ''
+  /** As on the wire: 1 + steps of 5 %. */
+  load = 0
+  commands: readonly CommandInfo__Output[] = []
+  /** As by `keeper stop`. */
+  isStopped = false
+  ended: 'left' | 'lost' | 'replaced' | undefined
+  /** From then on it surely works no more, so that others may have its slot and its locks. */
+  overAtMs = Number.POSITIVE_INFINITY
+  cancelExpiry: CancelTimer = () => {}
+
+  constructor(sessionId: string, identity: ProcessIdentity__Output, requestedTtlMs: number) {
+    const { sessionTtlMs, sessionTtlMsMin, sessionTtlMsMax } = keeperLimits
+    const wantedMs = Math.min(Math.max(requestedTtlMs || sessionTtlMs, sessionTtlMsMin), sessionTtlMsMax)
+    this.sessionId = sessionId
+    this.identity = identity
+    this.role = `${identity.cluster}/${identity.role}`
+    this.path = `${this.role}/${identity.instance}`
+    this.ttlMs = Math.ceil(wantedMs / 1_000) * 1_000
+  }
+}
+
+/** Takes an event for handlers. Events of one subject come in order. */
+export type EventListener = (subject: string, event: Omit<Event, 'id'>) => void
+
+/** The processes that have joined, their sessions, and the signal that anything in the test keeper has changed. */
+export class Processes {
+  /** Set by the part that serves handlers. */
+  emit: EventListener = () => {}
+  readonly #timers: Timers
+  readonly #byPath = new Map<string, Process>()
+  readonly #listeners = new Set<() => void>()
+  #sessions = 0
+  #epochs = 0
+
+  constructor(timers: Timers) {
+    this.#timers = timers
+  }
+
+  /** Those with a session, ordered by path. */
+  all(): Process[] {
+    return [...this.#byPath.values()].sort((a, b) => (a.path < b.path ? -1 : 1))
+  }
+
+  find(path: string): Process | undefined {
+    return this.#byPath.get(path)
+  }
+
+  /** The given epoch, or one that is greater than all before. */
+  nextEpoch(given: number = this.#epochs + 1): number {
+    this.#epochs = Math.max(this.#epochs, given)
+    return given
+  }
+
+  /** Opens or resumes a session. Throws E_BAD_NAME, E_NOT_FOUND, E_FENCED, E_SESSION_UNKNOWN. */
+  admit(peer: Peer, { identity, namespace, sessionId, hadSession, requestedTtlMs }: Hello__Output): Process {
+    if (!identity) throw new KeeperClientError('E_BAD_NAME', 'hello names no process')
+    checkNamespace(namespace || 'default')
+    checkIdentity(identity)
+    if (!['', 'default'].includes(namespace))
+      throw new KeeperClientError('E_NOT_FOUND', `no namespace ${namespace} here`)
+    const fresh = new Process(String(++this.#sessions), identity, requestedTtlMs)
+    const holder = this.#byPath.get(fresh.path)
+    const isSame = holder?.identity.incarnation === identity.incarnation
+    if (holder && !isSame && hadSession) throw fenced()
+    const resumed = isSame && holder.sessionId === sessionId ? holder : undefined
+    if (!resumed && sessionId !== '0') throw sessionUnknown()
+    if (holder && !resumed) this.end(holder, 'replaced')
+    const process = resumed ?? fresh
+    this.#byPath.set(process.path, process)
+    process.peer?.end()
+    process.peer = peer
+    process.hasReported = false
+    process.isAway = false
+    this.renew(process)
+    return process
+  }
+
+  /** Begins its TTL anew. A test may wait for the end of a process that has no stream. */
+  renew(process: Process): void {
+    process.cancelExpiry()
+    process.cancelExpiry = this.#timers.set(process.ttlMs, () => this.end(process, 'lost'), !process.peer)
+  }
+
+  report(process: Process, life: Life__Output): void {
+    const before = process.state
+    process.state = String(life.state).replace('LIFE_STATE_', '').toLowerCase() as LifeState
+    process.epoch = toSafe(life.epoch)
+    process.reason = life.reason
+    process.needsSlot = life.needsSlot
+    process.load = life.load
+    process.hasReported = true
+    if (!life.sameCommands) process.commands = life.commands
+    if (process.state !== before && ['active', 'draining'].includes(process.state)) this.#tell(process, process.state)
+  }
+
+  /** Its stream has ended; its session lasts for the TTL. */
+  detach(process: Process): void {
+    process.peer = undefined
+    process.isAway = true
+    this.renew(process)
+    this.changed()
+  }
+
+  end(process: Process, why: NonNullable<Process['ended']>): void {
+    const { peer } = process
+    process.cancelExpiry()
+    process.ended = why
+    process.peer = undefined
+    this.#byPath.delete(process.path)
+    if (why !== 'left') peer?.send({ goodbye: { status: statusOf(why === 'lost' ? sessionUnknown() : fenced()) } })
+    peer?.end()
+    if (why !== 'replaced') this.#tell(process, why)
+    // A replaced process may not have heard of it.
+    process.overAtMs = this.#timers.nowMs() + (why === 'replaced' ? process.ttlMs : 0)
+    this.changed()
+  }
+
+  /** May another process have what this one holds? If only time is missing, its end is reported as a change. */
+  isOver(process: Process): boolean {
+    if (!process.ended) return false
+    const leftMs = process.overAtMs - this.#timers.nowMs()
+    process.cancelExpiry()
+    if (leftMs > 0) process.cancelExpiry = this.#timers.set(leftMs, () => this.changed())
+    return leftMs <= 0
+  }
+
+  /** Calls `listener` after each change. It must be idempotent. */
+  onChange(listener: () => void): void {
+    this.#listeners.add(listener)
+  }
+
+  changed(): void {
+    for (const listener of [...this.#listeners]) if (this.#listeners.has(listener)) listener()
+  }
+
+  /** Calls `look` now and after each change, until it gives a truthy value or throws. */
+  until<Value>(look: () => Value | undefined | false): Promise<Value> {
+    return new Promise((resolve, reject) => {
+      const listener = (): void => {
+        try {
+          const value = look()
+          if (!value) return
+          resolve(value)
+        } catch (error) {
+          reject(error)
+        }
+        this.#listeners.delete(listener)
+      }
+      this.#listeners.add(listener)
+      listener()
+    })
+  }
+
+  #tell({ path, role, identity: { instance, labels } }: Process, what: string): void {
+    this.emit(`instance/${path}`, { kind: `instance.${what}`, role, instance, labels })
+  }
+}
+
+const fenced = (): KeeperClientError => new KeeperClientError('E_FENCED', 'a newer process has this instance name')
+const sessionUnknown = (): KeeperClientError =>
+  new KeeperClientError('E_SESSION_UNKNOWN', 'the session ended or never was')

@@ -1,0 +1,38 @@
+import { once } from 'node:events'
+import { KeeperClientError } from '../errors.js'
+import { keeperLimits } from './keeper-limits.js'
+import { jsonOf, type OpenCall } from './memory-calls.js'
+import type { Process } from './processes.js'
+
+/** What a process says in `handlers.serve`. */
+export interface Served {
+  readonly strategies: readonly string[]
+  readonly events: readonly { readonly kind: string; readonly role?: string }[]
+  readonly schedules: readonly { readonly cron: string; readonly timeZone: string }[]
+}
+
+/** The open calls by which processes get their events and the questions for their strategies. */
+export class Serving {
+  /** The newest call of each process; the process that has served longest comes first. */
+  readonly #calls = new Map<Process, OpenCall<Served>>()
+
+  /** Serves `handlers.serve` until the process replaces the call. Throws E_TOO_MANY. */
+  open(call: OpenCall<Served>): Promise<unknown> {
+    const { strategies, events, schedules } = call.body
+    const most = keeperLimits.handlersPerProcessMax
+    if (strategies.length + events.length + schedules.length > most)
+      throw new KeeperClientError('E_TOO_MANY', `a process serves at most ${most} strategies and handlers`)
+    this.#calls.set(call.process, call)
+    return once(call.signal, 'abort')
+  }
+
+  /** Of processes that have a session, with or without a stream. */
+  all(): OpenCall<Served>[] {
+    return [...this.#calls.values()].filter(({ process }) => !process.ended)
+  }
+
+  /** Without a stream the message is lost. */
+  tell(process: Process, message: object): void {
+    this.#calls.get(process)?.send(jsonOf(message))
+  }
+}

@@ -1,0 +1,80 @@
+import type { DeepReadonly } from '../config.js'
+import type { Answer, Event } from '../control/types.js'
+import type { Keeper } from '../keeper.js'
+import type { JoinOptions } from '../options.js'
+import type { Reply } from './memory-commands.js'
+import type { TestAck } from './memory-configs.js'
+import type { TestInstance } from './memory-presence.js'
+import type { TestSlot } from './memory-slots.js'
+
+export type TestJoinOptions = Omit<JoinOptions, 'endpoints' | 'stateDir' | 'handleSignals'>
+
+/** Any name, with any value. */
+export type Untyped = Record<string, unknown>
+
+/** `NoInfer`, also for TypeScript before 5.4. */
+export type NotInferred<T> = [T][T extends unknown ? 0 : never]
+
+/** Values by name, each of the type that `Types` gives it. */
+export type TestConfigs<Types = Untyped> = { readonly [Name in keyof Types]?: DeepReadonly<Types[Name]> | undefined }
+
+/** An event that a test makes up; `id` and `labels` have defaults. */
+export type TestEvent = Pick<Event, 'kind'> & Partial<Event>
+
+export interface TestKeeperOptions<Types = Untyped> {
+  /** They take precedence over the directory. */
+  readonly configs?: TestConfigs<Types>
+  /** A config directory. Each `join` compiles it, with the overlays and audiences of that process. */
+  readonly directory?: string
+  /** Only `start` gives slots, even in a role whose role file has `slots`. */
+  readonly manualSlots?: boolean
+}
+
+/** A keeper in memory, for the tests of a service: real SDK, real protocol, no socket, no file. */
+export interface TestKeeper<Types = Untyped> {
+  /** Joins one more process; cluster, role and instance have defaults. */
+  join(options?: TestJoinOptions): Promise<Keeper>
+  /**
+   * Publishes a value. Resolves when every joined process that wants the config has applied, rejected or failed it,
+   * with what each reported.
+   */
+  set<Name extends keyof Types & string>(name: Name, value: DeepReadonly<Types[Name]>): Promise<readonly TestAck[]>
+  /** Publishes several values as one change set; undefined removes a config. */
+  setAll(values: TestConfigs<Types>): Promise<readonly TestAck[]>
+  remove(name: string): Promise<readonly TestAck[]>
+  /** From now on each process that asks for `name` is refused: E_NOT_IN_AUDIENCE, or the code given. */
+  refuse(name: string, code?: string): void
+  /**
+   * Every connection breaks, and no keeper answers, until `reconnect`. With `keeper`, only that process is cut off, and
+   * its session ends after its TTL. Resolves when the processes have noticed.
+   */
+  disconnect(keeper?: Keeper): Promise<void>
+  /** Resolves when every process that has not left, or `keeper`, is connected again and runs with what it missed. */
+  reconnect(keeper?: Keeper): Promise<void>
+  /**
+   * Gives a process that called `run` its start. Resolves when it is active, rejects when its `start` fails. With a
+   * slot, only the test gives the slots of this role from now on. A process that needs no slot starts without this call.
+   */
+  start(keeper: Keeper, slot?: TestSlot): Promise<void>
+  /** Stops a process until `start`. Resolves when its `drain` and `stop` have ended; rejects E_REJECTED if one failed. */
+  drain(keeper: Keeper): Promise<void>
+  /** Takes the slot of a process, which gets none until `start`. Resolves and rejects as `drain`. */
+  lose(keeper: Keeper): Promise<void>
+  /** What `discover(role)` gives from now on, in place of the joined processes. `slots` defaults to those of the list. */
+  peers(role: string, list: readonly TestInstance[], options?: { readonly slots?: number }): void
+  /** Sends a command to a process that called `run`. Its arguments are not checked against the schema. */
+  command(keeper: Keeper, name: string, args?: unknown): Promise<Answer>
+  /**
+   * Gives an event to one process of each role that handles it. Resolves when the handlers have ended. Rejects E_REJECTED when
+   * one throws, E_NOT_FOUND when there is none.
+   */
+  play(event: TestEvent): Promise<void>
+  /** As `play`, for the schedules with this cron expression. */
+  fire(cron: string, at?: Date): Promise<void>
+  /** What `command(…, name)` resolves with from now on. No process gets the command then. */
+  answer(command: string, reply: Reply): void
+  /** All that processes reported, oldest first. */
+  readonly acks: readonly TestAck[]
+  /** Every joined process leaves. */
+  close(): Promise<void>
+}
