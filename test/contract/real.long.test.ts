@@ -1,0 +1,5 @@
+import { test } from 'vitest'
+import { cases, runCase } from './all-cases.js'
+import { openReal } from './real.js'
+
+for (const one of cases) test(one.name, () => runCase(openReal, one))
