@@ -21,7 +21,7 @@ const long = [
   'keeper/src/{store/model,storage/reserve,node/membership/membership}.test.ts',
   'sdk/src/package.test.ts',
   'test/sim/*.test.ts',
-  'test/sim/{disk,rollout}/*.test.ts',
+  'test/sim/disk/*.test.ts',
   'test/bench/**/*.test.ts',
   'test/types/commands.test.ts',
   'test/types/typescript.test.ts',

@@ -120,12 +120,12 @@ export class Fleet {
     if (!holds()) throw new Violation('liveness', `${what} did not come within ${withinMs} ms`)
   }
 
-  /** Lets time pass until `unfinished` names nothing. It is asked ten times a second. */
+  /** Lets time pass until `unfinished` names nothing. It is asked five times a second. */
   async settle(unfinished: () => string | false | undefined, withinMs = 120_000, checker = 'liveness'): Promise<void> {
     const end = this.keepers.time.now + withinMs
     for (let left = unfinished(); left; left = unfinished()) {
       if (this.keepers.time.now >= end) throw new Violation(checker, `after ${withinMs} ms, ${left}`)
-      await this.pass(100)
+      await this.pass(200)
     }
   }
 

@@ -120,7 +120,7 @@ export class Service {
   /** The SDK names the real machine, pid and version of Node in its hello. */
   #fromHere(frame: ClientFrame): ClientFrame {
     if (!frame.hello) return frame
-    const identity = { ...frame.hello.identity, host: this.computer.name, pid: this.pid, sdk: 'sim' }
-    return { hello: { ...frame.hello, identity } }
+    const identity = { ...frame.hello.identity, host: this.computer.name, pid: this.pid }
+    return { hello: { ...frame.hello, identity, sdk: 'sim' } }
   }
 }

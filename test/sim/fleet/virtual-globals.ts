@@ -1,4 +1,14 @@
+import { AsyncLocalStorage } from 'node:async_hooks'
 import type { VirtualTime } from '../virtual-time.js'
+
+/** Those that the SDKs of simulated processes have used. */
+const contexts = new Set<AsyncLocalStorage<unknown>>()
+
+/** Call it when a world has ended. Node keeps each storage that was used, and each slows down all later promises. */
+export function endAsyncContexts(): void {
+  for (const context of contexts) context.disable()
+  contexts.clear()
+}
 
 /**
  * Runs `work` with the three globals on virtual time by which features pace themselves without their clock. With the real
@@ -6,6 +16,11 @@ import type { VirtualTime } from '../virtual-time.js'
  */
 export async function withVirtualGlobals(time: VirtualTime, work: () => Promise<void>): Promise<void> {
   const [{ setImmediate }, { now }, { timeout }] = [globalThis, performance, AbortSignal]
+  const { run } = AsyncLocalStorage.prototype
+  AsyncLocalStorage.prototype.run = function (this: AsyncLocalStorage<unknown>, ...args: unknown[]) {
+    contexts.add(this)
+    return Reflect.apply(run, this, args)
+  }
   Object.assign(globalThis, {
     setImmediate(run: () => void) {
       time.after(0, run)
@@ -23,6 +38,7 @@ export async function withVirtualGlobals(time: VirtualTime, work: () => Promise<
   } finally {
     globalThis.setImmediate = setImmediate
     performance.now = now
+    AsyncLocalStorage.prototype.run = run
     AbortSignal.timeout = timeout
   }
 }

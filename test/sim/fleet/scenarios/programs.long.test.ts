@@ -1,0 +1,150 @@
+import { expect, test } from 'vitest'
+import { tokenHash } from '../../../../keeper/src/model/records/access.js'
+import { AgentHost } from '../agent-host.js'
+import { DeployedRoom } from '../deployed-room.js'
+import { ROLE_FILE, version } from '../room.js'
+import { openScene } from './scene.js'
+
+const roleFile = (program: string, count = 3, more = '') =>
+  `rollout: { watch: 1s }\ndeploy: { count: ${count}, command: [room, ${program}]${more} }`
+const withArtefact = (program: string) => roleFile(program, 3, `, artefact: { from: ${program}.tar.gz }`)
+
+/** Rooms under real agents. `onStart` is called for each of their processes. */
+async function open(firstRoleFile = roleFile('v1'), { hosts: hostCount = 3, count = 3, onStart = (_room) => {} } = {}) {
+  const fleet = await openScene(version(1, firstRoleFile))
+  await fleet.ask('access', 'CreateToken', { name: 'ops', hash: tokenHash('ops') })
+  const all: DeployedRoom[] = []
+  const program = (service, invocation) => {
+    const room = new DeployedRoom(service, invocation)
+    all.push(room)
+    onStart(room)
+    return room.run()
+  }
+  const hosts = Array.from({ length: hostCount }, (_, at) => new AgentHost(fleet, `h${at}`, program, 'ops'))
+  for (const host of hosts) host.startAgent()
+  const active = () => all.filter(({ service, isActive }) => service.isAlive && isActive)
+  const room = (at: number) => active().find(({ name }) => name === `room-${at}`)
+  /** The program and the version of the config of each room. */
+  const state = () => [0, 1, 2].map((at) => `${room(at)?.program}:${room(at)?.value.own}`).join(' ')
+  await fleet.until('all rooms', () => active().length === count)
+  await fleet.pass(500)
+  return {
+    fleet,
+    hosts,
+    all,
+    room,
+    state,
+    hostOf: (at: number) => room(at).service.computer,
+    reach: (wanted: string) => fleet.until(wanted, () => state() === wanted),
+    /** Each program with each version of the config that it ever had. */
+    pairs: () => [...new Set(all.flatMap(({ program, seen }) => seen.map((n) => `${program}:${n}`)))].sort(),
+    step: () => fleet.rollouts[0].record.roles[0].step,
+  }
+}
+
+test('a new program starts with its new config, and the old program never gets it', async () => {
+  const { fleet, hosts, room, hostOf, state, reach, pairs, step } = await open()
+  let arrive: () => void
+  const download = new Promise<void>((resolve) => {
+    arrive = resolve
+  })
+  hosts[1].fetch = () => download
+  await fleet.apply(version(2, withArtefact('v2')))
+  await fleet.pass(2_000)
+  expect([step(), state()]).toEqual([0, 'v1:1 v1:1 v1:1'])
+  arrive()
+  await fleet.until('step 1', () => step() === 1)
+  const cutOff = hostOf(2)
+  room(1).service.exit()
+  await reach('v2:2 v1:1 v1:1')
+  await fleet.until('the restart of room-1', () => room(1)?.program === 'v2')
+  cutOff.isCutOff = true
+  expect([await fleet.rolloutsEnded(), state()]).toEqual(['done', 'v2:2 v2:2 v1:1'])
+  cutOff.isCutOff = false
+  await reach('v2:2 v2:2 v2:2')
+  expect(pairs()).toEqual(['v1:1', 'v2:2'])
+})
+
+test('after a bad program the next one waits for its held config, and comes with it', async () => {
+  const { fleet, reach, pairs } = await open()
+  await fleet.apply(version(2, roleFile('v2-crashes')))
+  expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-0: exited twice/)
+  await reach('v1:1 v1:1 v1:1')
+  const next = await fleet.apply(version(2, roleFile('v3')), { release: ['_keeper/roles/push/room', 'push/common'] })
+  expect(fleet.record('pending', next.parked.id).guards).toMatchObject([{ kind: 'hold', behind: 'push/room' }])
+  await fleet.ask('configs', 'Release', { name: 'push/room' })
+  await reach('v3:2 v1:1 v1:1')
+  expect(pairs()).toEqual(['v1:1', 'v3:2'])
+})
+
+test('a process that still runs a program gets its config when the program comes again', async () => {
+  const { fleet, room, reach } = await open()
+  const { changeSet, deltas } = await fleet.apply(version(2, roleFile('v2')))
+  await reach('v2:2 v1:1 v1:1')
+  const first = room(0)
+  await fleet.ask('operations', 'SetPaused', { paused: true })
+  await fleet.ask('changes', 'Undo', { changeSet })
+  await reach('v2:1 v1:1 v1:1')
+  await fleet.apply(version(2, roleFile('v2')), { release: deltas.map(({ name }) => name) })
+  await fleet.ask('operations', 'SetPaused', { paused: false })
+  await reach('v2:2 v1:1 v1:1')
+  expect([await fleet.rolloutsEnded(), first.seen]).toEqual(['done', [2, 1, 2]])
+})
+
+test('a wrong sum ends a rollout before any process stops, and the access file stays', async () => {
+  const { fleet, hosts, all, step } = await open()
+  const access = '- { who: "token:*", may: [all] }'
+  hosts[2].fetch = () => Promise.reject(new Error('wrong sum'))
+  await fleet.apply({ ...version(1, withArtefact('v2')), '_keeper/access.yaml': access })
+  expect([await fleet.rolloutsEnded(), step(), all.length]).toEqual([
+    expect.stringMatching(/^reverted.*h2.*wrong sum/),
+    0,
+    3,
+  ])
+  expect(fleet.record('config', '_keeper/access').variants).toHaveLength(1)
+})
+
+test('without `rollout` a program goes to one process for ten minutes, and fewer processes need approval', async () => {
+  const { fleet } = await open()
+  const plan = (text: string) => fleet.apply(version(1, text), { dryRun: true })
+  expect((await plan('deploy: { count: 3, command: [room, v2] }')).rollouts).toMatchObject([
+    {
+      steps: [{ instances: ['room-0'] }, { instances: ['room-1', 'room-2'] }],
+      watchMs: 600_000,
+      restarts: 3,
+      restartsAtOnce: 1,
+    },
+  ])
+  expect((await plan(roleFile('v1', 4))).rollouts).toEqual([])
+  for (const text of [roleFile('v1', 2), 'drain: 1s']) {
+    const { parked } = await fleet.apply(version(1, text))
+    expect(fleet.record('pending', parked.id).guards).toMatchObject([{ kind: 'removes' }])
+  }
+})
+
+test('a program that is approved beside a rollout keeps its config from the old one, too', async () => {
+  const { fleet, reach, pairs } = await open()
+  await fleet.apply({ ...version(1, roleFile('v1')), 'push/common.json': '{"n":2}' })
+  const { parked } = await fleet.apply(version(2, roleFile('v2')))
+  await fleet.ask('control', 'Approve', { id: parked.id })
+  await reach('v2:2 v2:2 v2:2')
+  expect([await fleet.rolloutsEnded(), pairs()]).toEqual(['done', ['v1:1', 'v2:2']])
+})
+
+test.each([
+  [0, 1],
+  [2, 3],
+  [7, 15],
+])('a program that dies late on the host of room-%i reaches %i of 30 rooms, and goes back', async (victim, reached) => {
+  const file = (program: string) =>
+    `rollout: { steps: [1, 10%, 50%], watch: 10s }\ndeploy: { count: 30, command: [room, ${program}] }`
+  let badHost: unknown
+  const onStart = ({ program, service }) => {
+    if (program === 'v2' && service.computer === badHost) service.clock.setTimer(4_000, () => service.exit(1))
+  }
+  const { fleet, all, hostOf } = await open(file('v1'), { hosts: 10, count: 30, onStart })
+  badHost = hostOf(victim)
+  await fleet.apply({ ...version(1, ''), [ROLE_FILE]: file('v2') })
+  expect(await fleet.rolloutsEnded()).toMatch(/^reverted .* exited twice/)
+  expect(new Set(all.filter(({ program }) => program === 'v2').map(({ name }) => name)).size).toBe(reached)
+})

@@ -1,0 +1,54 @@
+/** What the scripted scenarios share. */
+
+import type { ApplyHeader, PublishResult__Output, services } from '@keeper/proto'
+import { Fleet } from '../fleet.js'
+import type { Files } from '../operator.js'
+import { Room } from '../room.js'
+
+/** A fleet whose operator waits for each answer while time passes. */
+export class Scene extends Fleet {
+  readonly rooms: Room[] = []
+
+  apply(files: Files, header?: ApplyHeader): Promise<PublishResult__Output> {
+    return this.awaited(this.operator.apply(files, header))
+  }
+
+  ask(service: keyof typeof services, method: string, request: object): Promise<unknown[]> {
+    return this.awaited(this.operator.call(service, method, request))
+  }
+
+  /** Makes rooms without agents: room-0 and so on. They do not run yet. */
+  add(count: number, role = 'room'): Room[] {
+    const first = this.rooms.filter((room) => room.role === role).length
+    const rooms = Array.from({ length: count }, (_, at) => new Room(this, first + at, role))
+    this.rooms.push(...rooms)
+    return rooms
+  }
+
+  /** Starts rooms, and waits for their first values. */
+  async join(rooms: readonly Room[]): Promise<readonly Room[]> {
+    for (const room of rooms) room.start()
+    await this.until('the first values', () => rooms.every(({ value }) => value))
+    return rooms
+  }
+
+  /** Lets time pass until no rollout has been open for three seconds. Gives how the newest one ended. */
+  async rolloutsEnded(withinMs?: number): Promise<string> {
+    const { time } = this.keepers
+    let openAt = time.now
+    await this.settle(() => {
+      if (this.rollouts.some(({ record }) => !record.ended)) openAt = time.now
+      return time.now - openAt < 3_000 && 'a rollout goes on'
+    }, withinMs)
+    const { as, reason } = this.rollouts[0]?.record.ended ?? {}
+    return `${as} ${reason}`.trim()
+  }
+}
+
+/** Starts the keepers, and publishes `files`. */
+export async function openScene(files: Files, seed = 1): Promise<Scene> {
+  const scene = new Scene({ seed })
+  await scene.start()
+  await scene.apply(files)
+  return scene
+}
