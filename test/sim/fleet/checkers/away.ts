@@ -1,0 +1,43 @@
+import { decodeRecord } from '../../../../keeper/src/model/records.js'
+import type { Change, Fleet } from '../fleet.js'
+
+/** The scheduler takes no healthy process away while `away` names wait for the start that it has ordered. */
+export class AwayChecker {
+  readonly #fleet: Fleet
+  readonly #away: number
+  readonly #stop: () => void
+  /** Path → the generation that was ordered, until an agent has started a process of it. */
+  readonly #restarting = new Map<string, number>()
+
+  constructor(fleet: Fleet, away: number) {
+    this.#fleet = fleet
+    this.#away = away
+    this.#stop = fleet.onEntry.add((changes) => {
+      for (const change of changes) if (change.kind === 'placement') this.#placed(change)
+    })
+  }
+
+  started(path: string, generation: number): void {
+    if (generation >= (this.#restarting.get(path) ?? 0)) this.#restarting.delete(path)
+  }
+
+  /** Restored keepers take sessions for alive whose processes are gone, so they may count too few as missing. */
+  end(): void {
+    this.#stop()
+  }
+
+  #placed({ type, path, kv, prevKv }: Change): void {
+    if (type !== 'put' || !prevKv) return
+    const [before, { generation, why }] = [decodeRecord('placement', prevKv.value), decodeRecord('placement', kv.value)]
+    if (generation === before.generation) return
+    if (before.host !== '' && this.#isHealthy(path, before.generation) && this.#restarting.size >= this.#away)
+      this.#fleet.fail('away', `${path} is taken away (${why}) while ${[...this.#restarting.keys()]} restarts`)
+    this.#restarting.set(path, generation)
+  }
+
+  #isHealthy(path: string, generation: number): boolean {
+    const [run, life] = [this.#fleet.record('run', path), this.#fleet.record('life', path)]
+    const isStopped = [path, path.split('/', 2).join('/')].some((one) => this.#fleet.record('stopped', one))
+    return run?.generation === generation && run.state === 'running' && life?.state === 'active' && !isStopped
+  }
+}

@@ -1,0 +1,49 @@
+import { seededRandom } from '../../../keeper/src/base/testing/seeded-random.js'
+import { type FaultKind, faultKinds } from '../fault-kinds.js'
+import { calmPlan } from '../keepers.js'
+import { flushOf, type MemberPlan, pick } from '../swarm.js'
+
+/** What the world of one seed is like. */
+export interface FleetPlan {
+  readonly member: MemberPlan
+  readonly harmMs: number
+  /** What the nemesis does to the keepers → how often, compared with the others. */
+  readonly harm: ReadonlyMap<FaultKind, number>
+  /** The pause between two strikes of the nemesis is at most twice that. */
+  readonly calmMs: number
+  /** The share of all acts that happen in this world. Much of a few shows what a little of each would hide. */
+  readonly actShare: number
+  /** The pause between two acts is at most twice that. */
+  readonly actMs: number
+  /** The share of the controllers' writes after which their leader is killed. */
+  readonly killShare: number
+  /** After the harm all keepers are lost, and the harm goes on in a cluster that was restored from a saved snapshot. */
+  readonly restores: boolean
+  /** The disks stay low until slots, locks and discovery have settled. */
+  readonly endsOnLowDisk: boolean
+  /** What is rolled out when all has settled. */
+  readonly lastRelease: 'config' | 'program' | undefined
+  /** A month passes in the end, and the store must forget what is gone. */
+  readonly ages: boolean
+}
+
+/** Damaged disks and jumping clocks are left to the world of `npm run sim`. */
+const kinds: readonly FaultKind[] = [...faultKinds.network, 'kill', 'power failure', 'stop', 'clock drift', 'slow disk']
+
+export function fleetPlanOf(seed: number): FleetPlan {
+  const random = seededRandom(seed ^ 0x5eed_f1_01)
+  const harmShare = pick(random, [0, 0.2, 0.5])
+  return {
+    member: { ...calmPlan, flush: flushOf(random), tickMs: 100, electionTimeoutTicks: 6 },
+    harmMs: pick(random, [3_000, 5_000, 8_000]),
+    harm: new Map(kinds.filter(() => random.unit() < harmShare).map((kind) => [kind, 1 + random.below(4)])),
+    calmMs: pick(random, [700, 2_000]),
+    actShare: pick(random, [0.15, 0.3, 0.6]),
+    actMs: pick(random, [150, 300, 500]),
+    killShare: pick(random, [0, 0, 0.02, 0.1]),
+    restores: random.unit() < 0.15,
+    endsOnLowDisk: random.unit() < 0.15,
+    lastRelease: pick(random, [undefined, undefined, undefined, 'config', 'program'] as const),
+    ages: random.unit() < 0.08,
+  }
+}

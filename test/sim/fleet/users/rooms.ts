@@ -1,0 +1,138 @@
+import type { CommandUpdate__Output } from '@keeper/proto'
+import { pick } from '../../swarm.js'
+import { AgentHost, type Invocation } from '../agent-host.js'
+import { AwayChecker } from '../checkers/away.js'
+import type { CommandChecker } from '../checkers/commands.js'
+import { DeployedRoom } from '../deployed-room.js'
+import type { Service } from '../service.js'
+import { Releases, ROOMS } from './releases.js'
+import { type Acts, byChance, type Stage, tokenOf, type Users, unlessRefused } from './users.js'
+
+export const HOSTS = ['h1', 'h2', 'h3'] as const
+/** It joins once, and never comes back. */
+export const PASSING_HOST = 'visitor-host'
+const COMMAND_MS = 1_000
+
+/** Hosts with agents, and the rooms that these run. Rooms get new versions and commands. */
+export class Rooms implements Users {
+  readonly acts: Acts
+  readonly releases: Releases
+  readonly #stage: Stage
+  readonly #commands: CommandChecker
+  readonly #away: AwayChecker
+  readonly #hosts: readonly AgentHost[]
+  #rooms: DeployedRoom[] = []
+  #passing: AgentHost | undefined
+
+  constructor(stage: Stage, commands: CommandChecker) {
+    const { fleet, random } = stage
+    const { operator, ttlMs } = fleet
+    this.#stage = stage
+    this.#commands = commands
+    this.releases = new Releases(stage)
+    this.#away = new AwayChecker(fleet, ROOMS.away)
+    this.#hosts = HOSTS.map((name) => this.#host(name))
+    const anyHost = (): AgentHost => pick(random, this.#hosts)
+    const anyRoom = (): DeployedRoom | undefined => (this.#living.length > 0 ? pick(random, this.#living) : undefined)
+    const anyName = (): string => `push/room/room-${random.below(ROOMS.count)}`
+    this.acts = {
+      ...this.releases.acts,
+      'a room is killed': () => anyRoom()?.service.exit(),
+      'a room pauses': () => anyRoom()?.service.pause(random.below(2 * ttlMs)),
+      'an agent is killed': () => anyHost().agent?.exit(),
+      'an agent pauses': () => anyHost().agent?.pause(random.below(2 * ttlMs)),
+      'a host loses power': () => anyHost().losePower(),
+      'a host is cut off': () => anyHost().computer.cutOff(random.below(3 * ttlMs)),
+      'a host comes and goes': () => this.#passHost(),
+      'keeper host drain': () => operator.call('deploy', 'ChangeHost', { name: pick(random, HOSTS), action: 'drain' }),
+      'keeper restart': () => operator.call('deploy', 'Restart', { target: pick(random, ['push/room', anyName()]) }),
+      'keeper stop for a room': () => operator.call('operations', 'SetStopped', { target: anyName(), stopped: true }),
+      // Few ids, so that each comes again.
+      'keeper cmd': () => this.#command(`operator-${random.below(2)}`),
+    }
+  }
+
+  async start(): Promise<void> {
+    const { fleet, random } = this.#stage
+    const supervise = (): void => {
+      for (const host of this.#hosts) host.startAgent()
+      fleet.keepers.time.after(200 + random.below(this.#stage.isHarmed ? 5_000 : 500), supervise)
+    }
+    supervise()
+    await this.releases.start()
+  }
+
+  unfinished(): string | undefined {
+    const { fleet } = this.#stage
+    const command = fleet.records('command').find(({ record }) => record.endedWallMs === undefined)
+    if (command) return `the command ${command.path} runs`
+    const agentless = this.#hosts.find(({ agent }) => !agent?.isAlive || agent.keeper?.status.state !== 'live')
+    if (agentless) return `the agent of ${agentless.computer.name} has no session`
+    for (const { path, record } of fleet.records('placement')) {
+      const run = fleet.record('run', path)
+      if (record.restart || record.leaving || run?.generation !== record.generation || run.state !== 'running')
+        return `${path} is ${run?.state}, and ${record.restart ?? record.why}`
+      const rooms = this.#living.filter(({ name }) => path.endsWith(`/${name}`))
+      if (rooms.map(({ service, isActive }) => isActive && service.computer.name).join() !== record.host)
+        return `${path} belongs on ${record.host}, and has the processes [${rooms.map(({ service }) => service)}]`
+      if (fleet.record('life', path)?.state !== 'active') return `the keepers do not take ${path} for active`
+    }
+    if (this.#living.length !== ROOMS.count) return `${this.#living.length} rooms run`
+    return this.releases.unfinished(this.#living)
+  }
+
+  restoring(): void {
+    this.#away.end()
+    this.releases.restoring()
+  }
+
+  /** Without harm, every room must do a command. */
+  async expectCommandDone(): Promise<void> {
+    const states = await this.#command('last')
+    if (states.filter((state) => state === 'done').length !== ROOMS.count)
+      this.#stage.fleet.fail('command answer', `without harm, the rooms answered [${states}]`)
+  }
+
+  get #living(): DeployedRoom[] {
+    this.#rooms = this.#rooms.filter(({ service }) => service.isAlive)
+    return this.#rooms
+  }
+
+  #host(name: string): AgentHost {
+    return new AgentHost(this.#stage.fleet, name, (...started) => this.#live(...started), tokenOf(name))
+  }
+
+  async #passHost(): Promise<void> {
+    if (this.#passing) return
+    this.#passing = this.#host(PASSING_HOST)
+    this.#passing.startAgent()
+    await this.#stage.fleet.keepers.time.sleep(1_000)
+    this.#passing.losePower()
+  }
+
+  async #command(id: string): Promise<string[]> {
+    const request = { id, target: 'push/room', name: 'note', argsJson: JSON.stringify(id), timeoutMs: COMMAND_MS }
+    const updates = await unlessRefused(
+      this.#stage.fleet.operator.call<CommandUpdate__Output>('operations', 'Run', request),
+    )
+    const answers = updates?.flatMap((update) => update.answers) ?? []
+    this.#commands.answered(id, answers)
+    return answers.map(({ state }) => state)
+  }
+
+  #live(service: Service, invocation: Invocation): Promise<void> {
+    const { fleet, random } = this.#stage
+    const room = new DeployedRoom(service, invocation)
+    const twin = this.#living.find((one) => one.name === room.name && one.service.computer === service.computer)
+    if (twin) fleet.fail('one process', `${service} starts beside ${twin.service}`)
+    this.#rooms.push(room)
+    this.#away.started(`push/room/${room.name}`, invocation.generation)
+    room.onValue = (own, common) => this.releases.took(room, own, common)
+    return room.run((about) =>
+      this.#commands.run(service, about, async () => {
+        await service.sleep(random.below(byChance(this.#stage, 0.2) ? 3 * COMMAND_MS : 100))
+        if (byChance(this.#stage, 0.1)) throw new Error('this command fails')
+      }),
+    )
+  }
+}
