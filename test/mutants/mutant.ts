@@ -12,6 +12,10 @@ export interface Patch {
   readonly replace: string
 }
 
+/** The world of `npm run sim`, and that of `npm run sim:fleet`. */
+export const worlds = ['consensus', 'fleet'] as const
+export type WorldName = (typeof worlds)[number]
+
 /** A bug that somebody might well write, ready to be planted in the real source. */
 export interface Mutant {
   readonly name: string
@@ -20,9 +24,13 @@ export interface Mutant {
   readonly patches: readonly Patch[]
   /** Checkers of the simulation any of which must notice. */
   readonly noticed: readonly string[]
+  /** Default: `consensus`. */
+  readonly world?: WorldName
   /** Found within the first few seeds: part of the short form. */
   readonly quick?: true
 }
+
+export const worldOf = ({ world = 'consensus' }: Mutant): WorldName => world
 
 /** What shows that a committed entry is lost or replaced, from the nearest to the farthest. */
 export const lostEntries: readonly string[] = [

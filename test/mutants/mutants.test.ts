@@ -2,7 +2,7 @@ import { transform } from 'esbuild'
 import { describe, expect, test } from 'vitest'
 import { bundle } from './bundle.js'
 import { mutants } from './catalogue.js'
-import { mutated, mutatedFiles } from './mutant.js'
+import { mutated, mutatedFiles, worldOf } from './mutant.js'
 import { run } from './run.js'
 
 describe('each mutant', () => {
@@ -41,7 +41,7 @@ describe('the simulation notices', () => {
 
   test.each(few)('%s', { timeout: 240_000 }, async (name) => {
     const mutant = mutants.find((one) => one.name === name)
-    const { failed } = await run(await bundle(mutant), 1, 60)
+    const { failed } = await run(await bundle(worldOf(mutant), mutant), 1, 60)
     expect(mutant?.noticed, failed?.message).toContain(failed?.checker)
   })
 })

@@ -1,0 +1,4 @@
+import { FleetWorld } from '../../sim/fleet/world.js'
+import { runSeeds } from '../child.js'
+
+await runSeeds((seed) => new FleetWorld({ seed }).run())
