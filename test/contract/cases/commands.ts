@@ -68,6 +68,13 @@ export const commandCases: readonly Case[] = [
     },
   },
   {
+    name: 'the label role of a target may name the cluster, too',
+    async run(subject) {
+      const targets = [{ role: 'push/room' }, { role: 'push/room', zone: 'bj' }, 'role=chat/room']
+      expect(await Promise.all(targets.map(await fleet(subject)))).toEqual(['a,b', 'a', 'd'])
+    },
+  },
+  {
     name: 'a command with a malformed target, name or id is refused',
     async run({ join }) {
       const keeper = await join('center', 'sender')
@@ -113,6 +120,15 @@ export const commandCases: readonly Case[] = [
       expect(await send()).toMatchObject([{ result: 1 }, { result: 2 }])
       expect(await send()).toMatchObject([{ result: 1 }, { result: 2 }])
       expect(await codeOf(sender.command('push/room', 'other', {}, { id: 'once' }))).toBe('E_CONFLICT')
+    },
+  },
+  {
+    name: 'an id takes other arguments only until a process has answered done',
+    async run(subject) {
+      const keeper = await room(subject, 'a', (n: number) => n || Promise.reject(new Error('zero')))
+      const send = (n: number) => keeper.command('a', 'work', n, { id: 'once' })
+      expect([await send(0), await send(1)].flat()).toMatchObject([{ state: 'failed' }, { result: 1 }])
+      expect(await codeOf(send(2))).toBe('E_CONFLICT')
     },
   },
   {

@@ -1,6 +1,6 @@
 import type { Event, Keeper } from '@keeper/sdk'
 import { expect } from 'vitest'
-import { activate, type Case, codeOf, eventually, gate, recorded, served } from '../contract.js'
+import { activate, type Case, codeOf, eventually, gate, reaches, recorded, served } from '../contract.js'
 
 /** Resolves, once the keeper knows the handlers, with the list that they write the events into. */
 async function listen(keeper: Keeper, kinds: readonly string[], role?: string): Promise<Event[]> {
@@ -83,6 +83,24 @@ export const eventCases: readonly Case[] = [
       for (const name of ['r1', 'r2']) await (await join('room', name)).leave()
       await eventually(() => expect(lists.map(instancesOf)).toEqual(['r1,r2', '', 'r1,r2']))
       expect(new Set(lists.flat().map((event) => event.id)).size).toBe(4)
+    },
+  },
+  {
+    name: 'an event goes to a process that handles its kind and is not stopped, an active one first',
+    async run({ join, stop }) {
+      const [other, idle, active] = [await join('center', 'o'), await join('center', 'i'), await join('center', 'a')]
+      await listen(await activate(other), ['host.lost'])
+      const atIdle = await listen(idle, ['instance.left'])
+      const atActive = await listen(await activate(active), ['instance.left'])
+      await (await join('room', 'r1')).leave()
+      await eventually(() => expect(instancesOf(atActive)).toBe('r1'))
+      await activate(idle)
+      await stop(active)
+      await stop(idle)
+      await reaches(idle, 'standby')
+      await (await join('room', 'r2')).leave()
+      const atLate = await listen(await join('center', 'l'), ['instance.left'])
+      await eventually(() => expect([atIdle, atActive, atLate].map(instancesOf)).toEqual(['', 'r1', 'r2']))
     },
   },
   {

@@ -105,6 +105,20 @@ export const slotCases: readonly Case[] = [
     },
   },
   {
+    name: 'with whenCutOff: keep, a holder that returns after its TTL keeps a slot that no other has had',
+    configs: { [ROLE_FILE]: { slots: 1, whenCutOff: 'keep' } },
+    async run(subject) {
+      const { calls, add } = registersOf(subject)
+      const a = await add('a', 'active', { ttlMs: subject.shortTtlMs })
+      const registers = await (await subject.join('gate', 'gate-1')).discover('push/register')
+      await subject.disconnect(a.keeper)
+      await eventually(() => expect(registers.all).toEqual([]))
+      await subject.reconnect(a.keeper)
+      await eventually(() => expect(registers.pick('user')?.slot?.epoch).toBe(a.slots[0]?.epoch))
+      expect(calls).toEqual(['a start 0'])
+    },
+  },
+  {
     name: 'the slot of a holder that a namesake replaced waits for the TTL',
     configs: oneSlot,
     async run(subject) {
@@ -114,6 +128,24 @@ export const slotCases: readonly Case[] = [
       await add('a', 'standby')
       await add('a', 'active')
       expect(calls).toEqual(['a start 0', 'a stop', 'a start 0'])
+    },
+  },
+  {
+    name: 'when slots changes, all holders stop before any starts anew with slot.of and a greater epoch',
+    configs: { [ROLE_FILE]: { slots: 2 } },
+    async run(subject) {
+      const { calls, add } = registersOf(subject)
+      const all = [await add('a', 'active'), await add('b', 'active'), await add('c', 'standby')]
+      const before = all.flatMap(({ slots }) => slots.splice(0))
+      calls.length = 0
+      await subject.publish(ROLE_FILE, { slots: 3 })
+      await eventually(() => expect(calls).toHaveLength(7))
+      const after = all.flatMap(({ slots }) => slots)
+      expect(calls.slice(0, 4).sort()).toEqual(['a drain', 'a stop', 'b drain', 'b stop'])
+      expect([...before, ...after].map(({ of }) => of)).toEqual([2, 2, 3, 3, 3])
+      expect(after.map(({ number }) => number).sort()).toEqual([0, 1, 2])
+      for (const { number, epoch } of before)
+        expect(after.find((one) => one.number === number)?.epoch).toBeGreaterThan(epoch)
     },
   },
 ]
