@@ -26,6 +26,7 @@ import type { MemberSettings } from './model/member-settings.js'
 import { QuorumWatch } from './node/events/quorum-watch.js'
 import { SystemKeys } from './node/events/system-keys.js'
 import { UserEvents } from './node/events/user-events.js'
+import { Controllers } from './runtime/controller.js'
 import { LocalCalls } from './session/grpc/local-calls.js'
 import { SessionHub } from './session/hub/hub.js'
 import type { LedgerEntry } from './session/types.js'
@@ -75,6 +76,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     random,
     logger: logger.child({ module: 'features' }),
     access: access.gate,
+    controllers: new Controllers({ member, clock, logger: logger.child({ module: 'controllers' }) }),
     systemKeys: new SystemKeys(member),
     userEvents: new UserEvents(member),
     quorum: new QuorumWatch(member, clock, (silent) => host.onSilent(silent.map((id) => hub.nameOf(id)))),
@@ -142,6 +144,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     for (const feature of features) {
       parts.onClose(() => feature.stop?.())
       feature.start?.()
+      for (const controller of feature.controllers ?? []) parts.onClose(platform.controllers.run(controller))
     }
   }
   return { platform, hub, features, localCalls, agreement, access, config, zooKeeper, start }

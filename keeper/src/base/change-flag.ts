@@ -1,3 +1,5 @@
+import type { Clock } from './clock.js'
+
 /** One flag with a waiter: something changed since I last looked. Many changes before the look are one. */
 export class Changes {
   readonly #signal: AbortSignal
@@ -24,5 +26,15 @@ export class Changes {
     this.#wake = undefined
     if (this.#signal.aborted) throw this.#signal.reason
     this.#dirty = false
+  }
+
+  /** As `wait`, but it also resolves after `ms`, if that is given and finite. */
+  async waitAtMost(clock: Clock, ms = Number.POSITIVE_INFINITY): Promise<void> {
+    const cancel = Number.isFinite(ms) ? clock.setTimer(ms, () => this.note()) : undefined
+    try {
+      await this.wait()
+    } finally {
+      cancel?.()
+    }
   }
 }

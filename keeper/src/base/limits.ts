@@ -4,6 +4,7 @@ import { consoleLimits } from './limits/console.js'
 import { deployLimits } from './limits/deploy.js'
 import { fileLimits } from './limits/files.js'
 import { rolloutLimits } from './limits/rollouts.js'
+import { runtimeLimits } from './limits/runtime.js'
 import { storeLimits } from './limits/store.js'
 import { telemetryLimits } from './limits/telemetry.js'
 import { zookeeperLimits } from './limits/zookeeper.js'
@@ -20,6 +21,7 @@ export const limits = {
   ...consoleLimits,
   ...deployLimits,
   ...rolloutLimits,
+  ...runtimeLimits,
   ...telemetryLimits,
   ...zookeeperLimits,
 } as const

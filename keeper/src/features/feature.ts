@@ -7,6 +7,7 @@ import type { QuorumWatch } from '../node/events/quorum-watch.js'
 import type { SystemKeys } from '../node/events/system-keys.js'
 import type { UserEvents } from '../node/events/user-events.js'
 import type { Member } from '../node/types.js'
+import type { Controller, Controllers } from '../runtime/controller.js'
 import type { SessionFeature } from '../session/feature.js'
 import type { Service } from '../session/grpc/types.js'
 import type { Gate } from '../session/rights.js'
@@ -28,11 +29,13 @@ export interface Platform {
   readonly systemKeys: SystemKeys
   /** Events of the user keyspace. */
   readonly userEvents: UserEvents
+  /** Runs background work. A feature lists its own in `Feature.controllers`. */
+  readonly controllers: Controllers
   /** Reads that may give old values while there is no quorum. */
   readonly quorum: QuorumWatch
 }
 
-/** One feature of a keeper. `main.ts` lists them all. */
+/** One feature of a keeper. `assemble.ts` lists them all. */
 export interface Feature {
   /** Served on the gRPC port. */
   readonly services?: readonly Service[]
@@ -42,7 +45,9 @@ export interface Feature {
   readonly routes?: readonly Route[]
   /** Told by `/metrics`. */
   readonly metrics?: readonly (Reading | LabelledReading)[]
-  /** Begins its work in the background; the ports are open by then. */
+  /** Its work in the background. They run after `start`, and end before `stop`. */
+  readonly controllers?: readonly Controller[]
+  /** Begins what is no controller; the ports are open by then. */
   start?(): void
   /** Ends its work in the background. Requests are still served. */
   stop?(): Promise<void> | void

@@ -25,17 +25,6 @@ export function decodePath(path: string, what: string): string {
   }
 }
 
-/** `zone=bj,env=prod`. `what` names the parameter in errors. Throws E_INVALID_ARGUMENT. */
-export function readLabels(text: string, what: string): Readonly<Record<string, string>> {
-  const pairs = text.split(',').map((pair): [string, string] => {
-    const at = pair.indexOf('=')
-    if (at < 1) throw invalid(`${what}label=value,…, got "${text}"`)
-    return [pair.slice(0, at), pair.slice(at + 1)]
-  })
-  if (pairs.length > limits.labelsMax) throw invalid(`${pairs.length} labels, at most ${limits.labelsMax}`)
-  return Object.fromEntries(pairs)
-}
-
 const units: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000 }
 
 /** How long a long poll waits; 0: not at all. Throws E_INVALID_ARGUMENT. */

@@ -2,6 +2,8 @@
 
 import type { ConfigRecord, ConfigVariant, Selector } from './records/config.js'
 
+type Labels = Readonly<Record<string, string>>
+
 /** Does every label of `when` match? */
 export const matches = (when: Selector['labels'], labels: Readonly<Record<string, string>>): boolean =>
   Object.entries(when).every(([label, value]) => {
@@ -26,3 +28,28 @@ export function variantFor<V extends Pick<ConfigVariant, 'overlays'>>(
   const wanted = matched.join(',')
   return record.variants.find((variant) => variant.overlays.join(',') === wanted)
 }
+
+export const nobody: Selector = { labels: {}, nobody: true }
+
+/** The values that a selector allows for a label; undefined when it allows any. */
+export function allowed({ labels }: Pick<Selector, 'labels'>, label: string): readonly string[] | undefined {
+  if (!Object.hasOwn(labels, label)) return undefined
+  const values = labels[label] as string | readonly string[]
+  return typeof values === 'string' ? [values] : values
+}
+
+/** The same audience among processes that all have the labels `fixed`, which it need not ask for. */
+export function within(audience: Selector, fixed: Labels): Selector {
+  const labels = Object.entries(audience.labels)
+  const contradicts = labels.some(([label]) => {
+    const value = fixed[label]
+    return Object.hasOwn(fixed, label) && value !== undefined && !allowed(audience, label)?.includes(value)
+  })
+  if (contradicts) return nobody
+  const rest = labels.filter(([label]) => !Object.hasOwn(fixed, label))
+  return { ...audience, labels: Object.fromEntries(rest) }
+}
+
+/** The hash of the value that a process with these labels gets; empty if it gets none. */
+export const hashFor = (record: ConfigRecord | undefined, labels: Labels): string =>
+  record && !record.removed && inAudience(record.audience, labels) ? (variantFor(record, labels)?.hash ?? '') : ''

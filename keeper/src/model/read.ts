@@ -4,7 +4,15 @@ import { encodeText } from '../base/codec.js'
 import type { KeyValue, StoreReader } from '../store/types.js'
 import type { ConfigRecord } from './records/config.js'
 import type { InstanceRecord } from './records/process.js'
-import { decodeRecord, type RecordKind, type RecordTypes, recordKey, recordPath, recordRange } from './records.js'
+import {
+  DEFAULT_NAMESPACE,
+  decodeRecord,
+  type RecordKind,
+  type RecordTypes,
+  recordKey,
+  recordPath,
+  recordRange,
+} from './records.js'
 
 /** A record with the revision it was last written at. */
 export interface Stored<R> {
@@ -36,6 +44,23 @@ export function readRecords<K extends RecordKind>(
   const { kvs } = store.range('system', { ...everything, ...recordRange(namespace, kind, ...path) })
   return kvs.map((kv) => ({ path: recordPath(kv.key).path, kv, record: decodeRecord(kind, kv.value) }))
 }
+
+/** The rest of the key of all records of a kind, in key order. */
+export const readPaths = (store: StoreReader, namespace: string, kind: RecordKind, ...path: string[]): string[] =>
+  store
+    .range('system', { ...everything, ...recordRange(namespace, kind, ...path), keysOnly: true })
+    .kvs.map(({ key }) => recordPath(key).path)
+
+export const countRecords = (store: StoreReader, namespace: string, kind: RecordKind): number =>
+  store.range('system', { ...everything, ...recordRange(namespace, kind), countOnly: true }).count
+
+/** The name of a member; its id while it has none. */
+export const readMemberName = (store: StoreReader, id: number): string =>
+  readRecord(store, DEFAULT_NAMESPACE, 'member', String(id))?.record.name || String(id)
+
+/** Has an operator run `keeper control pause`? */
+export const isControlPaused = (store: StoreReader): boolean =>
+  store.get('system', recordKey(DEFAULT_NAMESPACE, 'paused', 'control')) !== undefined
 
 /** Every namespace that has records, in key order. */
 export function readNamespaces(store: StoreReader): string[] {

@@ -1,6 +1,7 @@
 /**
  * The system keyspace's records: keys, kinds, and their JSON. Everything a keeper remembers beyond the users' own
- * keys is one of these; their shapes stand here and in the files `*-records.ts` beside. Keys begin with `/<namespace>/`; values are JSON with a format version `v`.
+ * keys is one of these; their shapes stand here and in `records/`.
+ * Keys begin with `/<namespace>/`; values are JSON with a format version `v`.
  */
 
 import { decodeText, encodeText } from '../base/codec.js'
@@ -33,8 +34,8 @@ import type {
 import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
 import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
-import type { RolloutRecord } from './records/rollout.js'
 import type { SecretRecord } from './records/secret.js'
+import type { RolloutRecord } from './rollout/record.js'
 
 export const DEFAULT_NAMESPACE = 'default'
 

@@ -92,7 +92,7 @@ export interface Member extends Proposer {
   onLeadership(listener: (leading: boolean, term: number) => void): () => void
   /** Extends leases at the leader; resolves with those it does not know. */
   renewLeases(keyspace: 'user' | 'system', ids: readonly bigint[]): Promise<readonly bigint[]>
-  /** Remaining time of a lease at the leader; undefined if unknown. */
+  /** Remaining time of a lease at the leader, also of one that was revoked early; undefined if unknown. */
   leaseRemainingMs(keyspace: 'user' | 'system', id: bigint): number | undefined
   /**
    * Asks another member something that is not in the log. Resolves with its answer; rejects E_TIMEOUT, E_CONNECTION,

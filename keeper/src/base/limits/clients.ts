@@ -48,9 +48,14 @@ export const clientLimits = {
   watchersMax: 10_000, // open watches at one keeper
   /** Changed states of processes are collected for this time and written together. */
   lifeBatchMs: 5,
+  /** States of processes, or slots, in one transaction. */
+  holdersPerTxnMax: 500,
   lifeRetryMs: 100,
-  /** Before a slot is given again after a write that failed. */
   slotRetryMs: 100,
+  commandTrimsMax: 100,
+  lockLookMs: 5_000,
+  lockAgeMs: 86_400_000,
+  rolloutRetryMs: 1_000,
   /** Of a role file. */
   slotsMax: 10_000,
   /** Calls of one process to the keepers that are not answered. */
@@ -70,9 +75,6 @@ export const clientLimits = {
   commandGraceMs: 1_000,
   /** Between two looks at processes that run a command. */
   commandTickMs: 250,
-  /** Commands that ended are kept, with their answers; the oldest go, a few at a time. */
-  commandsKeptMax: 1_000,
-  commandTrimsMax: 100,
   /** From one process; as many again may come at once. */
   commandsPerSecond: 10,
   /** Answers of a command are told together. */
@@ -99,8 +101,7 @@ export const clientLimits = {
   eventsPerWriteMax: 500,
   /** What a role handles is forgotten when none of its processes was there for so long. */
   handlingKeptMs: 7 * 24 * 3_600_000,
-  /** A process names its handlers within this time: an event that it has none for then is dropped. */
-  handlersSettleMs: 60_000,
+  handlersSettleMs: 600_000, // time for which events wait if their role has handlers, but none for their kind
   /** A handler that has not ended by then has failed. */
   handlerMs: 600_000,
   /** Waits before a handler that failed is called again. They double. */
@@ -122,10 +123,7 @@ export const clientLimits = {
   /** Between two questions whether it lives. So many without an answer end it. */
   runLookMs: 2_000,
   runSilentLooksMax: 5,
-  /** Between two looks at a lock that another process holds. */
-  lockLookMs: 5_000,
-  /** A lock that nobody holds is forgotten when its epoch is this old. The next epoch comes from the clock. */
-  lockAgeMs: 86_400_000,
+  locksMax: 100_000, // locks in the cluster that are held or were just released
   /** Roles that one process follows. */
   rolesFollowedMax: 256,
   /** Instances in one frame of a list. */

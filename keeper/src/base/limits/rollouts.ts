@@ -10,5 +10,4 @@ export const rolloutLimits = {
   rolloutLookPerProcessMs: 0.3,
   /** Processes read their error rate once a second, each at its own time. A shorter difference means nothing. */
   rolloutErrorsMs: 3_000,
-  rolloutRetryMs: 1_000,
 } as const

@@ -3,7 +3,7 @@
 import type { FollowRequest, FollowView__Output } from '@keeper/proto'
 import type { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import { parseDuration, parseLabels } from '../input/arguments.js'
+import { parseDuration, parseLabelOption } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import type { Context } from './context.js'
@@ -49,7 +49,7 @@ export interface Wait {
 export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): Wait | undefined {
   const spreadMs = parseSpread(options)
   const timeoutMs = options.timeout === undefined ? spreadMs + 30_000 : parseDuration('--timeout', options.timeout)
-  const selector = options.selector === undefined ? {} : parseLabels('--selector', options.selector)
+  const selector = options.selector === undefined ? {} : parseLabelOption('--selector', options.selector)
   if (options.wait === undefined) {
     if (options.selector !== undefined)
       output.error('note · --selector says whom --wait waits for: without --wait it does nothing, and everyone gets it')

@@ -8,7 +8,7 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, type GlobalOptions, tlsFiles, withContext } from '../client/context.js'
-import { parseEndpoints, parseLabels } from '../input/arguments.js'
+import { parseEndpoints, parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { ago, table } from '../output/output.js'
 import { bareLogsCommand, type LogOptions, printLog } from './logs.js'
@@ -88,7 +88,7 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
   const { name = hostname(), label } = options
   if (!/^\w[\w.-]*$/.test(name)) throw wrong(`--name: expected letters, digits, ".", "_" or "-", got "${name}"`)
   if (namespace !== 'default') throw wrong('--namespace: agents run processes of the default namespace only')
-  const labels = label ? parseLabels('--label', label.join(',')) : {}
+  const labels = label ? parseLabelOption('--label', label.join(',')) : {}
   const reserved = ['cluster', 'role', 'instance', 'host', 'deployed'].find((one) => one in labels)
   if (reserved) throw wrong(`--label: the agent itself gives each process the label ${reserved}`)
   const endpoints = parseEndpoints(options.endpoints)

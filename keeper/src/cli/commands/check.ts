@@ -8,7 +8,7 @@ import type { CompileOutput, SourceFile, SourceTree } from '../../features/confi
 import { withContext } from '../client/context.js'
 import { compileDirectory, printFound } from '../files/compiled.js'
 import { readDirectory } from '../files/read-directory.js'
-import { parseLabels } from '../input/arguments.js'
+import { parseLabelOption } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
 
 /** `keeper check`: compiles a directory here, without a keeper, and runs its tests. */
@@ -41,7 +41,7 @@ Tests stand in _keeper/tests/*.yaml, a list of:
       withContext<{ label?: string }, [string]>(async ({ output }, [dir], { label }) => {
         const { tree, compiled } = await compileDirectory(
           dir,
-          label === undefined ? undefined : parseLabels('--label', label),
+          label === undefined ? undefined : parseLabelOption('--label', label),
           output,
         )
         const tests = compiled.ok ? await runTests(dir, tree, compiled) : noTests

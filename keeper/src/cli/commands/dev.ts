@@ -12,7 +12,7 @@ import { type Context, withContext } from '../client/context.js'
 import { Child } from '../exec/child.js'
 import { compileDirectory } from '../files/compiled.js'
 import { readDirectory } from '../files/read-directory.js'
-import { parseDuration, parseLabels } from '../input/arguments.js'
+import { parseDuration, parseLabelOption } from '../input/arguments.js'
 import { processIdentity } from '../input/as-process.js'
 import { configPollOption, parseConfigPoll } from '../input/config-poll.js'
 import { keepNewlineOption, readSecret, withoutNewline } from '../input/secret-input.js'
@@ -90,7 +90,7 @@ async function dev(
 
 /** The command's `env` label is also the keeper's, because no other process joins. */
 const environmentOf = (labels = ''): Record<string, string> => {
-  const { env } = labels === '' ? {} : parseLabels('--as', labels)
+  const { env } = labels === '' ? {} : parseLabelOption('--as', labels)
   return env === undefined ? {} : { env }
 }
 

@@ -4,7 +4,7 @@ import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
 import { placementsOf, untilFinished } from '../client/placements.js'
-import { parseDuration, parseLabels } from '../input/arguments.js'
+import { parseDuration, parseLabelOption } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
 import { printPeers, psCommand, targetHelp } from './ps.js'
@@ -158,8 +158,8 @@ function discoverCommand(): Command {
           key,
           strategy,
           count: countOf(options),
-          near: near === undefined ? {} : parseLabels('--near', near),
-          except: except === undefined ? {} : parseLabels('--except', except),
+          near: near === undefined ? {} : parseLabelOption('--near', near),
+          except: except === undefined ? {} : parseLabelOption('--except', except),
         })
         printPeers(context, processes, `nobody of ${role} may be picked`)
         return processes.length === 0 ? ExitCode.failed : ExitCode.done

@@ -7,7 +7,7 @@ import { KeeperError } from '../../base/errors.js'
 import { silentLogger } from '../../base/logger.js'
 import type { KeeperOptions, RunningKeeper } from '../../main.js'
 import { type Context, withContext } from '../client/context.js'
-import { parseCluster, parseDuration, parseLabels, parseShare } from '../input/arguments.js'
+import { parseCluster, parseDuration, parseLabelOption, parseShare } from '../input/arguments.js'
 import { configPollOption, parseConfigPoll } from '../input/config-poll.js'
 import { loadSealingKeys } from '../input/sealing-keys.js'
 import { type ZooKeeperFlags, zooKeeperOptions } from '../input/zookeeper-options.js'
@@ -176,7 +176,7 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
     ...(options.maxAffected === undefined ? {} : { maxAffected: parseShare('--max-affected', options.maxAffected) }),
     configPollMs: parseConfigPoll(options.configPoll, options.configDir),
     configTakeover: options.takeover ?? false,
-    ...(options.label === undefined ? {} : { labels: parseLabels('--label', options.label) }),
+    ...(options.label === undefined ? {} : { labels: parseLabelOption('--label', options.label) }),
     listenClient: parseHostPort(options.listenClient),
     listenPeer: parseHostPort(options.listenPeer),
     listenHttp: parseHostPort(options.listenHttp),

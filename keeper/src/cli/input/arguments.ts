@@ -1,5 +1,6 @@
 import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
+import { parseLabels } from '../../model/selector.js'
 
 /** `127.0.0.1:7400,host:7400` → list; refuses what is no host:port. */
 export function parseEndpoints(text: string): string[] {
@@ -54,20 +55,14 @@ export function parseAs(text: string | undefined): { asInstance?: string; asLabe
   if (text === undefined) return {}
   if (text === '')
     throw new KeeperError('E_INVALID_ARGUMENT', '--as: expected an instance or label=value,…, got nothing')
-  if (!text.includes('=')) return { asInstance: text }
-  const pairs = text.split(',').map((pair) => pair.split('='))
-  if (pairs.some((pair) => pair.length !== 2 || pair[0] === '')) {
-    throw new KeeperError('E_INVALID_ARGUMENT', `--as: expected an instance or label=value,…, got "${text}"`)
-  }
-  return { asLabels: Object.fromEntries(pairs as [string, string][]) }
+  return text.includes('=') ? { asLabels: parseLabels('--as', text) } : { asInstance: text }
 }
 
-/** `zone=bj,role=room` → labels. Throws E_INVALID_ARGUMENT. */
-export function parseLabels(option: string, text: string): Record<string, string> {
-  const pairs = text.split(',').map((pair) => pair.split('='))
-  if (pairs.some((pair) => pair.length !== 2 || pair[0] === '' || pair[1] === ''))
-    throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected label=value,…, got "${text}"`)
-  return Object.fromEntries(pairs as [string, string][])
+/** Labels whose values may not be empty, which an unset shell variable would make them. Throws E_INVALID_ARGUMENT. */
+export function parseLabelOption(option: string, text: string): Record<string, string> {
+  const labels = parseLabels(option, text)
+  if (!Object.values(labels).includes('')) return labels
+  throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected label=value,…, got "${text}"`)
 }
 
 /** `7` or `~1`. */

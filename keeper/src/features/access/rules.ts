@@ -5,9 +5,9 @@ import { KeeperError } from '../../base/errors.js'
 import { inAudience } from '../../model/audience.js'
 import { readRecord } from '../../model/read.js'
 import type { Permission } from '../../model/records/access.js'
+import { parseSelector, selectPaths } from '../../model/selector.js'
 import { id64 } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
-import { pathsOfTarget, targetPath } from '../../session/targets.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** The client that a rule is applied to. */
@@ -38,8 +38,8 @@ export function lacks({ principal }: Pick<Rights, 'principal'>, permission: Perm
 /** An instance or labels that match no process are refused like those that match a forbidden one. */
 export function requireTarget(asker: Asker, permission: Permission, target: string | Labels): void {
   if (asker.may(permission, '')) return
-  const named = typeof target === 'string' ? targetPath(target) : undefined
-  const paths = named ? [named] : pathsOfTarget(asker.store, target)
+  const named = typeof target === 'string' ? parseSelector(target).path : undefined
+  const paths = named ? [named] : selectPaths(asker.store, target)
   if (paths.length === 0 || !paths.every((path) => asker.may(permission, path)))
     throw lacks(asker, permission, typeof target === 'string' ? target : JSON.stringify(target))
 }

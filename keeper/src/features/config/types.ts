@@ -8,7 +8,6 @@ import type {
   ChangeSetRecord,
   ConfigRecord,
   Guard,
-  HistoryRecord,
   HoldRecord,
   ParkedIntervention,
   PendingRecord,
@@ -16,7 +15,8 @@ import type {
   Verdict,
 } from '../../model/records/config.js'
 import type { ClientRequest } from '../../model/records/request.js'
-import type { RoleRollout, Rollout } from '../../model/records/rollout.js'
+import type { RoleRollout } from '../../model/rollout/record.js'
+import type { Draft, StagingView } from '../../model/rollout/staging.js'
 import type { Rights } from '../../session/rights.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { BlobPiece, Compare, Operation } from '../../store/types.js'
@@ -39,10 +39,7 @@ export interface Owners {
 }
 
 /** What a plan reads of the store, at one revision of the system keyspace. */
-export interface PublishView {
-  readonly namespace: string
-  readonly revision: number
-  config(name: string): Stored<ConfigRecord> | undefined
+export interface PublishView extends StagingView {
   /** When the name was published first; 0 when it never was. */
   createRevision(name: string): number
   hold(name: string): Stored<HoldRecord> | undefined
@@ -50,9 +47,6 @@ export interface PublishView {
   sources(): readonly { readonly source: string; readonly stored: Stored<SourceRecord> }[]
   /** Parked change sets, by id. */
   pending(): readonly Stored<PendingRecord>[]
-  /** Revisions of a name's history, ascending. */
-  historyRevisions(name: string): readonly number[]
-  historyAt(name: string, revision: number): HistoryRecord | undefined
   /** All of them, removed ones too. */
   configs(): readonly Stored<ConfigRecord>[]
   /** Newest first, at most so many. */
@@ -61,7 +55,6 @@ export interface PublishView {
   surplusChangeSets(): readonly number[]
   /** Blobs about to be deleted: no change set may name them. */
   doomed(): Doomed
-  blob(hash: string): Uint8Array | undefined
   /** As of the store. */
   blobPieces(hash: string): readonly BlobPiece[]
   hasBlob(hash: string): boolean
@@ -70,16 +63,6 @@ export interface PublishView {
   hasSecret(name: string): boolean
   /** All labels of every live process, cluster, role and instance among them. */
   processes(): readonly Readonly<Record<string, string>>[]
-  /** The programs that read by HTTP, once for each config. Empty unless the members were asked. */
-  readonly readers: readonly { readonly name: string; readonly labels: Readonly<Record<string, string>> }[]
-  readonly clusterVersion: number
-  /** Newest first, ended ones too. */
-  rollouts(): readonly Rollout[]
-  /** The config names of all role files. */
-  roleFiles(): readonly string[]
-  slotHolders(role: string): ReadonlySet<string>
-  /** The instances that agents run, with the labels of their hosts. */
-  placed(role: string): readonly { readonly instance: string; readonly labels: Readonly<Record<string, string>> }[]
 }
 
 /** One path of a base value that changed. */
@@ -133,12 +116,6 @@ export interface PublishOptions {
   readonly approved?: Verdict
   /** It was approved while it waited for a rollout: it reaches everybody at once, beside that rollout. */
   readonly beside?: boolean
-}
-
-/** A config as it shall be, and as the plan read it. */
-export interface Draft {
-  readonly record: ConfigRecord
-  readonly before: Stored<ConfigRecord> | undefined
 }
 
 /** A config as a plan showed it: the change set is refused when it would do anything else. */

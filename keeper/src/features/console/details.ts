@@ -15,8 +15,8 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { pprofOf } from '../../base/profile/pprof.js'
 import { addProfiles, unpackProfile } from '../../base/profile/profile.js'
-import { readLabels } from '../../http/query.js'
 import { timelineKinds } from '../../model/records.js'
+import { parseLabels } from '../../model/selector.js'
 import { changesOfRole } from './changes.js'
 import { type Client, withNumbers } from './client.js'
 import type { Overview } from './live-views.js'
@@ -62,7 +62,7 @@ async function configs({ client, query }: Question): Promise<Details['configs']>
 
 async function value({ client, query }: Question): Promise<Details['value']> {
   const { as = '' } = query
-  const viewer = as.includes('=') ? { asLabels: readLabels(as, 'as: expected an instance or ') } : { asInstance: as }
+  const viewer = as.includes('=') ? { asLabels: parseLabels('as', as) } : { asInstance: as }
   const { revision, values } = await client.call<ExplainResponse__Output>('changes', 'Explain', {
     name: required(query, 'name'),
     ...viewer,

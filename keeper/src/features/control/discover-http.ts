@@ -14,10 +14,11 @@ import {
 } from '../../http/answer.js'
 import type { Route } from '../../http/listener.js'
 import { LongPolls } from '../../http/long-polls.js'
-import { checkParameters, decodePath, invalid, readLabels, readWait } from '../../http/query.js'
+import { checkParameters, decodePath, invalid, readWait } from '../../http/query.js'
 import { readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { watchRecords } from '../../node/events/record-watch.js'
+import { parseLabels } from '../../model/selector.js'
+import { watchRecords } from '../../runtime/record-watch.js'
 import { publicError } from '../../session/grpc/wire-status.js'
 import type { Platform } from '../feature.js'
 import { ROLES_PREFIX } from './roles.js'
@@ -122,7 +123,7 @@ function readQuestion(path: string, query: URLSearchParams): HttpQuestion {
   const [key, strategy] = [query.get('key'), query.get('strategy')]
   const labels = (name: 'near' | 'except') => {
     const text = query.get(name)
-    return text ? { [name]: readLabels(text, `${name}: expected `) } : {}
+    return text ? { [name]: parseLabels(name, text) } : {}
   }
   return {
     role,

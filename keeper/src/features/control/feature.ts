@@ -2,10 +2,10 @@ import { type ServedCommand, services } from '@keeper/proto'
 import { delay } from '../../base/clock.js'
 import { decodeText, encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
+import { selectLive } from '../../model/selector.js'
 import type { Topic } from '../../node/member/topics.js'
-import { otherMembers } from '../../session/hub/cluster-rows.js'
+import { otherMembers } from '../../runtime/member-call.js'
 import type { Session } from '../../session/stream/session.js'
-import { targetsOf } from '../../session/targets.js'
 import type { Feature, Platform } from '../feature.js'
 import { ArgumentCheck } from './commands/argument-check.js'
 import { CommandDelivery } from './commands/delivery.js'
@@ -177,7 +177,7 @@ async function askOthers(
 }
 
 async function servedCommands({ member }: Platform, lives: Lives, target: string): Promise<ServedCommand[]> {
-  const wanted = target === '' ? [] : targetsOf(member.store, 'default', target).map(({ path }) => path)
+  const wanted = target === '' ? [] : selectLive(member.store, target).map(({ path }) => path)
   const others = await askOthers(member, SERVED, encode(wanted), limits.membersListPatienceMs)
   const all = [servedHere(lives, new Set(wanted)), ...others.map(decode<ServedCommand[]>)].flat()
   const merged = new Map<string, ServedCommand>()

@@ -6,10 +6,10 @@ import { readRecords } from '../../model/read.js'
 import type { AnswerEntry, CommandRecord, LifeStateName } from '../../model/records/control.js'
 import { answerOf, type ClientRequest } from '../../model/records/request.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../model/records.js'
+import { parseSelector, selectLive, selectPaths } from '../../model/selector.js'
 import { Writes } from '../../model/writes.js'
 import { proposeBody } from '../../node/writes/propose.js'
 import type { Calls } from '../../session/grpc/calls.js'
-import { pathsOfTarget, targetPath, targetsOf } from '../../session/targets.js'
 import type { Platform } from '../feature.js'
 import type { Progress } from './commands/messages.js'
 import { beginCommand, cancelCommand, followCommand, newestAnswers } from './commands/requests.js'
@@ -128,7 +128,7 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
 
 async function processes(context: OperationsContext, target: string): Promise<ProcessView[]> {
   const { store } = context.member
-  const found = target === '' ? readRecords(store, namespace, 'instance') : targetsOf(store, namespace, target)
+  const found = target === '' ? readRecords(store, namespace, 'instance') : selectLive(store, target)
   const lives = new Map(readRecords(store, namespace, 'life').map(({ path, record }) => [path, record]))
   const stops = new Map(readRecords(store, namespace, 'stopped').map(({ path, record }) => [path, record]))
   const roles = [...new Set(found.map(({ path }) => path.split('/', 2).join('/')))]
@@ -186,8 +186,8 @@ async function setStopped(
   const before = answered()
   if (before) return before
   const { target, stopped, atOnce, author, reason } = request
-  const found = pathsOfTarget(store, target)
-  const named = targetPath(target)
+  const found = selectPaths(store, target)
+  const named = parseSelector(target).path
   const lifted = stopped ? [] : stopsOf(store, target, found)
   if (found.length === 0 && lifted.length === 0)
     throw new KeeperError('E_NOT_FOUND', `nobody is ${target}: \`keeper ps\` lists processes`)
@@ -223,7 +223,7 @@ function stopsOf(store: Platform['member']['store'], target: string, found: read
   const all = readRecords(store, namespace, 'stopped').map(({ path }) => path)
   const role = all.find((stop) => stop !== target && found.some((path) => path.startsWith(`${stop}/`)))
   if (role) throw new KeeperError('E_CONFLICT', `the whole role ${role} is stopped: \`keeper start ${role}\` starts it`)
-  if (targetPath(target)) return all.filter((path) => `${path}/`.startsWith(`${target}/`))
+  if (parseSelector(target).path) return all.filter((path) => `${path}/`.startsWith(`${target}/`))
   return found.length > 0 ? [] : all.filter((path) => path.split('/')[2] === target)
 }
 

@@ -1,7 +1,7 @@
 import { readRecords } from '../../model/read.js'
 import type { LifeRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
-import type { RecordChange } from '../../node/events/record-watch.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 
 export interface SlotPlace {

@@ -97,8 +97,6 @@ export const isUnmanaged = (name: Name): boolean => {
   return name.holder !== undefined && run?.state === 'placed' && run.reason !== ''
 }
 
-export const isSilent = (host: HostRecord | undefined): boolean => host?.state === 'silent' || host?.state === 'lost'
-
 /** Does a process do the work of this name? Every other name counts against `away`. */
 export function isUp(name: Name, hosts: Fleet['hosts']): boolean {
   const { placement, holder, life, stopped } = name

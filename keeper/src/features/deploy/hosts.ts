@@ -3,7 +3,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../base/limits.js'
 import type { HostRecord } from '../../model/records/deploy.js'
-import { type Fleet, isSilent, isUnmanaged } from './fleet.js'
+import { isSilent } from '../../model/records/deploy.js'
+import { type Fleet, isUnmanaged } from './fleet.js'
 
 /** The hosts whose records must change. A host is silent when its agent and all its processes are. */
 export function changedHosts({ hosts, agents, names, nowMs }: Fleet): Map<string, HostRecord> {

@@ -3,8 +3,9 @@
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
-import { programOf } from '../../model/records/rollout.js'
-import { currentRun, type Fleet, isSilent, isUnmanaged, isUp, type Name } from './fleet.js'
+import { isSilent } from '../../model/records/deploy.js'
+import { programOf } from '../../model/role.js'
+import { currentRun, type Fleet, isUnmanaged, isUp, type Name } from './fleet.js'
 import { defaults, fits, instanceOf, type Role } from './roles.js'
 import { Spread } from './spread.js'
 

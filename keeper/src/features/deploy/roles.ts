@@ -6,8 +6,9 @@ import { limits } from '../../base/limits.js'
 import { readRecords, type Stored } from '../../model/read.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import type { HostRecord } from '../../model/records/deploy.js'
-import { readRoleFiles, roleFileName } from '../../model/records/rollout.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { roleFileName } from '../../model/role.js'
+import { readRoleFiles } from '../../model/rollout/record.js'
 import type { StoreReader } from '../../store/types.js'
 
 type Wanted = Readonly<Record<string, string | number | boolean>>

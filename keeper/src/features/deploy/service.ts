@@ -14,8 +14,8 @@ import { limits } from '../../base/limits.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { answerOf } from '../../model/records/request.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { selectPlaced } from '../../model/selector.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
-import { placedTargetsOf } from '../../session/targets.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import { isUnmanaged, readFleet, readName } from './fleet.js'
@@ -76,7 +76,7 @@ async function placements(
 ): Promise<PlacementsResponse> {
   const fleet = readFleet(member.store, clock.wall())
   const { waits } = plan(fleet)
-  const named = new Set(target === '' ? [] : placedTargetsOf(member.store, target))
+  const named = new Set(target === '' ? [] : selectPlaced(member.store, target))
   const names = [...fleet.names.values()]
     .flat()
     // Before the page is cut, because `next` is a name, too.
@@ -113,7 +113,7 @@ async function addUsage(questions: Questions, views: readonly PlacementView[]): 
 }
 
 function requirePlaced(store: StoreReader, target: string): [string, ...string[]] {
-  const [first, ...others] = placedTargetsOf(store, target)
+  const [first, ...others] = selectPlaced(store, target)
   if (first === undefined)
     throw new KeeperError('E_NOT_FOUND', `no agent runs ${target}: \`keeper ps\` lists processes`)
   return [first, ...others]

@@ -3,20 +3,11 @@
 import type { HostsResponse, PlacementView } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { readRecord } from '../../model/read.js'
+import { isSilent } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
-import {
-  currentRun,
-  type Fleet,
-  isSilent,
-  isUnmanaged,
-  isUp,
-  type Name,
-  readBrake,
-  readHosts,
-  readName,
-} from './fleet.js'
+import { currentRun, type Fleet, isUnmanaged, isUp, type Name, readBrake, readHosts, readName } from './fleet.js'
 import { instanceOf, pathsOf, type Role, readRole, roleOf } from './roles.js'
 
 export function hostsView({ hosts, names, brake }: Fleet): HostsResponse {

@@ -3,19 +3,13 @@ import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { Guard } from '../../model/records/config.js'
-import {
-  isAtLastStep,
-  type RoleRollout,
-  type Rollout,
-  readRollout,
-  readRollouts,
-  writeEnd,
-  writeRollout,
-} from '../../model/records/rollout.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
+import { isAtLastStep, type RoleRollout, type Rollout, readRollout, readRollouts } from '../../model/rollout/record.js'
+import { writeEnd, writeRollout } from '../../model/rollout/writes.js'
 import { Writes } from '../../model/writes.js'
-import { type RecordChange, watchRecords } from '../../node/events/record-watch.js'
 import { proposeBody } from '../../node/writes/propose.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import { watchRecords } from '../../runtime/record-watch.js'
 import type { Compare } from '../../store/types.js'
 import type { RolloutConfigs } from '../config/types.js'
 import type { Platform } from '../feature.js'

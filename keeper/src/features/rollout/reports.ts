@@ -1,10 +1,12 @@
 /** Where each process stands with a rollout. Each member knows it of its own processes, and the leader asks them all. */
 
 import { limits } from '../../base/limits.js'
-import { type Rollout, readRollout } from '../../model/records/rollout.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { type Rollout, readRollout } from '../../model/rollout/record.js'
+import type { Placed } from '../../runtime/cluster-rows.js'
+import { ClusterRows } from '../../runtime/cluster-rows.js'
+import { otherMembers } from '../../runtime/member-call.js'
 import type { SessionFeature } from '../../session/feature.js'
-import { ClusterRows, otherMembers, type Placed } from '../../session/hub/cluster-rows.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { RolloutConfigs } from '../config/types.js'

@@ -2,7 +2,7 @@
 
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
-import type { RoleRollout, Rollout } from '../../model/records/rollout.js'
+import type { RoleRollout, Rollout } from '../../model/rollout/record.js'
 import type { Report } from './reports.js'
 import type { DeployedProcess, Fetching } from './types.js'
 

@@ -3,7 +3,7 @@ import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { watchRecords } from '../../node/events/record-watch.js'
+import { watchRecords } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 

@@ -3,8 +3,7 @@ import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { pprofOf, readPprof } from '../../base/profile/pprof.js'
 import { packProfile, unpackProfile } from '../../base/profile/profile.js'
-import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { targetsOf } from '../../session/targets.js'
+import { selectLive } from '../../model/selector.js'
 import type { Platform } from '../feature.js'
 import type { CaptureRequest, Captures } from './captures.js'
 import type { KeptProfile, KeptProfiles } from './kept-profiles.js'
@@ -103,7 +102,7 @@ export class Profiles {
 
   async #listHere({ target, beforeRevision }: Search): Promise<KeptProfile[]> {
     const { store } = this.#platform.member
-    const live = new Set(target === '' ? [] : targetsOf(store, DEFAULT_NAMESPACE, target).map(({ path }) => path))
+    const live = new Set(target === '' ? [] : selectLive(store, target).map(({ path }) => path))
     // A role's earlier processes count, too.
     const matches = (path: string) => target === '' || live.has(path) || `${path}/`.startsWith(`${target}/`)
     const found = (await this.#kept.list()).filter((one) => one.revision < beforeRevision && matches(one.instance))

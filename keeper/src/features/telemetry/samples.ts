@@ -1,8 +1,7 @@
 import type { ProcessUsage, RevisionsResponse, RevisionUsage, SeriesResponse, UsageResponse } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { selectLive } from '../../model/selector.js'
 import type { Session } from '../../session/stream/session.js'
-import { targetsOf } from '../../session/targets.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { Platform } from '../feature.js'
 import { MemberQuestion } from './member-question.js'
@@ -116,7 +115,7 @@ export class Samples {
     const found =
       target === ''
         ? [...this.#processes.values()]
-        : targetsOf(member.store, DEFAULT_NAMESPACE, target).flatMap(({ path }) => this.#processes.get(path) ?? [])
+        : selectLive(member.store, target).flatMap(({ path }) => this.#processes.get(path) ?? [])
     return found.map(({ session: { identity }, series }) => {
       const { cpu, rssBytes, lagUs, metrics } = series.newest
       return {

@@ -2,10 +2,10 @@ import { type TelemetryHandlers, toSafe } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../model/records.js'
+import { selectLive } from '../../model/selector.js'
 import { Writes } from '../../model/writes.js'
 import { proposeBody } from '../../node/writes/propose.js'
 import type { Calls } from '../../session/grpc/calls.js'
-import { targetsOf } from '../../session/targets.js'
 import type { Platform } from '../feature.js'
 import { switchedOff } from './captures.js'
 import type { Profiles } from './profiles.js'
@@ -33,7 +33,7 @@ export function telemetryService(context: TelemetryContext, calls: Calls): Telem
     Profile: calls.serverStream(async ({ target, seconds, beforeRevision, heap, allowLongPause }, sink) => {
       const off = switchedOff(member.store)
       if (off) throw off
-      const paths = targetsOf(member.store, DEFAULT_NAMESPACE, target).map(({ path }) => path)
+      const paths = selectLive(member.store, target).map(({ path }) => path)
       const cpu = new Map(
         (await samples.usage(target)).processes.map((one) => [`${one.role}/${one.name}`, one.cpu ?? 0]),
       )

@@ -22,10 +22,13 @@ export interface SlotRecord {
   readonly v: 1
   readonly epoch: number
   readonly instance: string
+  /** Empty: the holder is known to have ended. */
   readonly session: string
   readonly incarnation: string
   readonly ttlMs: number
   readonly sinceWallMs: number
+  /** The number of slots that the role had at this epoch. Absent in records from before cluster version 7. */
+  readonly of?: number
 }
 
 /** `/<ns>/stopped/<cluster>/<role>` or `…/<instance>`: an operator stopped it, until it is started again. */
@@ -48,9 +51,7 @@ export interface ProfilingRecord {
   readonly wallMs: number
 }
 
-/**
- * `/<ns>/lock/<name>`: the holder of a lock. It stays when the lock is released, so that the next epoch is greater.
- */
+/** `/<ns>/lock/<name>`: the holder of a lock. It stays after its release until the floor of epochs covers it. */
 export interface LockRecord {
   readonly v: 1
   readonly epoch: number

@@ -14,7 +14,7 @@ export const agentsSince = 5
 /** The role as which agents join; the instance is the name of the host. */
 export const AGENT_ROLE = '_keeper/agent'
 
-/** `/default/host/<name>`: a host whose agent has joined. It stays until an operator forgets it. */
+/** `/default/host/<name>`: a host whose agent has joined. It stays while names are placed on it. */
 export interface HostRecord {
   readonly v: 1
   readonly labels: Labels
@@ -28,6 +28,8 @@ export interface HostRecord {
   readonly braked?: true
   readonly drained?: Verdict | undefined
 }
+
+export const isSilent = (host: HostRecord | undefined): boolean => host?.state === 'silent' || host?.state === 'lost'
 
 /** `/default/placement/<cluster>/<role>/<instance>`: where a name shall run, and with which program. */
 export interface PlacementRecord {

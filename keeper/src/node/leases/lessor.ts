@@ -129,12 +129,13 @@ export class Lessor {
     return ids.filter((id) => !this.#renewOne(keyspace, id))
   }
 
+  /** A revoked lease is known until it would have run out, because its owner may trust it until then. */
   remainingMs(keyspace: Keyspace, id: bigint): number | undefined {
-    const lease = this.#state === 'off' ? undefined : this.#host.store.lease(keyspace, id)
-    if (!lease) return undefined
+    if (this.#state === 'off') return undefined
     const due = this.#due[keyspace].dueAt(id)
-    if (due === undefined) return this.#expiring[keyspace].has(id) ? 0 : lease.ttlSeconds * 1000
-    return Math.max(0, due - this.#host.clock.monotonic())
+    if (due !== undefined) return Math.max(0, due - this.#host.clock.monotonic())
+    const lease = this.#host.store.lease(keyspace, id)
+    return lease && (this.#expiring[keyspace].has(id) ? 0 : lease.ttlSeconds * 1000)
   }
 
   #renewOne(keyspace: Keyspace, id: bigint): boolean {

@@ -27,6 +27,7 @@ export const topicSince = {
   'telemetry.revisions': 5,
   'telemetry.series': 5,
   'telemetry.usage': 5,
+  'controllers.failing': 7,
 } as const
 
 export type Topic = keyof typeof topicSince

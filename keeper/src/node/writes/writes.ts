@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { recordPath } from '../../model/records.js'
+import { isWrittenWhenFull } from '../../model/kinds.js'
 import { versionOf, versionTooLow } from '../../store/commands/cluster-version.js'
 import { type EncodedCommands, encodeCommand, encodeForBatch, inBatch } from '../../store/commands/command-codec.js'
 import { growsTree } from '../../store/tree/actions.js'
@@ -128,10 +128,7 @@ function abortable(
   }
 }
 
-/**
- * May the command make the store larger? What keeps sessions and members alive does not count: it is small, bounded by
- * their number, and mostly written over.
- */
+/** Is the command refused when the store is full? `model/kinds.ts` says which records are written all the same. */
 export function countsForQuota(body: CommandBody): boolean {
   if (body.kind === 'tree') return growsTree(body.action)
   if (body.kind !== 'txn') return growing.includes(body.kind)
@@ -141,10 +138,8 @@ export function countsForQuota(body: CommandBody): boolean {
 
 const growing: readonly CommandBody['kind'][] = ['leaseGrant', 'blobPut', 'blobCompose']
 
-const vitalKinds: readonly string[] = ['session', 'instance', 'lastword', 'member', 'request']
-
 const isVital = (operation: Operation): boolean =>
-  operation.kind === 'leaseGrant' || (operation.kind === 'put' && vitalKinds.includes(recordPath(operation.key).kind))
+  operation.kind === 'leaseGrant' || (operation.kind === 'put' && isWrittenWhenFull(operation.key))
 
 function growingOperations(operation: Operation): readonly Operation[] {
   if (operation.kind === 'txn') return [...operation.txn.success, ...operation.txn.failure].flatMap(growingOperations)

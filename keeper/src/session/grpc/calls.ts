@@ -16,6 +16,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import type { ClientRequest } from '../../model/records/request.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { ANONYMOUS, askWhileOpen, type Rights } from '../rights.js'
 import { checkNamespace } from '../wire/names.js'
 import { ERROR_TRAILER, publicError, statusBytes, wireStatus } from './wire-status.js'
@@ -100,6 +101,15 @@ export class Calls {
       this.#run(call, (caller) => method(call.request, sinkOf(call, caller.signal), caller))
     this.#methods.set(handler, method)
     return handler
+  }
+
+  /** Makes handlers that refuse a request for another namespace, because processes live in the default one alone. */
+  inDefaultNamespace(): Pick<Calls, 'unary' | 'serverStream'> {
+    return {
+      unary: (handle) => this.unary((request, caller) => handle(ofDefaultNamespace(request), caller)),
+      serverStream: (handle) =>
+        this.serverStream(async (request, sink, caller) => handle(ofDefaultNamespace(request), sink, caller)),
+    }
   }
 
   /** What a handler of `unary` or `serverStream` runs, for calls without a connection. */
@@ -199,6 +209,15 @@ function checked<Request>(request: Request, { rights, operation }: Caller): Requ
   for (const named of [namespace, header?.namespace])
     if (typeof named === 'string' && named !== '') checkNamespace(named, limits)
   return request
+}
+
+function ofDefaultNamespace<Request>(request: Request): Request {
+  const { namespace } = request as { namespace?: string }
+  if (!namespace || namespace === DEFAULT_NAMESPACE) return request
+  throw new KeeperError(
+    'E_INVALID_ARGUMENT',
+    `namespace ${namespace} has no processes, roles or hosts: they are all in the namespace ${DEFAULT_NAMESPACE}`,
+  )
 }
 
 async function* eachChecked<Request>(requests: AsyncIterable<Request>, caller: Caller): AsyncGenerator<Request> {

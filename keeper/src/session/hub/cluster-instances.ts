@@ -1,5 +1,6 @@
+import type { ClusterRowsOptions, Gathered } from '../../runtime/cluster-rows.js'
+import { ClusterRows } from '../../runtime/cluster-rows.js'
 import type { InstanceEntry } from '../types.js'
-import { ClusterRows, type ClusterRowsOptions, type Gathered } from './cluster-rows.js'
 
 /** A process as JSON. */
 type WireInstance = Omit<InstanceEntry, 'sessionId' | 'silentMs'> & {

@@ -1,6 +1,7 @@
 import { limits } from '../../../base/limits.js'
-import { checkParameters, decodePath, invalid, readLabels, readWait } from '../../../http/query.js'
+import { checkParameters, decodePath, invalid, readWait } from '../../../http/query.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { parseLabels } from '../../../model/selector.js'
 import { checkNamespace } from '../../../session/wire/names.js'
 
 /** The parameters of `GET /v1/configs/NAME?as=…&after=…&wait=…&namespace=…`. */
@@ -41,7 +42,7 @@ export function readNamespace(namespace: string | null): string {
 /** `room-7` or `cluster=push,role=room,zone=bj`. Throws E_INVALID_ARGUMENT. */
 export function readAs(as: string): { instance: string; labels: Readonly<Record<string, string>> } {
   if (!as.includes('=')) return { instance: as, labels: {} }
-  return { instance: '', labels: readLabels(as, 'as: expected an instance or ') }
+  return { instance: '', labels: parseLabels('as', as) }
 }
 
 function readAfter(text: string | null): number | undefined {

@@ -5,7 +5,7 @@
 
 import type { Clock, MonotonicMs } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
-import { meantConfig } from '../../../model/records/rollout.js'
+import { meantConfig } from '../../../model/rollout/record.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey } from '../push/interest.js'

@@ -1,6 +1,6 @@
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
-import { inAudience, variantFor } from '../../../model/audience.js'
+import { hashFor } from '../../../model/audience.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { diffValues } from '../compile/diff/diff.js'
@@ -34,10 +34,6 @@ export function deltaOf(
     reaches: processes.filter((labels) => hashFor(live, labels) !== hashFor(after, labels)).length,
   }
 }
-
-/** The hash of the value that a process with these labels gets; '' if it gets none. */
-export const hashFor = (record: ConfigRecord | undefined, labels: Labels): string =>
-  record && !record.removed && inAudience(record.audience, labels) ? (variantFor(record, labels)?.hash ?? '') : ''
 
 /** How two values differ, by their hashes. A missing value differs in nothing. */
 export interface Comparison {

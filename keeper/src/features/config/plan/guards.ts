@@ -2,10 +2,11 @@
 
 import { createHash } from 'node:crypto'
 import { few } from '../../../base/few.js'
+import { hashFor } from '../../../model/audience.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard } from '../../../model/records/config.js'
-import type { AffectedLimit, Draft } from '../types.js'
-import { hashFor } from './deltas.js'
+import type { Draft } from '../../../model/rollout/staging.js'
+import type { AffectedLimit } from '../types.js'
 
 type Labels = Readonly<Record<string, string>>
 

@@ -3,17 +3,20 @@
  * writes, holds and guards whether they are published at once or approved later.
  */
 
-import type { ConfigRecord, ParkedIntervention, PendingRecord } from '../../../model/records/config.js'
+import type { ConfigRecord, ParkedIntervention, PendingRecord, Verdict } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
+import type { Rollout } from '../../../model/rollout/record.js'
+import type { Draft } from '../../../model/rollout/staging.js'
+import { deployGuards, onTheirWay } from '../../../model/rollout/staging.js'
+import { writeEnd, writeLastStep } from '../../../model/rollout/writes.js'
 import { Writes } from '../../../model/writes.js'
-import { blobsOf } from '../records/digest.js'
+import { blobsOf, digestOf } from '../records/digest.js'
+import { ownersOf, prefixOf } from '../records/owners.js'
 import { writeDrafts, writeHold } from '../records/writes.js'
-import type { ChangeSetPlan, Draft, PublishOptions, PublishView } from '../types.js'
+import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 import { everybody, guardsOf } from './guards.js'
 import { removedRecord } from './plan.js'
-import { writeWayBack } from './rollouts.js'
-import { deployGuards, onTheirWay } from './staging.js'
 import { carryRevisions } from './variants.js'
 
 /**
@@ -100,3 +103,38 @@ export const publishedSince = (view: PublishView, { compiledAt }: ParkedInterven
   compiledAt === undefined
     ? []
     : view.configs().flatMap(({ record, modRevision }) => (modRevision > compiledAt ? [record.name] : []))
+
+/**
+ * Ends a rollout that `drafts` take back. Its source counts as not having published it. Otherwise a corrected program
+ * would come without the config that went back with the bad one.
+ */
+function writeWayBack(
+  writes: Writes,
+  view: PublishView,
+  rollout: Rollout,
+  drafts: readonly Draft[],
+  { author, reason, wallMs }: PublishOptions,
+): void {
+  writeEnd(writes, rollout, { as: 'reverted', author, reason, wallMs })
+  const source = view.source(rollout.record.source)
+  if (!source) return
+  const published = new Map(Object.entries(source.record.published))
+  const { prefixes } = ownersOf(view)
+  for (const { record } of drafts) {
+    const owner = prefixes.get(prefixOf(record.name)) ?? rollout.record.source
+    if (record.removed) published.delete(record.name)
+    else if (owner === rollout.record.source) published.set(record.name, digestOf(record))
+  }
+  const key = recordKey(view.namespace, 'source', rollout.record.source)
+  writes.expect(key, source)
+  writes.put(key, 'source', { ...source.record, published: Object.fromEntries(published) })
+}
+
+/** The plan of `keeper approve` for a rollout. No config is written, but the permission is checked for each. */
+export function planLastStep(view: PublishView, id: string, by: Verdict): ChangeSetPlan {
+  const writes = new Writes()
+  const configs = writeLastStep(writes, view, id, by).record.names.flatMap((name) => view.config(name) ?? [])
+  const drafts = configs.map((before) => ({ record: before.record, before }))
+  const { puts, deletes, compares } = writes
+  return { puts, deletes, compares, deltas: [], drafts, held: [], guards: [], blobsNeeded: [], problems: [] }
+}

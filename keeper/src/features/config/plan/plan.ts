@@ -3,6 +3,9 @@ import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord, SourceRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
+import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
+import { planStaging } from '../../../model/rollout/staging.js'
+import { writeBeginning } from '../../../model/rollout/writes.js'
 import { Writes } from '../../../model/writes.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
 import { blobsOf, digestOf } from '../records/digest.js'
@@ -16,11 +19,9 @@ import {
   withoutPrefixes,
 } from '../records/owners.js'
 import { WHOLESALE_CONFIGS, writeDrafts } from '../records/writes.js'
-import type { ChangeSetPlan, Draft, HeldName, PublishOptions, PublishView } from '../types.js'
+import type { ChangeSetPlan, HeldName, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 import { accessGuards, everybody, guardsOf } from './guards.js'
-import { writeBeginning } from './rollouts.js'
-import { type Change, planStaging, type Staging } from './staging.js'
 import { carryRevisions } from './variants.js'
 
 /**

@@ -1,6 +1,7 @@
 import { KeeperError } from '../../../base/errors.js'
+import type { Draft } from '../../../model/rollout/staging.js'
 import { digestOf } from '../records/digest.js'
-import type { Draft, PlannedName, PublishView } from '../types.js'
+import type { PlannedName, PublishView } from '../types.js'
 
 /** The draft as `keeper plan` shows it. */
 export const plannedOf = ({ record, before }: Draft): PlannedName => ({

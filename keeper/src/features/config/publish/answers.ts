@@ -3,7 +3,7 @@
 import { inTurns } from '../../../base/in-turns.js'
 import { readRecord } from '../../../model/read.js'
 import { answerOf, type ClientRequest } from '../../../model/records/request.js'
-import { type RoleRollout, readRollout } from '../../../model/records/rollout.js'
+import { type RoleRollout, readRollout } from '../../../model/rollout/record.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import { pendingDeltas } from '../plan/parking.js'

@@ -2,7 +2,7 @@
 
 import type { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord, Guard, Selector } from '../../../model/records/config.js'
-import type { RoleRollout } from '../../../model/records/rollout.js'
+import type { RoleRollout } from '../../../model/rollout/record.js'
 import type { TypeChange } from '../compile/diff/type-changes.js'
 import type { HeldName, PathDelta, PlannedName } from '../types.js'
 

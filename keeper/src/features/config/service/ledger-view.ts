@@ -1,6 +1,6 @@
 import type { AckState, LedgerRow, LedgerView } from '@keeper/proto'
 import { Changes } from '../../../base/change-flag.js'
-import type { Gathered } from '../../../session/hub/cluster-rows.js'
+import type { Gathered } from '../../../runtime/cluster-rows.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
 import { type Standing, standingOf } from './standing.js'

@@ -4,6 +4,7 @@ import type { ApplyRequest__Output, PlannedConfig, PlannedOutcome, PlanPiece, Pl
 import { asKeeperError } from '../../../base/errors.js'
 import { audienceLabels } from '../../../model/audience.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { wireRollout } from '../../../model/rollout/planned.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { CompileOutput } from '../compile/types.js'
@@ -15,7 +16,6 @@ import { keyOrderNotes } from '../review/key-order.js'
 import { reviewPublish } from '../review/review.js'
 import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/types.js'
 import { gather, wireDiagnostics } from './apply.js'
-import { wireRollout } from './planned-rollout.js'
 import { checkCluster, publishRequest } from './publish-request.js'
 
 export async function plan(

@@ -6,9 +6,9 @@ import type { Random } from '../../../base/random.js'
 import type { PublisherLeaseRecord } from '../../../model/records/config.js'
 import { decodeRecord, encodeRecord, recordKey } from '../../../model/records.js'
 import { putOf } from '../../../model/writes.js'
-import { watchRecords } from '../../../node/events/record-watch.js'
 import type { Member } from '../../../node/types.js'
 import { proposeBody } from '../../../node/writes/propose.js'
+import { watchRecords } from '../../../runtime/record-watch.js'
 import type { Compare, KeyValue, Operation } from '../../../store/types.js'
 
 export interface PublisherLeaseOptions {

@@ -4,11 +4,11 @@ import { readRecord, readRecords } from '../../../model/read.js'
 import type { AnswerEntry, CommandRecord } from '../../../model/records/control.js'
 import { answerOf, type ClientRequest } from '../../../model/records/request.js'
 import { DEFAULT_NAMESPACE, recordKey } from '../../../model/records.js'
+import { selectLive } from '../../../model/selector.js'
 import { Writes } from '../../../model/writes.js'
-import { watchRecords } from '../../../node/events/record-watch.js'
 import { proposeBody } from '../../../node/writes/propose.js'
+import { watchRecords } from '../../../runtime/record-watch.js'
 import type { Rights } from '../../../session/rights.js'
-import { targetsOf } from '../../../session/targets.js'
 import type { Platform } from '../../feature.js'
 import type { Progress } from './messages.js'
 import { readAnswers } from './runner.js'
@@ -44,7 +44,7 @@ export async function beginCommand({ member, clock }: Platform, request: Command
   await member.linearizableRead()
   const key = recordKey(namespace, 'command', id)
   const before = readRecord(member.store, namespace, 'command', id)
-  const found = targetsOf(member.store, namespace, target)
+  const found = selectLive(member.store, target)
   const earlier = before ? [...before.record.targets, ...readAnswers(member, id)] : []
   for (const role of rolesOf([...found, ...earlier])) request.rights?.require('command', role)
   if (before && before.record.name !== name)

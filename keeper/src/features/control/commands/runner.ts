@@ -7,9 +7,9 @@ import type { AnswerEntry, CommandRecord, CommandTarget } from '../../../model/r
 import type { SessionRecord } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../../model/records.js'
 import { Writes } from '../../../model/writes.js'
-import { watchRecords } from '../../../node/events/record-watch.js'
 import type { Member } from '../../../node/types.js'
 import { proposeBody } from '../../../node/writes/propose.js'
+import { watchRecords } from '../../../runtime/record-watch.js'
 import type { Compare, Operation } from '../../../store/types.js'
 import {
   ANSWERS,

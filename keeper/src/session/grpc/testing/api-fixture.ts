@@ -28,6 +28,7 @@ import { timelineFeature } from '../../../features/timeline/feature.js'
 import { QuorumWatch } from '../../../node/events/quorum-watch.js'
 import { SystemKeys } from '../../../node/events/system-keys.js'
 import { UserEvents } from '../../../node/events/user-events.js'
+import { Controllers } from '../../../runtime/controller.js'
 import { openGate } from '../../rights.js'
 import { type LogMember, SharedLog } from '../../testing/shared-log.js'
 import { TestHub } from '../../testing/test-hub.js'
@@ -73,6 +74,7 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     random: systemRandom,
     logger,
     access,
+    controllers: new Controllers({ member, clock: systemClock, logger }),
     systemKeys: new SystemKeys(member),
     quorum: new QuorumWatch(member, systemClock),
     userEvents: new UserEvents(member),

@@ -1,5 +1,5 @@
+import { nobody } from '../../../../model/audience.js'
 import { locate } from '../formats/locate.js'
-import { nobody } from '../overlays/audience.js'
 import { SchemaCompiler } from '../schema/schema.js'
 import type { ConfigGroup } from '../source/group.js'
 import { settingsPath } from '../source/naming.js'

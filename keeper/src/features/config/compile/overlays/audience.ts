@@ -1,7 +1,6 @@
 import { KeeperError } from '../../../../base/errors.js'
+import { allowed, nobody } from '../../../../model/audience.js'
 import type { Selector } from '../../../../model/records/config.js'
-
-type Labels = Readonly<Record<string, string>>
 
 /**
  * The audience of a config that the settings do not mention. The first segment of its name is the cluster, the second the
@@ -11,15 +10,6 @@ export function audienceOf(name: string): Selector {
   const [cluster = '', role = ''] = name.split('/')
   if (cluster === '_shared' || cluster === '_keeper') return nobody
   return role === 'common' ? { labels: { cluster } } : { labels: { cluster, role } }
-}
-
-export const nobody: Selector = { labels: {}, nobody: true }
-
-/** The values that a selector allows for a label; undefined when it allows any. */
-export function allowed({ labels }: Pick<Selector, 'labels'>, label: string): readonly string[] | undefined {
-  if (!Object.hasOwn(labels, label)) return undefined
-  const values = labels[label] as string | readonly string[]
-  return typeof values === 'string' ? [values] : values
 }
 
 /**
@@ -33,18 +23,6 @@ export function covers(target: Selector, reader: Selector): boolean {
     const has = reader.nobody ? undefined : allowed(reader, label)
     return has?.every((value) => wanted.includes(value)) ?? false
   })
-}
-
-/** The same audience among processes that all have the labels `fixed`, which it need not ask for. */
-export function within(audience: Selector, fixed: Labels): Selector {
-  const labels = Object.entries(audience.labels)
-  const contradicts = labels.some(([label]) => {
-    const value = fixed[label]
-    return Object.hasOwn(fixed, label) && value !== undefined && !allowed(audience, label)?.includes(value)
-  })
-  if (contradicts) return nobody
-  const rest = labels.filter(([label]) => !Object.hasOwn(fixed, label))
-  return { ...audience, labels: Object.fromEntries(rest) }
 }
 
 /** An audience in words: `cluster=push role=room|gate`. */

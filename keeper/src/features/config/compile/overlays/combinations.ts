@@ -1,6 +1,6 @@
 import { limits } from '../../../../base/limits.js'
+import { allowed } from '../../../../model/audience.js'
 import type { Selector } from '../../../../model/records/config.js'
-import { allowed } from './audience.js'
 
 export type When = Readonly<Record<string, string>>
 

@@ -3,11 +3,11 @@
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
 import { ACCESS_CONFIG } from '../../../../model/records/access.js'
+import { rolloutSchema } from '../../../../model/rollout/schema.js'
 import type { Json } from '../text/json.js'
 import { accessSchema } from './access-file.js'
 import { deployProperties } from './deploy-schema.js'
 import type { GroupFile } from './group.js'
-import { rolloutSchema } from './rollout-schema.js'
 
 export const rolesFolder = '_keeper/roles/'
 

@@ -1,5 +1,5 @@
+import { nobody } from '../../../../model/audience.js'
 import type { Selector } from '../../../../model/records/config.js'
-import { nobody } from '../overlays/audience.js'
 import type { Json } from '../text/json.js'
 
 /** An audience in the settings. `pattern`: a config's name, or `folder/*` for all configs below a folder. */

@@ -4,9 +4,9 @@ import { decodeText } from '../../base/codec.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { KeyValue, StoreReader } from '../../store/types.js'
 import { everything, readRecord, type Stored } from '../read.js'
+import type { ConfigRecord, Verdict } from '../records/config.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../records.js'
-import type { Writes } from '../writes.js'
-import type { ConfigRecord, Verdict } from './config.js'
+import { roleFileName } from '../role.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -140,37 +140,6 @@ export const readRollouts = (store: StoreReader, namespace: string): Rollout[] =
     .kvs.map((kv) => rolloutOf(store, kv))
     .sort((a, b) => b.revision - a.revision)
 
-/** Replaces some roles of a rollout, if it is still as it was read, and tells the timeline `what` each of them does. */
-export function writeRollout(
-  writes: Writes,
-  rollout: Rollout,
-  parts: readonly RoleRollout[],
-  what: string,
-  by: Verdict | RolloutEnd,
-): void {
-  const { record, revision } = rollout
-  const key = recordKey(DEFAULT_NAMESPACE, 'rollout', record.id)
-  const roles = record.roles.map((part) => parts.find(({ role }) => role === part.role) ?? part)
-  writes.expect(key, rollout)
-  writes.put(key, 'rollout', { ...record, roles, ...('as' in by && { ended: by }) })
-  for (const { role, names } of parts)
-    writes.tell(DEFAULT_NAMESPACE, by.wallMs, {
-      kind: 'rollout',
-      text: `r${revision} of ${role} ${what}`,
-      about: role,
-      names: [role, ...names],
-      changeSet: record.id,
-      author: by.author,
-      ...(by.reason !== '' && { reason: by.reason }),
-      ...('as' in by && { code: by.as }),
-    })
-}
-
-export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd, roles = rollout.record.roles): void {
-  const parts = roles.map((part) => ({ ...part, turns: part.turns.map(() => []) }))
-  writeRollout(writes, rollout, parts, end.as === 'done' ? 'is done' : 'went back', end)
-}
-
 /** The rollout that brings a config, and the config before it; `before` is undefined for a new config. */
 export interface Staged {
   readonly rollout: Rollout
@@ -197,8 +166,6 @@ export function meantConfig(
   return (labels = {}) => (!staged || staged.rollout.reaches(labels, name) ? newest : staged.before)
 }
 
-export const roleFileName = (role: string): string => `_keeper/roles/${role}`
-
 /** The revisions of a role file that are in use. They change with records of the kinds `config` and `rollout`. */
 export interface RoleFiles {
   readonly newest: Stored<ConfigRecord> | undefined
@@ -220,9 +187,3 @@ export function readRoleFiles(store: StoreReader, role: string): RoleFiles {
   const paused = part.paused !== undefined
   return { newest, before, paused, meantFor: (instance) => (rollout.hasTurn(role, instance) ? newest : before) }
 }
-
-/** The part of `deploy` whose change restarts processes, as text. */
-export const programOf = (deploy: object): string =>
-  JSON.stringify(Object.entries(deploy).filter(([key]) => restartingKeys.has(key)))
-
-const restartingKeys: ReadonlySet<string> = new Set(['command', 'artefact', 'env', 'ports', 'user', 'limits'])

@@ -1,4 +1,4 @@
-import { limits } from '../../../../base/limits.js'
+import { limits } from '../../base/limits.js'
 
 const share = '(?:100|[1-9][0-9]?(?:\\.[0-9]+)?|0\\.0*[1-9][0-9]*)%'
 const label = '[^=,\\s]+=[^=,\\s]+'

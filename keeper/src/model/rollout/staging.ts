@@ -1,41 +1,52 @@
 /** Which roles get a change set step by step, and what it must wait for. Without side effects. */
 
-import { decodeText } from '../../../base/codec.js'
-import { KeeperError } from '../../../base/errors.js'
-import { few } from '../../../base/few.js'
-import type { ConfigRecord, Guard } from '../../../model/records/config.js'
-import {
-  programOf,
-  type RoleRollout,
-  type Rollout,
-  roleFileName,
-  rolloutsSince,
-} from '../../../model/records/rollout.js'
-import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import { within } from '../compile/overlays/audience.js'
-import type { Draft, PublishOptions, PublishView } from '../types.js'
-import { hashFor } from './deltas.js'
-import { amountOf, type Step, turnsOf } from './turns.js'
+import { KeeperError } from '../../base/errors.js'
+import { few } from '../../base/few.js'
+import { hashFor, within } from '../audience.js'
+import type { Stored } from '../read.js'
+import type { ConfigRecord, Guard, HistoryRecord, Verdict } from '../records/config.js'
+import type { Placed } from '../records/deploy.js'
+import { DEFAULT_NAMESPACE } from '../records.js'
+import type { RoleSpec } from '../role.js'
+import { decodeRole, programOf, roleFileName } from '../role.js'
+import { labelsOfPath } from '../selector.js'
+import type { RoleRollout, Rollout } from './record.js'
+import { rolloutsSince } from './record.js'
+import { turnsOf } from './turns.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** What a plan needs of a role file. Its schema has checked it. */
-interface RoleFile {
-  readonly rollout?: { readonly steps?: readonly Step[]; readonly watch?: number }
-  readonly deploy?: { readonly count?: number; readonly at?: string }
-  readonly away?: Step
-  readonly start?: number
-  readonly drain?: number
+/** A config as it shall be, and as the plan read it. */
+export interface Draft {
+  readonly record: ConfigRecord
+  readonly before: Stored<ConfigRecord> | undefined
 }
 
-const defaults = { steps: [1], watchMs: 600_000, startMs: 60_000, away: '10%' } as const
+/** The part of the store that staging reads. */
+export interface StagingView {
+  readonly namespace: string
+  readonly revision: number
+  readonly clusterVersion: number
+  /** The programs that read by HTTP, once for each config. Empty unless the members were asked. */
+  readonly readers: readonly { readonly name: string; readonly labels: Labels }[]
+  config(name: string): Stored<ConfigRecord> | undefined
+  /** Ascending. */
+  historyRevisions(name: string): readonly number[]
+  historyAt(name: string, revision: number): HistoryRecord | undefined
+  blob(hash: string): Uint8Array | undefined
+  rollouts(): readonly Rollout[]
+  /** The names of the configs that role files became. */
+  roleFiles(): readonly string[]
+  slotHolders(role: string): ReadonlySet<string>
+  placed(role: string): readonly Placed[]
+}
 
 /** What a change set does to one role that has a role file. */
 interface RoleChange {
   readonly role: string
   readonly drafts: readonly Draft[]
-  readonly before: RoleFile
-  readonly after: RoleFile
+  readonly before: RoleSpec
+  readonly after: RoleSpec
 }
 
 export interface Staging {
@@ -58,7 +69,11 @@ export interface Change {
   readonly blobs: ReadonlyMap<string, Uint8Array>
 }
 
-export function planStaging(view: PublishView, change: Change, { approved, beside }: PublishOptions): Staging {
+export function planStaging(
+  view: StagingView,
+  change: Change,
+  { approved, beside }: { readonly approved?: Verdict; readonly beside?: boolean },
+): Staging {
   const changes = roleChanges(view, change)
   const running = view.rollouts().filter(({ record }) => !record.ended)
   const ahead = running.filter((rollout) => isAhead(rollout, change.drafts))
@@ -75,17 +90,17 @@ export function planStaging(view: PublishView, change: Change, { approved, besid
     ...(approved && !beside ? ahead.map(beganMeanwhile) : []),
     ...(roles.length > 0 && view.clusterVersion < rolloutsSince ? [tooOld()] : []),
   ]
-  return { roles, isAtOnce, guards, problems, wantsReaders: changes.some(({ after }) => after.rollout !== undefined) }
+  return { roles, isAtOnce, guards, problems, wantsReaders: changes.some(({ after }) => after.hasRollout) }
 }
 
-function roleChanges(view: PublishView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): RoleChange[] {
+function roleChanges(view: StagingView, { drafts, blobs }: Pick<Change, 'drafts' | 'blobs'>): RoleChange[] {
   // Role files count in the default namespace only.
   if (view.namespace !== DEFAULT_NAMESPACE || drafts.length === 0) return []
   const prefix = roleFileName('')
   const drafted = new Map(
     drafts.flatMap(({ record }) => (record.name.startsWith(prefix) ? [[record.name, record] as const] : [])),
   )
-  const read = (record: ConfigRecord | undefined) => roleFileOf(record, (hash) => blobs.get(hash) ?? view.blob(hash))
+  const read = (record: ConfigRecord | undefined) => decodeRole(record, (hash) => blobs.get(hash) ?? view.blob(hash))
   return [...new Set([...view.roleFiles(), ...drafted.keys()])].sort().flatMap((name) => {
     const role = name.slice(prefix.length)
     const own = drafts.filter(concerns(role))
@@ -95,39 +110,30 @@ function roleChanges(view: PublishView, { drafts, blobs }: Pick<Change, 'drafts'
   })
 }
 
-function roleFileOf(record: ConfigRecord | undefined, blob: PublishView['blob']): RoleFile {
-  const hash = record?.variants[0]?.hash
-  const bytes = hash === undefined ? undefined : blob(hash)
-  return (bytes && JSON.parse(decodeText(bytes))) ?? {}
-}
-
 /** The earlier revisions of the role file that have the new program. */
-function revisionsOfProgram(view: PublishView, { role, after }: RoleChange): number[] {
+function revisionsOfProgram(view: StagingView, { role, after }: RoleChange): number[] {
   const name = roleFileName(role)
   return view.historyRevisions(name).filter((revision) => {
-    const { deploy = {} } = roleFileOf(view.historyAt(name, revision)?.config, view.blob)
-    return programOf(deploy) === programOf(after.deploy ?? {})
+    const { deploy } = decodeRole(view.historyAt(name, revision)?.config, view.blob)
+    return programOf(deploy?.program) === programOf(after.deploy?.program)
   })
-}
-
-function roleLabels(path: string): { readonly cluster: string; readonly role: string } {
-  const [cluster = '', role = ''] = path.split('/')
-  return { cluster, role }
 }
 
 /** Tells whether a draft is the file of the role, or a config that the role's processes may get. */
 function concerns(role: string): (draft: Draft) => boolean {
-  const [labels, file] = [roleLabels(role), roleFileName(role)]
+  const [labels, file] = [labelsOfPath(role), roleFileName(role)]
   const isFor = (record: ConfigRecord | undefined) => record !== undefined && !within(record.audience, labels).nobody
   return ({ record, before }) => record.name === file || isFor(record) || isFor(before?.record)
 }
 
-const countOf = ({ deploy }: RoleFile): number => (deploy ? (deploy.count ?? 1) : 0)
+const countOf = ({ deploy }: RoleSpec): number => deploy?.count ?? 0
 
 /** How many processes restart. A job does not: its next run has the new program. */
 function restartsOf({ before, after }: RoleChange): number {
-  if (!before.deploy || !after.deploy || before.deploy.at !== undefined || after.deploy.at !== undefined) return 0
-  return programOf(before.deploy) === programOf(after.deploy) ? 0 : Math.min(countOf(before), countOf(after))
+  if (!before.deploy || !after.deploy || before.deploy.schedule || after.deploy.schedule) return 0
+  return programOf(before.deploy.program) === programOf(after.deploy.program)
+    ? 0
+    : Math.min(countOf(before), countOf(after))
 }
 
 /** Processes that started before the first publish of their role wait for its configs, and have none to keep. */
@@ -135,17 +141,21 @@ const isFirstOfRole = ({ role, drafts }: RoleChange): boolean =>
   drafts.every(({ before }) => !before) && drafts.some(({ record }) => record.name === roleFileName(role))
 
 /** Undefined if the role gets the change at once, or no process of it would notice. */
-function rolloutOf(view: PublishView, change: RoleChange, live: readonly Labels[]): RoleRollout | undefined {
+function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[]): RoleRollout | undefined {
   const { role, drafts, after } = change
   const count = restartsOf(change)
-  if ((!after.rollout && count === 0) || isFirstOfRole(change)) return undefined
-  const own = roleLabels(role)
+  if ((!after.hasRollout && count === 0) || isFirstOfRole(change)) return undefined
+  const own = labelsOfPath(role)
   const hosts = new Map(view.placed(role).map(({ instance, labels }) => [instance, labels]))
   const restarting = new Set(Array.from({ length: count }, (_, at) => `${own.role}-${at}`))
   const readable = new Set(drafts.flatMap(({ record }) => (record.removed ? [] : record.name)))
   const readers = view.readers.filter(({ name }) => readable.has(name)).map(({ labels }) => labels)
   const known = new Map(
-    [...Array.from(restarting, (instance) => ({ ...hosts.get(instance), ...own, instance })), ...readers, ...live]
+    [
+      ...Array.from(restarting, (instance) => ({ ...hosts.get(instance), ...own, instance }) as Labels),
+      ...readers,
+      ...live,
+    ]
       .filter((labels) => labels.cluster === own.cluster && labels.role === own.role)
       .map((labels): [string, Labels] => [labels.instance ?? '', labels]),
   )
@@ -155,17 +165,16 @@ function rolloutOf(view: PublishView, change: RoleChange, live: readonly Labels[
     drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels))
   const processes = [...known.values()].filter(notices)
   if (processes.length === 0) return undefined
-  const atOnce = Math.max(1, Math.floor(amountOf(after.away ?? defaults.away, countOf(after))))
   return {
     role,
     names: drafts.map(({ record }) => record.name),
-    turns: turnsOf(after.rollout?.steps ?? defaults.steps, processes, view.slotHolders(role)),
+    turns: turnsOf(after.steps, processes, view.slotHolders(role)),
     processes: processes.length,
     step: 0,
-    watchMs: after.rollout?.watch ?? defaults.watchMs,
-    startMs: after.start ?? defaults.startMs,
+    watchMs: after.watchMs,
+    startMs: after.startMs,
     ...(count > 0 && {
-      restarts: { count, atOnce, drainMs: after.drain ?? 0, sameAs: revisionsOfProgram(view, change) },
+      restarts: { count, atOnce: after.away, drainMs: after.stated.drainMs, sameAs: revisionsOfProgram(view, change) },
     }),
   }
 }
@@ -212,7 +221,7 @@ function shrinkGuards({ role, before, after }: RoleChange): Guard[] {
 }
 
 /** The guards of a rollback, an undo or an edit that takes processes away from the agents. */
-export const deployGuards = (view: PublishView, change: Pick<Change, 'drafts' | 'blobs'>): Guard[] =>
+export const deployGuards = (view: StagingView, change: Pick<Change, 'drafts' | 'blobs'>): Guard[] =>
   roleChanges(view, change).flatMap(shrinkGuards)
 
 /** E_ROLLING_OUT for each of the rollouts that brings a name of the drafts. */

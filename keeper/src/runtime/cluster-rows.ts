@@ -3,10 +3,11 @@
  * Lists that are longer than one answer between members may be come page by page, in the order of their keys.
  */
 
-import { decodeText, encodeText } from '../../base/codec.js'
-import { KeeperError } from '../../base/errors.js'
-import type { Topic } from '../../node/member/topics.js'
-import type { Member } from '../../node/types.js'
+import { encodeText } from '../base/codec.js'
+import { KeeperError } from '../base/errors.js'
+import type { Topic } from '../node/member/topics.js'
+import type { Member } from '../node/types.js'
+import { MemberCall } from './member-call.js'
 
 /** A member's id, as Raft has it. */
 type MemberId = number
@@ -48,31 +49,26 @@ export interface ClusterRowsOptions {
 export class ClusterRows<T extends Placed> {
   readonly #options: ClusterRowsOptions
   readonly #source: RowSource<T>
-  readonly #stop: () => void
+  readonly #call: MemberCall<{ readonly after?: string }, Page<T> | Uint8Array>
 
   constructor(options: ClusterRowsOptions, source: RowSource<T>) {
     this.#options = options
     this.#source = source
-    this.#stop = options.member.onAsk(source.topic, (body) => this.#answer(body))
+    this.#call = new MemberCall(options.member, source.topic, (question) => this.#answer(question))
   }
 
   close(): void {
-    this.#stop()
+    this.#call.close()
   }
 
   /** Rows of all members. A row of a member that does not answer is what the log says here. */
   async gather(query: object): Promise<Gathered<T>> {
     const { member, limits } = this.#options
-    const answers = new Map<MemberId, Answer<T>>()
-    const askOne = async (id: MemberId) => {
-      const ask = (after: string) =>
-        member.ask(id, this.#source.topic, encodeText(JSON.stringify({ ...query, after })), {
-          timeoutMs: limits.ledgerAskMs,
-        })
-      answers.set(id, await readPages<T>(ask))
-    }
-    const asked = otherMembers(member).filter(({ active }) => active)
-    await Promise.all(asked.map(({ id }) => askOne(id).catch(() => {})))
+    const { answers: all } = await this.#call.others(async (id) => {
+      const answer = await readPages<T>((after) => this.#call.at(id, { ...query, after }, limits.ledgerAskMs))
+      return [id, answer] as const
+    })
+    const answers = new Map(all)
     const newest = Math.max(0, ...[...answers.values()].map(({ revision }) => revision))
     // A process that moved between two members while they were asked must not fall between them.
     if (newest > member.store.revision('system')) await member.linearizableRead().catch(() => {})
@@ -84,22 +80,12 @@ export class ClusterRows<T extends Placed> {
   }
 
   /** Processes of this member alone: of the others it knows no more than the log says. */
-  #answer(body: Uint8Array): Uint8Array {
+  #answer({ after = '', ...query }: { readonly after?: string }): Uint8Array {
     const { member, limits } = this.#options
-    const { after = '', ...query }: { after?: string } = JSON.parse(decodeText(body))
     const rows = this.#source.rows(query).filter((row) => row.member === this.#ownId)
     const page = { revision: member.store.revision('system'), bytesMax: limits.ledgerPageBytes }
     return encodePage(rows, this.#source.keyOf, after, page)
   }
-}
-
-/** The other members. The leader knows best which of them are silent: any other member asks all. */
-export function otherMembers(member: Pick<Member, 'memberList' | 'status'>): { id: MemberId; active: boolean }[] {
-  const { role, identity } = member.status()
-  return member
-    .memberList()
-    .filter(({ id }) => id !== identity.memberId)
-    .map(({ id, active }) => ({ id, active: active || role !== 'leader' }))
 }
 
 interface Page<T> {
@@ -139,11 +125,11 @@ interface Answer<T> {
 }
 
 /** All items, asked for page by page. Rejects as `ask`, and E_FRAME_GARBAGE for what is no page. */
-async function readPages<T>(ask: (after: string) => Promise<Uint8Array>): Promise<Answer<T>> {
+async function readPages<T>(ask: (after: string) => Promise<unknown>): Promise<Answer<T>> {
   const all: T[] = []
   let revision = Number.MAX_SAFE_INTEGER
   for (let after: string | undefined = ''; after !== undefined; ) {
-    const page: Page<T> = decodePage(await ask(after))
+    const page: Page<T> = checkPage(await ask(after))
     all.push(...page.items)
     revision = Math.min(revision, page.revision)
     after = page.next
@@ -151,13 +137,9 @@ async function readPages<T>(ask: (after: string) => Promise<Uint8Array>): Promis
   return { revision, items: all }
 }
 
-function decodePage<T>(bytes: Uint8Array): Page<T> {
-  try {
-    const page: Page<T> = JSON.parse(decodeText(bytes))
-    if (Array.isArray(page.items) && Number.isSafeInteger(page.revision)) return page
-  } catch {
-    // The error below says it.
-  }
+function checkPage<T>(answer: unknown): Page<T> {
+  const page = answer as Page<T> | undefined
+  if (Array.isArray(page?.items) && Number.isSafeInteger(page.revision)) return page
   throw new KeeperError('E_FRAME_GARBAGE', 'a member answered with something else than a page')
 }
 

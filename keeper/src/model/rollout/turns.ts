@@ -1,11 +1,11 @@
 /** Who gets a change in which step of a rollout. Pure. */
 
-import { matches } from '../../../model/audience.js'
+import { matches } from '../audience.js'
+import type { RolloutStep } from '../role.js'
+import { amountOf } from '../role.js'
+import { parseLabels } from '../selector.js'
 
 type Labels = Readonly<Record<string, string>>
-
-/** `3`, `10%` or `zone=bj,rack=7`, as a role file has it. */
-export type Step = number | string
 
 /** room-2 comes before room-10. */
 const byName = new Intl.Collator('en', { numeric: true })
@@ -15,7 +15,7 @@ const byName = new Intl.Collator('en', { numeric: true })
  * nobody is left out. `holders` of slots come last, so that each slot moves once.
  */
 export function turnsOf(
-  steps: readonly Step[],
+  steps: readonly RolloutStep[],
   processes: readonly Labels[],
   holders: ReadonlySet<string>,
 ): string[][] {
@@ -24,7 +24,7 @@ export function turnsOf(
     .sort((a, b) => Number(holders.has(a.name)) - Number(holders.has(b.name)) || byName.compare(a.name, b.name))
   const turns: string[][] = []
   for (const step of [...steps, '100%'].map(String)) {
-    const selector = step.includes('=') ? labelsOf(step) : undefined
+    const selector = step.includes('=') ? parseLabels('rollout.steps', step) : undefined
     const more = selector ? 0 : Math.ceil(amountOf(step, processes.length)) - (processes.length - rest.length)
     const taken = new Set(rest.filter(({ labels }, at) => (selector ? matches(selector, labels) : at < more)))
     // A mistyped label must not send the change to everybody at once.
@@ -34,9 +34,3 @@ export function turnsOf(
   }
   return turns
 }
-
-/** A number as it is; a share such as `10%` of `total`, not rounded. */
-export const amountOf = (amount: Step, total: number): number =>
-  String(amount).endsWith('%') ? (Number.parseFloat(String(amount)) * total) / 100 : Number(amount)
-
-const labelsOf = (text: string): Labels => Object.fromEntries(text.split(',').map((pair) => pair.trim().split('=')))

@@ -1,0 +1,27 @@
+/** The part of `limits` for controllers, transactions and the end of records. */
+export const runtimeLimits = {
+  // Records that are no longer in use
+  finalStatesKeptMax: 1_000, // final states of ended processes that no view lists
+  finalStateKeptMs: 86_400_000, // time after which such a final state is deleted
+  finalStatesMax: 10_000, // final states in all, with the silent and fenced processes that views list
+  emptyHostsKeptMax: 200, // silent hosts without processes; as many again may be drained
+  emptyHostKeptMs: 7 * 86_400_000, // time after which such a host is forgotten, unless it is drained
+  unusedStopsKeptMax: 1_000, // stops of names and roles that have no process
+  commandsKeptMax: 1_000, // ended commands, with their answers
+  /** A kind that was written is swept this soon, and all kinds this often. A record goes in its second sweep at the earliest. */
+  sweepSoonMs: 2_000,
+  sweepAllMs: 60_000,
+  sweptPerTxnMax: 500,
+  rolesDecodedMax: 4_096,
+  /** Plans of one transaction, while others change the records that it read. */
+  transactionAttemptsMax: 20,
+  /** Waits before a controller runs again after a failure. They double. */
+  controllerRetryFirstMs: 100,
+  controllerRetryMsMax: 2_000,
+  /** Failures in a row after which the log and `keeper status` name a controller. */
+  controllerFailuresShown: 3,
+  /** For the leader to name its failing controllers. */
+  statusAskMs: 300,
+  /** Entries for the timeline that wait at one member; more are only counted. */
+  notesWaitingMax: 10_000,
+} as const

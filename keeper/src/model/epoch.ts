@@ -1,0 +1,28 @@
+/** The epochs of slots and locks. They follow the wall clock, so that they also grow after a restore. */
+
+import { decodeText, encodeText } from '../base/codec.js'
+import type { StoreReader } from '../store/types.js'
+import type { Writes } from './writes.js'
+import { putOf, unchanged } from './writes.js'
+
+/** From this cluster version on, members keep to the floor, and a change of `slots` restarts every holder. */
+export const holdersSince = 7
+
+/** Holds the greatest epoch of the slots and locks that were deleted. */
+const FLOOR_KEY: Uint8Array = encodeText('/_keeper/epoch/floor')
+
+function readFloor(store: StoreReader, writes: Writes): number {
+  const kv = store.get('system', FLOOR_KEY)
+  writes.compares.push(unchanged(FLOOR_KEY, kv))
+  return kv ? (JSON.parse(decodeText(kv.value)) as { epoch: number }).epoch : 0
+}
+
+/** An epoch above all `earlier` ones and above the floor. `writes` holds only while the floor stays. */
+export const nextEpoch = (store: StoreReader, writes: Writes, nowMs: number, earlier: readonly number[]): number =>
+  earlier.reduce((next, epoch) => Math.max(next, epoch + 1), Math.max(nowMs, readFloor(store, writes) + 1))
+
+/** To be written with the deletion of these slots or locks. */
+export function raiseFloor(store: StoreReader, writes: Writes, deleted: readonly { readonly epoch: number }[]): void {
+  const epoch = Math.max(readFloor(store, writes), ...deleted.map((one) => one.epoch))
+  writes.puts.push(putOf(FLOOR_KEY, encodeText(JSON.stringify({ v: 1, epoch }))))
+}

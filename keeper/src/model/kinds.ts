@@ -1,0 +1,178 @@
+/** The policy of each kind of record. The table is exhaustive, so a new kind must answer both questions. */
+
+import { limits } from '../base/limits.js'
+import type { StoreReader } from '../store/types.js'
+import { holdersSince, raiseFloor } from './epoch.js'
+import { instanceOf, isFenced, roleOf } from './process.js'
+import { readPaths, readRecords } from './read.js'
+import type { HostRecord } from './records/deploy.js'
+import { isSilent } from './records/deploy.js'
+import type { FinalStateRecord } from './records/process.js'
+import type { RecordKind, RecordTypes } from './records.js'
+import { DEFAULT_NAMESPACE, recordKey, recordPath, recordRange } from './records.js'
+import { readRole } from './role.js'
+import { readRollouts } from './rollout/record.js'
+import type { Writes } from './writes.js'
+
+/** A rule by which the leader deletes records that are no longer in use. */
+export interface Sweep<Value> {
+  /** Reads what the rule needs, once for a sweep. The result tells whether a record is out of use. Default: all are. */
+  readonly unused?: (store: StoreReader, nowMs: number) => (record: Value, path: string) => boolean
+  /** So many unused records stay; those written first go. */
+  readonly keptMax?: number
+  /** A record goes when one leader has seen it unused for so long. */
+  readonly keptMs?: number
+  /** Adds what must be written with the deletion. */
+  readonly also?: (store: StoreReader, writes: Writes, deleted: readonly Value[]) => void
+}
+
+export interface KindPolicy<Value> {
+  /** May it be written on a low disk and at the quota? All that failover, stop, release, revoke and pause need may. */
+  readonly whenFull: 'allow' | 'refuse'
+  /** The rules that end it; or, as text, what else ends it or bounds its number. */
+  readonly retention: string | readonly Sweep<Value>[]
+}
+
+const LEASE = 'It ends with its lease.'
+
+const has = (store: StoreReader, kind: RecordKind, path: string): boolean =>
+  store.get('system', recordKey(DEFAULT_NAMESPACE, kind, path)) !== undefined
+
+/** A replaced holder may work for a whole lease after its session has ended. */
+const LONGEST_HOLD_MS = 2 * limits.sessionTtlMsMax
+
+/** A rollout tells by a final state whether one of its processes left or is lost. */
+function finalStates(
+  isShown: (record: FinalStateRecord, nowMs: number) => boolean,
+): Required<Sweep<FinalStateRecord>>['unused'] {
+  return (store, nowMs) => {
+    const running = readRollouts(store, DEFAULT_NAMESPACE).flatMap(({ record }) => (record.ended ? [] : record.roles))
+    const awaited = new Set(running.flatMap(({ role, turns }) => turns.flat().map((name) => `${role}/${name}`)))
+    return (record, path) => !awaited.has(path) && !isShown(record, nowMs)
+  }
+}
+
+/** `/sd` lists silent processes, and `instances` lists fenced ones. */
+const isListed = (record: FinalStateRecord, nowMs: number): boolean =>
+  isFenced(record, nowMs) || (record.why === 'expired' && nowMs - record.endedWallMs < limits.silentTargetMs)
+
+function emptyHosts(isDrained: boolean): Required<Sweep<HostRecord>>['unused'] {
+  return (store) => {
+    const used = new Set(readRecords(store, DEFAULT_NAMESPACE, 'placement').map(({ record }) => record.host))
+    return (host, name) => isSilent(host) && !used.has(name) && (host.drained !== undefined) === isDrained
+  }
+}
+
+/** The names and roles that have a session or a placement. */
+function namesInUse(store: StoreReader): Set<string> {
+  const paths = (['instance', 'placement'] as const).flatMap((kind) => readPaths(store, DEFAULT_NAMESPACE, kind))
+  return new Set([...paths, ...paths.map(roleOf)])
+}
+
+export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind]> } = {
+  config: { whenFull: 'refuse', retention: 'One for each name. Only users add names, and the quota bounds them.' },
+  history: { whenFull: 'refuse', retention: 'The config feature deletes it after `historyAgeMs`.' },
+  changeset: { whenFull: 'refuse', retention: 'A publish deletes those beyond `changeSetsMax`.' },
+  source: { whenFull: 'refuse', retention: 'One for each source. Only users add sources, and the quota bounds them.' },
+  hold: { whenFull: 'refuse', retention: 'At most one for each config; `keeper release` deletes it.' },
+  pending: { whenFull: 'refuse', retention: 'At most `pendingMax`; it expires after `pendingAgeMs`.' },
+  secret: { whenFull: 'refuse', retention: 'At most `secretsMax`.' },
+  seat: { whenFull: 'allow', retention: LEASE },
+  rollout: { whenFull: 'allow', retention: 'A new rollout deletes the ended ones beyond `endedRolloutsMax`.' },
+  event: { whenFull: 'allow', retention: 'The timeline deletes those beyond `eventsMax` or `eventAgeMs`.' },
+  request: { whenFull: 'allow', retention: [{ keptMax: limits.requestsMax, keptMs: limits.requestAgeMs }] },
+  member: { whenFull: 'allow', retention: 'One for each member that an operator added.' },
+  session: { whenFull: 'allow', retention: LEASE },
+  instance: { whenFull: 'allow', retention: LEASE },
+  life: { whenFull: 'allow', retention: LEASE },
+  serves: { whenFull: 'allow', retention: LEASE },
+  lastword: {
+    whenFull: 'allow',
+    retention: [
+      { unused: finalStates(isListed), keptMax: limits.finalStatesKeptMax, keptMs: limits.finalStateKeptMs },
+      { unused: finalStates(() => false), keptMax: limits.finalStatesMax },
+    ],
+  },
+  token: {
+    whenFull: 'allow',
+    retention: [
+      {
+        unused: (_store, nowMs) => (token) => token.revokedMs !== undefined || token.endsMs <= nowMs,
+        keptMax: limits.tokensMax,
+        keptMs: limits.endedTokenKeptMs,
+      },
+    ],
+  },
+  credential: { whenFull: 'allow', retention: 'One for each run, and for each process that a keeper starts.' },
+  host: {
+    whenFull: 'allow',
+    retention: [
+      { unused: emptyHosts(false), keptMax: limits.emptyHostsKeptMax, keptMs: limits.emptyHostKeptMs },
+      { unused: emptyHosts(true), keptMax: limits.emptyHostsKeptMax },
+    ],
+  },
+  fetched: {
+    whenFull: 'allow',
+    retention: [{ unused: (store) => (_record, host) => !has(store, 'host', host), keptMs: limits.sweepAllMs }],
+  },
+  placement: { whenFull: 'allow', retention: 'The scheduler deletes it when its role no longer has the name.' },
+  run: { whenFull: 'allow', retention: 'It goes with its placement.' },
+  slot: {
+    whenFull: 'allow',
+    retention: [
+      {
+        unused: (store) => (slot, path) =>
+          Number(instanceOf(path)) >= (readRole(store, roleOf(path)).slots ?? 0) &&
+          !has(store, 'session', slot.session),
+        keptMs: LONGEST_HOLD_MS,
+        also: raiseFloor,
+      },
+    ],
+  },
+  lock: {
+    whenFull: 'allow',
+    retention: [
+      {
+        unused: (store) => (lock) => lock.session === '' && store.clusterVersion() >= holdersSince,
+        keptMax: 0,
+        also: raiseFloor,
+      },
+    ],
+  },
+  stopped: {
+    whenFull: 'allow',
+    retention: [
+      {
+        unused(store) {
+          const used = namesInUse(store)
+          return (_stop, path) => !used.has(path)
+        },
+        keptMax: limits.unusedStopsKeptMax,
+      },
+    ],
+  },
+  // A holder's `start` may send commands, so failover needs them.
+  command: {
+    whenFull: 'allow',
+    retention: [
+      {
+        unused: () => (command) => command.endedWallMs !== undefined,
+        keptMax: limits.commandsKeptMax,
+        also(_store, writes, deleted) {
+          for (const { id } of deleted) writes.deleteRange(recordRange(DEFAULT_NAMESPACE, 'answer', id))
+        },
+      },
+    ],
+  },
+  answer: { whenFull: 'allow', retention: 'It goes with its command.' },
+  handling: { whenFull: 'allow', retention: 'The event queue deletes it after `handlingKeptMs` without a handler.' },
+  task: { whenFull: 'allow', retention: 'At most `eventsWaitingMax` for a role; it goes with its `handling`.' },
+  paused: { whenFull: 'allow', retention: 'Two at most.' },
+  profiling: { whenFull: 'allow', retention: 'One at most.' },
+}
+
+/** May this key of the system keyspace be written when the store is full? Keys below `/_keeper/` are few and small. */
+export function isWrittenWhenFull(key: Uint8Array): boolean {
+  const { namespace, kind } = recordPath(key)
+  return namespace === '_keeper' || (Object.hasOwn(kinds, kind) && kinds[kind as RecordKind].whenFull === 'allow')
+}

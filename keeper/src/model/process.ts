@@ -1,0 +1,82 @@
+/** A process as the store has it: the records of one name, joined. */
+
+import { limits } from '../base/limits.js'
+import type { StoreReader } from '../store/types.js'
+import type { Stored } from './read.js'
+import { readPaths, readRecord } from './read.js'
+import type { LifeRecord, LifeStateName, StoppedRecord } from './records/control.js'
+import type { PlacementRecord, RunRecord } from './records/deploy.js'
+import type { FinalStateRecord, InstanceRecord, ProcessIdentity, SessionRecord } from './records/process.js'
+import type { RecordKind, RecordTypes } from './records.js'
+import { DEFAULT_NAMESPACE } from './records.js'
+
+/** `push/room` of `push/room/room-7`, and of any other path that begins with a role. */
+export const roleOf = (path: string): string => path.split('/', 2).join('/')
+
+/** `room-7` of `push/room/room-7`. */
+export const instanceOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
+/** `cluster/role/instance` */
+export const pathOf = ({ cluster, role, instance }: Pick<ProcessIdentity, 'cluster' | 'role' | 'instance'>): string =>
+  `${cluster}/${role}/${instance}`
+
+export interface Process {
+  /** `cluster/role/instance` */
+  readonly path: string
+  /** The session that has the name. */
+  readonly live?: InstanceRecord | undefined
+  /** What that session reported last. A report of an earlier session is left out. */
+  readonly life?: LifeRecord | undefined
+  /** Of the name or of its role. An operator's stop comes before an agent's. */
+  readonly stopped?: StoppedRecord | undefined
+  /** Where an agent shall run the name, and what it reported last. */
+  readonly placement?: PlacementRecord | undefined
+  readonly run?: RunRecord | undefined
+}
+
+export type LiveProcess = Process & { readonly live: InstanceRecord }
+
+/** The kinds of records that `readProcess` joins. */
+export const processKinds = ['instance', 'life', 'stopped', 'placement', 'run'] as const
+
+export function readProcess(store: StoreReader, path: string): Process {
+  const read = <Kind extends RecordKind>(kind: Kind, at = path): RecordTypes[Kind] | undefined =>
+    readRecord(store, DEFAULT_NAMESPACE, kind, at)?.record
+  const [live, life, placement] = [read('instance'), read('life'), read('placement')]
+  return {
+    path,
+    live,
+    life: life?.session === live?.session ? life : undefined,
+    stopped: readStop(store, path),
+    placement,
+    run: placement && read('run'),
+  }
+}
+
+/** As `Process.stopped`. */
+export function readStop(store: StoreReader, path: string): StoppedRecord | undefined {
+  const [own, ofRole] = [path, roleOf(path)].map((at) => readRecord(store, DEFAULT_NAMESPACE, 'stopped', at)?.record)
+  return own?.byAgent ? (ofRole ?? own) : (own ?? ofRole)
+}
+
+/** The processes that have a session, of one role or of all. */
+export const readLive = (store: StoreReader, ...role: [string] | []): LiveProcess[] =>
+  readPaths(store, DEFAULT_NAMESPACE, 'instance', ...role).map((path) => readProcess(store, path) as LiveProcess)
+
+/** The session record of the process that has a name. Each new stream rewrites it. */
+export function readSession(store: StoreReader, path: string): Stored<SessionRecord> | undefined {
+  const live = readRecord(store, DEFAULT_NAMESPACE, 'instance', path)?.record
+  return live && readRecord(store, DEFAULT_NAMESPACE, 'session', live.session)
+}
+
+export const lifeStateOf = ({ life }: Process): LifeStateName => life?.state ?? 'joined'
+
+/** The slot that a process says it works in. */
+export function heldSlotOf({ life }: Process): { readonly number: number; readonly epoch: number } | undefined {
+  if (!life?.epoch || life.state === 'standby' || life.state === 'joined') return undefined
+  return { number: life.slot ?? 0, epoch: life.epoch }
+}
+
+/** Is this the final state of a process that lost its name while it was connected, and so may still run? */
+export const isFenced = ({ why, wasConnected, endedWallMs }: FinalStateRecord, nowMs: number): boolean =>
+  why === 'replaced' && wasConnected === true && nowMs - endedWallMs <= limits.fencedShownMs

@@ -1,0 +1,141 @@
+/** What a role file says, with the defaults. This is its only decoder. */
+
+import type { Program } from '@keeper/agent'
+import { decodeText } from '../base/codec.js'
+import { limits } from '../base/limits.js'
+import type { StoreReader } from '../store/types.js'
+import { readPaths, readRecord } from './read.js'
+import type { ConfigRecord } from './records/config.js'
+import { DEFAULT_NAMESPACE } from './records.js'
+
+const ROLE_FILES = '_keeper/roles/'
+
+/** The name of the config that the file of a role becomes. */
+export const roleFileName = (role: string): string => `${ROLE_FILES}${role}`
+
+/** The role whose file a config is; undefined for any other config. */
+export const roleOfFile = (config: string): string | undefined =>
+  config.startsWith(ROLE_FILES) ? config.slice(ROLE_FILES.length) : undefined
+
+/** `3`, `10%` or `zone=bj,rack=7`. */
+export type RolloutStep = number | string
+
+export interface DeploySpec {
+  readonly program: Program
+  readonly count: number
+  /** Labels that a host must have. */
+  readonly hosts: Readonly<Record<string, string | number | boolean>>
+  readonly apart: readonly string[]
+  readonly hostLostMs: number
+  /** Set for a job. */
+  readonly schedule: { readonly cron: string; readonly timeZone: string } | undefined
+}
+
+export interface RoleSpec {
+  /** Undefined: every instance is active. */
+  readonly slots: number | undefined
+  readonly whenCutOff: 'stop' | 'keep'
+  /** The time limits as written; 0 leaves one to the process. */
+  readonly stated: { readonly startMs: number; readonly drainMs: number; readonly stopMs: number }
+  readonly startMs: number
+  readonly stopMs: number
+  /** How many processes may be missing; at least 1. */
+  readonly away: number
+  /** Share of the processes that are profiled at a time; undefined: one process. */
+  readonly profileShare: number | undefined
+  /** Without it only a new program goes by steps. */
+  readonly hasRollout: boolean
+  readonly steps: readonly RolloutStep[]
+  readonly watchMs: number
+  readonly deploy: DeploySpec | undefined
+}
+
+export const roleDefaults = { startMs: 60_000, stopMs: 15_000, hostLostMs: 600_000, watchMs: 600_000 } as const
+
+/** As the schema lets it through. A file from before role files had a schema may hold anything. */
+interface RoleFile {
+  readonly slots?: unknown
+  readonly whenCutOff?: unknown
+  readonly start?: unknown
+  readonly drain?: unknown
+  readonly stop?: unknown
+  readonly away?: number | string
+  readonly profile?: string
+  readonly rollout?: { readonly steps?: readonly RolloutStep[]; readonly watch?: number }
+  readonly deploy?: Program & {
+    readonly count?: number
+    readonly place?: Partial<Pick<DeploySpec, 'hosts' | 'apart'>> & { readonly hostLost?: number }
+    readonly at?: string
+    readonly timeZone?: string
+  }
+}
+
+/** A number as it is; a share such as `10%` of `total`, not rounded. */
+export const amountOf = (amount: number | string, total: number): number =>
+  String(amount).endsWith('%') ? (Number.parseFloat(String(amount)) * total) / 100 : Number(amount)
+
+function specOf(file: RoleFile): RoleSpec {
+  const ms = (value: unknown): number => (typeof value === 'number' && value > 0 ? value : 0)
+  const stated = { startMs: ms(file.start), drainMs: ms(file.drain), stopMs: ms(file.stop) }
+  const deploy = deployOf(file)
+  const { away = '10%', profile, rollout } = file
+  return {
+    slots: typeof file.slots === 'number' ? file.slots : undefined,
+    whenCutOff: file.whenCutOff === 'keep' ? 'keep' : 'stop',
+    stated,
+    startMs: stated.startMs || roleDefaults.startMs,
+    stopMs: stated.stopMs || roleDefaults.stopMs,
+    away: Math.max(1, Math.floor(amountOf(away, deploy?.count ?? 0))),
+    profileShare: profile === undefined ? undefined : profile === 'off' ? 0 : amountOf(profile, 1),
+    hasRollout: rollout !== undefined,
+    steps: rollout?.steps ?? [1],
+    watchMs: rollout?.watch ?? roleDefaults.watchMs,
+    deploy,
+  }
+}
+
+function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
+  if (!deploy || !Array.isArray(deploy.command)) return undefined
+  const { count = 1, place, at, timeZone = 'UTC', ...program } = deploy
+  const version = program.version !== undefined && { version: String(program.version) }
+  return {
+    program: { ...program, command: program.command.map(String), ...version },
+    count: Math.min(count, limits.deployCountMax),
+    hosts: place?.hosts ?? {},
+    apart: place?.apart ?? ['zone', 'host'],
+    hostLostMs: place?.hostLost ?? roleDefaults.hostLostMs,
+    schedule: at === undefined ? undefined : { cron: at, timeZone },
+  }
+}
+
+const withoutFile = specOf({})
+
+/** By the hash of the file's value. Each report of a process asks for its role. */
+const decoded = new Map<string, RoleSpec>()
+
+/** What one revision of a role file says; the defaults for a file that is absent or removed. */
+export function decodeRole(config: ConfigRecord | undefined, blob: (hash: string) => Uint8Array | undefined): RoleSpec {
+  const hash = config?.variants[0]?.hash
+  if (hash === undefined) return withoutFile
+  const known = decoded.get(hash)
+  const bytes = known ? undefined : blob(hash)
+  if (!bytes) return known ?? withoutFile
+  const spec = specOf(JSON.parse(decodeText(bytes)) ?? {})
+  if (decoded.size >= limits.rolesDecodedMax) decoded.clear()
+  decoded.set(hash, spec)
+  return spec
+}
+
+/** What the newest file of a role says. */
+export const readRole = (store: StoreReader, role: string): RoleSpec =>
+  decodeRole(readRecord(store, DEFAULT_NAMESPACE, 'config', roleFileName(role))?.record, (hash) => store.blob(hash))
+
+/** The roles that have or had a file. */
+export const readRoleNames = (store: StoreReader): string[] =>
+  readPaths(store, DEFAULT_NAMESPACE, 'config', '_keeper', 'roles').flatMap((config) => roleOfFile(config) ?? [])
+
+const restartingKeys: ReadonlySet<string> = new Set(['command', 'artefact', 'env', 'ports', 'user', 'limits'])
+
+/** The part of a program whose change restarts processes, as text. */
+export const programOf = (program: Program | undefined): string =>
+  JSON.stringify(Object.entries(program ?? {}).filter(([key]) => restartingKeys.has(key)))

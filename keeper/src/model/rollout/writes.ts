@@ -1,0 +1,91 @@
+/** The writes that begin a rollout, move it on and end it. */
+
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { ACCESS_CONFIG } from '../records/access.js'
+import type { Verdict } from '../records/config.js'
+import { DEFAULT_NAMESPACE, recordKey, recordRange } from '../records.js'
+import type { Writes } from '../writes.js'
+import type { RoleRollout, Rollout, RolloutEnd, RolloutRecord } from './record.js'
+import type { Draft, Staging, StagingView } from './staging.js'
+
+/** Writes the rollout before its first step, which the leader begins. Deletes the oldest ended ones. */
+export function writeBeginning(
+  writes: Writes,
+  view: StagingView,
+  drafts: readonly Draft[],
+  { roles, isAtOnce }: Staging,
+  {
+    changeSet: id,
+    source,
+    author,
+    reason,
+    wallMs,
+  }: Pick<RolloutRecord, 'source' | 'author' | 'reason' | 'wallMs'> & { readonly changeSet: string },
+): void {
+  const { namespace } = view
+  // The access file counts at once and does not go back, or a process that refuses a config could open the cluster.
+  const names = drafts.map(({ record }) => record.name).filter((name) => name !== ACCESS_CONFIG)
+  writes.expectUnwritten(recordRange(namespace, 'rollout'), view.revision)
+  writes.put(recordKey(namespace, 'rollout', id), 'rollout', {
+    v: 1,
+    id,
+    source,
+    author,
+    reason,
+    wallMs,
+    names,
+    roles,
+    ...(isAtOnce && { ended: { as: 'done', author, reason, wallMs } }),
+  })
+  const ended = view.rollouts().filter(({ record }) => record.ended)
+  for (const { record } of ended.slice(limits.endedRolloutsMax - 1))
+    writes.delete(recordKey(namespace, 'rollout', record.id))
+}
+
+/** Replaces some roles of a rollout, if it is still as it was read, and tells the timeline `what` each of them does. */
+export function writeRollout(
+  writes: Writes,
+  rollout: Rollout,
+  parts: readonly RoleRollout[],
+  what: string,
+  by: Verdict | RolloutEnd,
+): void {
+  const { record, revision } = rollout
+  const key = recordKey(DEFAULT_NAMESPACE, 'rollout', record.id)
+  const roles = record.roles.map((part) => parts.find(({ role }) => role === part.role) ?? part)
+  writes.expect(key, rollout)
+  writes.put(key, 'rollout', { ...record, roles, ...('as' in by && { ended: by }) })
+  for (const { role, names } of parts)
+    writes.tell(DEFAULT_NAMESPACE, by.wallMs, {
+      kind: 'rollout',
+      text: `r${revision} of ${role} ${what}`,
+      about: role,
+      names: [role, ...names],
+      changeSet: record.id,
+      author: by.author,
+      ...(by.reason !== '' && { reason: by.reason }),
+      ...('as' in by && { code: by.as }),
+    })
+}
+
+export function writeEnd(writes: Writes, rollout: Rollout, end: RolloutEnd, roles = rollout.record.roles): void {
+  const parts = roles.map((part) => ({ ...part, turns: part.turns.map(() => []) }))
+  writeRollout(writes, rollout, parts, end.as === 'done' ? 'is done' : 'went back', end)
+}
+
+/** The rollout with this revision (`r51`) or id. */
+export const findRollout = (view: Pick<StagingView, 'rollouts'>, which: string): Rollout | undefined =>
+  view.rollouts().find(({ revision, record }) => which === `r${revision}` || which === record.id)
+
+/** Begins the last step in all roles, without a watch. Gives the rollout. Throws E_NOT_FOUND for one that has ended. */
+export function writeLastStep(writes: Writes, view: StagingView, id: string, by: Verdict): Rollout {
+  const rollout = findRollout(view, id)
+  if (!rollout || rollout.record.ended) {
+    const how = rollout?.record.ended?.as === 'reverted' ? 'went back' : 'is done'
+    throw new KeeperError('E_NOT_FOUND', `the rollout ${id} ${how}: there is nothing to approve`)
+  }
+  const roles = rollout.record.roles.map(({ paused: _, ...part }) => ({ ...part, step: part.turns.length, watchMs: 0 }))
+  writeRollout(writes, rollout, roles, `goes to all, approved by ${by.author}`, by)
+  return rollout
+}

@@ -1,0 +1,93 @@
+/** The one grammar for naming processes: on the command line, over HTTP, from the SDK and in role files. */
+
+import { KeeperError } from '../base/errors.js'
+import { limits } from '../base/limits.js'
+import type { StoreReader } from '../store/types.js'
+import { matches } from './audience.js'
+import { roleOf } from './process.js'
+import { readRecords } from './read.js'
+import { AGENT_ROLE, readPlaced } from './records/deploy.js'
+import type { InstanceRecord } from './records/process.js'
+import { labelsOf } from './records/process.js'
+import { DEFAULT_NAMESPACE } from './records.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** The processes that have all these labels. Cluster, role and instance are labels, too. */
+export interface ProcessSelector {
+  readonly labels: Labels
+  /** Set for a role or a full name: it also stands for processes that come later. */
+  readonly path?: string
+  /** An agent has the labels of its host, but `zone=bj` means the processes there. */
+  readonly withAgents: boolean
+}
+
+/**
+ * `zone=bj, rack=7` → labels. A value runs from the first `=` to the next comma. Throws E_INVALID_ARGUMENT, whose message
+ * begins with `what`.
+ */
+export function parseLabels(what: string, text: string): Record<string, string> {
+  const pairs = text.split(',').map((pair): [string, string] => {
+    const at = pair.indexOf('=')
+    const name = pair.slice(0, Math.max(0, at)).trim()
+    if (name === '') throw invalid(`${what}: expected label=value,…, got "${text}"`)
+    return [name, pair.slice(at + 1).trim()]
+  })
+  if (pairs.length > limits.labelsMax) throw invalid(`${what}: ${pairs.length} labels, at most ${limits.labelsMax}`)
+  return Object.fromEntries(pairs)
+}
+
+/** Reads a role (`push/room`), an instance (`room-7`, `push/room/room-7`) or labels. Throws E_INVALID_ARGUMENT. */
+export function parseSelector(target: string | Labels): ProcessSelector {
+  if (typeof target !== 'string') return byLabels(target)
+  if (target.includes('=')) return byLabels(parseLabels('target', target))
+  const parts = target.split('/')
+  if (parts.length > 3 || parts.includes('')) throw wrong(target)
+  if (parts.length === 1) return { labels: { instance: target }, withAgents: true }
+  return { labels: labelsOfPath(target), path: target, withAgents: true }
+}
+
+/** The labels that a role or a full name stands for. */
+export function labelsOfPath(path: string): Labels {
+  const [cluster = '', role = '', ...instance] = path.split('/')
+  return { cluster, role, ...(instance.length > 0 && { instance: instance.join('/') }) }
+}
+
+/** `role=push/room` names the cluster, too, as a role does everywhere else. */
+function byLabels(given: Labels): ProcessSelector {
+  const values = Object.values(given)
+  if (values.length === 0 || values.some((value) => typeof value !== 'string')) throw wrong(given)
+  const [role, instance] = [given.role, given.instance].map((name) => (name?.includes('/') ? labelsOfPath(name) : {}))
+  const labels = { ...given, ...role, ...instance }
+  return { labels, withAgents: labels.role === 'agent' }
+}
+
+export const selects = ({ labels: wanted, withAgents }: ProcessSelector, labels: Labels): boolean =>
+  (withAgents || `${labels.cluster}/${labels.role}` !== AGENT_ROLE) && matches(wanted, labels)
+
+/** The processes with a session that a target names. Throws as `parseSelector`. */
+export function selectLive(store: StoreReader, target: string | Labels): { path: string; record: InstanceRecord }[] {
+  const selector = parseSelector(target)
+  const role = selector.path === undefined ? [] : [roleOf(selector.path)]
+  return readRecords(store, DEFAULT_NAMESPACE, 'instance', ...role).filter(({ record }) =>
+    selects(selector, labelsOf(record.identity)),
+  )
+}
+
+/** The deployed names that a target names, running or not. Throws as `parseSelector`. */
+export function selectPlaced(store: StoreReader, target: string | Labels): string[] {
+  const selector = parseSelector(target)
+  return readPlaced(store).flatMap(({ path, labels }) => (selects(selector, labels) ? [path] : []))
+}
+
+/** The names of both. */
+export const selectPaths = (store: StoreReader, target: string | Labels): string[] => [
+  ...new Set([...selectLive(store, target).map(({ path }) => path), ...selectPlaced(store, target)]),
+]
+
+const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+
+const wrong = (target: string | Labels): KeeperError =>
+  invalid(
+    `target ${JSON.stringify(target)}: expected a role (push/room), an instance (room-7) or labels (role=room,zone=bj)`,
+  )

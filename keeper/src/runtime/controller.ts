@@ -1,0 +1,173 @@
+/** Background work of features. An author writes `reconcile`; this file owns leadership, batching, backoff and shutdown. */
+
+import { Changes } from '../base/change-flag.js'
+import { delay } from '../base/clock.js'
+import { asKeeperError, KeeperError } from '../base/errors.js'
+import { limits } from '../base/limits.js'
+import type { Logger } from '../base/logger.js'
+import type { RecordKind } from '../model/records.js'
+import { DEFAULT_NAMESPACE } from '../model/records.js'
+import { MemberCall } from './member-call.js'
+import type { RecordChange } from './record-watch.js'
+import { watchRecords } from './record-watch.js'
+import type { Actor, Tx } from './transact.js'
+import { bySystem, transact } from './transact.js'
+
+/** Ends when the term does, when a snapshot replaces the store, and when the keeper stops. */
+export interface Scope {
+  readonly signal: AbortSignal
+  /** Undefined for a controller that runs on every member. */
+  readonly term: number | undefined
+  /** As `transact`, in this term and without a read barrier. */
+  transact<Result>(plan: (tx: Tx) => Result, namespace?: string): Promise<Result>
+  /** Asks for a round. */
+  wake(): void
+}
+
+export interface Reconciler {
+  /** Called inside apply for each change of a watched record. A round follows, unless it returns false. */
+  changed?(change: RecordChange): boolean
+  /**
+   * One round: the first follows `open`, and no two overlap. It may give the milliseconds after which the next one is
+   * due. A round that throws is repeated after a backoff.
+   */
+  reconcile?(): Promise<number | undefined> | number | undefined
+}
+
+export interface Controller {
+  /** For the log, the metrics and `keeper status`. */
+  readonly name: string
+  /** On the leader, a scope opens after a read barrier, so it sees all that earlier leaders wrote. */
+  readonly runsOn: 'leader' | 'every-member'
+  /** Kinds of records of the default namespace. */
+  readonly watches?: readonly RecordKind[]
+  /** A round waits so long for further changes. */
+  readonly batchMs?: number
+  /** Called for each scope. State that is made here cannot outlive a term or a snapshot. */
+  open(scope: Scope): Reconciler
+}
+
+export interface ControllersOptions extends Actor {
+  readonly logger: Logger
+}
+
+/** Runs the controllers of one member. */
+export class Controllers {
+  /** Failed rounds since the start, by the name of the controller. */
+  readonly failures = new Map<string, number>()
+  readonly #options: ControllersOptions
+  /** The controllers that fail again and again, each with a line for operators. */
+  readonly #failing = new Map<string, string>()
+  readonly #call: MemberCall<void, string[]>
+
+  constructor(options: ControllersOptions) {
+    this.#options = options
+    this.#call = new MemberCall(options.member, 'controllers.failing', () => [...this.#failing.values()])
+  }
+
+  /** Runs a controller until the result is called, which resolves when the round in flight has ended. */
+  run(controller: Controller): () => Promise<void> {
+    const { member } = this.#options
+    const isLeaders = controller.runsOn === 'leader'
+    let current = new AbortController()
+    let running: Promise<unknown> = Promise.resolve()
+    const reopen = (isOpen: boolean, term: number): void => {
+      current.abort(new KeeperError('E_STOPPED', `the scope of ${controller.name} is over`))
+      current = new AbortController()
+      if (!isOpen) return
+      const loop = this.#loop(controller, isLeaders ? term : undefined, current.signal)
+      running = Promise.all([running, loop]).then(() => {})
+    }
+    const open = (): void => {
+      const { role, term } = member.status()
+      reopen(!isLeaders || role === 'leader', term)
+    }
+    const stops = [member.onReplaced(open), ...(isLeaders ? [member.onLeadership(reopen)] : [])]
+    this.failures.set(controller.name, this.failures.get(controller.name) ?? 0)
+    open()
+    return async () => {
+      for (const stop of stops) stop()
+      reopen(false, 0)
+      await running
+    }
+  }
+
+  /** A line for each controller that keeps failing, here or at the leader. */
+  async warnings(): Promise<string[]> {
+    const ofLeader = await this.#call.leader(undefined, limits.statusAskMs).catch(() => [])
+    return [...new Set([...this.#failing.values(), ...ofLeader])]
+  }
+
+  async #loop(controller: Controller, term: number | undefined, signal: AbortSignal): Promise<void> {
+    const { member, clock } = this.#options
+    const { name, batchMs } = controller
+    const changes = new Changes(signal)
+    const scope: Scope = {
+      signal,
+      term,
+      wake: () => changes.note(),
+      transact: (plan, namespace = DEFAULT_NAMESPACE) =>
+        transact(this.#options, { ...bySystem, namespace, term, skipsBarrier: true }, plan),
+    }
+    let reconciler: Reconciler | undefined
+    // After a failure the barrier also settles a write whose outcome is unknown.
+    for (let failures = 0, needsBarrier = term !== undefined; !signal.aborted; ) {
+      try {
+        if (needsBarrier) await member.linearizableRead({ signal })
+        signal.throwIfAborted()
+        reconciler ??= this.#open(controller, scope)
+        const againInMs = await reconciler.reconcile?.()
+        ;[failures, needsBarrier] = [0, false]
+        this.#failing.delete(name)
+        await changes.waitAtMost(clock, againInMs)
+        if (batchMs) await this.#gather(changes, batchMs, signal)
+      } catch (thrown) {
+        if (signal.aborted) break
+        needsBarrier = term !== undefined
+        this.#failed(name, thrown, ++failures)
+        const backoffMs = Math.min(limits.controllerRetryFirstMs * 2 ** (failures - 1), limits.controllerRetryMsMax)
+        // Without a leader every write fails at once, and the next leader should not wait for a long backoff.
+        await delay(clock, member.status().leader === 0 ? limits.controllerRetryFirstMs : backoffMs, signal).catch(
+          () => {},
+        )
+      }
+    }
+    this.#failing.delete(name)
+  }
+
+  /** The coming round covers the changes of this wait, too. */
+  async #gather(changes: Changes, batchMs: number, signal: AbortSignal): Promise<void> {
+    await delay(this.#options.clock, batchMs, signal)
+    changes.note()
+    await changes.wait()
+  }
+
+  #open(controller: Controller, scope: Scope): Reconciler {
+    const reconciler = controller.open(scope)
+    if (!controller.watches) return reconciler
+    const unwatch = watchRecords(this.#options.member, DEFAULT_NAMESPACE, controller.watches, (change) => {
+      try {
+        if (change.kind !== '' && reconciler.changed?.(change) !== false) scope.wake()
+      } catch (thrown) {
+        // Apply goes on, whatever one controller does.
+        this.#failed(controller.name, thrown, 1)
+        scope.wake()
+      }
+    })
+    scope.signal.addEventListener('abort', unwatch, { once: true })
+    return reconciler
+  }
+
+  #failed(name: string, thrown: unknown, inRow: number): void {
+    const { member, logger } = this.#options
+    const err = asKeeperError(thrown)
+    const { leader, identity } = member.status()
+    this.failures.set(name, (this.failures.get(name) ?? 0) + 1)
+    // A missing leader is reported by itself.
+    const isShown = !err.kind.retry || (leader !== 0 && inRow >= limits.controllerFailuresShown)
+    const line = `the controller "${name}" of ${identity.memberName} keeps failing with ${err.code}: see that keeper’s log`
+    const level = isShown && this.#failing.get(name) !== line ? 'warn' : 'debug'
+    logger[level]({ err, controller: name }, `the controller "${name}" failed, and runs again soon`)
+    if (isShown) this.#failing.set(name, line)
+  }
+}

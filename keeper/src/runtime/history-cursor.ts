@@ -1,0 +1,102 @@
+/** Reads the history of the system keyspace once, whichever leader dies: the position is written with the results. */
+
+import { decodeText, encodeText } from '../base/codec.js'
+import { asKeeperError } from '../base/errors.js'
+import { limits } from '../base/limits.js'
+import { putOf, unchanged } from '../model/writes.js'
+import type { Event } from '../store/types.js'
+import type { Scope } from './controller.js'
+import type { Actor, Tx } from './transact.js'
+
+export interface HistoryBatch<Item> {
+  readonly items: Item[]
+  /** The last revision that was read. */
+  readonly upTo: number
+  /** There are newer revisions. */
+  readonly hasMore: boolean
+  /** Revisions that were compacted before any leader read them. */
+  readonly gaps: readonly { readonly from: number; readonly to: number }[]
+  /** The stored position as it was read. */
+  readonly position: Position
+}
+
+interface Position {
+  readonly revision: number
+  /** In which it was written. */
+  readonly term: number | undefined
+  /** 0: there is none. */
+  readonly modRevision: number
+}
+
+const ALL = { key: encodeText('/'), rangeEnd: encodeText('0') }
+
+/** Belongs to one scope of a controller on the leader. */
+export class HistoryCursor {
+  readonly #actor: Actor
+  readonly #scope: Scope
+  readonly #key: Uint8Array
+  /** Read up to here; stored only with results, or once in `limits.eventCursorMs`. */
+  #seen = 0
+  #savedAt: number
+
+  constructor(actor: Actor, scope: Scope, name: string) {
+    this.#actor = actor
+    this.#scope = scope
+    this.#key = encodeText(`/_keeper/${name}/cursor`)
+    this.#savedAt = actor.clock.monotonic()
+  }
+
+  /** What `find` makes of the revisions after the position and after `after`. It stops at about `itemsMax` items. */
+  async read<Item>(
+    find: (events: readonly Event[]) => readonly Item[],
+    { after = 0, itemsMax = Number.POSITIVE_INFINITY } = {},
+  ): Promise<HistoryBatch<Item>> {
+    const { store } = this.#actor.member
+    const [position, newest] = [this.#position(), store.revision('system')]
+    const items: Item[] = []
+    const gaps: { from: number; to: number }[] = []
+    let upTo = Math.max(position.revision, this.#seen, after)
+    while (upTo < newest) {
+      try {
+        for await (const all of store.eventsSince('system', upTo + 1, ALL)) {
+          const events = all.filter(({ kv }) => kv.modRevision <= newest)
+          for (const item of find(events)) items.push(item)
+          upTo = events.at(-1)?.kv.modRevision ?? upTo
+          if (items.length >= itemsMax) return { items, upTo, hasMore: upTo < newest, gaps, position }
+        }
+        break
+      } catch (thrown) {
+        const compacted = store.compactedRevision('system')
+        if (asKeeperError(thrown).code !== 'E_COMPACTED' || compacted <= upTo + 1) throw thrown
+        gaps.push({ from: upTo + 1, to: compacted })
+        upTo = compacted - 1
+      }
+    }
+    return { items, upTo: newest, hasMore: false, gaps, position }
+  }
+
+  /** Commits what `plan` makes of a batch, together with the new position. */
+  async commit({ upTo, position, hasMore }: HistoryBatch<unknown>, plan: (tx: Tx) => void): Promise<void> {
+    const now = this.#actor.clock.monotonic()
+    // Its own last write is no reason to write again.
+    const isDue = now - this.#savedAt >= limits.eventCursorMs && upTo > position.revision + 1
+    const outcome = await this.#scope.transact((tx) => {
+      // An earlier write whose outcome was unknown has arrived, with a part of this batch.
+      if (this.#position().modRevision !== position.modRevision) return 'stale'
+      plan(tx)
+      if (tx.isEmpty && !isDue) return 'empty'
+      tx.compares.push(unchanged(this.#key, position))
+      tx.puts.push(putOf(this.#key, encodeText(JSON.stringify({ v: 1, revision: upTo, term: this.#scope.term }))))
+      return 'saved'
+    })
+    if (outcome === 'saved') this.#savedAt = now
+    if (outcome !== 'stale') this.#seen = upTo
+    if (outcome === 'stale' || hasMore) this.#scope.wake()
+  }
+
+  #position(): Position {
+    const kv = this.#actor.member.store.get('system', this.#key)
+    const { revision = 0, term }: Partial<Position> = kv ? JSON.parse(decodeText(kv.value)) : {}
+    return { revision, term, modRevision: kv?.modRevision ?? 0 }
+  }
+}

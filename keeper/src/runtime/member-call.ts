@@ -1,0 +1,106 @@
+/** Questions between members about what is not in the log. */
+
+import { decodeText, encodeText } from '../base/codec.js'
+import { KeeperError } from '../base/errors.js'
+import { limits } from '../base/limits.js'
+import { readSession } from '../model/process.js'
+import { readMemberName } from '../model/read.js'
+import type { Topic } from '../node/member/topics.js'
+import type { Member } from '../node/types.js'
+
+export type Asking = Pick<Member, 'ask' | 'onAsk' | 'memberList' | 'status' | 'store'>
+
+export interface AllAnswers<Answer> {
+  readonly answers: Answer[]
+  /** The names of the members that gave none in time. */
+  readonly unreachable: string[]
+}
+
+/** The other members. Only the leader knows which of them are silent, so for any other member all are active. */
+export function otherMembers(member: Pick<Member, 'memberList' | 'status'>): { id: number; active: boolean }[] {
+  const { role, identity } = member.status()
+  return member
+    .memberList()
+    .filter(({ id }) => id !== identity.memberId)
+    .map(({ id, active }) => ({ id, active: active || role !== 'leader' }))
+}
+
+/** Undefined is no bytes. Bytes stay as they are: they are JSON already. */
+const encode = (value: unknown): Uint8Array =>
+  value instanceof Uint8Array ? value : encodeText(JSON.stringify(value) ?? '')
+
+const decode = <Value>(bytes: Uint8Array): Value =>
+  (bytes.length === 0 ? undefined : JSON.parse(decodeText(bytes))) as Value
+
+/**
+ * One question that every member answers. Questions and answers travel as JSON; a question to this member is a plain call.
+ * `node/member/topics.ts` says which cluster version a topic needs.
+ */
+export class MemberCall<Question, Answer> {
+  /** Stops answering other members. */
+  readonly close: () => void
+  readonly #member: Asking
+  readonly #topic: Topic
+  readonly #answer: (question: Question) => Answer | Promise<Answer>
+  readonly #isText: boolean
+
+  /** With `isText` the question is a string, and travels without quotes. */
+  constructor(
+    member: Asking,
+    topic: Topic,
+    answer: (question: Question) => Answer | Promise<Answer>,
+    { isText = false } = {},
+  ) {
+    this.#member = member
+    this.#topic = topic
+    this.#answer = answer
+    this.#isText = isText
+    this.close = member.onAsk(topic, async (body) =>
+      encode(await answer(isText ? (decodeText(body) as Question) : decode(body))),
+    )
+  }
+
+  /** Asks one member. Rejects E_TIMEOUT, E_CONNECTION, E_UNSUPPORTED, and with the member's own error. */
+  async at(id: number, question: Question, timeoutMs: number = limits.peerAskTimeoutMs): Promise<Answer> {
+    if (id === this.#ownId) return await this.#answer(question)
+    const body = this.#isText ? encodeText(String(question)) : encode(question)
+    return decode(await this.#member.ask(id, this.#topic, body, { timeoutMs }))
+  }
+
+  /** Rejects E_UNAVAILABLE while there is no leader, and as `at`. */
+  async leader(question: Question, timeoutMs?: number): Promise<Answer> {
+    const { leader } = this.#member.status()
+    if (leader === 0) throw new KeeperError('E_UNAVAILABLE', 'there is no leader')
+    return await this.at(leader, question, timeoutMs)
+  }
+
+  /** Asks the member that has the stream of the process `cluster/role/instance`; this one if it has no session. */
+  memberOf(path: string, question: Question, timeoutMs?: number): Promise<Answer> {
+    return this.at(readSession(this.#member.store, path)?.record.member ?? this.#ownId, question, timeoutMs)
+  }
+
+  /** Asks every member. This member's answer comes last, and its error rejects the call. */
+  async all(question: Question, timeoutMs: number = limits.ledgerAskMs): Promise<AllAnswers<Answer>> {
+    const [own, { answers, unreachable }] = await Promise.all([
+      this.#answer(question),
+      this.others((id) => this.at(id, question, timeoutMs)),
+    ])
+    return { answers: [...answers, own], unreachable }
+  }
+
+  /** Runs `ask` for each other member that may answer. Never rejects. */
+  async others<Result>(ask: (id: number) => Promise<Result>): Promise<AllAnswers<Result>> {
+    const others = otherMembers(this.#member)
+    const settled = await Promise.allSettled(others.map(({ id, active }) => (active ? ask(id) : Promise.reject())))
+    return {
+      answers: settled.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])),
+      unreachable: others.flatMap(({ id }, at) =>
+        settled[at]?.status === 'rejected' ? [readMemberName(this.#member.store, id)] : [],
+      ),
+    }
+  }
+
+  get #ownId(): number {
+    return this.#member.status().identity.memberId
+  }
+}

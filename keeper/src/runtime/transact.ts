@@ -1,0 +1,125 @@
+/** The one way in which features write records. */
+
+import type { Clock } from '../base/clock.js'
+import { KeeperError } from '../base/errors.js'
+import { limits } from '../base/limits.js'
+import { readRecords } from '../model/read.js'
+import type { Answered, ClientRequest } from '../model/records/request.js'
+import { answerOf } from '../model/records/request.js'
+import type { RecordKind, RecordTypes, TimelineEntry } from '../model/records.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../model/records.js'
+import { unchanged, Writes } from '../model/writes.js'
+import type { Member } from '../node/types.js'
+import { proposeBody } from '../node/writes/propose.js'
+import type { Operation, StoreReader } from '../store/types.js'
+
+/** What it takes to read and write records. */
+export interface Actor {
+  readonly member: Member
+  readonly clock: Clock
+}
+
+/** For whom a transaction runs. A gRPC `Caller` is one. */
+export interface By {
+  readonly principal: string
+  /** Default: the default namespace. */
+  readonly namespace?: string
+  /** The result is stored with the writes. A repeated request gets it again, and plans nothing. */
+  readonly request?: ClientRequest | undefined
+  /** The transaction commits only in this term of Raft. */
+  readonly term?: number | undefined
+  /** The caller has passed a read barrier, or its compares make a stale read harmless. */
+  readonly skipsBarrier?: boolean
+}
+
+export const bySystem: By = { principal: 'system' }
+
+/** One attempt. It commits only if each record that it read or set is unchanged. Reads of `store` are not compared. */
+export class Tx extends Writes {
+  readonly store: StoreReader
+  readonly namespace: string
+  /** The time for its records. */
+  readonly wallMs: number
+  readonly grants: Operation[] = []
+  readonly revokes: Operation[] = []
+  readonly #compared = new Set<string>()
+
+  constructor(store: StoreReader, namespace: string, wallMs: number) {
+    super()
+    this.store = store
+    this.namespace = namespace
+    this.wallMs = wallMs
+  }
+
+  get isEmpty(): boolean {
+    return this.puts.length + this.deletes.length + this.revokes.length === 0
+  }
+
+  get<Kind extends RecordKind>(kind: Kind, path: string): RecordTypes[Kind] | undefined {
+    const kv = this.store.get('system', this.dependOn(kind, path))
+    return kv && decodeRecord(kind, kv.value)
+  }
+
+  /** The records of a kind below `path`. None may be added or rewritten before the commit; one may be deleted. */
+  list<Kind extends RecordKind>(kind: Kind, ...path: string[]): { path: string; record: RecordTypes[Kind] }[] {
+    this.expectUnwritten(recordRange(this.namespace, kind, ...path), this.store.revision('system'))
+    return readRecords(this.store, this.namespace, kind, ...path)
+  }
+
+  /** As `get`, without decoding. Gives the key. */
+  dependOn(kind: RecordKind, path: string): Uint8Array {
+    const key = recordKey(this.namespace, kind, path)
+    if (!this.#compared.has(`${kind}/${path}`)) this.compares.push(unchanged(key, this.store.get('system', key)))
+    this.#compared.add(`${kind}/${path}`)
+    return key
+  }
+
+  /** Undefined deletes the record. With a `lease` the record ends when that does. */
+  set<Kind extends RecordKind>(kind: Kind, path: string, record: RecordTypes[Kind] | undefined, lease = 0n): void {
+    const key = this.dependOn(kind, path)
+    if (record) this.putLeased(key, kind, record, lease)
+    else this.delete(key)
+  }
+
+  /** Adds entries to the timeline. */
+  note(...entries: readonly TimelineEntry[]): void {
+    this.tell(this.namespace, this.wallMs, ...entries)
+  }
+}
+
+/**
+ * Plans a transaction from the newest state and commits it. After a conflict it plans again, so `plan` must have no other
+ * effect. Rejects with what `plan` throws, with every refusal of the log, E_NOT_LEADER when `by.term` is over, and E_CONFLICT
+ * after `limits.transactionAttemptsMax` conflicts.
+ */
+export async function commit<Result>(
+  { member, clock }: Actor,
+  { principal, namespace = DEFAULT_NAMESPACE, request, term, skipsBarrier }: By,
+  plan: (tx: Tx) => Result,
+): Promise<Answered<Result>> {
+  if (!skipsBarrier) await member.linearizableRead()
+  // A conflict is seen only after its entry was applied here, so each further plan reads newer records.
+  for (let attempt = 0; attempt < limits.transactionAttemptsMax; attempt++) {
+    const repeated = answerOf<Result>(member.store, namespace, request)
+    if (repeated) return repeated
+    const tx = new Tx(member.store, namespace, clock.wall())
+    const answer = plan(tx)
+    if (tx.isEmpty) return { answer, revision: member.store.revision('system') }
+    if (request) tx.answer(namespace, tx.wallMs, request, { answer })
+    if (term !== undefined) tx.compares.push({ target: 'term', term })
+    const txn = {
+      compares: tx.compares,
+      success: [...tx.grants, ...tx.puts, ...tx.deletes, ...tx.revokes],
+      failure: [],
+    }
+    const { succeeded, revision } = await proposeBody(member, principal, { kind: 'txn', keyspace: 'system', txn })
+    if (succeeded) return { answer, revision }
+    if (term !== undefined && term !== member.status().term)
+      throw new KeeperError('E_NOT_LEADER', `term ${term} is over`)
+  }
+  throw new KeeperError('E_CONFLICT', 'others change the same records all the time: try again')
+}
+
+/** As `commit`, for callers that need no revision. */
+export const transact = async <Result>(actor: Actor, by: By, plan: (tx: Tx) => Result): Promise<Result> =>
+  (await commit(actor, by, plan)).answer
