@@ -157,7 +157,6 @@ const refusalOf = (row: LedgerEntry, namespace: string): ProcessRefusal => ({
   instance: row.instance,
   reason: row.reason,
   state: row.state === 'failed' ? 'failed' : 'rejected',
-  of: `${row.cluster}/${row.role}`,
 })
 
 /** What of it must be the same at all members. */

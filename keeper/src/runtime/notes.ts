@@ -1,9 +1,10 @@
+import { groupBy } from '../base/group-by.js'
 import { limits } from '../base/limits.js'
 import type { TimelineEntry } from '../model/records.js'
 import type { Controller, Reconciler, Scope } from './controller.js'
 
 /** Puts facts that only one member knows into the timeline, a batch at a time. At worst a batch is written twice. */
-export class TimelineNotes<Fact> implements Controller {
+export class TimelineNotes<Fact extends { readonly namespace: string }> implements Controller {
   readonly name: string
   readonly runsOn = 'every-member'
   readonly batchMs: number
@@ -36,7 +37,8 @@ export class TimelineNotes<Fact> implements Controller {
         const [facts, dropped] = [this.#facts.splice(0), this.#dropped]
         this.#dropped = 0
         try {
-          if (facts.length > 0) await transact((tx) => tx.note(...this.#entriesOf(facts, dropped)))
+          for (const [namespace, some] of groupBy(facts, (fact) => fact.namespace))
+            await transact((tx) => tx.note(...this.#entriesOf(some, dropped)), namespace)
         } catch (thrown) {
           this.#dropped += dropped
           for (const fact of facts) this.add(fact)

@@ -1,9 +1,10 @@
 /** Finds what is wrong. The page has the words for each kind. */
 
 import { few } from '../../base/few.js'
+import { groupBy } from '../../base/group-by.js'
 import { limits } from '../../base/limits.js'
 import { changeBefore, changeOf } from './changes.js'
-import { type Facts, groupBy } from './facts.js'
+import type { Facts } from './facts.js'
 import { type Process, pathOf } from './processes.js'
 import { type Problem, type ProblemKind, problemKinds } from './types.js'
 

@@ -4,8 +4,10 @@
  */
 
 import { few } from '../../base/few.js'
+import { instanceOf, pathOf, roleOf } from '../../model/process.js'
 import type { PublisherLeaseRecord } from '../../model/records/config.js'
-import type { InstanceRecord, ProcessIdentity } from '../../model/records/process.js'
+import type { InstanceRecord } from '../../model/records/process.js'
+import type { RecordKind } from '../../model/records.js'
 import {
   decodeRecord,
   type MemberRecord,
@@ -52,12 +54,12 @@ const entryMakers: Readonly<Record<string, EntryMaker>> = {
 }
 
 /** Kinds of records whose changes the timeline has. */
-export const recordedKinds: ReadonlySet<string> = new Set(Object.keys(entryMakers))
+export const recordedKinds = Object.keys(entryMakers) as RecordKind[]
 
 function joined({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
   const record: InstanceRecord = decodeRecord('instance', kv.value)
   if (prevKv && decodeRecord('instance', prevKv.value).session === record.session) return undefined
-  return ofProcess('joined', 'joined', record.identity)
+  return ofProcess('joined', 'joined', pathOf(record.identity))
 }
 
 const leftBy = { left: 'left', expired: 'fell silent', replaced: 'gave way to a newer process' } as const
@@ -66,8 +68,8 @@ function left({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
   const { identity, why, reason, endedWallMs } = decodeRecord('lastword', kv.value)
   // An agent reports an exit with its reason. The process' keeper then adds its configs to the record.
   if (reason && prevKv && decodeRecord('lastword', prevKv.value).endedWallMs === endedWallMs) return undefined
-  if (reason && why === 'expired') return ofProcess('left', 'exited', identity, reason)
-  return ofProcess('left', leftBy[why] ?? 'left', identity, reason)
+  if (reason && why === 'expired') return ofProcess('left', 'exited', pathOf(identity), reason)
+  return ofProcess('left', leftBy[why] ?? 'left', pathOf(identity), reason)
 }
 
 const verbs = { active: 'became active', draining: 'drains' } as const
@@ -75,37 +77,26 @@ const verbs = { active: 'became active', draining: 'drains' } as const
 /** A process begins or ends its work, or is lost during it. */
 function lifeChange({ type, kv, prevKv }: Event, path: string): Omit<NewEntry, 'namespace'> | undefined {
   const before = prevKv && decodeRecord('life', prevKv.value)
-  const who = identityOf(path)
   if (type === 'delete')
     return before && before.state !== 'joined' && before.state !== 'standby'
-      ? ofProcess('lost', `was lost while ${before.state}`, who)
+      ? ofProcess('lost', `was lost while ${before.state}`, path)
       : undefined
   const { state, session } = decodeRecord('life', kv.value)
   if ((state !== 'active' && state !== 'draining') || (before?.state === state && before.session === session))
     return undefined
-  return ofProcess(state, verbs[state], who)
+  return ofProcess(state, verbs[state], path)
 }
 
-function slotTaken({ type, kv }: Event, path: string): Omit<NewEntry, 'namespace'> | undefined {
+function slotTaken({ type, kv, prevKv }: Event, path: string): Omit<NewEntry, 'namespace'> | undefined {
   if (type === 'delete') return undefined
   const { instance, epoch } = decodeRecord('slot', kv.value)
-  const at = path.lastIndexOf('/')
-  const text = `${instance} got slot ${path.slice(at + 1)} of ${path.slice(0, at)}, epoch ${epoch}`
-  return { entry: { kind: 'slot', text, names: [instance], about: path.slice(0, at) } }
+  if (prevKv && decodeRecord('slot', prevKv.value).epoch === epoch) return undefined
+  const text = `${instance} got slot ${instanceOf(path)} of ${roleOf(path)}, epoch ${epoch}`
+  return { entry: { kind: 'slot', text, names: [instance], about: roleOf(path) } }
 }
 
-function identityOf(path: string): Pick<ProcessIdentity, 'cluster' | 'role' | 'instance'> {
-  const [cluster = '', role = '', ...instance] = path.split('/')
-  return { cluster, role, instance: instance.join('/') }
-}
-
-function ofProcess(
-  kind: TimelineKind,
-  verb: string,
-  { cluster, role, instance }: Pick<ProcessIdentity, 'cluster' | 'role' | 'instance'>,
-  reason?: string,
-): Omit<NewEntry, 'namespace'> {
-  const of = `${cluster}/${role}`
+function ofProcess(kind: TimelineKind, verb: string, path: string, reason?: string): Omit<NewEntry, 'namespace'> {
+  const [of, instance] = [roleOf(path), instanceOf(path)]
   const entry = {
     kind,
     text: `${instance} of ${of} ${verb}`,
