@@ -27,6 +27,7 @@ import { QuorumWatch } from './node/events/quorum-watch.js'
 import { SystemKeys } from './node/events/system-keys.js'
 import { UserEvents } from './node/events/user-events.js'
 import { Controllers } from './runtime/controller.js'
+import { retention } from './runtime/retention.js'
 import { LocalCalls } from './session/grpc/local-calls.js'
 import { SessionHub } from './session/hub/hub.js'
 import type { LedgerEntry } from './session/types.js'
@@ -141,6 +142,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
   }
 
   const start = (): void => {
+    parts.onClose(platform.controllers.run(retention(platform)))
     for (const feature of features) {
       parts.onClose(() => feature.stop?.())
       feature.start?.()

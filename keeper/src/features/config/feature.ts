@@ -25,7 +25,7 @@ import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
 import { configStatus } from './service/status.js'
 import type { ConfigStatus, Published, RolloutConfigs, SourceOutcome } from './types.js'
-import { BlobCollector } from './upkeep/blob-collector.js'
+import { blobCollector } from './upkeep/blob-collector.js'
 import { Sweeper, type SweeperOptions } from './upkeep/sweeper.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
 import { PublisherLease } from './watched-directory/publisher-lease.js'
@@ -86,8 +86,6 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     sources: () => (source ? [source.state()] : []),
   }
   const http = new ConfigsHttp(context)
-  const collector = new BlobCollector(platform)
-  const sweeper = new Sweeper({ ...platform, surplusEvents: options.surplusEvents })
   const firstOutcome = new Promise<void>((resolve) => {
     if (!source) resolve()
     outcomes.add(({ kind }) => {
@@ -124,16 +122,9 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),
       readerRows: (name) => push.readers.entries(DEFAULT_NAMESPACE, name, new Set()),
     },
-    start() {
-      collector.start()
-      sweeper.start()
-      source?.start()
-    },
-    async stop() {
-      await source?.close()
-      await sweeper.close()
-      await collector.close()
-    },
+    controllers: [blobCollector(platform), new Sweeper({ ...platform, surplusEvents: options.surplusEvents })],
+    start: () => source?.start(),
+    stop: () => source?.close(),
     async close() {
       push.close()
       await compiler.close()
@@ -161,10 +152,9 @@ interface SourceParts extends Platform {
 function watchedSource(parts: SourceParts, options: WatchedOptions): DirectorySource | undefined {
   const directory = options.configDir
   if (directory === undefined) return undefined
-  const { publisher, compiler, clock, random, logger, outcomes, member, memberName } = parts
+  const { publisher, compiler, clock, logger, outcomes, member } = parts
   const namespace = DEFAULT_NAMESPACE
   const source = options.configSource ?? `dir:${resolve(directory)}`
-  const lease = { member, clock, random, logger, namespace, source, memberName, directory: resolve(directory) }
   return new DirectorySource({
     directory,
     source,
@@ -180,7 +170,7 @@ function watchedSource(parts: SourceParts, options: WatchedOptions): DirectorySo
     watch: (dir, given) => watchTree(dir, { ...given, pollMs: options.configPollMs }),
     commitOf: gitCommitOf,
     records: (listener) => watchRecords(member, namespace, ['hold', 'pending', 'source', 'member'], listener),
-    lease: (onChange) => new PublisherLease({ ...lease, onChange }),
+    lease: (onChange) => new PublisherLease({ ...parts, source, directory: resolve(directory), onChange }),
     onOutcome: (outcome) => outcomes.call(outcome),
   })
 }

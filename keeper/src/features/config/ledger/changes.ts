@@ -1,8 +1,13 @@
 /** Tells other members when rows changed here. It answers a question at the next change, or when its time is over. */
 
 import type { CancelTimer, Clock } from '../../../base/clock.js'
-import { decodeText, encodeText } from '../../../base/codec.js'
 import type { LedgerChange } from '../../../session/types.js'
+
+/** The version that the asker knows, and the configs that it follows; all if absent. */
+export interface ChangePoll {
+  readonly version: number
+  readonly names?: readonly string[]
+}
 
 interface Held {
   readonly names: readonly string[] | undefined
@@ -34,15 +39,14 @@ export class ChangePolls {
   }
 
   /** Resolves with another version as soon as there is one, or with the same when the time is over. */
-  answer(body: Uint8Array): Promise<Uint8Array> {
-    const { version, names }: { version: number; names?: readonly string[] } = JSON.parse(decodeText(body))
+  answer({ version, names }: ChangePoll): Promise<number> {
     this.#listen()
-    if (version !== this.#version) return Promise.resolve(this.#versionBytes())
+    if (version !== this.#version) return Promise.resolve(this.#version)
     return new Promise((resolve) => {
       const answer = () => {
         cancel()
         this.#held.delete(held)
-        resolve(this.#versionBytes())
+        resolve(this.#version)
       }
       const held: Held = { names, answer }
       const cancel = this.#clock.setTimer(this.#pollMs, answer)
@@ -72,9 +76,5 @@ export class ChangePolls {
       const isConcerned = all || !held.names || held.names.some((name) => names.has(name))
       if (isConcerned) held.answer()
     }
-  }
-
-  #versionBytes(): Uint8Array {
-    return encodeText(String(this.#version))
   }
 }

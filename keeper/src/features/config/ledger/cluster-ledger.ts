@@ -1,13 +1,13 @@
 /** The ledger of the whole cluster. What a member that does not answer would know is `unknown`, never success. */
 
 import { type Clock, delay } from '../../../base/clock.js'
-import { decodeText, encodeText } from '../../../base/codec.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Member } from '../../../node/types.js'
 import type { Gathered, Placed } from '../../../runtime/cluster-rows.js'
 import { ClusterRows } from '../../../runtime/cluster-rows.js'
-import { otherMembers } from '../../../runtime/member-call.js'
+import { MemberCall, otherMembers } from '../../../runtime/member-call.js'
 import type { LedgerEntry, LedgerQuery } from '../../../session/types.js'
+import type { ChangePoll } from './changes.js'
 import { ChangePolls } from './changes.js'
 import { processKey, type Reader, type Readers } from './http-readers.js'
 import type { Ledger } from './ledger.js'
@@ -25,14 +25,12 @@ export interface ClusterLedgerOptions {
   }
 }
 
-const CHANGE_TOPIC = 'push.ledger-change'
-
 export class ClusterLedger {
   readonly #options: ClusterLedgerOptions
   readonly #rows: ClusterRows<LedgerEntry>
   readonly #readers: ClusterRows<Placed & Reader>
   readonly #changes: ChangePolls
-  readonly #stop: () => void
+  readonly #changed: MemberCall<ChangePoll, number>
 
   constructor(options: ClusterLedgerOptions) {
     const { member, clock, ledger, limits } = options
@@ -49,7 +47,7 @@ export class ClusterLedger {
       keyOf: ({ name, labels }) => `${name}\0${processKey(labels)}`,
     })
     this.#changes = new ChangePolls(ledger, clock, limits.ledgerPollMs)
-    this.#stop = member.onAsk(CHANGE_TOPIC, (body) => this.#changes.answer(body))
+    this.#changed = new MemberCall(member, 'push.ledger-change', (poll) => this.#changes.answer(poll))
   }
 
   /** Rows of one config, or of all. */
@@ -84,7 +82,7 @@ export class ClusterLedger {
   close(): void {
     this.#rows.close()
     this.#readers.close()
-    this.#stop()
+    this.#changed.close()
     this.#changes.close()
   }
 
@@ -95,11 +93,7 @@ export class ClusterLedger {
     let version = 0
     while (!signal.aborted && otherMembers(member).some((other) => other.id === id)) {
       const before = version
-      const body = encodeText(JSON.stringify({ version, ...(names && { names }) }))
-      version = await member.ask(id, CHANGE_TOPIC, body, { timeoutMs }).then(
-        (answer) => Number(decodeText(answer)),
-        () => -1,
-      )
+      version = await this.#changed.at(id, { version, ...(names && { names }) }, timeoutMs).catch(() => -1)
       if (version !== before && !signal.aborted) note()
       await delay(clock, limits.ledgerPollPauseMs, signal).catch(() => {})
     }

@@ -1,13 +1,13 @@
 import type { Clock } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { Random } from '../../../base/random.js'
-import { readRecord } from '../../../model/read.js'
 import type { PendingRecord } from '../../../model/records/config.js'
 import { answerOf, type ClientRequest } from '../../../model/records/request.js'
-import { DEFAULT_NAMESPACE, recordKey } from '../../../model/records.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { findRollout } from '../../../model/rollout/writes.js'
 import { Writes } from '../../../model/writes.js'
 import type { Member } from '../../../node/types.js'
+import { transact } from '../../../runtime/transact.js'
 import type { Rights } from '../../../session/rights.js'
 import type { Compare } from '../../../store/types.js'
 import type { CheckChange } from '../../access/types.js'
@@ -177,22 +177,14 @@ export class Publisher {
   /** Releases a name. False when it was not held. */
   async release(request: ReleaseRequest): Promise<boolean> {
     checkRelease(request)
-    const namespace = request.namespace || DEFAULT_NAMESPACE
-    const key = recordKey(namespace, 'hold', request.name)
-    await this.#member.linearizableRead()
-    const isReleased = () => answerOf<boolean>(this.#member.store, namespace, request.request)?.answer === true
-    if (isReleased()) return true
-    const hold = readRecord(this.#member.store, namespace, 'hold', request.name)
-    if (!hold) return false
-    const principal = request.principal ?? 'system'
-    const writes = new Writes()
-    writes.expect(key, hold)
-    writes.delete(key)
-    const wallMs = this.#clock.wall()
-    writes.tell(namespace, wallMs, releasedEntry(request.name, { author: request.author || principal }))
-    if (request.request) writes.answer(namespace, wallMs, request.request, { answer: true })
-    // The transaction fails if the hold was released or replaced meanwhile.
-    return (await this.#writer.propose(principal, writes)) || isReleased()
+    const { name, author, principal = 'system' } = request
+    const by = { principal, namespace: request.namespace || DEFAULT_NAMESPACE, request: request.request }
+    return await transact({ member: this.#member, clock: this.#clock }, by, (tx) => {
+      if (!tx.get('hold', name)) return false
+      tx.set('hold', name, undefined)
+      tx.note(releasedEntry(name, { author: author || principal }))
+      return true
+    })
   }
 
   /**

@@ -1,82 +1,75 @@
-import { type CancelTimer, type Clock, delay } from '../../../base/clock.js'
-import { asKeeperError } from '../../../base/errors.js'
+import { type Clock, delay } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
-import type { Logger } from '../../../base/logger.js'
 import { DOOMED_KEY, encodeDoomed, readDoomed } from '../../../model/doomed.js'
 import { everything } from '../../../model/read.js'
 import { decodeRecord, recordPath } from '../../../model/records.js'
-import { putOf } from '../../../model/writes.js'
+import { putOf, unchanged } from '../../../model/writes.js'
 import type { Member } from '../../../node/types.js'
 import { proposeBody } from '../../../node/writes/propose.js'
-import type { KeyValue, Operation, StoreReader } from '../../../store/types.js'
+import type { Controller, ControllersOptions, Scope } from '../../../runtime/controller.js'
+import type { Actor } from '../../../runtime/transact.js'
+import type { KeyValue, StoreReader } from '../../../store/types.js'
 import { parkedConfigs } from '../plan/parking.js'
 import { blobsOf } from '../records/digest.js'
-
-export interface BlobCollectorOptions {
-  readonly member: Member
-  readonly clock: Clock
-  readonly logger: Logger
-  /** Between two rounds; default limits.blobCollectIntervalMs. */
-  readonly intervalMs?: number
-}
 
 const PAGE_RECORDS = 500
 /** Each round continues over several lists, because a large value consists of hundreds of blobs. */
 const LISTED_MAX = 1_000
 
 /**
- * Deletes blobs that no config and no history record names. Runs on the leader. A blob is deleted after two rounds
- * in a row found it unnamed, so a blob that was just written has time to be named.
+ * Deletes blobs that no config and no history record names. A blob is deleted after two rounds in a row found it unnamed,
+ * so a blob that was just written has time to be named.
  */
+export const blobCollector = (options: ControllersOptions): Controller => ({
+  name: 'blobs',
+  runsOn: 'leader',
+  open(scope) {
+    const { clock, logger } = options
+    const collector = new BlobCollector(options, scope)
+    let dueAtMs = clock.monotonic() + limits.blobCollectIntervalMs
+    return {
+      // A retry keeps to the interval, too: the time between two rounds is what protects a new blob.
+      async reconcile() {
+        if (clock.monotonic() < dueAtMs) return dueAtMs - clock.monotonic()
+        const deleted = await collector.round().finally(() => {
+          dueAtMs = clock.monotonic() + limits.blobCollectIntervalMs
+        })
+        if (deleted > 0) logger.info({ deleted }, 'deleted blobs that nothing names')
+        return limits.blobCollectIntervalMs
+      },
+    }
+  },
+})
+
+/** The rounds of one term. */
 export class BlobCollector {
   readonly #member: Member
   readonly #clock: Clock
-  readonly #logger: Logger
-  readonly #intervalMs: number
+  readonly #scope: Scope
   #unnamed: ReadonlySet<string> = new Set()
-  /** The revision of the list that this or the previous round found or wrote. */
+  /** The revision of the list that the previous round found. */
   #seenList = 0
-  #term: number | undefined
-  #isClosed = false
-  #cancel: CancelTimer = () => {}
-  #unlisten: () => void = () => {}
-  #running: Promise<unknown> = Promise.resolve()
 
-  constructor({ member, clock, logger, intervalMs = limits.blobCollectIntervalMs }: BlobCollectorOptions) {
+  constructor({ member, clock }: Actor, scope: Scope) {
     this.#member = member
     this.#clock = clock
-    this.#logger = logger
-    this.#intervalMs = intervalMs
+    this.#scope = scope
   }
 
-  start(): void {
-    const { role, term } = this.#member.status()
-    if (role === 'leader') this.#lead(term)
-    this.#unlisten = this.#member.onLeadership((leading, newTerm) => this.#lead(leading ? newTerm : undefined))
-  }
-
-  /** Resolves when the current list is deleted. */
-  async close(): Promise<void> {
-    this.#isClosed = true
-    this.#unlisten()
-    this.#lead(undefined)
-    await this.#running
-  }
-
-  /** Runs one round in `term`. Gives the number of deleted blobs. Rejects the errors of proposals. */
-  async round(term: number): Promise<number> {
-    const left = readDoomed(this.#member.store)
+  /** Gives the number of deleted blobs. Rejects the errors of proposals. */
+  async round(): Promise<number> {
+    const [before, { modRevision }] = [this.#seenList, readDoomed(this.#member.store)]
+    this.#seenList = modRevision
     // Deletes of another leader's list may still be in progress, so that list waits one round.
-    if (left.modRevision > 0)
-      return left.modRevision === this.#seenList ? this.#finish(term) : this.#see(left.modRevision)
+    if (modRevision > 0) return modRevision === before ? this.#finish() : 0
     const named = await this.#named()
     const unnamed = new Set([...this.#member.store.blobHashes()].filter((hash) => !named.has(hash)))
     const doomed = [...unnamed].filter((hash) => this.#unnamed.has(hash))
     this.#unnamed = unnamed
     let deleted = 0
-    for (let at = 0; at < doomed.length && !this.#isClosed; at += LISTED_MAX) {
-      if (!(await this.#doom(term, doomed.slice(at, at + LISTED_MAX)))) break
-      deleted += await this.#finish(term)
+    for (let at = 0; at < doomed.length && !this.#scope.signal.aborted; at += LISTED_MAX) {
+      if (!(await this.#replaceList(0, doomed.slice(at, at + LISTED_MAX)))) break
+      deleted += await this.#finish()
     }
     return deleted
   }
@@ -96,55 +89,27 @@ export class BlobCollector {
     return batches
   }
 
-  #see(modRevision: number): number {
-    this.#seenList = modRevision
-    return 0
-  }
-
-  #lead(term: number | undefined): void {
-    this.#cancel()
-    this.#term = term
-    this.#unnamed = new Set()
-    this.#seenList = 0
-    if (term !== undefined) this.#later(term)
-  }
-
-  #later(term: number): void {
-    this.#cancel = this.#clock.setTimer(this.#intervalMs, () => {
-      this.#running = this.round(term)
-        .then((deleted) => deleted > 0 && this.#logger.info({ deleted }, 'deleted blobs that nothing names'))
-        .catch((thrown) =>
-          this.#logger.warn({ err: asKeeperError(thrown) }, 'collecting blobs failed; it is tried again'),
-        )
-        .then(() => this.#term === term && this.#later(term))
-    })
-  }
-
-  /** Writes the list, if there is none and the term is unchanged. */
-  #doom(term: number, hashes: readonly string[]): Promise<boolean> {
-    return this.#write(term, 0, putOf(DOOMED_KEY, encodeDoomed(hashes)))
-  }
-
   /** Deletes the blobs on the list that are still unnamed, then the list. */
-  async #finish(term: number): Promise<number> {
+  async #finish(): Promise<number> {
     const list = readDoomed(this.#member.store)
     const named = await this.#named()
     const hashes = [...list.hashes].filter((hash) => !named.has(hash))
-    if (this.#term !== undefined && this.#term !== term) return 0
+    if (this.#member.status().term !== this.#scope.term) return 0
     for (const some of this.#batches(hashes))
       await proposeBody(this.#member, 'system', { kind: 'blobDelete', hashes: some })
-    await this.#write(term, list.modRevision, { kind: 'delete', key: DOOMED_KEY, prevKv: false })
+    await this.#replaceList(list.modRevision, undefined)
     return hashes.length
   }
 
-  async #write(term: number, modRevision: number, operation: Operation): Promise<boolean> {
-    const compares = [
-      { target: 'term', term },
-      { target: 'modRevision', key: DOOMED_KEY, comparison: 'equal', operand: modRevision },
-    ] as const
-    const txn = { compares, success: [operation], failure: [] }
-    const result = await proposeBody(this.#member, 'system', { kind: 'txn', keyspace: 'system', txn })
-    return result.succeeded
+  /** False if the list is no longer the one of `modRevision`. */
+  #replaceList(modRevision: number, hashes: readonly string[] | undefined): Promise<boolean> {
+    return this.#scope.transact((tx) => {
+      if (readDoomed(tx.store).modRevision !== modRevision) return false
+      tx.compares.push(unchanged(DOOMED_KEY, { modRevision }))
+      if (hashes) tx.puts.push(putOf(DOOMED_KEY, encodeDoomed(hashes)))
+      else tx.delete(DOOMED_KEY)
+      return true
+    })
   }
 
   /**

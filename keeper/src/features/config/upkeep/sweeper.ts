@@ -1,168 +1,85 @@
-import { type CancelTimer, type Clock, delay, type MonotonicMs, type WallMs } from '../../../base/clock.js'
+import { type Clock, delay, type MonotonicMs, type WallMs } from '../../../base/clock.js'
 import { encodeText } from '../../../base/codec.js'
-import { asKeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import type { Logger } from '../../../base/logger.js'
-import { everything, readNamespaces, readRecord, readRecords } from '../../../model/read.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath, recordRange } from '../../../model/records.js'
-import { Writes } from '../../../model/writes.js'
-import type { Member } from '../../../node/types.js'
-import { proposeBody } from '../../../node/writes/propose.js'
+import { everything, readNamespaces, readRecords } from '../../../model/read.js'
+import { decodeRecord, recordKey, recordPath, recordRange } from '../../../model/records.js'
+import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
+import type { Actor, Tx } from '../../../runtime/transact.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
-import type { Compare, KeyValue, Operation, StoreReader } from '../../../store/types.js'
+import type { KeyValue, StoreReader } from '../../../store/types.js'
 import { titleOf } from '../plan/intervention.js'
 
-export interface SweeperOptions {
-  readonly member: Member
-  readonly clock: Clock
-  readonly logger: Logger
+export interface SweeperOptions extends Actor {
   /** Keys of timeline records that are too many or too old, a few at a time. */
   readonly surplusEvents: (store: StoreReader, namespace: string, agreedMs: number) => readonly Uint8Array[]
-  /** Default limits.pendingSweepMs. */
-  readonly intervalMs?: number
 }
 
 /**
- * Deletes old records in every namespace: undecided parked change sets, timeline events, answers of requests, free locks, and
- * less often history records of configs. Runs on the leader.
+ * Deletes the records whose age the wall clock tells, in every namespace: parked change sets that nobody decided on, records
+ * of the timeline, and less often the history of configs.
  */
-export class Sweeper {
+export class Sweeper implements Controller {
+  readonly name = 'sweeper'
+  readonly runsOn = 'leader'
   readonly #options: SweeperOptions
+  /** Its readings outlive a term, because they are about this member's clock. */
   readonly #time: AgreedTime
-  #term: number | undefined
-  /** When the history is swept next, monotonic. */
-  #historyAt = 0
-  /** By the revision of a lock: since when the session of its holder is known to be over, monotonic. */
-  #orphanedAt = new Map<number, number>()
-  #cancel: CancelTimer = () => {}
-  #unlisten: () => void = () => {}
-  #running: Promise<unknown> = Promise.resolve()
 
   constructor(options: SweeperOptions) {
     this.#options = options
     this.#time = new AgreedTime(options.clock, limits.clockAgreesMs)
   }
 
-  start(): void {
-    const { role, term } = this.#options.member.status()
-    this.#lead(role === 'leader' ? term : undefined)
-    this.#unlisten = this.#options.member.onLeadership((leading, next) => this.#lead(leading ? next : undefined))
+  open(scope: Scope): Reconciler {
+    const { clock } = this.#options
+    let historyAtMs = clock.monotonic() + limits.historySweepMs
+    return {
+      reconcile: async () => {
+        await this.round(scope)
+        if (clock.monotonic() < historyAtMs) return limits.pendingSweepMs
+        await this.historyRound(scope)
+        historyAtMs = clock.monotonic() + limits.historySweepMs
+        return limits.pendingSweepMs
+      },
+    }
   }
 
-  async close(): Promise<void> {
-    this.#unlisten()
-    this.#lead(undefined)
-    await this.#running
-  }
-
-  /** Runs one round in `term`. Gives the number of deleted records. Rejects the errors of proposals. */
-  async round(term: number): Promise<number> {
+  /** Gives the number of deleted records. */
+  async round({ transact }: Scope): Promise<number> {
     const agreedMs = this.#time.read()
     let gone = 0
     for (const namespace of readNamespaces(this.#options.member.store))
-      gone += await this.#pendingAndEvents(term, namespace, agreedMs)
-    return gone + (await this.#locks(term, agreedMs))
+      gone += await transact((tx) => {
+        expirePending(tx, agreedMs - limits.pendingAgeMs)
+        for (const key of this.#options.surplusEvents(tx.store, namespace, agreedMs)) tx.delete(key)
+        return tx.deletes.length
+      }, namespace)
+    return gone
   }
 
   /** Sweeps the history of all configs, page by page. */
-  async historyRound(term: number): Promise<number> {
+  async historyRound({ transact, signal }: Scope): Promise<number> {
     const { member, clock } = this.#options
     const agreedMs = this.#time.read()
     let gone = 0
     for (const namespace of readNamespaces(member.store))
       for (const keys of oldHistory(member.store, namespace, agreedMs)) {
-        gone += await this.#delete(term, [], keys.map(deletion))
-        await delay(clock, 0)
+        await transact((tx) => {
+          for (const key of keys) tx.delete(key)
+        })
+        gone += keys.length
+        await delay(clock, 0, signal)
       }
     return gone
   }
+}
 
-  async #pendingAndEvents(term: number, namespace: string, agreedMs: number): Promise<number> {
-    const { member, clock, surplusEvents } = this.#options
-    const wallMs = clock.wall()
-    const writes = new Writes()
-    for (const { record, kv } of readRecords(member.store, namespace, 'pending')) {
-      const oldMs = agreedMs - limits.pendingAgeMs
-      if (record.wallMs >= oldMs || wallBefore(member.store, namespace, kv) >= oldMs) continue
-      writes.compares.push({ target: 'modRevision', key: kv.key, comparison: 'equal', operand: kv.modRevision })
-      writes.delete(kv.key)
-      const text = `${titleOf(record)} was decided upon by nobody in time`
-      const { source, id: changeSet } = record
-      if (!record.rejected) writes.tell(namespace, wallMs, { kind: 'expired', text, source, changeSet })
-    }
-    for (const key of oldRequests(member.store, namespace, agreedMs)) writes.delete(key)
-    for (const key of surplusEvents(member.store, namespace, agreedMs)) writes.delete(key)
-    const { compares, puts, deletes } = writes
-    return await this.#delete(term, compares, deletes, puts)
-  }
-
-  async #locks(term: number, agreedMs: number): Promise<number> {
-    const free = this.#oldFreeLocks(agreedMs)
-    let gone = 0
-    for (let at = 0; at < free.length; at += pageRecords) {
-      const writes = new Writes()
-      for (const { key, modRevision } of free.slice(at, at + pageRecords)) {
-        writes.compares.push({ target: 'modRevision', key, comparison: 'equal', operand: modRevision })
-        writes.delete(key)
-      }
-      gone += await this.#delete(term, writes.compares, writes.deletes)
-    }
-    return gone
-  }
-
-  /** A holder whose name went to another process may work for a whole lease after its session has ended. */
-  #oldFreeLocks(agreedMs: number): KeyValue[] {
-    const { member, clock } = this.#options
-    const [now, before] = [clock.monotonic(), this.#orphanedAt]
-    this.#orphanedAt = new Map()
-    return readRecords(member.store, DEFAULT_NAMESPACE, 'lock').flatMap(({ record, kv }) => {
-      if (record.epoch >= agreedMs - limits.lockAgeMs) return []
-      if (record.session === '') return [kv]
-      if (readRecord(member.store, DEFAULT_NAMESPACE, 'session', record.session)) return []
-      const since = before.get(kv.modRevision) ?? now
-      this.#orphanedAt.set(kv.modRevision, since)
-      return now - since > record.ttlMs ? [kv] : []
-    })
-  }
-
-  async #delete(
-    term: number,
-    compares: readonly Compare[],
-    deletes: readonly Operation[],
-    puts: readonly Operation[] = [],
-  ): Promise<number> {
-    if (deletes.length === 0) return 0
-    const txn = {
-      compares: [{ target: 'term', term } as const, ...compares],
-      success: [...puts, ...deletes],
-      failure: [],
-    }
-    const body = { kind: 'txn', keyspace: 'system', txn } as const
-    return (await proposeBody(this.#options.member, 'system', body)).succeeded ? deletes.length : 0
-  }
-
-  #lead(term: number | undefined): void {
-    this.#cancel()
-    this.#term = term
-    this.#historyAt = this.#options.clock.monotonic() + limits.historySweepMs
-    if (term !== undefined) this.#later(term)
-  }
-
-  async #sweep(term: number): Promise<void> {
-    await this.round(term)
-    const now = this.#options.clock.monotonic()
-    if (now < this.#historyAt) return
-    await this.historyRound(term)
-    this.#historyAt = now + limits.historySweepMs
-  }
-
-  #later(term: number): void {
-    const { clock, logger, intervalMs = limits.pendingSweepMs } = this.#options
-    this.#cancel = clock.setTimer(intervalMs, () => {
-      this.#running = this.#sweep(term)
-        .catch((thrown) => logger.debug({ err: asKeeperError(thrown) }, 'sweeping waits for the next round'))
-        .then(() => this.#term === term && this.#later(term))
-    })
+function expirePending(tx: Tx, oldMs: number): void {
+  for (const { path, record, kv } of readRecords(tx.store, tx.namespace, 'pending')) {
+    if (record.wallMs >= oldMs || wallBefore(tx.store, tx.namespace, kv) >= oldMs) continue
+    tx.set('pending', path, undefined)
+    const text = `${titleOf(record)} was decided upon by nobody in time`
+    if (!record.rejected) tx.note({ kind: 'expired', text, source: record.source, changeSet: record.id })
   }
 }
 
@@ -174,16 +91,6 @@ function wallBefore(store: Pick<StoreReader, 'range'>, namespace: string, { crea
   const { kvs } = store.range('system', { ...everything, ...newest, key, rangeEnd })
   return kvs[0] ? decodeRecord('event', kvs[0].value).wallMs : 0
 }
-
-/** Answers that are too old or too many: a client repeats its request within seconds. */
-function oldRequests(store: StoreReader, namespace: string, agreedMs: number): Uint8Array[] {
-  const newestFirst = readRecords(store, namespace, 'request').sort((a, b) => b.kv.modRevision - a.kv.modRevision)
-  return newestFirst.flatMap(({ record, kv }, at) =>
-    at >= limits.requestsMax || record.wallMs < agreedMs - limits.requestAgeMs ? [kv.key] : [],
-  )
-}
-
-const deletion = (key: Uint8Array): Operation => ({ kind: 'delete', key, prevKv: false })
 
 const pageRecords = 500
 

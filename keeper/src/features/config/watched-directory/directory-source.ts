@@ -218,10 +218,10 @@ export class DirectorySource {
   }
 
   /** Tries the newest tree again if this change may let it pass. */
-  #recordChanged({ kind, path, deleted, kv }: RecordChange): void {
+  #recordChanged({ kind, path, kv }: RecordChange): void {
     const { held, lastErrorCode } = this.#report.state()
     const all = kind === ''
-    if ((all || (kind === 'hold' && deleted && held.includes(path))) && held.length > 0) this.#again()
+    if ((all || (kind === 'hold' && !kv && held.includes(path))) && held.length > 0) this.#again()
     // Another source took its prefixes over, or somebody published for this source by hand.
     if ((all || kind === 'source') && path === this.#source && !this.#running) this.#again()
     // Records that this source writes itself arrive before its outcome is known. No error is set then, so nothing happens.

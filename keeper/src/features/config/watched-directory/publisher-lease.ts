@@ -1,22 +1,15 @@
-import { type Clock, delay } from '../../../base/clock.js'
-import { asKeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import type { Logger } from '../../../base/logger.js'
 import type { Random } from '../../../base/random.js'
 import type { PublisherLeaseRecord } from '../../../model/records/config.js'
-import { decodeRecord, encodeRecord, recordKey } from '../../../model/records.js'
-import { putOf } from '../../../model/writes.js'
-import type { Member } from '../../../node/types.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../../model/records.js'
 import { proposeBody } from '../../../node/writes/propose.js'
-import { watchRecords } from '../../../runtime/record-watch.js'
-import type { Compare, KeyValue, Operation } from '../../../store/types.js'
+import type { Controllers, Scope } from '../../../runtime/controller.js'
+import type { Actor } from '../../../runtime/transact.js'
+import type { Compare, KeyValue } from '../../../store/types.js'
 
-export interface PublisherLeaseOptions {
-  readonly member: Member
-  readonly clock: Clock
+export interface PublisherLeaseOptions extends Actor {
+  readonly controllers: Controllers
   readonly random: Random
-  readonly logger: Logger
-  readonly namespace: string
   readonly source: string
   /** Name of this member, for the record. */
   readonly memberName: string
@@ -36,33 +29,34 @@ export type LeaseCondition = Extract<Compare, { readonly operand: number }>
 export class PublisherLease {
   readonly #options: PublisherLeaseOptions
   readonly #key: Uint8Array
-  readonly #stop = new AbortController()
-  #stopWatching: () => void = () => {}
-  #running: Promise<void> = Promise.resolve()
-  #wake = new AbortController()
+  #stop = async (): Promise<void> => {}
+  #wake = (): void => {}
+  #isClosed = false
   /** This member does not ask for the lease before that time, monotonic. */
   #passUntil = 0
   #reported = ''
 
   constructor(options: PublisherLeaseOptions) {
     this.#options = options
-    this.#key = recordKey(options.namespace, 'seat', options.source)
+    this.#key = recordKey(DEFAULT_NAMESPACE, 'seat', options.source)
   }
 
   start(): void {
-    const { member, namespace, source } = this.#options
-    this.#stopWatching = watchRecords(member, namespace, ['seat'], ({ path }) => {
-      if (path === source || path === '') this.#wake.abort()
+    this.#stop = this.#options.controllers.run({
+      name: 'publisher lease',
+      runsOn: 'every-member',
+      watches: ['seat'],
+      open: (scope) => {
+        this.#wake = scope.wake
+        return { reconcile: () => this.#round(scope).finally(() => this.#report()) }
+      },
     })
-    this.#running = this.#keepUp()
   }
 
   /** Releases the lease, so that another member need not wait for its end. */
   async close(): Promise<void> {
-    this.#stop.abort()
-    this.#wake.abort()
-    this.#stopWatching()
-    await this.#running
+    this.#isClosed = true
+    await this.#stop()
     await this.#leave().catch(() => {})
   }
 
@@ -75,7 +69,7 @@ export class PublisherLease {
   /** The condition under which this member may publish, another one for each hold; undefined while it does not hold the lease. */
   condition(): LeaseCondition | undefined {
     const kv = this.#read()
-    if (!kv || !this.#isMine(kv) || this.#stop.signal.aborted) return undefined
+    if (!kv || !this.#isMine(kv) || this.#isClosed) return undefined
     return { target: 'createRevision', key: this.#key, comparison: 'equal', operand: kv.createRevision }
   }
 
@@ -88,39 +82,26 @@ export class PublisherLease {
   /** Asks for the lease at once, because the folder changed. */
   contend(): void {
     this.#passUntil = 0
-    this.#wake.abort()
+    this.#wake()
   }
 
-  async #keepUp(): Promise<void> {
-    const { clock, logger } = this.#options
-    while (!this.#stop.signal.aborted) {
-      await this.#round().catch((thrown) =>
-        logger.debug({ code: asKeeperError(thrown).code }, 'the publisher lease waits'),
-      )
-      this.#report()
-      if (!this.#wake.signal.aborted)
-        await delay(clock, limits.publisherLeaseCheckMs, this.#wake.signal).catch(() => {})
-      this.#wake = new AbortController()
-      if (this.#stop.signal.aborted) this.#wake.abort()
-    }
-  }
-
-  async #round(): Promise<void> {
+  async #round({ transact }: Scope): Promise<number> {
+    const { member, clock, random, source, memberName: name, directory } = this.#options
     const kv = this.#read()
-    if (kv && this.#isMine(kv)) await this.#options.member.renewLeases('system', [kv.lease])
-    else if (!kv && this.#options.clock.monotonic() >= this.#passUntil) await this.#take()
-  }
-
-  /** The first transaction wins. */
-  async #take(): Promise<void> {
-    const { member, clock, random, memberName, directory } = this.#options
-    const id = (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 1n) | 1n
-    const own = member.status().identity.memberId
-    const record: PublisherLeaseRecord = { v: 1, member: own, name: memberName, directory, sinceWallMs: clock.wall() }
-    const put = putOf(this.#key, encodeRecord('seat', record), id)
-    const compares: Compare[] = [{ target: 'createRevision', key: this.#key, comparison: 'equal', operand: 0 }]
-    const success: Operation[] = [{ kind: 'leaseGrant', id, ttlSeconds: limits.publisherLeaseTtlSeconds }, put]
-    await proposeBody(member, 'system', { kind: 'txn', keyspace: 'system', txn: { compares, success, failure: [] } })
+    if (kv && this.#isMine(kv)) await member.renewLeases('system', [kv.lease])
+    else if (clock.monotonic() >= this.#passUntil)
+      await transact((tx) => {
+        if (tx.get('seat', source)) return
+        const id = (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 1n) | 1n
+        tx.grants.push({ kind: 'leaseGrant', id, ttlSeconds: limits.publisherLeaseTtlSeconds })
+        tx.set(
+          'seat',
+          source,
+          { v: 1, member: member.status().identity.memberId, name, directory, sinceWallMs: tx.wallMs },
+          id,
+        )
+      })
+    return limits.publisherLeaseCheckMs
   }
 
   async #leave(): Promise<void> {
@@ -141,7 +122,7 @@ export class PublisherLease {
   #report(): void {
     const kv = this.#read()
     const now = kv ? `${decodeRecord('seat', kv.value).member} ${kv.createRevision}` : ''
-    if (now === this.#reported || this.#stop.signal.aborted) return
+    if (now === this.#reported || this.#isClosed) return
     this.#reported = now
     this.#options.onChange()
   }
