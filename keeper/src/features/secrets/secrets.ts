@@ -5,14 +5,13 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Random } from '../../base/random.js'
 import type { SealingKeys } from '../../base/sealing.js'
-import { readConfigs, readRecord, readRecords, type Stored } from '../../model/read.js'
-import { type Answered, answerOf, type ClientRequest } from '../../model/records/request.js'
+import { countRecords, readConfigs, readRecords } from '../../model/read.js'
+import type { ClientRequest } from '../../model/records/request.js'
 import { isSecretName, type SecretPlain, type SecretRecord, secretContext } from '../../model/records/secret.js'
-import { recordKey, recordRange } from '../../model/records.js'
+import { recordRange } from '../../model/records.js'
 import { stagedOf } from '../../model/rollout/record.js'
-import { Writes } from '../../model/writes.js'
 import type { Member } from '../../node/types.js'
-import { proposeBody } from '../../node/writes/propose.js'
+import { commit, transact } from '../../runtime/transact.js'
 import type { StoreReader } from '../../store/types.js'
 
 export interface SecretsOptions {
@@ -73,21 +72,26 @@ export class Secrets {
   ): Promise<{ revision: number; version: number; usedBy: readonly string[] }> {
     checkName(name)
     const text = checkValue(value)
-    const { member } = this.#options
-    await member.linearizableRead()
-    const usedBy = () => secretUses(member.store, by.namespace).get(name) ?? []
-    const answered = this.#answerOf<{ version: number }>(by)
-    if (answered) return { revision: answered.revision, version: answered.answer.version, usedBy: usedBy() }
-    const keys = this.#keys()
-    const before = readRecord(member.store, by.namespace, 'secret', name)
-    if (!before && mustExist) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-    if (!before) this.#checkRoom(by.namespace)
-    const version = (before?.record.version ?? 0) + 1
-    const record = { ...this.#by(by), sealed: this.#seal(keys, by.namespace, name, text), version }
-    const writes = new Writes()
-    replace(writes, by.namespace, name, before, record)
-    const { revision, answer } = await this.#propose(by, writes, { version })
-    return { revision, version: answer.version, usedBy: usedBy() }
+    const { revision, answer } = await commit(this.#options, by, (tx) => {
+      const keys = this.#keys()
+      const before = tx.get('secret', name)
+      if (!before && mustExist) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
+      if (!before && countRecords(tx.store, by.namespace, 'secret') >= limits.secretsMax)
+        throw new KeeperError('E_TOO_MANY', `there may be ${limits.secretsMax} secrets`)
+      const version = (before?.version ?? 0) + 1
+      const sealed = this.#seal(keys, by.namespace, name, text)
+      tx.set('secret', name, {
+        v: 1,
+        author: by.author || by.principal,
+        reason: by.reason,
+        wallMs: tx.wallMs,
+        sealed,
+        version,
+      })
+      return { version }
+    })
+    const usedBy = secretUses(this.#options.member.store, by.namespace).get(name) ?? []
+    return { revision, version: answer.version, usedBy }
   }
 
   /** Everything but their bytes. */
@@ -106,44 +110,30 @@ export class Secrets {
 
   /** Rejects E_SECRET_UNKNOWN, and E_SECRET_IN_USE while a live config names it. */
   async remove(name: string, by: Asking): Promise<number> {
-    const { member } = this.#options
-    const { namespace } = by
-    await member.linearizableRead()
-    const answered = this.#answerOf(by)
-    if (answered) return answered.revision
-    const revision = member.store.revision('system')
-    const before = readRecord(member.store, namespace, 'secret', name)
-    if (!before) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-    const usedBy = secretUses(member.store, namespace).get(name) ?? []
-    if (usedBy.length > 0) throw new KeeperError('E_SECRET_IN_USE', `${usedBy.join(', ')} names ${name}`, { usedBy })
-    const key = recordKey(namespace, 'secret', name)
-    const writes = new Writes()
-    writes.expect(key, before)
-    // No config was written meanwhile, and so none that names it.
-    writes.expectUnwritten(recordRange(namespace, 'config'), revision)
-    writes.delete(key)
-    return (await this.#propose(by, writes, null)).revision
+    const { revision } = await commit(this.#options, by, (tx) => {
+      if (!tx.get('secret', name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
+      const usedBy = secretUses(tx.store, by.namespace).get(name) ?? []
+      if (usedBy.length > 0) throw new KeeperError('E_SECRET_IN_USE', `${usedBy.join(', ')} names ${name}`, { usedBy })
+      // No config is written meanwhile, and so none that names it.
+      tx.expectUnwritten(recordRange(by.namespace, 'config'), tx.store.revision('system'))
+      tx.set('secret', name, undefined)
+      return null
+    })
+    return revision
   }
 
   /** Seals with the newest key what another one sealed. Rejects E_SECRET_KEY when an older key is missing. */
-  async reseal(by: Asking): Promise<{ resealed: number; already: number }> {
-    const { member } = this.#options
-    const { namespace } = by
-    await member.linearizableRead()
-    const answered = this.#answerOf<{ resealed: number; already: number }>(by)
-    if (answered) return answered.answer
-    const keys = this.#keys()
-    const all = readRecords(member.store, namespace, 'secret')
-    const old = all.filter(({ record }) => record.sealed.key !== keys.sealsWith)
-    const result = { resealed: old.length, already: all.length - old.length }
-    if (old.length === 0) return result
-    const writes = new Writes()
-    for (const { path: name, record, kv } of old) {
-      const context = secretContext(namespace, name)
-      const sealed = keys.seal(keys.open(record.sealed, context), context)
-      replace(writes, namespace, name, { record, modRevision: kv.modRevision }, { ...record, sealed })
-    }
-    return (await this.#propose(by, writes, result)).answer
+  reseal(by: Asking): Promise<{ resealed: number; already: number }> {
+    return transact(this.#options, by, (tx) => {
+      const keys = this.#keys()
+      const all = tx.list('secret')
+      const old = all.filter(({ record }) => record.sealed.key !== keys.sealsWith)
+      for (const { path: name, record } of old) {
+        const context = secretContext(by.namespace, name)
+        tx.set('secret', name, { ...record, sealed: keys.seal(keys.open(record.sealed, context), context) })
+      }
+      return { resealed: old.length, already: all.length - old.length }
+    })
   }
 
   /** Throws E_SECRET_KEY where there is none, or one that not all members have. */
@@ -154,50 +144,13 @@ export class Secrets {
     return keys
   }
 
-  #checkRoom(namespace: string): void {
-    const count = readRecords(this.#options.member.store, namespace, 'secret').length
-    if (count >= limits.secretsMax) throw new KeeperError('E_TOO_MANY', `there may be ${limits.secretsMax} secrets`)
-  }
-
   #seal(keys: SealingKeys, namespace: string, name: string, text: string) {
     const plain: SecretPlain = { salt: Buffer.from(this.#options.random.bytes(16)).toString('base64'), text }
     return keys.seal(encodeText(JSON.stringify(plain)), secretContext(namespace, name))
   }
-
-  #by({ author, reason, principal }: By) {
-    return { v: 1, author: author || principal, reason, wallMs: this.#options.clock.wall() } as const
-  }
-
-  #answerOf<Answer>({ namespace, request }: Asking): Answered<Answer> | undefined {
-    return answerOf<Answer>(this.#options.member.store, namespace, request)
-  }
-
-  /** Only if all is as it was read. Gives the first answer when the same request was carried out meanwhile. */
-  async #propose<Answer>(by: Asking, writes: Writes, answer: Answer): Promise<Answered<Answer>> {
-    const { member, clock } = this.#options
-    if (by.request) writes.answer(by.namespace, clock.wall(), by.request, { answer })
-    const txn = { compares: writes.compares, success: [...writes.puts, ...writes.deletes], failure: [] }
-    const result = await proposeBody(member, by.principal, { kind: 'txn', keyspace: 'system', txn })
-    if (result.succeeded) return { answer, revision: result.revision }
-    const answered = this.#answerOf<Answer>(by)
-    if (answered) return answered
-    throw new KeeperError('E_CONFLICT', 'somebody else changed the secret, or a config, meanwhile')
-  }
 }
 
 type Asking = Pick<By, 'namespace' | 'principal' | 'request'>
-
-function replace(
-  writes: Writes,
-  namespace: string,
-  name: string,
-  before: Stored<SecretRecord> | undefined,
-  record: SecretRecord,
-): void {
-  const key = recordKey(namespace, 'secret', name)
-  writes.expect(key, before)
-  writes.put(key, 'secret', record)
-}
 
 function opens(keys: SealingKeys, { sealed }: SecretRecord, context: string): boolean {
   try {
