@@ -47,6 +47,18 @@ export interface Controller {
   open(scope: Scope): Reconciler
 }
 
+/** A controller on every member that does `work` at once, and again `ms` after each time. */
+export const every = (name: string, ms: number, work: () => Promise<void> | void): Controller => ({
+  name,
+  runsOn: 'every-member',
+  open: () => ({
+    async reconcile() {
+      await work()
+      return ms
+    },
+  }),
+})
+
 export interface ControllersOptions extends Actor {
   readonly logger: Logger
 }

@@ -1,10 +1,11 @@
 import { services } from '@keeper/proto'
 import { isLoopback } from '@keeper/proto/wire'
 import type { HostPort } from '../../base/address.js'
-import type { CancelTimer } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import type { Certificates } from '../../base/tls.js'
 import { ACCESS_CONFIG, tokenHash } from '../../model/records/access.js'
+import type { Controller } from '../../runtime/controller.js'
+import { every } from '../../runtime/controller.js'
 import type { Gate } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
 import { RevocationLists } from './certificates.js'
@@ -54,31 +55,33 @@ export function accessFeature(
   }
   /** Process → hash of its credential, until it is stored. */
   const unstored = new Map<string, string>()
-  const storeAll = async (): Promise<void> => {
-    for (const [process, hash] of unstored) {
-      await tokens.admit(process, hash)
-      unstored.delete(process)
-    }
-    await takeInitFile(dataDir, clock.wall(), (token) => tokens.create({ ...token, author }))
+  let wake = (): void => {}
+  const storing: Controller = {
+    name: 'credentials',
+    runsOn: 'every-member',
+    open(scope) {
+      wake = scope.wake
+      return {
+        async reconcile() {
+          for (const [process, hash] of unstored) {
+            await tokens.admit(process, hash)
+            if (unstored.get(process) === hash) unstored.delete(process)
+          }
+          await takeInitFile(dataDir, clock.wall(), (token) => tokens.create({ ...token, author })).catch(warn)
+          return limits.accessLookMs
+        },
+      }
+    },
   }
-  let storing: Promise<void> | undefined
-  let cancel: CancelTimer = () => {}
-  const look = (): void => {
-    cancel()
-    cancel = clock.setTimer(limits.accessLookMs, look)
-    if (storing === undefined)
-      storing = storeAll()
-        .catch(warn)
-        .finally(() => {
-          storing = undefined
-        })
+  // It is apart from `storing`, because tokens also end while a write waits for a quorum.
+  const looking = every('access', limits.accessLookMs, () => {
     for (const message of warnings()) warn({ message })
     try {
       gate.look()
     } catch (thrown) {
       warn(thrown as Error)
     }
-  }
+  })
   return {
     gate,
     services: [{ definition: services.access, handlers: (calls) => accessService(member, gate, tokens, calls) }],
@@ -98,11 +101,10 @@ export function accessFeature(
     credentialFor(process) {
       const token = newToken()
       unstored.set(process, tokenHash(token))
-      look()
+      wake()
       return token
     },
-    start: look,
-    stop: () => cancel(),
+    controllers: [storing, looking],
     close: () => gate.close(),
   }
 }

@@ -56,9 +56,9 @@ export class AccessGate implements Gate, Authority {
     this.#options = options
     this.#read()
     const kinds = ['config', 'token', 'credential'] as const
-    this.close = watchRecords(options.member, DEFAULT_NAMESPACE, kinds, ({ kind, path, deleted }) => {
+    this.close = watchRecords(options.member, DEFAULT_NAMESPACE, kinds, ({ kind, path, kv }) => {
       if (kind === '' || path === ACCESS_CONFIG) this.#read()
-      else if (kind === 'token' || (kind === 'credential' && deleted)) this.#changed()
+      else if (kind === 'token' || (kind === 'credential' && !kv)) this.#changed()
     })
   }
 
