@@ -4,6 +4,7 @@ import type { Random } from '../../keeper/src/base/random.js'
 import { Members } from '../../keeper/src/features/members/members.js'
 import type { FoundingMember } from '../../keeper/src/features/members/types.js'
 import type { Member, StartedMember } from '../../keeper/src/node/types.js'
+import { Controllers } from '../../keeper/src/runtime/controller.js'
 import { TestHub } from '../../keeper/src/session/testing/test-hub.js'
 import type { MemberDisk } from '../../keeper/src/storage/types.js'
 import { CLUSTER_VERSION } from '../../keeper/src/store/commands/cluster-version.js'
@@ -35,7 +36,8 @@ export function openMembers(
   const folder = `folder-${name}${'+'.repeat(disks)}`
   const own = { name, folder, peer: `${name}:7401`, clients: [], version: 'sim', format: CLUSTER_VERSION, features: 0 }
   const members = new Members({ ...parts, member, founders, logger: silentLogger, own: () => own, intervalMs: 150 })
-  members.start()
+  // A simulated keeper ends by losing its clock, and the controller with it.
+  new Controllers({ ...parts, member, logger: silentLogger }).run(members.controller)
   return members
 }
 

@@ -4,9 +4,9 @@ import { limits } from '../../base/limits.js'
 import type { Random } from '../../base/random.js'
 import { answerOf, type ClientRequest } from '../../model/records/request.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
-import { Writes } from '../../model/writes.js'
 import type { Member, MemberEntry } from '../../node/types.js'
-import { foundingRecord, readMember, viewMembers, writeMember } from './records.js'
+import { bySystem, transact } from '../../runtime/transact.js'
+import { foundingRecord, readMember, viewMembers } from './records.js'
 import type { FoundingMember, MemberAddition, MemberView } from './types.js'
 
 export interface MemberChangesOptions {
@@ -48,8 +48,7 @@ export class MemberChanges {
       if (!addition.learner) expectSafeToAdd(members)
       const { name, peer, learner } = addition
       const id = this.#newId()
-      const fresh = foundingRecord({ id, name, peer, folder: '' })
-      await this.#want({ ...fresh, wanted: learner ? 'learner' : 'voter' }, term, request)
+      await this.#want({ id, name, peer }, learner ? 'learner' : 'voter', term, request)
       await this.#change('addLearnerNode', id)
       return id
     })
@@ -63,7 +62,7 @@ export class MemberChanges {
       if (found.voter) return found.id
       if (!found.joined) throw new KeeperError('E_MEMBER_LAGS', `${name} has not joined yet: start it with --join`)
       expectSafeToPromote(members, found, name)
-      await this.#wantOf(found, 'voter', term)
+      await this.#want(found, 'voter', term)
       await this.#change('addNode', found.id)
       return found.id
     })
@@ -84,7 +83,7 @@ export class MemberChanges {
         await this.#member.transferLeadership()
         throw new KeeperError('E_NOT_LEADER', `${name} handed over first`)
       }
-      await this.#wantOf(found, 'removed', term, request)
+      await this.#want(found, 'removed', term, request)
       if (takesPart(this.#member, found.id)) await this.#change('removeNode', found.id)
       return found.id
     })
@@ -131,23 +130,18 @@ export class MemberChanges {
     return this.#member.changeMembership({ transition: 'auto', changes: [{ type, id }] })
   }
 
-  async #wantOf(
-    { id, name, peer }: MemberView,
-    wanted: MemberRecord['wanted'],
+  async #want(
+    { id, name, peer }: Pick<MemberView, 'id' | 'name' | 'peer'>,
+    wanted: NonNullable<MemberRecord['wanted']>,
     term: number,
     request?: ClientRequest,
   ): Promise<void> {
-    const record = readMember(this.#member.store, id)?.record ?? foundingRecord({ id, name, peer, folder: '' })
-    await this.#want({ ...record, ...(wanted && { wanted }) }, term, request)
-  }
-
-  async #want(record: MemberRecord, term: number, request?: ClientRequest): Promise<void> {
-    const read = readMember(this.#member.store, record.id)
-    if (read?.record.wanted === record.wanted && read !== undefined) return
-    const answer = new Writes()
-    if (request) answer.answer(DEFAULT_NAMESPACE, this.#clock.wall(), request, { answer: record.id })
-    if (!(await writeMember(this.#member, record, read, term, answer)))
-      throw new KeeperError('E_CONFLICT', `the record of ${record.name} was written meanwhile, or leadership changed`)
+    const by = { ...bySystem, term, request, skipsBarrier: true }
+    await transact({ member: this.#member, clock: this.#clock }, by, (tx) => {
+      const record = tx.get('member', String(id)) ?? foundingRecord({ id, name, peer, folder: '' })
+      if (record.wanted !== wanted) tx.set('member', String(id), { ...record, wanted })
+      return id
+    })
   }
 
   /** Never one that was used: the log of a cluster may still speak of it. */

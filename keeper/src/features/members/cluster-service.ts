@@ -24,8 +24,9 @@ export interface ClusterContext extends Platform {
 /** keeper.v1.Cluster: what this member is, and which processes there are. */
 export function clusterService(context: ClusterContext, calls: Calls): ClusterHandlers {
   return {
-    Status: calls.unary((request) => {
-      return status(context, request.namespace || DEFAULT_NAMESPACE)
+    Status: calls.unary(async (request) => {
+      const failing = await context.controllers.warnings()
+      return status(context, request.namespace || DEFAULT_NAMESPACE, failing)
     }),
     Instances: calls.unary((request) => {
       const namespace = request.namespace || DEFAULT_NAMESPACE
@@ -38,7 +39,7 @@ export function clusterService(context: ClusterContext, calls: Calls): ClusterHa
   }
 }
 
-function status(context: ClusterContext, namespace: string): StatusResponse {
+function status(context: ClusterContext, namespace: string, failing: readonly string[]): StatusResponse {
   const { store } = context.member
   const { identity, ...raft } = context.member.status()
   return {
@@ -60,7 +61,7 @@ function status(context: ClusterContext, namespace: string): StatusResponse {
     sessions: context.hub.stats().sessionsEverywhere,
     sessionsHere: context.hub.stats().streams,
     ...context.configStatus(namespace),
-    warnings: [...context.warnings()],
+    warnings: [...context.warnings(), ...failing],
     noLeaderSinceMs: context.quorum.lostSince,
     waitsFor: raft.leader === 0 ? context.quorum.silent().map((id) => context.hub.nameOf(id)) : [],
     stopped: readRecords(store, namespace, 'stopped')

@@ -1,7 +1,6 @@
 import { services } from '@keeper/proto'
-import { DEFAULT_NAMESPACE, recordRange } from '../../model/records.js'
+import type { Controller } from '../../runtime/controller.js'
 import { CLUSTER_VERSION } from '../../store/commands/cluster-version.js'
-import type { Event } from '../../store/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Agreement } from './agreement.js'
 import { type ClusterContext, clusterService } from './cluster-service.js'
@@ -39,38 +38,22 @@ export function membersFeature(platform: Platform, options: MembersFeatureOption
     compare: () => agreement.tell(),
     founders: home.founders.length > 0 ? home.founders : [alone],
   })
-  let stopLearning = () => {}
   return {
     services: [
       { definition: services.cluster, handlers: (calls) => clusterService({ ...platform, ...options }, calls) },
       { definition: services.members, handlers: (calls) => membersService(platform, members, calls) },
       { definition: services.snapshots, handlers: (calls) => snapshotService(platform, calls) },
     ],
-    start() {
-      members.start()
-      place.answerJoins((request) => members.join(request))
-      stopLearning = learnAddresses(platform, place)
-    },
-    async close() {
-      stopLearning()
-      await members.close()
-    },
+    controllers: [members.controller, addressBook(platform, place)],
+    start: () => place.answerJoins((request) => members.join(request)),
+    close: () => members.close(),
   }
 }
 
 /** Members come and go: their records say where they listen. A removed member stays known, so that it can be told. */
-function learnAddresses({ member }: Platform, { book }: MembersFeatureOptions['place']): () => void {
-  const prefix = recordRange(DEFAULT_NAMESPACE, 'member').key
-  const learn = () => book.learn(readMembers(member.store).filter(({ peer }) => peer !== ''))
-  const concerns = ({ keyspace, kv }: Event) =>
-    keyspace === 'system' && Buffer.compare(kv.key.subarray(0, prefix.length), prefix) === 0
-  const stopApplied = member.onApplied(({ events }) => {
-    if (events.some(concerns)) learn()
-  })
-  const stopReplaced = member.onReplaced(learn)
-  learn()
-  return () => {
-    stopApplied()
-    stopReplaced()
-  }
-}
+const addressBook = ({ member }: Platform, { book }: MembersFeatureOptions['place']): Controller => ({
+  name: 'addresses',
+  runsOn: 'every-member',
+  watches: ['member'],
+  open: () => ({ reconcile: () => void book.learn(readMembers(member.store).filter(({ peer }) => peer !== '')) }),
+})

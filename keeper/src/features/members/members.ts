@@ -1,5 +1,4 @@
 import { type Clock, delay } from '../../base/clock.js'
-import { decodeText, encodeText } from '../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
@@ -7,8 +6,13 @@ import type { Random } from '../../base/random.js'
 import type { ClientRequest } from '../../model/records/request.js'
 import type { Member } from '../../node/types.js'
 import { proposeBody } from '../../node/writes/propose.js'
+import type { Controller } from '../../runtime/controller.js'
+import { every } from '../../runtime/controller.js'
+import { MemberCall } from '../../runtime/member-call.js'
+import type { Actor, Tx } from '../../runtime/transact.js'
+import { bySystem, transact } from '../../runtime/transact.js'
 import { MemberChanges } from './changes.js'
-import { foundingRecord, readMember, readMembers, writeMember } from './records.js'
+import { foundingRecord, readMembers } from './records.js'
 import type {
   FoundingMember,
   JoinAnswer,
@@ -35,8 +39,6 @@ export interface MembersOptions {
   readonly intervalMs?: number
 }
 
-const topic = 'members'
-
 /** Rounds in a row that may be skipped because nothing changed. */
 const RESTS_MAX = 10
 
@@ -45,12 +47,11 @@ const RESTS_MAX = 10
  * keeps its own record current, and the leader finishes what was begun and raises the cluster's version.
  */
 export class Members {
+  readonly controller: Controller
   readonly #options: MembersOptions
   readonly #changes: MemberChanges
   readonly #stop = new AbortController()
-  #stopAnswering: () => void = () => {}
-  #running: Promise<void> = Promise.resolve()
-  #complaint = ''
+  readonly #call: MemberCall<MembersRequest, MembersAnswer>
   /** The situation in which the last round found nothing left to do, and how many rounds were skipped since. */
   #settled = ''
   #rests = 0
@@ -59,18 +60,13 @@ export class Members {
   constructor(options: MembersOptions) {
     this.#options = options
     this.#changes = new MemberChanges(options)
+    this.#call = new MemberCall(options.member, 'members', (request) => this.#serve(request))
+    this.controller = every('members', options.intervalMs ?? limits.membersIntervalMs, () => this.#round())
   }
 
-  start(): void {
-    const answer = async (body: Uint8Array) => encode(await this.#serve(decode<MembersRequest>(body)))
-    this.#stopAnswering = this.#options.member.onAsk(topic, answer)
-    this.#running = this.#keepUp()
-  }
-
-  async close(): Promise<void> {
-    this.#stopAnswering()
+  close(): void {
+    this.#call.close()
     this.#stop.abort(new KeeperError('E_STOPPED', 'this keeper stops'))
-    await this.#running
   }
 
   /** As the leader sees them. Rejects E_UNAVAILABLE when there is none for so long. */
@@ -105,8 +101,7 @@ export class Members {
 
   /** What somebody who comes with --join has to know. Rejects E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE, E_UNSUPPORTED. */
   async join(request: JoinRequest): Promise<JoinAnswer> {
-    const { member, founders } = this.#options
-    return await answerJoin(request, { member, founders, members: await this.list() })
+    return await answerJoin(request, { ...this.#options, members: await this.list() })
   }
 
   /** Finds the leader, and asks again when it turns out that another one leads. */
@@ -116,11 +111,10 @@ export class Members {
     for (;;) {
       try {
         const { leader, identity } = member.status()
-        if (leader === identity.memberId) return await this.#serve(request)
         if (leader !== 0) {
-          const asked = member.ask(leader, topic, encode(request), { timeoutMs: patienceMs })
-          if (isRepeatable(request)) await this.#whileLeading(leader, asked)
-          return decode<MembersAnswer>(await asked)
+          const asked = this.#call.at(leader, request, patienceMs)
+          if (leader !== identity.memberId && isRepeatable(request)) await this.#whileLeading(leader, asked)
+          return await asked
         }
         if (clock.monotonic() > until) throw new KeeperError('E_UNAVAILABLE', 'there is no leader')
       } catch (thrown) {
@@ -178,19 +172,6 @@ export class Members {
 
   // -- what is done without being asked
 
-  async #keepUp(): Promise<void> {
-    const { clock, intervalMs = limits.membersIntervalMs } = this.#options
-    while (!this.#stop.signal.aborted) {
-      await this.#round().then(
-        () => {
-          this.#complaint = ''
-        },
-        (thrown) => this.#complain(asKeeperError(thrown)),
-      )
-      await delay(clock, intervalMs, this.#stop.signal).catch(() => {})
-    }
-  }
-
   /** What a round depends on, but for learners, which catch up without a word. */
   #situation(): string {
     const { member, own } = this.#options
@@ -225,13 +206,15 @@ export class Members {
     const { identity } = member.status()
     const id = identity.memberId
     if (!member.memberList().some((entry) => entry.id === id)) return
-    const read = readMember(member.store, id)
     const said = own()
-    const before = read?.record ?? founders.map(foundingRecord).find((one) => one.id === id)
-    const peer = said.peer || (before?.peer ?? '')
-    const record = { ...foundingRecord({ ...said, id }), ...before, ...said, peer }
-    if (record.wanted === 'removed' || (read && JSON.stringify(read.record) === JSON.stringify(record))) return
-    await writeMember(member, record, read)
+    await transact(this.#options, { ...bySystem, skipsBarrier: true }, (tx) => {
+      const stored = tx.get('member', String(id))
+      const before = stored ?? founders.map(foundingRecord).find((one) => one.id === id)
+      const peer = said.peer || (before?.peer ?? '')
+      const record = { ...foundingRecord({ ...said, id }), ...before, ...said, peer }
+      if (record.wanted !== 'removed' && JSON.stringify(stored) !== JSON.stringify(record))
+        tx.set('member', String(id), record)
+    })
   }
 
   async #raiseVersion(): Promise<void> {
@@ -242,13 +225,6 @@ export class Members {
     await proposeBody(member, 'system', { kind: 'clusterVersion', version: least })
     logger.info({ version: least }, 'every member understands more: the cluster has a new version')
   }
-
-  /** Once for each new trouble: the next round may help. */
-  #complain({ code, message, kind }: KeeperError): void {
-    if (this.#complaint === code || kind.retry) return
-    this.#complaint = code
-    this.#options.logger.warn({ code }, `members: ${message}`)
-  }
 }
 
 /** Does the request, asked again, do nothing more? */
@@ -257,19 +233,13 @@ const isRepeatable = (request: MembersRequest): boolean =>
     ? request.request !== undefined
     : request.op !== 'transfer' || request.name !== ''
 
-const encode = (value: MembersRequest | MembersAnswer): Uint8Array => encodeText(JSON.stringify(value))
-const decode = <T>(bytes: Uint8Array): T => JSON.parse(decodeText(bytes)) as T
-
-const claimAttempts = 3
-
 /**
  * Tells who comes with --join which member it is, and remembers its data folder: a name belongs to the first folder
  * that asks for it. Rejects E_MEMBER_UNKNOWN, E_MEMBER_DUPLICATE, E_UNSUPPORTED, E_CONFLICT.
  */
 async function answerJoin(
   request: JoinRequest,
-  world: {
-    readonly member: Member
+  world: Actor & {
     readonly founders: readonly FoundingMember[]
     readonly members: readonly MemberView[]
   },
@@ -287,7 +257,7 @@ async function answerJoin(
   if (format < version)
     throw new KeeperError('E_UNSUPPORTED', `the cluster has version ${version}; ${name} understands ${format} only`)
   const { clusterId, storeEpoch } = member.status().identity
-  const lostDisk = await claim(member, found, request)
+  const lostDisk = await transact(world, bySystem, (tx) => claim(tx, found, request))
   return {
     clusterId,
     storeEpoch,
@@ -300,19 +270,13 @@ async function answerJoin(
 }
 
 /** False when the folder is the member's; true when the member had another one that is gone. */
-async function claim(member: Member, found: MemberView, { name, folder }: JoinRequest): Promise<boolean> {
-  for (let attempt = 0; attempt < claimAttempts; attempt++) {
-    const read = readMember(member.store, found.id)
-    if (read?.record.folder === folder) return false
-    if (read?.record.folder !== '') {
-      if (found.active)
-        throw new KeeperError(
-          'E_MEMBER_DUPLICATE',
-          `${name} runs already, with another data folder; a second one needs a name of its own`,
-        )
-      return true
-    }
-    if (await writeMember(member, { ...read.record, folder }, read)) return false
-  }
-  throw new KeeperError('E_CONFLICT', `the record of ${name} is written by others again and again`)
+function claim(tx: Tx, found: MemberView, { name, folder }: JoinRequest): boolean {
+  const record = tx.get('member', String(found.id))
+  if (record?.folder === '') tx.set('member', String(found.id), { ...record, folder })
+  if (record?.folder === '' || record?.folder === folder) return false
+  if (!found.active) return true
+  throw new KeeperError(
+    'E_MEMBER_DUPLICATE',
+    `${name} runs already, with another data folder; a second one needs a name of its own`,
+  )
 }

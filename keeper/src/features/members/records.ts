@@ -1,11 +1,9 @@
 /** The members' records, read and written. */
 
 import { readRecord, readRecords, type Stored } from '../../model/read.js'
-import { DEFAULT_NAMESPACE, type MemberRecord, recordKey } from '../../model/records.js'
-import { Writes } from '../../model/writes.js'
+import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
 import type { Member } from '../../node/types.js'
-import { proposeBody } from '../../node/writes/propose.js'
-import type { Compare, StoreReader } from '../../store/types.js'
+import type { StoreReader } from '../../store/types.js'
 import type { FoundingMember, MemberView } from './types.js'
 
 export const readMembers = (store: StoreReader): MemberRecord[] =>
@@ -13,25 +11,6 @@ export const readMembers = (store: StoreReader): MemberRecord[] =>
 
 export const readMember = (store: StoreReader, id: number): Stored<MemberRecord> | undefined =>
   readRecord(store, DEFAULT_NAMESPACE, 'member', String(id))
-
-/**
- * Writes a record unless somebody else did since it was read; in `term` only, if that is given. False: it was not
- * written. `also` has more to write in the same step.
- */
-export async function writeMember(
-  member: Member,
-  record: MemberRecord,
-  read: Stored<MemberRecord> | undefined,
-  term?: number,
-  also: Writes = new Writes(),
-): Promise<boolean> {
-  const key = recordKey(DEFAULT_NAMESPACE, 'member', String(record.id))
-  also.expect(key, read)
-  also.put(key, 'member', record)
-  const compares: Compare[] = term === undefined ? also.compares : [...also.compares, { target: 'term', term }]
-  const txn = { compares, success: also.puts, failure: [] }
-  return (await proposeBody(member, 'system', { kind: 'txn', keyspace: 'system', txn })).succeeded
-}
 
 /** The record of a founder that has not announced itself. */
 export const foundingRecord = ({ id, name, peer, folder }: FoundingMember): MemberRecord => ({
