@@ -4,6 +4,7 @@ import { hostPortOf } from '../../base/address.js'
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import type { Reading } from '../../http/metrics.js'
+import type { Controller } from '../../runtime/controller.js'
 import { isExpired } from '../../store/tree/operations.js'
 import type { Feature, Platform } from '../feature.js'
 import { importService } from './import-service.js'
@@ -20,7 +21,6 @@ export interface ZooKeeperFeature extends Feature {
 /** ZooKeeper's protocol. A member without the port still takes imports, and reaps nodes while it leads. */
 export function zooKeeperFeature(platform: Platform, options: PortOptions | undefined): ZooKeeperFeature {
   const port = options && new ZooKeeperPort(platform, options)
-  const stopping = new AbortController()
   return {
     services: [{ definition: services.zookeeper, handlers: (calls) => importService(platform, calls) }],
     metrics: port ? readings(platform, port) : [],
@@ -29,27 +29,17 @@ export function zooKeeperFeature(platform: Platform, options: PortOptions | unde
       return port && hostPortOf(port.address.host, port.address.port)
     },
     accept: (socket) => (port ? port.accept(socket) : socket.destroy()),
-    start() {
-      port?.start()
-      void keepReaping(platform, stopping.signal)
-    },
-    async stop() {
-      stopping.abort()
-      await port?.close()
-    },
+    controllers: [reaper(platform)],
+    start: () => port?.start(),
+    stop: () => port?.close(),
   }
 }
 
-async function keepReaping(platform: Platform, signal: AbortSignal): Promise<void> {
-  while (!signal.aborted) {
-    try {
-      await delay(platform.clock, limits.zkReapMs, signal)
-      if (platform.member.status().role === 'leader') await reap(platform, signal)
-    } catch (err) {
-      platform.logger.debug({ err }, 'containers and TTL nodes were not reaped this time')
-    }
-  }
-}
+const reaper = (platform: Platform): Controller => ({
+  name: 'zookeeper reaper',
+  runsOn: 'leader',
+  open: ({ signal }) => ({ reconcile: () => reap(platform, signal).then(() => limits.zkReapMs) }),
+})
 
 /** Deletes empty containers and expired TTL nodes. Apply checks each again, because a client may be faster. */
 async function reap(platform: Platform, signal: AbortSignal): Promise<void> {
