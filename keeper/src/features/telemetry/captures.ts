@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { pathOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { watchRecords } from '../../runtime/record-watch.js'
@@ -8,7 +9,6 @@ import type { CallHandler } from '../../session/stream/calls.js'
 import type { Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import { pathOf } from './samples.js'
 
 /** The command that the SDK answers itself. */
 const COMMAND = 'keeper:profile'
@@ -62,11 +62,11 @@ export class Captures {
   }
 
   opened(session: Session): void {
-    if (session.namespace === DEFAULT_NAMESPACE) this.#sessions.set(pathOf(session), session)
+    if (session.namespace === DEFAULT_NAMESPACE) this.#sessions.set(pathOf(session.identity), session)
   }
 
   closed(session: Session): void {
-    if (this.#sessions.get(pathOf(session)) === session) this.#sessions.delete(pathOf(session))
+    if (this.#sessions.get(pathOf(session.identity)) === session) this.#sessions.delete(pathOf(session.identity))
     for (const capture of this.#captures.values())
       if (capture.session === session) capture.reject(new KeeperError('E_CONNECTION', 'the process is gone'))
   }

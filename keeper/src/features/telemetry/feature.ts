@@ -1,6 +1,6 @@
 import { services, toSafe } from '@keeper/proto'
-import type { CancelTimer } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
+import { every } from '../../runtime/controller.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { Feature, Platform } from '../feature.js'
@@ -27,8 +27,11 @@ export interface TelemetryOptions {
 const SERVES_TELEMETRY = 2
 
 /** What processes use, and what each config revision did to them. Samples and profiles never enter the log. */
-export function telemetryFeature(platform: Platform, { file, profilesFolder, configsOf }: TelemetryOptions): Feature {
-  const { clock, logger } = platform
+export function telemetryFeature(
+  platform: Platform,
+  { file, profilesFolder, configsOf }: TelemetryOptions,
+): Feature & Pick<Samples, 'usage'> {
+  const { logger } = platform
   const sums = new RevisionSums()
   const samples = new Samples(platform, sums)
   const captures = new Captures(platform)
@@ -40,7 +43,6 @@ export function telemetryFeature(platform: Platform, { file, profilesFolder, con
   })
   // A new member has no file, and a damaged file loses only statistics.
   let fileWork = file === undefined ? Promise.resolve() : sums.load(file).catch(() => {})
-  let cancelSave: CancelTimer = () => {}
 
   function save(): Promise<void> {
     if (file === undefined) return fileWork
@@ -50,12 +52,8 @@ export function telemetryFeature(platform: Platform, { file, profilesFolder, con
     return fileWork
   }
 
-  function saveOften(): void {
-    cancelSave = clock.setTimer(limits.revisionSumsSaveMs, saveOften)
-    void save()
-  }
-
   return {
+    usage: (target) => samples.usage(target),
     services: [
       {
         definition: services.telemetry,
@@ -83,13 +81,9 @@ export function telemetryFeature(platform: Platform, { file, profilesFolder, con
         samples.ended(session)
       },
     },
-    start() {
-      background.start()
-      saveOften()
-    },
+    controllers: [background, samples.slow.controller, every('revision sums', limits.revisionSumsSaveMs, save)],
     async stop() {
-      cancelSave()
-      for (const part of [background, profiles, captures, samples]) part.stop()
+      captures.stop()
       await save()
     },
   }

@@ -3,11 +3,12 @@ import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { pprofOf, readPprof } from '../../base/profile/pprof.js'
 import { packProfile, unpackProfile } from '../../base/profile/profile.js'
+import { roleOf } from '../../model/process.js'
 import { selectLive } from '../../model/selector.js'
+import { MemberCall } from '../../runtime/member-call.js'
 import type { Platform } from '../feature.js'
 import type { CaptureRequest, Captures } from './captures.js'
 import type { KeptProfile, KeptProfiles } from './kept-profiles.js'
-import { MemberQuestion } from './member-question.js'
 
 /** `ProcessProfile` as JSON: the profile is in base64. */
 type Taken = Omit<ProcessProfile, 'profile'> & { readonly profile?: string; readonly pauseMs?: number }
@@ -23,29 +24,25 @@ export class Profiles {
   readonly #platform: Platform
   readonly #captures: Captures
   readonly #kept: KeptProfiles
-  readonly #take: MemberQuestion<CaptureRequest, Taken>
-  readonly #list: MemberQuestion<Search, KeptProfile[]>
-  readonly #read: MemberQuestion<readonly string[], (KeptProfile & Taken)[]>
+  readonly #take: MemberCall<CaptureRequest, Taken>
+  readonly #list: MemberCall<Search, KeptProfile[]>
+  readonly #read: MemberCall<readonly string[], (KeptProfile & Taken)[]>
 
   constructor(platform: Platform, captures: Captures, kept: KeptProfiles) {
     const { member } = platform
     this.#platform = platform
     this.#captures = captures
     this.#kept = kept
-    this.#take = new MemberQuestion(member, 'telemetry.profile', (request) => this.takeHere(request))
-    this.#list = new MemberQuestion(member, 'telemetry.kept', (search) => this.#listHere(search))
-    this.#read = new MemberQuestion(member, 'telemetry.read', (ids) => this.#readHere(ids))
-  }
-
-  stop(): void {
-    for (const question of [this.#take, this.#list, this.#read]) question.close()
+    this.#take = new MemberCall(member, 'telemetry.profile', (request) => this.takeHere(request))
+    this.#list = new MemberCall(member, 'telemetry.kept', (search) => this.#listHere(search))
+    this.#read = new MemberCall(member, 'telemetry.read', (ids) => this.#readHere(ids))
   }
 
   /** Never rejects: `error` says why there is no profile. */
   take(request: CaptureRequest): Promise<ProcessProfile> {
     const { instance, seconds } = request
     return this.#take
-      .askMemberOf(instance, request, seconds * 1_000 + limits.profileGraceMs)
+      .memberOf(instance, request, seconds * 1_000 + limits.profileGraceMs)
       .then(viewOf, (thrown) => ({ instance, error: `its keeper does not answer: ${asKeeperError(thrown).message}` }))
   }
 
@@ -64,27 +61,30 @@ export class Profiles {
   }
 
   /** The kept profiles of a target at the members that answer, newest first. */
-  async list(target: string, beforeRevision = Number.MAX_SAFE_INTEGER): Promise<KeptProfile[]> {
-    const { answers } = await this.#list.askAll({ target, beforeRevision })
+  async list(
+    target: string,
+    beforeRevision = Number.MAX_SAFE_INTEGER,
+  ): Promise<{ profiles: KeptProfile[]; unreachableMembers: string[] }> {
+    const { answers, unreachable } = await this.#list.all({ target, beforeRevision })
     const newest = answers.flat().sort((a, b) => b.revision - a.revision || b.wallMs - a.wallMs)
-    return newest.slice(0, limits.listedProfilesMax)
+    return { profiles: newest.slice(0, limits.listedProfilesMax), unreachableMembers: unreachable }
   }
 
   /** The newest profiles of a target from before a revision; none for revision 0. */
   async before(target: string, revision: number): Promise<ProcessProfile[]> {
     if (revision === 0) return []
-    const ids = (await this.list(target, revision)).slice(0, limits.pastProfilesMax).map(({ id }) => id)
-    return (await this.#read.askAll(ids)).answers.flat().map(viewOf)
+    const ids = (await this.list(target, revision)).profiles.slice(0, limits.pastProfilesMax).map(({ id }) => id)
+    return (await this.#read.all(ids)).answers.flat().map(viewOf)
   }
 
   /** A kept profile, with those of its role from before a revision. Rejects E_NOT_FOUND. */
   async get(id: string, beforeRevision: number): Promise<KeptProfileResponse> {
-    const { answers, unreachableMembers } = await this.#read.askAll([id])
+    const { answers, unreachable: unreachableMembers } = await this.#read.all([id])
     const [found] = answers.flat()
     const silent = unreachableMembers.length > 0 ? `; ${unreachableMembers.join(', ')} did not answer` : ''
     if (!found) throw new KeeperError('E_NOT_FOUND', `no keeper has this profile${silent}`)
     const { profile = '', ...info } = found
-    const before = await this.before(found.instance.split('/', 2).join('/'), beforeRevision)
+    const before = await this.before(roleOf(found.instance), beforeRevision)
     return { info, profile: Buffer.from(profile, 'base64'), before }
   }
 

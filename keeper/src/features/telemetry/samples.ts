@@ -1,10 +1,12 @@
 import type { ProcessUsage, RevisionsResponse, RevisionUsage, SeriesResponse, UsageResponse } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
+import { pathOf, roleOf } from '../../model/process.js'
+import { roleOfFile } from '../../model/role.js'
 import { selectLive } from '../../model/selector.js'
+import { MemberCall } from '../../runtime/member-call.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { Platform } from '../feature.js'
-import { MemberQuestion } from './member-question.js'
 import { isHistogram, shownMetrics, shownReadings } from './readings.js'
 import { mergeRevisions, type RevisionSums, type SumList } from './revisions.js'
 import { Series } from './series.js'
@@ -18,47 +20,34 @@ interface Process {
   revisions: ReadonlyMap<string, number>
 }
 
-/** `cluster/role/instance` */
-export const pathOf = ({ identity }: Session): string => `${identity.cluster}/${identity.role}/${identity.instance}`
-
 /** Takes the samples of the processes at this member, and answers for the processes of all members. */
 export class Samples {
   readonly #platform: Platform
   readonly #sums: RevisionSums
-  readonly #slow: SlowNotes
+  readonly slow: SlowNotes
   /** By path. */
   readonly #processes = new Map<string, Process>()
-  readonly #usage: MemberQuestion<string, ProcessUsage[]>
-  readonly #series: MemberQuestion<string, SeriesResponse>
-  readonly #revisions: MemberQuestion<string, { revisions: SumList; versions: SumList }>
+  readonly #usage: MemberCall<string, ProcessUsage[]>
+  readonly #series: MemberCall<string, SeriesResponse>
+  readonly #revisions: MemberCall<string, { revisions: SumList; versions: SumList }>
 
   constructor(platform: Platform, sums: RevisionSums) {
     const { member } = platform
     this.#platform = platform
     this.#sums = sums
-    this.#slow = new SlowNotes(platform)
-    this.#usage = new MemberQuestion(member, 'telemetry.usage', (target) => this.#usageHere(target))
-    this.#series = new MemberQuestion(member, 'telemetry.series', (path) => this.#seriesHere(path))
-    this.#revisions = new MemberQuestion(member, 'telemetry.revisions', (name) => ({
+    this.slow = new SlowNotes(platform.clock)
+    this.#usage = new MemberCall(member, 'telemetry.usage', (target) => this.#usageHere(target))
+    this.#series = new MemberCall(member, 'telemetry.series', (path) => this.#seriesHere(path))
+    this.#revisions = new MemberCall(member, 'telemetry.revisions', (name) => ({
       revisions: sums.of(name),
-      versions: sums.of(
-        `${name
-          .replace(/^_keeper\/roles\//, '')
-          .split('/', 2)
-          .join('/')}@version`,
-      ),
+      versions: sums.of(`${roleOf(roleOfFile(name) ?? name)}@version`),
     }))
-  }
-
-  stop(): void {
-    this.#slow.stop()
-    for (const question of [this.#usage, this.#series, this.#revisions]) question.close()
   }
 
   /** `configs`: the configs that the process runs with. */
   take(session: Session, sample: Sample, configs: readonly LedgerEntry[]): void {
     const { clock } = this.#platform
-    const path = pathOf(session)
+    const path = pathOf(session.identity)
     const revisions = new Map(configs.map(({ name, revision }) => [name, revision]))
     const known = this.#processes.get(path)
     if (!known) {
@@ -71,7 +60,7 @@ export class Samples {
     // Starting costs CPU whatever the configs say. The session may have opened by the clock of another member.
     if (Math.abs(clock.wall() - session.openedWallMs) < limits.warmUpMs) return
     const { cluster, role, instance, version } = session.identity
-    this.#slow.note({ role: `${cluster}/${role}`, instance, lagUs: sample.lagUs })
+    this.slow.note({ namespace: session.namespace, role: `${cluster}/${role}`, instance, lagUs: sample.lagUs })
     // A sample that spans two revisions would charge each with the cost of the other.
     for (const [name, revision] of revisions)
       if (revision > 0 && before.get(name) === revision) this.#sums.add(name, String(revision), path, sample)
@@ -79,23 +68,24 @@ export class Samples {
   }
 
   ended(session: Session): void {
-    if (this.#processes.get(pathOf(session))?.session === session) this.#processes.delete(pathOf(session))
+    if (this.#processes.get(pathOf(session.identity))?.session === session)
+      this.#processes.delete(pathOf(session.identity))
   }
 
   /** The newest sample of each process of a target; of all processes when it is empty. */
   async usage(target: string): Promise<UsageResponse & { processes: ProcessUsage[] }> {
-    const { answers, unreachableMembers } = await this.#usage.askAll(target)
+    const { answers, unreachable: unreachableMembers } = await this.#usage.all(target)
     return { processes: answers.flat(), unreachableMembers }
   }
 
   /** The last hour of a process; no points when it has sent no sample. */
   series(path: string): Promise<SeriesResponse> {
-    return this.#series.askMemberOf(path, path)
+    return this.#series.memberOf(path, path)
   }
 
   /** The sums of a config by revision, and of the role of that name by version; newest first. */
   async revisions(name: string): Promise<RevisionsResponse> {
-    const { answers, unreachableMembers } = await this.#revisions.askAll(name)
+    const { answers, unreachable: unreachableMembers } = await this.#revisions.all(name)
     const revisions = viewsOf(
       'revision',
       answers.map((one) => one.revisions),

@@ -1,10 +1,9 @@
 import { type TelemetryHandlers, toSafe } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { readRecord } from '../../model/read.js'
-import { DEFAULT_NAMESPACE, recordKey } from '../../model/records.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { selectLive } from '../../model/selector.js'
-import { Writes } from '../../model/writes.js'
-import { proposeBody } from '../../node/writes/propose.js'
+import { commit } from '../../runtime/transact.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import type { Platform } from '../feature.js'
 import { switchedOff } from './captures.js'
@@ -17,7 +16,8 @@ export interface TelemetryContext extends Platform {
 }
 
 /** keeper.v1.Telemetry: what processes use. */
-export function telemetryService(context: TelemetryContext, calls: Calls): TelemetryHandlers {
+export function telemetryService(context: TelemetryContext, all: Calls): TelemetryHandlers {
+  const calls = all.inDefaultNamespace()
   const { member, samples, profiles } = context
   return {
     Usage: calls.unary(async ({ target }) => {
@@ -27,9 +27,10 @@ export function telemetryService(context: TelemetryContext, calls: Calls): Telem
     Series: calls.unary(async ({ instance }) => {
       return await samples.series(instance)
     }),
-    Revisions: calls.unary(async ({ name }) => {
-      return await samples.revisions(name)
-    }),
+    // The history of a config in any namespace asks. Only configs of the default one have processes, and so samples.
+    Revisions: all.unary(({ name, namespace }) =>
+      ['', DEFAULT_NAMESPACE].includes(namespace) ? samples.revisions(name) : {},
+    ),
     Profile: calls.serverStream(async ({ target, seconds, beforeRevision, heap, allowLongPause }, sink) => {
       const off = switchedOff(member.store)
       if (off) throw off
@@ -47,29 +48,29 @@ export function telemetryService(context: TelemetryContext, calls: Calls): Telem
     }),
     KeptProfiles: calls.unary(async ({ target }) => {
       const offBy = readRecord(member.store, DEFAULT_NAMESPACE, 'profiling', 'off')?.record.author ?? ''
-      return { profiles: await profiles.list(target), offBy }
+      return { ...(await profiles.list(target)), offBy }
     }),
     KeptProfile: calls.unary(async ({ id, beforeRevision }, { rights }) => {
       const found = await profiles.get(id, toSafe(beforeRevision))
       rights.require('read', found.info?.instance ?? '')
       return found
     }),
-    SetProfiling: calls.unary(async ({ off, author, reason }, { principal }) => {
-      await member.linearizableRead()
-      if (off === (switchedOff(member.store) !== undefined)) return { revision: member.store.revision('system') }
-      const by = author || principal
-      const wallMs = context.clock.wall()
-      const writes = new Writes()
-      if (off) writes.put(OFF_KEY, 'profiling', { v: 1, author: by, reason, wallMs })
-      else writes.delete(OFF_KEY)
-      const text = `${by} ${off ? 'forbids' : 'allows'} profiles`
-      writes.tell(DEFAULT_NAMESPACE, wallMs, { kind: off ? 'stopped' : 'started', text, author: by, reason })
-      const txn = { compares: [], success: [...writes.puts, ...writes.deletes], failure: [] }
-      await proposeBody(member, by, { kind: 'txn', keyspace: 'system', txn })
-      return { revision: member.store.revision('system') }
+    SetProfiling: calls.unary(async ({ off, reason, ...request }, caller) => {
+      const author = request.author || caller.principal
+      const { revision } = await commit(context, caller, (tx) => {
+        if (off === (tx.get('profiling', 'off') !== undefined)) return true
+        tx.set('profiling', 'off', off ? { v: 1, author, reason, wallMs: tx.wallMs } : undefined)
+        tx.note({
+          kind: off ? 'stopped' : 'started',
+          text: `${author} ${off ? 'forbids' : 'allows'} profiles`,
+          author,
+          reason,
+        })
+        return true
+      })
+      return { revision }
     }),
   }
 }
 
 const DEFAULT_SECONDS = 10
-const OFF_KEY = recordKey(DEFAULT_NAMESPACE, 'profiling', 'off')

@@ -1,15 +1,15 @@
-import type { CancelTimer } from '../../base/clock.js'
+import type { Clock } from '../../base/clock.js'
 import { few } from '../../base/few.js'
+import { groupBy } from '../../base/group-by.js'
 import { limits } from '../../base/limits.js'
-import { DEFAULT_NAMESPACE, type TimelineEntry } from '../../model/records.js'
-import { Writes } from '../../model/writes.js'
-import { proposeBody } from '../../node/writes/propose.js'
-import type { Platform } from '../feature.js'
+import type { TimelineEntry } from '../../model/records.js'
+import { TimelineNotes } from '../../runtime/notes.js'
 
 /** A sample covers ten seconds: its lag is the p99 of that time. */
 export const isSlow = (lagUs: number): boolean => lagUs > limits.slowLagMs * 1_000
 
 interface SlowProcess {
+  readonly namespace: string
   /** `cluster/role` */
   readonly role: string
   readonly instance: string
@@ -18,20 +18,23 @@ interface SlowProcess {
 
 /** Writes processes that become slow into the timeline: those of one second together, each at most once in ten minutes. */
 export class SlowNotes {
-  readonly #platform: Pick<Platform, 'member' | 'clock' | 'logger'>
+  readonly controller = new TimelineNotes<SlowProcess>('slow processes', limits.slowBatchMs, (all) =>
+    Array.from(
+      groupBy(all, ({ role }) => role),
+      ([role, some]) => entryOf(role, some),
+    ),
+  )
+  readonly #clock: Clock
   /** `cluster/role/instance` → when it was told last, by the monotonic clock. */
   readonly #toldAt = new Map<string, number>()
-  #waiting: SlowProcess[] = []
-  #cancel: CancelTimer | undefined
 
-  constructor(platform: Pick<Platform, 'member' | 'clock' | 'logger'>) {
-    this.#platform = platform
+  constructor(clock: Clock) {
+    this.#clock = clock
   }
 
   note(process: SlowProcess): void {
-    const { clock } = this.#platform
     if (!isSlow(process.lagUs)) return
-    const now = clock.monotonic()
+    const now = this.#clock.monotonic()
     // The map is in the order of time.
     for (const [path, at] of this.#toldAt) {
       if (now - at < limits.slowRepeatMs) break
@@ -40,32 +43,7 @@ export class SlowNotes {
     const path = `${process.role}/${process.instance}`
     if (this.#toldAt.has(path)) return
     this.#toldAt.set(path, now)
-    this.#waiting.push(process)
-    this.#cancel ??= clock.setTimer(limits.slowBatchMs, () => void this.#write())
-  }
-
-  stop(): void {
-    this.#cancel?.()
-  }
-
-  async #write(): Promise<void> {
-    const { member, clock, logger } = this.#platform
-    const waiting = this.#waiting
-    const roles = new Set(waiting.map(({ role }) => role))
-    const entries = [...roles].map((role) =>
-      entryOf(
-        role,
-        waiting.filter((one) => one.role === role),
-      ),
-    )
-    this.#cancel = undefined
-    this.#waiting = []
-    const writes = new Writes()
-    writes.tell(DEFAULT_NAMESPACE, clock.wall(), ...entries)
-    const txn = { compares: [], success: writes.puts, failure: [] }
-    await proposeBody(member, 'system', { kind: 'txn', keyspace: 'system', txn }).catch((err: unknown) =>
-      logger.debug({ err }, 'the timeline lacks slow processes'),
-    )
+    this.controller.add(process)
   }
 }
 
