@@ -59,6 +59,12 @@ export const every = (name: string, ms: number, work: () => Promise<void> | void
   }),
 })
 
+/** Waits for all parts of a round, and then throws the first failure: one failing part must not hold up the others. */
+export async function allSettled<Result>(parts: readonly Promise<Result>[]): Promise<Result[]> {
+  await Promise.allSettled(parts)
+  return await Promise.all(parts)
+}
+
 export interface ControllersOptions extends Actor {
   readonly logger: Logger
 }

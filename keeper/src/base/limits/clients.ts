@@ -54,7 +54,6 @@ export const clientLimits = {
   slotRetryMs: 100,
   commandTrimsMax: 100,
   lockLookMs: 5_000,
-  rolloutRetryMs: 1_000,
   /** Of a role file. */
   slotsMax: 10_000,
   /** Calls of one process to the keepers that are not answered. */

@@ -1,23 +1,21 @@
-import { delay } from '../../base/clock.js'
-import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { readRecord, readRecords } from '../../model/read.js'
+import { roleOf } from '../../model/process.js'
+import { isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import type { Guard } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { isAtLastStep, type RoleRollout, type Rollout, readRollout, readRollouts } from '../../model/rollout/record.js'
 import { writeEnd, writeRollout } from '../../model/rollout/writes.js'
-import { Writes } from '../../model/writes.js'
-import { proposeBody } from '../../node/writes/propose.js'
+import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
+import { allSettled } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
-import { watchRecords } from '../../runtime/record-watch.js'
+import type { Actor, Tx } from '../../runtime/transact.js'
 import type { Compare } from '../../store/types.js'
 import type { RolloutConfigs } from '../config/types.js'
-import type { Platform } from '../feature.js'
 import type { Reported, Reports } from './reports.js'
 import { type Judgement, type Progress, RoleWatch } from './role-watch.js'
 import type { Deployments } from './types.js'
 
-export interface ControllerOptions extends Pick<Platform, 'member' | 'clock' | 'logger'> {
+export interface ControllerOptions extends Actor {
   readonly configs: RolloutConfigs
   readonly reports: Pick<Reports, 'gather'>
   readonly deployments: Deployments
@@ -33,36 +31,28 @@ const namespace = DEFAULT_NAMESPACE
 
 /** A role whose step is over. A step that nobody ran has proved nothing, so a stand-in gets a step of its own. */
 function afterStep(part: RoleRollout, { standIn, progress: { silent, processes } }: Judgement): RoleRollout {
-  const turns = part.turns.flatMap((turn, at) =>
-    at === part.step && standIn !== undefined ? [[standIn], turn.filter((name) => name !== standIn)] : [turn],
-  )
+  const turns = part.turns.flatMap((turn, at) => {
+    if (at < part.step || standIn === undefined) return [turn]
+    const others = turn.filter((name) => name !== standIn)
+    return at === part.step ? [[standIn], others] : [others]
+  })
   const passedOver = Math.min(part.passedOver ?? 0, silent)
-  return { ...part, turns, silent, passedOver, ...(isAtLastStep(part) && { processes }) }
+  return { ...part, turns, silent, passedOver, processes: isAtLastStep(part) ? processes : turns.flat().length }
 }
 
 /**
- * Carries rollouts out during one term of the leader: begins steps, ends rollouts, takes them back, and begins the
- * change sets that waited. Each write compares the term and the rollout as it was judged.
+ * Carries rollouts out during one term of the leader: begins steps, ends rollouts and takes them back. Each write compares
+ * the term and the rollout as it was judged.
  */
-export class Controller {
+export class RolloutSteps implements Reconciler {
   readonly #options: ControllerOptions
-  readonly #inTerm: Compare
-  readonly #stop = new AbortController()
-  readonly #unwatch: () => void
+  readonly #scope: Scope
   /** By rollout, then by role. */
   readonly #watched = new Map<string, Map<string, Watched>>()
-  /** The work under way, by name. */
-  readonly #tasks = new Map<string, Promise<void>>()
 
-  constructor(options: ControllerOptions, term: number) {
+  constructor(options: ControllerOptions, scope: Scope) {
     this.#options = options
-    this.#inTerm = { target: 'term', term }
-    const kinds = ['rollout', 'pending', 'hold', 'paused', 'instance'] as const
-    this.#unwatch = watchRecords(options.member, namespace, kinds, (change) => {
-      if (change.kind === 'instance') this.#joined(change)
-      else if (change.kind !== 'hold' || change.deleted) this.#findWork()
-    })
-    this.#findWork()
+    this.#scope = scope
   }
 
   /** By `id role`. */
@@ -72,61 +62,42 @@ export class Controller {
     )
   }
 
-  async stop(): Promise<void> {
-    this.#unwatch()
-    this.#stop.abort()
-    await Promise.all(this.#tasks.values())
+  /** Joins are taken from the log, because a process may come and go between two rounds. */
+  changed({ kind, path, kv }: RecordChange): boolean {
+    if (kind !== 'instance') return true
+    if (!kv || this.#watched.size === 0) return false
+    const { instance, incarnation } = decodeRecord('instance', kv.value).identity
+    for (const [id, roles] of this.#watched)
+      if (readRollout(this.#options.member.store, namespace, id)?.hasTurn(roleOf(path), instance))
+        roles.get(roleOf(path))?.watch.saw(instance, incarnation)
+    return false
   }
 
-  #findWork(): void {
-    for (const { record } of readRollouts(this.#options.member.store, namespace))
-      if (!record.ended) this.#repeat(record.id, () => this.#look(record.id))
-    if (this.#nextWaiting()) this.#repeat('waiting', () => this.#resume())
+  async reconcile(): Promise<number> {
+    const running = readRollouts(this.#options.member.store, namespace).filter(({ record }) => !record.ended)
+    for (const id of this.#watched.keys()) if (!running.some(({ record }) => record.id === id)) this.#watched.delete(id)
+    return Math.min(...(await allSettled(running.map((rollout) => this.#look(rollout)))))
   }
 
-  /** Runs `round` until it gives undefined. A number is the pause before the next round. */
-  #repeat(name: string, round: () => Promise<number | undefined>): void {
-    const { clock, logger } = this.#options
-    const { signal } = this.#stop
-    if (this.#tasks.has(name) || signal.aborted) return
-    const run = async () => {
-      for (let pauseMs: number | undefined = 0; pauseMs !== undefined; ) {
-        await delay(clock, pauseMs, signal).catch(() => {})
-        if (signal.aborted) return
-        pauseMs = await round().catch((thrown: unknown) => {
-          const err = asKeeperError(thrown)
-          logger[err.kind.retry ? 'debug' : 'warn']({ err, rollout: name }, 'a rollout goes on a little later')
-          return limits.rolloutRetryMs
-        })
-      }
-      this.#tasks.delete(name)
-      this.#findWork()
-    }
-    this.#tasks.set(name, run())
-  }
-
-  async #look(id: string): Promise<number | undefined> {
+  /** Gives the time until the next look. */
+  async #look(rollout: Rollout): Promise<number> {
     const { member, reports, configs } = this.#options
-    const rollout = readRollout(member.store, namespace, id)
-    if (!rollout || rollout.record.ended) {
-      this.#watched.delete(id)
-      return undefined
-    }
     const reported = await reports.gather(rollout)
     const judged = rollout.record.roles.map((part) => ({ part, ...this.#judge(rollout, part, reported) }))
     const lookMs = Math.max(limits.rolloutLookMs, reported.reports.length * limits.rolloutLookPerProcessMs)
     const pauseMs = Math.min(lookMs, limits.rolloutLookMaxMs)
-    if (this.#isPaused()) return pauseMs
+    if (isControlPaused(member.store)) return pauseMs
     const refused = reported.reports.find(({ refusal }) => refusal)
     const fault = refused ? `${refused.instance} ${refused.refusal}` : judged.find((one) => one.fault)?.fault
     if (fault !== undefined) {
-      await configs.revert(id, fault.slice(0, limits.eventTextChars), [this.#inTerm])
-      return 0
+      await configs.revert(rollout.record.id, fault.slice(0, limits.eventTextChars), inTerm(this.#scope))
+      return pauseMs
     }
     const over = judged
       .filter(({ part, isStepOver }) => isStepOver && !part.paused)
       .map(({ part, ...judgement }) => afterStep(part, judgement))
-    return (await this.#advance(rollout, over)) ? 0 : pauseMs
+    await this.#scope.transact((tx) => advance(tx, rollout, over))
+    return pauseMs
   }
 
   #judge(rollout: Rollout, part: RoleRollout, { reports, isComplete }: Reported): Judgement {
@@ -162,55 +133,40 @@ export class Controller {
     watched.step = step
     return watched
   }
-
-  /** Taken from the log, because a process may come and go between two looks. */
-  #joined({ kv, deleted }: RecordChange): void {
-    if (!kv || deleted || this.#watched.size === 0) return
-    const { identity } = decodeRecord('instance', kv.value)
-    const role = `${identity.cluster}/${identity.role}`
-    for (const [id, roles] of this.#watched)
-      if (readRollout(this.#options.member.store, namespace, id)?.hasTurn(role, identity.instance))
-        roles.get(role)?.watch.saw(identity.instance, identity.incarnation)
-  }
-
-  /** Begins the next step of one role whose step is `over`, or ends the rollout. True if it wrote. */
-  async #advance(rollout: Rollout, over: readonly RoleRollout[]): Promise<boolean> {
-    const { member, clock } = this.#options
-    const by = { author: 'keeper', reason: '', wallMs: clock.wall() }
-    const writes = new Writes()
-    const next = over.find((part) => !isAtLastStep(part))
-    if (next) {
-      const step = next.step + 1
-      writeRollout(writes, rollout, [{ ...next, step }], `begins step ${step} of ${next.turns.length}`, by)
-    } else if (over.length === rollout.record.roles.length) writeEnd(writes, rollout, { ...by, as: 'done' }, over)
-    else return false
-    const txn = { compares: [this.#inTerm, ...writes.compares], success: writes.puts, failure: [] }
-    return (await proposeBody(member, 'system', { kind: 'txn', keyspace: 'system', txn })).succeeded
-  }
-
-  async #resume(): Promise<number | undefined> {
-    const id = this.#nextWaiting()
-    if (id === undefined) return undefined
-    await this.#options.configs.resume(id, [this.#inTerm])
-    return limits.rolloutLookMs
-  }
-
-  /** The oldest parked change set that waits for nothing any more. */
-  #nextWaiting(): string | undefined {
-    const { store } = this.#options.member
-    if (this.#isPaused()) return undefined
-    const isOver = ({ kind, behind }: Guard) => {
-      if (behind === undefined) return false
-      if (kind === 'hold') return !readRecord(store, namespace, 'hold', behind)
-      const rollout = readRollout(store, namespace, behind)
-      return !rollout || rollout.record.ended !== undefined
-    }
-    return readRecords(store, namespace, 'pending')
-      .sort((a, b) => a.kv.createRevision - b.kv.createRevision)
-      .find(({ record }) => !record.rejected && record.guards.every(isOver))?.record.id
-  }
-
-  #isPaused(): boolean {
-    return readRecord(this.#options.member.store, namespace, 'paused', 'control') !== undefined
-  }
 }
+
+/** Begins the next step of one role whose step is `over`, or ends the rollout. */
+function advance(tx: Tx, rollout: Rollout, over: readonly RoleRollout[]): void {
+  if (readRollout(tx.store, namespace, rollout.record.id)?.modRevision !== rollout.modRevision) return
+  const by = { author: 'keeper', reason: '', wallMs: tx.wallMs }
+  const next = over.find((part) => !isAtLastStep(part))
+  if (next) {
+    const step = next.step + 1
+    writeRollout(tx, rollout, [{ ...next, step }], `begins step ${step} of ${next.turns.length}`, by)
+  } else if (over.length === rollout.record.roles.length) writeEnd(tx, rollout, { ...by, as: 'done' }, over)
+}
+
+const inTerm = ({ term = 0 }: Scope): Compare[] => [{ target: 'term', term }]
+
+/** Begins the parked change sets that wait for nothing any more, the oldest first. */
+export const waitingChanges = ({ member: { store }, configs }: ControllerOptions): Controller => ({
+  name: 'waiting change sets',
+  runsOn: 'leader',
+  watches: ['rollout', 'pending', 'hold', 'paused'],
+  open: (scope) => ({
+    async reconcile() {
+      const isOver = ({ kind, behind }: Guard): boolean => {
+        if (behind === undefined) return false
+        if (kind === 'hold') return !readRecord(store, namespace, 'hold', behind)
+        const rollout = readRollout(store, namespace, behind)
+        return !rollout || rollout.record.ended !== undefined
+      }
+      const next = readRecords(store, namespace, 'pending')
+        .sort((a, b) => a.kv.createRevision - b.kv.createRevision)
+        .find(({ record }) => !record.rejected && record.guards.every(isOver))
+      if (!next || isControlPaused(store)) return undefined
+      await configs.resume(next.record.id, inTerm(scope))
+      return limits.rolloutLookMs
+    },
+  }),
+})

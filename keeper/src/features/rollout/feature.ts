@@ -1,11 +1,13 @@
 import { services } from '@keeper/proto'
-import { decodeText, encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
+import type { Controller } from '../../runtime/controller.js'
+import { MemberCall } from '../../runtime/member-call.js'
+import type { Actor } from '../../runtime/transact.js'
 import type { RolloutConfigs } from '../config/types.js'
-import type { Feature, Platform } from '../feature.js'
-import { Controller } from './controller.js'
+import type { Feature } from '../feature.js'
+import { RolloutSteps, waitingChanges } from './controller.js'
 import { Reports, type ReportsOptions } from './reports.js'
 import { liftBrakes, rolloutsService, type ServiceContext } from './service.js'
 import type { Deployments } from './types.js'
@@ -20,28 +22,27 @@ export interface RolloutFeature extends Feature {
   liftBrakes(author: string, reason: string): Promise<void>
 }
 
-const PROGRESS = 'rollout.progress'
-
 /** Change sets that reach a role step by step, and go back by themselves when they hurt. */
-export function rolloutFeature(
-  platform: Pick<Platform, 'member' | 'clock' | 'logger'>,
-  options: RolloutOptions,
-): RolloutFeature {
+export function rolloutFeature(platform: Actor, options: RolloutOptions): RolloutFeature {
   const { member } = platform
   const reports = new Reports({ ...platform, ...options })
-  let controller: Controller | undefined
-  let stopped: Promise<unknown> = Promise.resolve()
-  let stops: (() => void)[] = []
-  const lead = (leading: boolean, term: number) => {
-    stopped = Promise.all([stopped, controller?.stop()]).then(() => {})
-    controller = leading ? new Controller({ ...platform, ...options, reports }, term) : undefined
+  const parts = { ...platform, ...options, reports }
+  let steps: RolloutSteps | undefined
+  const stepping: Controller = {
+    name: 'rollouts',
+    runsOn: 'leader',
+    watches: ['rollout', 'paused', 'instance'],
+    open(scope) {
+      steps = new RolloutSteps(parts, scope)
+      scope.signal.addEventListener('abort', () => {
+        steps = undefined
+      })
+      return steps
+    },
   }
-  const progress: ServiceContext['progress'] = async () =>
-    controller?.progress() ??
-    member.ask(member.status().leader, PROGRESS, new Uint8Array(), { timeoutMs: limits.ledgerAskMs }).then(
-      (answer) => JSON.parse(decodeText(answer)),
-      () => ({}),
-    )
+  const progressCall = new MemberCall(member, 'rollout.progress', () => steps?.progress() ?? {})
+  const progress: ServiceContext['progress'] = () =>
+    progressCall.leader(undefined, limits.ledgerAskMs).catch(() => ({}))
   return {
     liftBrakes: (author, reason) => liftBrakes({ ...platform, progress }, author, reason),
     sessions: reports,
@@ -56,19 +57,7 @@ export function rolloutFeature(
         read: () => readRollouts(member.store, DEFAULT_NAMESPACE).filter(({ record }) => !record.ended).length,
       },
     ],
-    start() {
-      stops = [
-        member.onLeadership(lead),
-        member.onAsk(PROGRESS, () => encodeText(JSON.stringify(controller?.progress() ?? {}))),
-      ]
-      const { role, term } = member.status()
-      lead(role === 'leader', term)
-    },
-    async stop() {
-      for (const stop of stops) stop()
-      lead(false, 0)
-      await stopped
-    },
+    controllers: [stepping, waitingChanges(parts)],
     close: () => reports.close(),
   }
 }

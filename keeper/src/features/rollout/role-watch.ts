@@ -191,9 +191,13 @@ function awaitedOf(
   return due.length > 0 ? `waits for ${few(due.map(({ instance }) => instance))}` : undefined
 }
 
+/** The names of the next step may all be gone, as pods are. Then any process that waits stands in. */
 function standInOf({ turns, step }: RoleRollout, waiting: readonly Process[]): string | undefined {
   const next = new Set(turns[step])
-  return next.size > 1 ? waiting.find(({ instance }) => next.has(instance))?.instance : undefined
+  const named = waiting.find(({ instance }) => next.has(instance))
+  // The last step is also for all processes that no step names.
+  const isAlone = named !== undefined && next.size === 1 && (step + 1 < turns.length || waiting.length === 1)
+  return isAlone ? undefined : (named ?? waiting[0])?.instance
 }
 
 /** The brake of a role without agents. */

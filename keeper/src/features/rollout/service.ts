@@ -8,19 +8,17 @@ import type {
 import { delay } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { readRecord, readRecords } from '../../model/read.js'
-import { answerOf } from '../../model/records/request.js'
+import { isControlPaused, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type RoleRollout, type Rollout, readRollouts } from '../../model/rollout/record.js'
 import { writeRollout } from '../../model/rollout/writes.js'
-import { Writes } from '../../model/writes.js'
-import { proposeBody } from '../../node/writes/propose.js'
+import type { Actor } from '../../runtime/transact.js'
+import { transact } from '../../runtime/transact.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Platform } from '../feature.js'
 import type { Progress } from './role-watch.js'
 
-export interface ServiceContext extends Pick<Platform, 'member' | 'clock'> {
+export interface ServiceContext extends Actor {
   /** What the leader sees, by `id role`; empty if it does not answer. */
   progress(): Promise<Record<string, Progress | undefined>>
 }
@@ -103,7 +101,7 @@ function viewOf(
       author: one.author,
       names: one.changes.slice(0, limits.eventNamesMax).map(({ name }) => name),
     }))
-  const isHalted = readRecord(store, DEFAULT_NAMESPACE, 'paused', 'control') !== undefined
+  const isHalted = isControlPaused(store)
   const ofStep = progress?.step === step ? progress : undefined
   const waitsFor = isHalted ? 'waits for `keeper control resume`' : (ofStep?.waitsFor ?? 'waits for reports')
   const goodMs = Math.min(ofStep?.goodMs ?? 0, watchMs)
@@ -112,42 +110,39 @@ function viewOf(
 
 /** Lets every braked rollout go on without its silent processes. Rejects E_UNAVAILABLE if the leader does not name them. */
 export async function liftBrakes(context: ServiceContext, author: string, reason: string): Promise<void> {
-  const { member, clock } = context
+  // A new leader has not judged the rollouts yet.
   for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
-    if (attempt > 0) await delay(clock, limits.rolloutLookMs)
-    await member.linearizableRead()
-    const running = readRollouts(member.store, DEFAULT_NAMESPACE).filter(({ record }) => !record.ended)
-    const progress = running.length > 0 ? await context.progress() : {}
-    if (running.some(({ record: { id, roles } }) => roles.some(({ role }) => !progress[`${id} ${role}`]))) continue
-    const writes = new Writes()
-    const by = { author, reason, wallMs: clock.wall() }
-    for (const rollout of running) {
-      const parts = rollout.record.roles.flatMap((part) => {
-        const seen = progress[`${rollout.record.id} ${part.role}`]
-        return seen?.braked ? { ...part, passedOver: seen.silent } : []
-      })
-      if (parts.length > 0) writeRollout(writes, rollout, parts, 'passes over its silent processes', by)
-    }
-    if (writes.puts.length === 0) return
-    const txn = { compares: writes.compares, success: writes.puts, failure: [] }
-    if ((await proposeBody(member, author, { kind: 'txn', keyspace: 'system', txn })).succeeded) return
+    if (attempt > 0) await delay(context.clock, limits.rolloutLookMs)
+    const progress = await context.progress()
+    const isKnown = await transact(context, { principal: author }, (tx) => {
+      const running = readRollouts(tx.store, DEFAULT_NAMESPACE).filter(({ record }) => !record.ended)
+      if (running.some(({ record: { id, roles } }) => roles.some(({ role }) => !progress[`${id} ${role}`])))
+        return false
+      const by = { author, reason, wallMs: tx.wallMs }
+      for (const rollout of running) {
+        const parts = rollout.record.roles.flatMap((part) => {
+          const seen = progress[`${rollout.record.id} ${part.role}`]
+          return seen?.braked ? { ...part, passedOver: seen.silent } : []
+        })
+        if (parts.length > 0) writeRollout(tx, rollout, parts, 'passes over its silent processes', by)
+      }
+      return true
+    })
+    if (isKnown) return
   }
   throw new KeeperError('E_UNAVAILABLE', 'control goes on, but a rollout may still be braked: try again')
 }
 
 /** Resuming also tells the brake to pass over the processes that are silent. Rejects E_NOT_FOUND, E_PERMISSION. */
 async function pause(context: ServiceContext, request: PauseRolloutRequest__Output, caller: Caller): Promise<void> {
-  const { member, clock } = context
   const { target, paused, reason } = request
-  const by = { author: request.author || caller.principal, reason, wallMs: clock.wall() }
+  const by = { author: request.author || caller.principal, reason, wallMs: context.clock.wall() }
   if (target === '') throw new KeeperError('E_INVALID_ARGUMENT', 'name a role (push/room) or a revision (r51)')
   if (Buffer.byteLength(by.author + reason) > limits.reasonBytesMax)
     throw new KeeperError('E_INVALID_ARGUMENT', `author and reason are longer than ${limits.reasonBytesMax} bytes`)
-  for (let attempt = 0; attempt < limits.publishAttemptsMax; attempt++) {
-    const progress = await context.progress()
-    await member.linearizableRead({ signal: caller.signal })
-    if (answerOf(member.store, DEFAULT_NAMESPACE, caller.request)) return
-    const found = matching(member.store, request).find(({ rollout }) => !rollout.record.ended)
+  const progress = await context.progress()
+  await transact(context, caller, (tx) => {
+    const found = matching(tx.store, request).find(({ rollout }) => !rollout.record.ended)
     if (!found)
       throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is under way: see \`keeper rollout --all\``)
     const parts = found.parts.map(({ paused: before, ...part }): RoleRollout => {
@@ -156,11 +151,7 @@ async function pause(context: ServiceContext, request: PauseRolloutRequest__Outp
       const seen = progress[`${found.rollout.record.id} ${part.role}`]
       return seen?.braked && !before ? { ...part, passedOver: seen.silent } : part
     })
-    const writes = new Writes()
-    writeRollout(writes, found.rollout, parts, `is ${paused ? 'paused' : 'resumed'} by ${by.author}`, by)
-    if (caller.request) writes.answer(DEFAULT_NAMESPACE, by.wallMs, caller.request, { answer: true })
-    const txn = { compares: writes.compares, success: writes.puts, failure: [] }
-    if ((await proposeBody(member, caller.principal, { kind: 'txn', keyspace: 'system', txn })).succeeded) return
-  }
-  throw new KeeperError('E_CONFLICT', `the rollout of ${target} moved ${limits.publishAttemptsMax} times meanwhile`)
+    writeRollout(tx, found.rollout, parts, `is ${paused ? 'paused' : 'resumed'} by ${by.author}`, by)
+    return true
+  })
 }
