@@ -49,7 +49,7 @@ export function readProcess(store: StoreReader, path: string): Process {
     life: life?.session === live?.session ? life : undefined,
     stopped: readStop(store, path),
     placement,
-    run: placement && read('run'),
+    run: read('run'),
   }
 }
 

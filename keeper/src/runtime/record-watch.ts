@@ -68,7 +68,7 @@ export async function* onEachChange(
   signal.throwIfAborted()
   const changes = new Changes(signal)
   const unwatch = watchRecords(member, DEFAULT_NAMESPACE, kinds, (change) => {
-    if (change.kind === '' || concerns(change)) changes.note()
+    if (concerns(change) || change.kind === '') changes.note()
   })
   try {
     for (;;) {

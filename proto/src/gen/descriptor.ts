@@ -5053,6 +5053,11 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "ServedCommand",
          "id": 2
+        },
+        "unreachableMembers": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
         }
        }
       },
@@ -5580,6 +5585,11 @@ export const descriptor: object = {
         "offBy": {
          "type": "string",
          "id": 2
+        },
+        "unreachableMembers": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
         }
        }
       },

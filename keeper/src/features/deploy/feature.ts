@@ -1,8 +1,10 @@
+import type { PlacementView } from '@keeper/proto'
 import { services } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { AGENT_ROLE, agentsSince, isSilent } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Deployments } from '../rollout/types.js'
@@ -10,12 +12,18 @@ import { readHosts } from './fleet.js'
 import { sendOrders } from './orders.js'
 import { Questions } from './questions.js'
 import { drain, takeReports } from './reports.js'
-import { startScheduler } from './scheduler.js'
-import { deployService } from './service.js'
+import { scheduler } from './scheduler.js'
+import { addUsage, deployService, placementViews } from './service.js'
 import { deployments } from './views.js'
 
+export interface DeployFeature extends Feature {
+  readonly deployments: Deployments
+  /** The deployed names of a target that the client may read. `withUsage` asks their agents. */
+  placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
+}
+
 /** Places the processes of roles on hosts, and tells their agents. */
-export function deployFeature(platform: Platform): Feature & { readonly deployments: Deployments } {
+export function deployFeature(platform: Platform): DeployFeature {
   const { member } = platform
   const questions = new Questions(platform)
   /** The hello of a session has proven that it may be the agent of this host. */
@@ -26,9 +34,13 @@ export function deployFeature(platform: Platform): Feature & { readonly deployme
       throw new KeeperError('E_UNSUPPORTED', 'agents wait until every keeper is upgraded')
     return identity.instance
   }
-  let stops: readonly (() => void)[] = []
   return {
     deployments: deployments(platform),
+    async placements(target, rights, withUsage) {
+      const views = placementViews(platform, target, rights)
+      if (withUsage) await addUsage(questions, views)
+      return views
+    },
     services: [{ definition: services.deploy, handlers: (calls) => deployService({ ...platform, questions }, calls) }],
     metrics: [
       {
@@ -45,18 +57,13 @@ export function deployFeature(platform: Platform): Feature & { readonly deployme
           if (!hosts.has(host) && hosts.size >= limits.hostsMax)
             throw new KeeperError('E_TOO_MANY', `there are ${limits.hostsMax} hosts already: keeper host forget`)
           questions.attach(host, stream)
-          return sendOrders(member, host, stream)
+          return sendOrders(platform, host, stream)
         },
         'agent.report': (session, body) => takeReports(platform, hostOf(session), body),
         'agent.drain': (session, body, { signal }) => drain(platform, hostOf(session), body, signal),
         'agent.answer': (session, body) => questions.answered(hostOf(session), body),
       },
     },
-    start() {
-      stops = [questions.start(), startScheduler(platform)]
-    },
-    stop() {
-      for (const stop of stops) stop()
-    },
+    controllers: [scheduler(platform)],
   }
 }

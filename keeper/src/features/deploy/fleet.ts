@@ -1,22 +1,22 @@
 /** All that the scheduler decides by, read from the store. Every member can read it. */
 
 import type { Holder } from '@keeper/agent'
-import { readRecord, readRecords } from '../../model/read.js'
+import { groupBy } from '../../base/group-by.js'
+import type { Process } from '../../model/process.js'
+import { instanceOf, readProcess, roleOf } from '../../model/process.js'
+import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'
 import type { LifeRecord, PausedRecord, StoppedRecord } from '../../model/records/control.js'
-import { AGENT_ROLE, type HostRecord, type PlacementRecord, type RunRecord } from '../../model/records/deploy.js'
+import { AGENT_ROLE, type HostRecord, type RunRecord } from '../../model/records/deploy.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { roleOfFile } from '../../model/role.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
-import { pathsOf, type Role, readRoles, roleOf } from './roles.js'
+import { pathsOf, type Role, readDeployedRoles } from './roles.js'
 
 /** One instance name of a deployed role. */
-export interface Name {
-  /** `cluster/role/instance` */
-  readonly path: string
-  readonly placement?: PlacementRecord | undefined
-  readonly run?: RunRecord | undefined
+export interface Name extends Process {
   readonly holder?: Holder | undefined
-  readonly life?: LifeRecord | undefined
   /** By an operator. */
   readonly stopped?: StoppedRecord | undefined
 }
@@ -40,44 +40,89 @@ export const readHosts = (store: StoreReader): Map<string, HostRecord> =>
 export const readBrake = (store: StoreReader): PausedRecord | undefined =>
   readRecord(store, namespace, 'paused', 'brake')?.record
 
-export function readFleet(store: StoreReader, nowMs: number): Fleet {
-  const roles = readRoles(store)
-  const placed = readRecords(store, namespace, 'placement').map(({ path }) => path)
-  const names = new Map<string, Name[]>()
-  for (const path of new Set([...[...roles.values()].flatMap(pathsOf), ...placed])) {
-    const role = roleOf(path)
-    if (!names.has(role)) names.set(role, [])
-    names.get(role)?.push(readName(store, path, roles.get(role)))
+export const readFleet = (store: StoreReader, nowMs: number): Fleet => new FleetCache(store).read(nowMs)
+
+/** Reads again only what has changed. Without calls of `changed` it is good for one reading. */
+export class FleetCache {
+  readonly #store: StoreReader
+  readonly #names = new Map<string, Name>()
+  readonly #namesByRole = new Map<string, readonly Name[]>()
+  #roles: ReadonlyMap<string, Role> | undefined
+  #placed: ReadonlyMap<string, readonly string[]> | undefined
+  #hosts: Fleet['hosts'] | undefined
+  #agents: Fleet['agents'] | undefined
+
+  constructor(store: StoreReader) {
+    this.#store = store
   }
-  const agents = readRecords(store, namespace, 'instance', AGENT_ROLE).map(({ record }) => record.identity)
-  return {
-    nowMs,
-    hosts: readHosts(store),
-    agents: new Map(agents.map((identity) => [identity.instance, identity])),
-    roles,
-    names,
-    brake: readBrake(store),
-    isPaused: readRecord(store, namespace, 'paused', 'control') !== undefined,
+
+  /** Forgets what a change outdates. Gives the role that it concerns, `all`, or nothing. */
+  changed({ kind, path, kv, prevKv }: RecordChange): { readonly role: string } | 'all' | undefined {
+    const role = roleOf(path)
+    if (kind === 'host') this.#hosts = undefined
+    else if (kind === 'instance' && role === AGENT_ROLE) this.#agents = undefined
+    else if (kind === 'config' && roleOfFile(path) === undefined) return undefined
+    else if (kind === 'config' || kind === 'rollout' || (kind === 'stopped' && path === role)) {
+      this.#roles = undefined
+      this.#names.clear()
+      this.#namesByRole.clear()
+    } else if (kind !== 'paused') {
+      if (kind === 'placement' && !(kv && prevKv)) this.#placed = undefined
+      else if (!this.#names.has(path)) return undefined
+      this.#names.delete(path)
+      this.#namesByRole.delete(role)
+      return { role }
+    }
+    return 'all'
+  }
+
+  read(nowMs: number): Fleet {
+    const store = this.#store
+    this.#roles ??= readDeployedRoles(store)
+    this.#placed ??= groupBy(readPaths(store, namespace, 'placement'), roleOf)
+    this.#hosts ??= readHosts(store)
+    this.#agents ??= new Map(
+      readRecords(store, namespace, 'instance', AGENT_ROLE).map(({ path, record }) => [
+        instanceOf(path),
+        record.identity,
+      ]),
+    )
+    const roles = new Set([...this.#roles.keys(), ...this.#placed.keys()])
+    return {
+      nowMs,
+      hosts: this.#hosts,
+      agents: this.#agents,
+      roles: this.#roles,
+      names: new Map(Array.from(roles, (role) => [role, this.#namesOf(role)])),
+      brake: readBrake(store),
+      isPaused: isControlPaused(store),
+    }
+  }
+
+  #namesOf(roleName: string): readonly Name[] {
+    const known = this.#namesByRole.get(roleName)
+    if (known) return known
+    const role = this.#roles?.get(roleName)
+    const paths = new Set([...(role ? pathsOf(role) : []), ...(this.#placed?.get(roleName) ?? [])])
+    const names = Array.from(paths, (path) => this.#names.get(path) ?? readName(this.#store, path, role))
+    for (const name of names) this.#names.set(name.path, name)
+    this.#namesByRole.set(roleName, names)
+    return names
   }
 }
 
 export function readName(store: StoreReader, path: string, role: Role | undefined): Name {
-  const instance = readRecord(store, namespace, 'instance', path)?.record
-  const told = readRecord(store, namespace, 'life', path)?.record
-  const life = told?.session === instance?.session ? told : undefined
-  const stops = [path, roleOf(path)].map((target) => readRecord(store, namespace, 'stopped', target)?.record)
+  const process = readProcess(store, path)
+  const { live, life, stopped } = process
   return {
-    path,
-    placement: readRecord(store, namespace, 'placement', path)?.record,
-    run: readRecord(store, namespace, 'run', path)?.record,
-    holder: instance && {
-      session: instance.session,
-      machine: instance.identity.host,
-      pid: instance.identity.pid,
+    ...process,
+    holder: live && {
+      session: live.session,
+      machine: live.identity.host,
+      pid: live.identity.pid,
       state: holderState(life, role?.hasSlots === true),
     },
-    life,
-    stopped: stops.find((stop) => stop && !stop.byAgent),
+    stopped: stopped?.byAgent ? undefined : stopped,
   }
 }
 

@@ -1,55 +1,51 @@
 /** `agent.follow`: what the keepers want of a host, at first in full and then at each change. */
 
 import type { Inventory, Message, Order } from '@keeper/agent'
-import { Changes } from '../../base/change-flag.js'
 import { encodeText } from '../../base/codec.js'
+import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import { roleFileName } from '../../model/role.js'
-import type { Member } from '../../node/types.js'
-import { watchRecords } from '../../runtime/record-watch.js'
+import { roleDefaults, roleOfFile } from '../../model/role.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import { onEachChange } from '../../runtime/record-watch.js'
+import type { Actor } from '../../runtime/transact.js'
 import type { CallStream } from '../../session/stream/calls.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Name, readName } from './fleet.js'
-import { defaults, fits, type Role, readRoles, roleOf } from './roles.js'
+import { fits, type Role, readDeployedRoles } from './roles.js'
 
 const watched = ['placement', 'instance', 'life', 'stopped', 'config', 'rollout', 'host'] as const
 
 /** Sends until the stream ends. Only the newest order of a name counts, so a slow agent needs no queue. */
-export async function sendOrders(member: Member, host: string, stream: CallStream): Promise<never> {
+export async function sendOrders(actor: Actor, host: string, stream: CallStream): Promise<void> {
+  const { store } = actor.member
+  const { signal } = stream
   // A member that lags behind must not take an agent back to older orders.
-  await member.linearizableRead({ signal: stream.signal })
-  const { store } = member
-  const placedHere = (): Set<string> =>
-    new Set(
+  await actor.member.linearizableRead({ signal })
+  /** The names that are placed here; undefined until they are read. */
+  let paths: Set<string> | undefined
+  const concerns = ({ kind, path, kv }: RecordChange): boolean => {
+    const wasHere = paths?.has(path)
+    if (kind === '') paths = undefined
+    else if (kind === 'placement' && kv && decodeRecord('placement', kv.value).host === host) paths?.add(path)
+    else if (kind === 'placement') paths?.delete(path)
+    const isForAll = kind === 'rollout' || kind === 'stopped' || roleOfFile(path) !== undefined
+    return isForAll || wasHere || paths?.has(path) || path === host
+  }
+  let sent = new Set<string>()
+  for await (const _ of onEachChange(actor, { kinds: watched, concerns, signal })) {
+    paths ??= new Set(
       readRecords(store, namespace, 'placement').flatMap(({ path, record }) => (record.host === host ? [path] : [])),
     )
-  let paths = placedHere()
-  const changes = new Changes(stream.signal)
-  const unwatch = watchRecords(member, namespace, watched, ({ kind, path, deleted, kv }) => {
-    const wasHere = paths.has(path)
-    if (kind === '') paths = placedHere()
-    if (kind === 'placement') {
-      if (kv && !deleted && decodeRecord('placement', kv.value).host === host) paths.add(path)
-      else paths.delete(path)
-    }
-    const isForAll = kind === '' || kind === 'rollout' || kind === 'stopped' || path.startsWith(roleFileName(''))
-    if (isForAll || wasHere || paths.has(path) || path === host) changes.note()
-  })
-  try {
-    for (let sent = new Set<string>(); ; await changes.wait()) {
-      const texts = messagesFor(store, host, [...paths]).map((message) => JSON.stringify(message))
-      for (const text of texts) if (!sent.has(text) && !stream.send(encodeText(text))) await stream.writable()
-      sent = new Set(texts)
-    }
-  } finally {
-    unwatch()
+    const texts = messagesFor(store, host, [...paths]).map((message) => JSON.stringify(message))
+    for (const text of texts) if (!sent.has(text) && !stream.send(encodeText(text))) await stream.writable()
+    sent = new Set(texts)
   }
 }
 
 function messagesFor(store: StoreReader, name: string, paths: readonly string[]): Message[] {
-  const roles = readRoles(store)
+  const roles = readDeployedRoles(store)
   const host = readRecord(store, namespace, 'host', name)?.record
   const orders = paths.flatMap((path) => {
     const role = roles.get(roleOf(path))
@@ -66,7 +62,7 @@ function messagesFor(store: StoreReader, name: string, paths: readonly string[])
 function orderOf({ path, placement, holder, stopped }: Name, role: Role | undefined): Order | undefined {
   if (!placement) return undefined
   const { generation, program, revision, job } = placement
-  const { startMs, stopMs } = role ?? defaults
+  const { startMs, stopMs } = role ?? roleDefaults
   const settings = { isJob: job !== undefined, hasSlots: role?.hasSlots === true, startMs, stopMs }
   return {
     path,

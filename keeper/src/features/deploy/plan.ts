@@ -2,11 +2,12 @@
 
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
+import { instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import { isSilent } from '../../model/records/deploy.js'
-import { programOf } from '../../model/role.js'
+import { programOf, roleDefaults } from '../../model/role.js'
 import { currentRun, type Fleet, isUnmanaged, isUp, type Name } from './fleet.js'
-import { defaults, fits, instanceOf, type Role } from './roles.js'
+import { fits, type Role } from './roles.js'
 import { Spread } from './spread.js'
 
 export interface Plan {
@@ -26,13 +27,14 @@ interface Disruption {
   readonly next: PlacementRecord
 }
 
-/** `listeningMs` is how long this leader has been in office: a silent host has had so long to reach it. */
-export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY): Plan {
+/** Plans all roles, or `only` some. `listeningMs` is how long this leader has led: a silent host has had so long to reach it. */
+export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
   const result: Plan = { steps: new Map(), waits: new Map(), lost: new Set() }
   const load = new Map<string, number>()
   for (const { placement } of [...fleet.names.values()].flat())
     if (placement) load.set(placement.host, (load.get(placement.host) ?? 0) + 1)
   for (const [roleName, names] of fleet.names) {
+    if (only && !only.has(roleName)) continue
     const role = fleet.roles.get(roleName)
     if (role) new RolePlanner(fleet, role, new Spread(fleet, role, load), result, listeningMs).plan(names)
     else for (const name of names) if (isPlaced(name)) planAbandoned(fleet, name, result)
@@ -58,7 +60,7 @@ const nextGeneration = (placement: PlacementRecord, nowMs: number, why: string):
 /** Without its `deploy` a process runs on. Its name is forgotten when it has ended. */
 function planAbandoned({ hosts, nowMs }: Fleet, name: Placed, { steps, waits }: Plan): void {
   const host = hosts.get(name.placement.host)
-  const isLost = !host || (isSilent(host) && nowMs - host.sinceWallMs >= defaults.hostLostMs)
+  const isLost = !host || (isSilent(host) && nowMs - host.sinceWallMs >= roleDefaults.hostLostMs)
   if (isLost || hasEnded(name)) steps.set(name.path, undefined)
   else
     waits.set(

@@ -1,14 +1,11 @@
 import type { Message, Question } from '@keeper/agent'
-import { decodeText, encodeText } from '../../base/codec.js'
-import { KeeperError } from '../../base/errors.js'
+import { encodeText } from '../../base/codec.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { readRecord } from '../../model/read.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
-import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { MemberCall } from '../../runtime/member-call.js'
 import type { CallStream } from '../../session/stream/calls.js'
 import type { Platform } from '../feature.js'
-
-const TOPIC = 'deploy.ask'
 
 type Reply = Readonly<Record<string, unknown>>
 
@@ -18,17 +15,11 @@ export class Questions {
   readonly #streams = new Map<string, CallStream>()
   /** By `host/id`. */
   readonly #waiting = new Map<string, (reply: Reply) => void>()
+  readonly #call: MemberCall<{ readonly host: string; readonly question: Question }, Reply>
 
   constructor(platform: Platform) {
     this.#platform = platform
-  }
-
-  /** Returns how to stop it. */
-  start(): () => void {
-    return this.#platform.member.onAsk(TOPIC, async (body) => {
-      const { host, question } = JSON.parse(decodeText(body))
-      return encodeText(JSON.stringify(await this.#askHere(host, question)))
-    })
+    this.#call = new MemberCall(platform.member, 'deploy.ask', ({ host, question }) => this.#askHere(host, question))
   }
 
   attach(host: string, stream: CallStream): void {
@@ -42,17 +33,12 @@ export class Questions {
 
   /** Rejects E_HOST_SILENT, E_TOO_MANY, and E_NOT_FOUND with the agent's words. */
   async ask<Answer>(host: string, question: Question): Promise<Answer> {
-    const { member } = this.#platform
-    const session = readRecord(member.store, namespace, 'instance', AGENT_ROLE, host)?.record.session
-    const at = session && readRecord(member.store, namespace, 'session', session)?.record.member
-    const body = encodeText(JSON.stringify({ host, question }))
-    const { answer, error }: Reply =
-      !at || at === member.status().identity.memberId
-        ? await this.#askHere(host, question)
-        : await member.ask(at, TOPIC, body, { timeoutMs: limits.agentAnswerMs }).then(
-            (bytes) => JSON.parse(decodeText(bytes)),
-            () => ({}),
-          )
+    const { answer, error } = await this.#call
+      .memberOf(`${AGENT_ROLE}/${host}`, { host, question }, limits.agentAnswerMs)
+      .catch((thrown: unknown): Reply => {
+        if (asKeeperError(thrown).code === 'E_TOO_MANY') throw thrown
+        return {}
+      })
     if (error !== undefined) throw new KeeperError('E_NOT_FOUND', String(error))
     if (!answer) throw new KeeperError('E_HOST_SILENT', `the agent of ${host} does not answer`)
     return answer as Answer

@@ -2,17 +2,17 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Fetched, Report, RunState } from '@keeper/agent'
-import { Changes } from '../../base/change-flag.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import type { RunRecord } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import { watchRecords } from '../../runtime/record-watch.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import { onEachChange } from '../../runtime/record-watch.js'
+import type { Actor, Tx } from '../../runtime/transact.js'
+import { bySystem, transact } from '../../runtime/transact.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Platform } from '../feature.js'
-import { instanceOf, roleOf } from './roles.js'
-import { transact, type Update } from './update.js'
 
 type Body = Readonly<Record<string, unknown>>
 
@@ -20,47 +20,46 @@ const isPlacedOn = (store: StoreReader, host: string, path: string): boolean =>
   readRecord(store, namespace, 'placement', path)?.record.host === host
 
 /** Rejects E_INVALID_ARGUMENT. A report about a name that is not on the host is dropped: it may just have moved. */
-export async function takeReports({ member, clock }: Platform, host: string, body: Body): Promise<true> {
+export async function takeReports(actor: Actor, host: string, body: Body): Promise<true> {
   const reports = new Map(listOf(body.runs, isReport).map((report) => [report.path, report]))
   const artefacts = listOf(body.fetched, isFetched)
-  await transact(member, 'system', (update) => {
-    for (const report of reports.values())
-      if (isPlacedOn(update.store, host, report.path)) writeReport(update, host, report, clock.wall())
-    if (!isDeepStrictEqual(artefacts, readRecord(update.store, namespace, 'fetched', host)?.record.artefacts ?? []))
-      update.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
+  await transact(actor, bySystem, (tx) => {
+    for (const report of reports.values()) if (isPlacedOn(tx.store, host, report.path)) writeReport(tx, host, report)
+    if (!isDeepStrictEqual(artefacts, readRecord(tx.store, namespace, 'fetched', host)?.record.artefacts ?? []))
+      tx.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
   })
   return true
 }
 
-function writeReport(update: Update, host: string, { path, ended, ...report }: Report, wallMs: number): void {
-  const { store } = update
+function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): void {
+  const { store, wallMs } = tx
   const before = readRecord(store, namespace, 'run', path)?.record
   // By the keeper's clock, because a rollout judges by this time and the host's clock may be wrong.
   const isSameState =
     before?.state === report.state && before.pid === report.pid && before.generation === report.generation
   const run: RunRecord = { ...report, v: 1, sinceWallMs: isSameState ? before.sinceWallMs : wallMs }
-  update.dependOn('placement', path)
-  if (!isDeepStrictEqual(run, before)) update.set('run', path, run)
+  tx.dependOn('placement', path)
+  if (!isDeepStrictEqual(run, before)) tx.set('run', path, run)
   if (run.credential !== before?.credential) {
     if (run.credential && readRecord(store, namespace, 'credential', run.credential)) throw invalid()
-    if (before?.credential) update.set('credential', before.credential, undefined)
-    if (run.credential) update.set('credential', run.credential, { v: 1, process: path })
+    if (before?.credential) tx.set('credential', before.credential, undefined)
+    if (run.credential) tx.set('credential', run.credential, { v: 1, process: path })
   }
   const instance = readRecord(store, namespace, 'instance', path)?.record
   const exit = run.exits.at(-1)
   if (instance && instance.session === ended?.session) {
     const { identity } = instance
     const why = ended.wasAsked ? 'left' : 'expired'
-    update.dependOn('instance', path)
-    update.set('lastword', path, { v: 1, identity, endedWallMs: wallMs, why, reason: ended.reason, applied: {} })
-    update.revokes.push({ kind: 'leaseRevoke', id: BigInt(instance.session) })
+    tx.dependOn('instance', path)
+    tx.set('lastword', path, { v: 1, identity, endedWallMs: wallMs, why, reason: ended.reason, applied: {} })
+    tx.revokes.push({ kind: 'leaseRevoke', id: BigInt(instance.session) })
   } else if (
     exit &&
     exit.wallMs !== before?.exits.at(-1)?.wallMs &&
     exit.reason !== readRecord(store, namespace, 'lastword', path)?.record.reason
   ) {
     const text = `${instanceOf(path)} of ${roleOf(path)} ended on ${host}`
-    update.tell(namespace, wallMs, {
+    tx.note({
       kind: 'left',
       text,
       reason: exit.reason,
@@ -74,30 +73,24 @@ function writeReport(update: Update, host: string, { path, ended, ...report }: R
  * Drains and stops the process of one session, and resolves when it has done so or is gone. The stop is bound to the session's
  * lease, so the next process of the name is not stopped.
  */
-export async function drain({ member, clock }: Platform, host: string, body: Body, signal: AbortSignal): Promise<void> {
+export async function drain(actor: Actor, host: string, body: Body, signal: AbortSignal): Promise<void> {
   const [path, session, reason] = [
     String(body.path),
     String(body.session),
     String(body.why).slice(0, limits.reasonBytesMax),
   ]
-  const isDrained = (update: Update): boolean => {
-    const life = readRecord(update.store, namespace, 'life', path)?.record
-    if (life?.session !== session || !isPlacedOn(update.store, host, path)) return true
-    if (readRecord(update.store, namespace, 'stopped', path)) return life.state === 'standby' || life.state === 'joined'
-    const stop = { v: 1, author: `agent ${host}`, reason, wallMs: clock.wall(), byAgent: true } as const
-    update.dependOn('instance', path)
-    update.putLeased(update.dependOn('stopped', path), 'stopped', stop, BigInt(session))
+  const isDrained = (tx: Tx): boolean => {
+    const life = readRecord(tx.store, namespace, 'life', path)?.record
+    if (life?.session !== session || !isPlacedOn(tx.store, host, path)) return true
+    if (readRecord(tx.store, namespace, 'stopped', path)) return life.state === 'standby' || life.state === 'joined'
+    const stop = { v: 1, author: `agent ${host}`, reason, wallMs: tx.wallMs, byAgent: true } as const
+    tx.dependOn('instance', path)
+    tx.set('stopped', path, stop, BigInt(session))
     return false
   }
-  const changes = new Changes(signal)
-  const unwatch = watchRecords(member, namespace, ['life', 'stopped'], (change) => {
-    if (change.kind === '' || change.path === path) changes.note()
-  })
-  try {
-    while (!(await transact(member, 'system', isDrained))) await changes.wait()
-  } finally {
-    unwatch()
-  }
+  const concerns = (change: RecordChange): boolean => change.path === path
+  for await (const _ of onEachChange(actor, { kinds: ['life', 'stopped'], concerns, signal }))
+    if (await transact(actor, bySystem, isDrained)) return
 }
 
 const invalid = (): KeeperError =>

@@ -11,18 +11,20 @@ import type {
 } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { answerOf } from '../../model/records/request.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { selectPlaced } from '../../model/selector.js'
+import type { Actor, Tx } from '../../runtime/transact.js'
+import { transact } from '../../runtime/transact.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
+import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import { isUnmanaged, readFleet, readName } from './fleet.js'
 import { plan } from './plan.js'
 import type { Questions } from './questions.js'
-import { readRoles, roleOf } from './roles.js'
-import { transact, type Update } from './update.js'
+import { readDeployedRoles } from './roles.js'
 import { hostsView, placementView } from './views.js'
 
 interface Context extends Platform {
@@ -30,7 +32,8 @@ interface Context extends Platform {
 }
 
 /** keeper.v1.Deploy. */
-export function deployService(context: Context, calls: Calls): DeployHandlers {
+export function deployService(context: Context, all: Calls): DeployHandlers {
+  const calls = all.inDefaultNamespace()
   const { member, clock } = context
   const reading = <Request, Response>(
     read: (context: Context, request: Request, caller: Caller) => Response | Promise<Response>,
@@ -50,53 +53,48 @@ export function deployService(context: Context, calls: Calls): DeployHandlers {
 
 /** Carries out a change once, however often its request comes. */
 function once<Request extends { author: string; reason: string }, Answer>(
-  { member, clock }: Platform,
-  change: (update: Update, request: Request, wallMs: number) => Answer,
+  actor: Actor,
+  change: (tx: Tx, request: Request) => Answer,
   request: Request,
-  { principal, request: asked }: Caller,
+  caller: Caller,
 ): Promise<Answer> {
-  const signed = {
-    ...request,
-    author: request.author || principal,
-    reason: request.reason.slice(0, limits.reasonBytesMax),
-  }
-  return transact(member, principal, (update) => {
-    const before = answerOf<Answer>(member.store, namespace, asked)
-    if (before) return before.answer
-    const answer = change(update, signed, clock.wall())
-    if (asked && !update.isEmpty) update.answer(namespace, clock.wall(), asked, { answer })
-    return answer
-  })
+  const signed = { author: request.author || caller.principal, reason: request.reason.slice(0, limits.reasonBytesMax) }
+  return transact(actor, caller, (tx) => change(tx, { ...request, ...signed }))
 }
 
-async function placements(
-  { member, clock, questions }: Context,
-  { target, after, withUsage }: PlacementsRequest__Output,
-  { rights }: Caller,
-): Promise<PlacementsResponse> {
+/** The deployed names that a target means and the client may read, in the order of their paths; all for ''. */
+export function placementViews({ member, clock }: Actor, target: string, rights: Rights): PlacementView[] {
   const fleet = readFleet(member.store, clock.wall())
   const { waits } = plan(fleet)
   const named = new Set(target === '' ? [] : selectPlaced(member.store, target))
-  const names = [...fleet.names.values()]
+  return [...fleet.names.values()]
     .flat()
-    // Before the page is cut, because `next` is a name, too.
-    .filter(({ path }) => rights.may('read', path))
-    .filter(({ path }) => path > after && (target === '' || target === roleOf(path) || named.has(path)))
+    .filter(({ path }) => rights.may('read', path) && (target === '' || target === roleOf(path) || named.has(path)))
     .sort((a, b) => (a.path < b.path ? -1 : 1))
+    .map((name) => placementView(name, fleet, waits.get(name.path)))
+}
+
+async function placements(
+  context: Context,
+  { target, after, withUsage }: PlacementsRequest__Output,
+  { rights }: Caller,
+): Promise<PlacementsResponse> {
+  const pathOfView = ({ role, name }: PlacementView): string => `${role}/${name}`
+  const all = placementViews(context, target, rights).filter((view) => pathOfView(view) > after)
   const views: PlacementView[] = []
   let bytes = 0
-  for (const name of names) {
-    const view = placementView(name, fleet, waits.get(name.path))
+  for (const view of all) {
     bytes += JSON.stringify(view).length
     if (bytes > limits.placementsPageBytes) break
     views.push(view)
   }
-  if (withUsage) await addUsage(questions, views)
-  return { placements: views, next: views.length < names.length ? (names[views.length - 1]?.path ?? '') : '' }
+  if (withUsage) await addUsage(context.questions, views)
+  const last = views.at(-1)
+  return { placements: views, next: last && views.length < all.length ? pathOfView(last) : '' }
 }
 
 /** The processes of an agent that does not answer stay without. */
-async function addUsage(questions: Questions, views: readonly PlacementView[]): Promise<void> {
+export async function addUsage(questions: Questions, views: readonly PlacementView[]): Promise<void> {
   const hosts = [...new Set(views.flatMap(({ host, pid }) => (host && pid ? [host] : [])))]
   const ask = (host: string) => questions.ask<Record<string, Used>>(host, { kind: 'usage' }).catch(() => undefined)
   const answers = new Map(await Promise.all(hosts.map(async (host) => [host, await ask(host)] as const)))
@@ -141,28 +139,24 @@ async function logs(
   }
 }
 
-function restart(
-  update: Update,
-  { target, author, reason, dryRun }: RestartRequest__Output,
-  wallMs: number,
-): { processes: string[] } {
-  const roles = readRoles(update.store)
+function restart(tx: Tx, { target, author, reason, dryRun }: RestartRequest__Output): { processes: string[] } {
+  const roles = readDeployedRoles(tx.store)
   const obstacleOf = (path: string): string | undefined => {
-    const name = readName(update.store, path, undefined)
+    const name = readName(tx.store, path, undefined)
     if (!roles.has(roleOf(path))) return 'its role has no deploy'
     if (name.stopped) return `it is stopped: keeper start ${target}`
     return isUnmanaged(name) || (name.run?.state === 'stopped' && !name.placement?.job) ? name.run?.reason : undefined
   }
-  const named = requirePlaced(update.store, target)
+  const named = requirePlaced(tx.store, target)
   const processes = named.filter((path) => obstacleOf(path) === undefined)
   if (processes.length === 0) throw new KeeperError('E_CONFLICT', `${target} cannot restart: ${obstacleOf(named[0])}`)
   if (dryRun) return { processes }
   for (const path of processes) {
-    const placement = readRecord(update.store, namespace, 'placement', path)?.record
+    const placement = tx.get('placement', path)
     if (placement)
-      update.set('placement', path, { ...placement, restart: `restart by ${author}${reason && `: ${reason}`}` })
+      tx.set('placement', path, { ...placement, restart: `restart by ${author}${reason && `: ${reason}`}` })
   }
-  update.tell(namespace, wallMs, {
+  tx.note({
     kind: 'started',
     text: `${author} restarts ${target}`,
     author,
@@ -172,20 +166,16 @@ function restart(
   return { processes }
 }
 
-function changeHost(
-  update: Update,
-  { name, action, author, reason }: ChangeHostRequest__Output,
-  wallMs: number,
-): { processes: number } {
-  const host = readRecord(update.store, namespace, 'host', name)?.record
+function changeHost(tx: Tx, { name, action, author, reason }: ChangeHostRequest__Output): { processes: number } {
+  const host = tx.get('host', name)
   if (!host) throw new KeeperError('E_NOT_FOUND', `there is no host ${name}: \`keeper host list\` shows them`)
-  if (action === 'drain') update.set('host', name, { ...host, drained: { author, reason, wallMs } })
-  else if (action === 'resume') update.set('host', name, { ...host, drained: undefined })
+  if (action === 'drain') tx.set('host', name, { ...host, drained: { author, reason, wallMs: tx.wallMs } })
+  else if (action === 'resume') tx.set('host', name, { ...host, drained: undefined })
   else if (action !== 'forget') throw new KeeperError('E_INVALID_ARGUMENT', 'action: expected drain, resume or forget')
   else if (host.state === 'up')
     throw new KeeperError('E_CONFLICT', `host ${name} still answers: drain it and stop its agent first`)
-  else for (const kind of ['host', 'fetched'] as const) update.set(kind, name, undefined)
-  update.tell(namespace, wallMs, {
+  else for (const kind of ['host', 'fetched'] as const) tx.set(kind, name, undefined)
+  tx.note({
     kind: 'host',
     code: action,
     text: `${author} ${action}s host ${name}`,
@@ -194,6 +184,6 @@ function changeHost(
     names: [name],
   })
   return {
-    processes: readRecords(update.store, namespace, 'placement').filter(({ record }) => record.host === name).length,
+    processes: readRecords(tx.store, namespace, 'placement').filter(({ record }) => record.host === name).length,
   }
 }

@@ -2,13 +2,14 @@
 
 import type { HostsResponse, PlacementView } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
+import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import { isSilent } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
 import { currentRun, type Fleet, isUnmanaged, isUp, type Name, readBrake, readHosts, readName } from './fleet.js'
-import { instanceOf, pathsOf, type Role, readRole, roleOf } from './roles.js'
+import { pathsOf, type Role, readDeployedRole } from './roles.js'
 
 export function hostsView({ hosts, names, brake }: Fleet): HostsResponse {
   const counts = new Map([...hosts.keys()].map((name) => [name, { processes: 0, up: 0 }]))
@@ -70,11 +71,11 @@ export function deployments({ member, clock }: Platform): Deployments {
     role ? pathsOf(role).map((path) => readName(member.store, path, role)) : []
   return {
     processes(roleName) {
-      const [role, hosts] = [readRole(member.store, roleName), readHosts(member.store)]
+      const [role, hosts] = [readDeployedRole(member.store, roleName), readHosts(member.store)]
       return role && !role.schedule ? namesOf(role).map((name) => deployed(name, role, hosts, clock.wall())) : []
     },
     fetching(roleName) {
-      const role = readRole(member.store, roleName)
+      const role = readDeployedRole(member.store, roleName)
       const missing: string[] = []
       if (!role?.coming) return { missing }
       const { from, sha256 } = role.coming

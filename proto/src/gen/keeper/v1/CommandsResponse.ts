@@ -6,9 +6,11 @@ import type { ServedCommand as _keeper_v1_ServedCommand, ServedCommand__Output a
 export interface CommandsResponse {
   'commands'?: (_keeper_v1_CommandView)[];
   'served'?: (_keeper_v1_ServedCommand)[];
+  'unreachableMembers'?: (string)[];
 }
 
 export interface CommandsResponse__Output {
   'commands': (_keeper_v1_CommandView__Output)[];
   'served': (_keeper_v1_ServedCommand__Output)[];
+  'unreachableMembers': (string)[];
 }

@@ -5,9 +5,11 @@ import type { KeptProfileView as _keeper_v1_KeptProfileView, KeptProfileView__Ou
 export interface KeptProfilesResponse {
   'profiles'?: (_keeper_v1_KeptProfileView)[];
   'offBy'?: (string);
+  'unreachableMembers'?: (string)[];
 }
 
 export interface KeptProfilesResponse__Output {
   'profiles': (_keeper_v1_KeptProfileView__Output)[];
   'offBy': (string);
+  'unreachableMembers': (string)[];
 }
