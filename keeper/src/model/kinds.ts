@@ -4,12 +4,12 @@ import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import { holdersSince, raiseFloor } from './epoch.js'
 import { instanceOf, isFenced, roleOf } from './process.js'
-import { readPaths, readRecords } from './read.js'
+import { hasRecord, readPaths, readRecords } from './read.js'
 import type { HostRecord } from './records/deploy.js'
 import { isSilent } from './records/deploy.js'
 import type { FinalStateRecord } from './records/process.js'
 import type { RecordKind, RecordTypes } from './records.js'
-import { DEFAULT_NAMESPACE, recordKey, recordPath, recordRange } from './records.js'
+import { DEFAULT_NAMESPACE, recordPath, recordRange } from './records.js'
 import { readRole } from './role.js'
 import { readRollouts } from './rollout/record.js'
 import type { Writes } from './writes.js'
@@ -34,9 +34,6 @@ export interface KindPolicy<Value> {
 }
 
 const LEASE = 'It ends with its lease.'
-
-const has = (store: StoreReader, kind: RecordKind, path: string): boolean =>
-  store.get('system', recordKey(DEFAULT_NAMESPACE, kind, path)) !== undefined
 
 /** A replaced holder may work for a whole lease after its session has ended. */
 const LONGEST_HOLD_MS = 2 * limits.sessionTtlMsMax
@@ -113,7 +110,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   },
   fetched: {
     whenFull: 'allow',
-    retention: [{ unused: (store) => (_record, host) => !has(store, 'host', host), keptMs: limits.sweepAllMs }],
+    retention: [{ unused: (store) => (_record, host) => !hasRecord(store, 'host', host), keptMs: limits.sweepAllMs }],
   },
   placement: { whenFull: 'allow', retention: 'The scheduler deletes it when its role no longer has the name.' },
   run: { whenFull: 'allow', retention: 'It goes with its placement.' },
@@ -123,7 +120,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
       {
         unused: (store) => (slot, path) =>
           Number(instanceOf(path)) >= (readRole(store, roleOf(path)).slots ?? 0) &&
-          !has(store, 'session', slot.session),
+          !hasRecord(store, 'session', slot.session),
         keptMs: LONGEST_HOLD_MS,
         also: raiseFloor,
       },

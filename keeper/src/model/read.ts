@@ -51,6 +51,10 @@ export const readPaths = (store: StoreReader, namespace: string, kind: RecordKin
     .range('system', { ...everything, ...recordRange(namespace, kind, ...path), keysOnly: true })
     .kvs.map(({ key }) => recordPath(key).path)
 
+/** Is there such a record in the default namespace? */
+export const hasRecord = (store: StoreReader, kind: RecordKind, path: string): boolean =>
+  store.get('system', recordKey(DEFAULT_NAMESPACE, kind, path)) !== undefined
+
 export const countRecords = (store: StoreReader, namespace: string, kind: RecordKind): number =>
   store.range('system', { ...everything, ...recordRange(namespace, kind), countOnly: true }).count
 
@@ -59,8 +63,7 @@ export const readMemberName = (store: StoreReader, id: number): string =>
   readRecord(store, DEFAULT_NAMESPACE, 'member', String(id))?.record.name || String(id)
 
 /** Has an operator run `keeper control pause`? */
-export const isControlPaused = (store: StoreReader): boolean =>
-  store.get('system', recordKey(DEFAULT_NAMESPACE, 'paused', 'control')) !== undefined
+export const isControlPaused = (store: StoreReader): boolean => hasRecord(store, 'paused', 'control')
 
 /** Every namespace that has records, in key order. */
 export function readNamespaces(store: StoreReader): string[] {

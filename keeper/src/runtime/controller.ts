@@ -47,6 +47,30 @@ export interface Controller {
   open(scope: Scope): Reconciler
 }
 
+/** A controller on the leader whose reconciler others ask, too. */
+export class Leading<Current extends Reconciler> implements Controller {
+  readonly name: string
+  readonly runsOn = 'leader'
+  readonly watches: readonly RecordKind[]
+  /** Undefined while no scope is open. */
+  current: Current | undefined
+  readonly #open: (scope: Scope) => Current
+
+  constructor(name: string, watches: readonly RecordKind[], open: (scope: Scope) => Current) {
+    this.name = name
+    this.watches = watches
+    this.#open = open
+  }
+
+  open(scope: Scope): Current {
+    scope.signal.addEventListener('abort', () => {
+      this.current = undefined
+    })
+    this.current = this.#open(scope)
+    return this.current
+  }
+}
+
 /** A controller on every member that does `work` at once, and again `ms` after each time. */
 export const every = (name: string, ms: number, work: () => Promise<void> | void): Controller => ({
   name,

@@ -1,5 +1,5 @@
-import { groupBy } from '../base/group-by.js'
 import { limits } from '../base/limits.js'
+import { groupBy } from '../base/lists.js'
 import type { TimelineEntry } from '../model/records.js'
 import type { Controller, Reconciler, Scope } from './controller.js'
 

@@ -12,7 +12,6 @@ export interface RecordChange {
   readonly kind: RecordKind | ''
   /** The rest of the key; empty, like the kind, when a snapshot replaced the store and anything may have changed. */
   readonly path: string
-  readonly deleted: boolean
   /** The record after the change; absent if it was deleted. */
   readonly kv?: KeyValue | undefined
   /** The record before the change; absent if it is new. */
@@ -39,11 +38,10 @@ export function watchRecords(
             path: recordPath(kv.key).path,
             kv: type === 'put' ? kv : undefined,
             prevKv,
-            deleted: type === 'delete',
           })
       }
     }),
-    member.onReplaced(() => listener({ kind: '', path: '', deleted: false })),
+    member.onReplaced(() => listener({ kind: '', path: '' })),
   ]
   return () => {
     for (const stop of stops) stop()

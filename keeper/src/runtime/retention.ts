@@ -2,6 +2,7 @@
 
 import { delay } from '../base/clock.js'
 import { limits } from '../base/limits.js'
+import { batchesOf } from '../base/lists.js'
 import type { Sweep } from '../model/kinds.js'
 import { kinds } from '../model/kinds.js'
 import { countRecords, readNamespaces, readRecords } from '../model/read.js'
@@ -104,8 +105,7 @@ function sweeperOf({ member: { store }, clock }: Actor, { transact }: Scope, rul
       // A reader that waits for a record, such as the caller of a command, gets the time between two sweeps.
       const going = surplus.filter(({ sinceMs }) => sinceMs < nowMs)
       isLeft ||= going.length < surplus.length
-      for (let at = 0; at < going.length; at += limits.sweptPerTxnMax)
-        await remove(namespace, going.slice(at, at + limits.sweptPerTxnMax))
+      for (const batch of batchesOf(going, limits.sweptPerTxnMax)) await remove(namespace, batch)
     }
     return isLeft
   }

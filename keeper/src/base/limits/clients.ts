@@ -48,12 +48,8 @@ export const clientLimits = {
   watchersMax: 10_000, // open watches at one keeper
   /** Changed states of processes are collected for this time and written together. */
   lifeBatchMs: 5,
-  /** States of processes, or slots, in one transaction. */
-  holdersPerTxnMax: 500,
-  lifeRetryMs: 100,
-  slotRetryMs: 100,
-  commandTrimsMax: 100,
-  lockLookMs: 5_000,
+  /** States of processes, slots or locks in one transaction. */
+  holdersPerTxnMax: 200,
   /** Of a role file. */
   slotsMax: 10_000,
   /** Calls of one process to the keepers that are not answered. */
@@ -77,7 +73,6 @@ export const clientLimits = {
   commandsPerSecond: 10,
   /** Answers of a command are told together. */
   answerBatchMs: 5,
-  answerRetryMs: 100,
   /** Between two tellings of progress. */
   progressEveryMs: 500,
   /** For the schema of a command's arguments. */
@@ -109,8 +104,6 @@ export const clientLimits = {
   eventsPerMinuteMax: 10,
   /** Between two looks at schedules and handlers, at least. */
   handlerTickMs: 500,
-  /** Between two writes of how far events were read, when none was for a handler. */
-  handlerCursorMs: 60_000,
   cronCharsMax: 128,
   /** The users' module beside a keeper: waits before it is started again, which double, and go back after a calm time. */
   runPauseFirstMs: 1_000,

@@ -1,8 +1,8 @@
 /** The views that follow the cluster. Each is a pure function of one overview and the query. */
 
 import type { HeldName__Output, LedgerRow__Output } from '@keeper/proto'
-import { groupBy } from '../../base/group-by.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { changeOf } from './changes.js'
 import type { Facts } from './facts.js'
 import { problemsOf, problemsOfProcess } from './problems.js'

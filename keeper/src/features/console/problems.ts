@@ -1,8 +1,8 @@
 /** Finds what is wrong. The page has the words for each kind. */
 
 import { few } from '../../base/few.js'
-import { groupBy } from '../../base/group-by.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { changeBefore, changeOf } from './changes.js'
 import type { Facts } from './facts.js'
 import { type Process, pathOf } from './processes.js'

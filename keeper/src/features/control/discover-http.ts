@@ -17,11 +17,11 @@ import { LongPolls } from '../../http/long-polls.js'
 import { checkParameters, decodePath, invalid, readWait } from '../../http/query.js'
 import { readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { roleFileName } from '../../model/role.js'
 import { parseLabels } from '../../model/selector.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import { publicError } from '../../session/grpc/wire-status.js'
 import type { Platform } from '../feature.js'
-import { ROLES_PREFIX } from './roles.js'
 import type { DiscoverQuestion } from './service.js'
 
 const prefix = '/v1/discover/'
@@ -103,8 +103,7 @@ export class DiscoverHttp implements Route {
       },
       listen: (changed: () => void) =>
         watchRecords(member, DEFAULT_NAMESPACE, ['instance', 'life', 'config'], (change) => {
-          if (change.kind === '' || change.path.startsWith(`${role}/`) || change.path === `${ROLES_PREFIX}${role}`)
-            changed()
+          if (change.kind === '' || change.path.startsWith(`${role}/`) || change.path === roleFileName(role)) changed()
         }),
     }
   }

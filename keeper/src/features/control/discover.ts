@@ -30,7 +30,7 @@ export class Discovery {
     const { role, key, count, near, except } = question
     const names = question.strategy === undefined ? undefined : await choose(question)
     const loads = await this.#loadsOf(role)
-    const known = presence.list(role).map((one) => ({ instance: instanceOf(role, one, loads), away: one.away }))
+    const known = presence.list(role).map((one) => ({ instance: peerOf(role, one, loads), away: one.away }))
     const pickable = choosable(known)
     if (names) {
       const byName = new Map(known.map(({ instance }) => [instance.name, instance]))
@@ -53,17 +53,16 @@ export class Discovery {
   #loadsOf(role: string): Promise<Loads> {
     const now = this.#options.clock.monotonic()
     for (const [name, { atMs }] of this.#loads) if (now - atMs >= limits.loadsEveryMs) this.#loads.delete(name)
-    const known = this.#loads.get(role) ?? { atMs: now, loads: this.#options.presence.loadsOf(role) }
+    const known = this.#loads.get(role) ?? {
+      atMs: now,
+      loads: this.#options.presence.loadsOf(role).then(({ loads }) => loads),
+    }
     this.#loads.set(role, known)
     return known.loads
   }
 }
 
-export const instanceOf = (
-  role: string,
-  { name, state, labels, addresses, slot, epoch }: Presence,
-  loads: Loads,
-): Instance => ({
+const peerOf = (role: string, { name, state, labels, addresses, slot, epoch }: Presence, loads: Loads): Instance => ({
   name,
   role,
   state,

@@ -1,87 +1,65 @@
-import { type Assignment, type CommandInfo__Output, type Life__Output, toSafe } from '@keeper/proto'
-import type { CancelTimer, Clock } from '../../base/clock.js'
-import { asKeeperError } from '../../base/errors.js'
+import type { Assignment, CommandInfo__Output, Life__Output } from '@keeper/proto'
+import { toSafe } from '@keeper/proto'
+import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
-import type { Logger } from '../../base/logger.js'
-import { readRecord } from '../../model/read.js'
-import type { LifeRecord, LifeStateName } from '../../model/records/control.js'
-import { DEFAULT_NAMESPACE, encodeRecord, recordKey } from '../../model/records.js'
+import { batchesOf } from '../../base/lists.js'
+import { instanceOf, pathOf, readStop, roleOf } from '../../model/process.js'
+import { isControlPaused, readRecords } from '../../model/read.js'
+import type { LifeRecord, LifeStateName, SlotRecord } from '../../model/records/control.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../model/records.js'
+import { readRole, roleOfFile } from '../../model/role.js'
 import type { Member } from '../../node/types.js'
-import { watchRecords } from '../../runtime/record-watch.js'
+import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
+import { allSettled } from '../../runtime/controller.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import type { Tx } from '../../runtime/transact.js'
 import type { Session } from '../../session/stream/session.js'
-import type { Command } from '../../store/types.js'
-import { ROLES_PREFIX, type Roles } from './roles.js'
-import { hasGivenBack, SlotIndex } from './slot-index.js'
+import { hasGivenBack, isAbout, isResized } from './slots.js'
 
-export interface LivesOptions {
-  readonly member: Member
-  readonly clock: Clock
-  readonly logger: Logger
-  readonly roles: Roles
-}
-
-/** A process with a stream here that has said what it does. */
+/** A process with a stream here that has reported what it does. */
 export interface LocalLife {
   readonly session: Session
+  /** `cluster/role/instance` */
+  readonly path: string
   life: Life__Output
   /** That the process serves. */
   commands: readonly CommandInfo__Output[]
   /** The newest assignment that it was sent, as JSON. */
   assigned: string
+  /** Its stream has ended. */
+  isAway: boolean
 }
 
-export const roleOf = ({ identity }: Pick<Session, 'identity'>): string => `${identity.cluster}/${identity.role}`
-export const pathOf = (session: Pick<Session, 'identity'>): string => `${roleOf(session)}/${session.identity.instance}`
-
 /**
- * What the processes of this member do for their roles. It writes their words into records, and tells each process what
- * the keepers want of it. Only the newest word and the newest wish count, so that neither needs a queue.
+ * What the processes of this member do for their roles. It keeps their `life` records equal to their newest reports, and sends
+ * each process its assignment. Both are states, so neither needs a queue, and a write that failed heals by itself.
  */
-export class Lives {
-  readonly #options: LivesOptions
-  /** By session id. */
-  readonly #local = new Map<bigint, LocalLife>()
-  readonly #paths = new Map<string, LocalLife>()
-  /** Records that are to be written; the newest of each session. */
-  #due = new Map<bigint, { readonly session: Session; readonly record: LifeRecord }>()
-  /** The records of the write that is under way. */
-  #sent: ReadonlyMap<bigint, { readonly record: LifeRecord }> = new Map()
-  #writing: Promise<void> | undefined
-  #cancel: CancelTimer = () => {}
-  #unwatch: () => void = () => {}
-  #stopping = false
-  readonly #slots: SlotIndex
+export class Lives implements Controller {
+  readonly name = 'lives'
+  readonly runsOn = 'every-member'
+  readonly watches = ['slot', 'stopped', 'config', 'paused', 'life'] as const
+  readonly batchMs = limits.lifeBatchMs
+  readonly #member: Member
+  /** By path. */
+  readonly #local = new Map<string, LocalLife>()
+  /** The processes whose record may differ from their report. */
+  readonly #due = new Set<LocalLife>()
+  /** Path of a process → the slots whose records name it, by number. */
+  readonly #slots = new Map<string, Map<number, SlotRecord>>()
+  readonly #waiting: (() => void)[] = []
+  #wake = (): void => {}
 
-  constructor(options: LivesOptions) {
-    this.#options = options
-    this.#slots = new SlotIndex(options.member.store)
+  constructor(member: Member) {
+    this.#member = member
   }
 
-  start(): void {
-    const { member } = this.#options
-    this.#unwatch = watchRecords(member, DEFAULT_NAMESPACE, ['slot', 'stopped', 'config'], (change) => {
-      const { kind, path } = change
-      if (kind === '') this.#slots.reload()
-      if (kind === 'slot') {
-        for (const id of this.#slots.changed(change)) {
-          const local = this.#local.get(id)
-          if (local) this.#assign(local)
-        }
-        return
-      }
-      if (kind === 'config' && !path.startsWith(ROLES_PREFIX)) return
-      const below = kind === 'config' ? path.slice(ROLES_PREFIX.length) : path
-      const role = below.split('/').slice(0, 2).join('/')
-      for (const local of this.#local.values()) if (kind === '' || roleOf(local.session) === role) this.#assign(local)
-    })
-  }
-
-  /** Streams end from now on because this keeper stops: their processes are not away. */
-  async stop(): Promise<void> {
-    this.#stopping = true
-    this.#unwatch()
-    this.#cancel()
-    await this.#write()
+  open(scope: Scope): Reconciler {
+    this.#wake = scope.wake
+    this.#slots.clear()
+    for (const { path, kv } of readRecords(this.#member.store, DEFAULT_NAMESPACE, 'slot'))
+      this.#slotChanged({ kind: 'slot', path, kv })
+    for (const local of this.#local.values()) this.#refresh(local)
+    return { changed: (change) => this.#changed(change), reconcile: () => this.#write(scope) }
   }
 
   all(): Iterable<LocalLife> {
@@ -89,158 +67,175 @@ export class Lives {
   }
 
   find(path: string): LocalLife | undefined {
-    return this.#paths.get(path)
+    return this.#local.get(path)
   }
 
   errorsOf(session: Session): number | undefined {
-    const step = this.#local.get(session.id)?.life.errors
+    const step = this.#of(session)?.life.errors
     return step ? Math.min(1, (step - 1) / 10_000) : undefined
   }
 
-  /** A process says what it does. */
+  /** A process reports what it does. */
   told(session: Session, life: Life__Output): void {
-    const known = this.#local.get(session.id)
-    const local = known?.session === session ? known : { session, life, commands: [], assigned: '' }
+    const path = pathOf(session.identity)
+    const known = this.#of(session)
+    const local = known ?? { session, path, life, commands: [], assigned: '', isAway: false }
+    const isSame = (['state', 'epoch', 'needsSlot', 'reason'] as const).every((key) => known?.life[key] === life[key])
     local.life = life
     if (!life.sameCommands) local.commands = life.commands
-    this.#local.set(session.id, local)
-    this.#paths.set(pathOf(session), local)
-    this.#note(session, this.#recordOf(local))
-    this.#assign(local)
+    this.#local.set(path, local)
+    if (!isSame) this.#refresh(local)
   }
 
   detached(session: Session): void {
-    const local = this.#local.get(session.id)
-    if (local?.session !== session || this.#stopping || session.leaving) return
-    this.#note(session, { ...this.#recordOf(local), away: true })
+    const local = this.#of(session)
+    if (!local || session.leaving) return
+    local.isAway = true
+    this.#refresh(local)
   }
 
   ended(session: Session): void {
-    if (this.#local.get(session.id)?.session !== session) return
-    this.#local.delete(session.id)
-    const path = pathOf(session)
-    if (this.#paths.get(path)?.session === session) this.#paths.delete(path)
-    this.#due.delete(session.id)
+    const local = this.#of(session)
+    if (!local) return
+    this.#local.delete(local.path)
+    this.#due.delete(local)
   }
 
-  /** Resolves when all that was told before is in the log, as far as it can be. */
-  async written(): Promise<void> {
-    this.#cancel()
-    await this.#write()
+  /** Resolves when all earlier reports are in the log, or their write has failed. */
+  written(): Promise<void> {
+    this.#wake()
+    return new Promise((resolve) => this.#waiting.push(resolve))
+  }
+
+  #of(session: Session): LocalLife | undefined {
+    const local = this.#local.get(pathOf(session.identity))
+    return local?.session === session ? local : undefined
+  }
+
+  #refresh(local: LocalLife): void {
+    this.#due.add(local)
+    this.#wake()
+    this.#assign(local)
+  }
+
+  #changed(change: RecordChange): boolean {
+    const { kind, path } = change
+    const named = (kind === 'slot' ? this.#slotChanged(change) : [path]).flatMap((one) => this.#local.get(one) ?? [])
+    // A write whose outcome was unknown may arrive after the process has reported again.
+    if (kind === 'life') for (const local of named) this.#due.add(local)
+    else for (const local of named) this.#assign(local)
+    const role = kind === 'config' ? roleOfFile(path) : kind === 'stopped' && path === roleOf(path) && path
+    if (role || kind === 'paused')
+      for (const local of this.#local.values()) if (!role || roleOf(local.path) === role) this.#assign(local)
+    return kind === 'life' && named.length > 0
+  }
+
+  /** Gives the paths of the holders before and after. */
+  #slotChanged({ path, kv, prevKv }: RecordChange): string[] {
+    const number = Number(instanceOf(path))
+    return [prevKv, kv].flatMap((one) => {
+      if (!one) return []
+      const record = decodeRecord('slot', one.value)
+      const holder = `${roleOf(path)}/${record.instance}`
+      const slots = this.#slots.get(holder) ?? new Map<number, SlotRecord>()
+      if (one === kv) slots.set(number, record)
+      else slots.delete(number)
+      if (slots.size > 0) this.#slots.set(holder, slots)
+      else this.#slots.delete(holder)
+      return [holder]
+    })
+  }
+
+  /** The slots that the process was given, by number, and what it reports. */
+  #slotsOf({ session, path, life }: LocalLife) {
+    const reported = { session: String(session.id), state: stateOf(life.state), epoch: toSafe(life.epoch) }
+    const all = [...(this.#slots.get(path) ?? [])]
+    return { reported, slots: all.filter(([, slot]) => isAbout(slot, reported, session.identity.incarnation)) }
   }
 
   #assign(local: LocalLife): void {
-    const { session } = local
     const assignment = this.#assignmentOf(local)
     const text = JSON.stringify(assignment)
-    if (text === local.assigned || !session.stream) return
+    if (text === local.assigned || !local.session.stream) return
     local.assigned = text
-    session.stream.control({ assignment })
+    local.session.stream.control({ assignment })
   }
 
-  #assignmentOf({ session, life }: LocalLife): Assignment {
-    const { member, roles } = this.#options
-    const { store } = member
-    const [role, path] = [roleOf(session), pathOf(session)]
-    const settings = roles.of(session.namespace, role)
-    const stopped =
-      readRecord(store, session.namespace, 'stopped', path) ?? readRecord(store, session.namespace, 'stopped', role)
-    const told = { state: stateOf(life.state), epoch: toSafe(life.epoch) }
-    const held = this.#slots.of(session.id)
-    const slot = held && !hasGivenBack(told, held.epoch) ? held : undefined
-    // The role has fewer slots than before: the holder drains, and then stands by.
-    const isSurplus = slot !== undefined && slot.number >= (settings.slots ?? Infinity)
+  #assignmentOf(local: LocalLife): Assignment {
+    const { store } = this.#member
+    const role = readRole(store, roleOf(local.path))
+    const stopped = readStop(store, local.path)
+    const { reported, slots } = this.#slotsOf(local)
+    const [number = 0, slot] = slots.find(([, { epoch }]) => !hasGivenBack(reported, epoch)) ?? []
+    // The holder drains and stands by. While control is paused nobody would get a new slot, so only a surplus one ends.
+    const resized =
+      slot !== undefined &&
+      role.slots !== undefined &&
+      (number >= role.slots || (isResized(slot, role.slots) && !isControlPaused(store)))
     return {
-      stopped: stopped !== undefined || isSurplus,
-      atOnce: stopped?.record.atOnce === true,
-      reason: stopped ? `${stopped.record.author}: ${stopped.record.reason}` : '',
-      hasSlots: settings.slots !== undefined,
-      slot: slot?.number ?? 0,
+      stopped: stopped !== undefined || resized,
+      resized: resized && !stopped,
+      atOnce: stopped?.atOnce === true,
+      reason: stopped ? `${stopped.author}: ${stopped.reason}` : '',
+      hasSlots: role.slots !== undefined,
+      slot: number,
+      slots: slot?.of ?? role.slots ?? 0,
       epoch: slot?.epoch ?? 0,
-      keepWhenCutOff: settings.whenCutOff === 'keep',
-      startMs: settings.startMs,
-      drainMs: settings.drainMs,
-      stopMs: settings.stopMs,
+      keepWhenCutOff: role.whenCutOff === 'keep',
+      ...role.stated,
     }
   }
 
-  #recordOf({ session, life }: LocalLife): LifeRecord {
-    const { state, needsSlot, reason } = life
-    const epoch = toSafe(life.epoch)
-    const slot = epoch > 0 ? this.#slots.of(session.id) : undefined
+  #recordOf(local: LocalLife): LifeRecord {
+    const { needsSlot, reason } = local.life
+    const { reported, slots } = this.#slotsOf(local)
+    const { session, state, epoch } = reported
+    const [slot] = slots.find(([, one]) => one.epoch === epoch) ?? []
     return {
       v: 1,
-      session: String(session.id),
-      state: stateOf(state),
+      session,
+      state,
       ...(needsSlot && { needsSlot }),
       ...(epoch > 0 && { epoch }),
-      ...(slot?.epoch === epoch && { slot: slot.number }),
+      ...(slot !== undefined && { slot }),
       ...(reason !== '' && { reason: reason.slice(0, limits.reasonBytesMax) }),
+      ...(local.isAway && { away: true }),
     }
   }
 
-  #note(session: Session, record: LifeRecord): void {
-    const stored = readRecord(this.#options.member.store, session.namespace, 'life', pathOf(session))
-    const isSame = (one?: { readonly record: LifeRecord }) => JSON.stringify(one?.record) === JSON.stringify(record)
-    if (!this.#due.has(session.id) && isSame(stored) && isSame(this.#sent.get(session.id) ?? stored)) return
-    if (this.#due.size === 0) {
-      this.#cancel()
-      this.#cancel = this.#options.clock.setTimer(limits.lifeBatchMs, () => void this.#write())
-    }
-    this.#due.set(session.id, { session, record })
-  }
-
-  /** One write at a time, so that an older word never follows a newer one. */
-  async #write(): Promise<void> {
-    while (this.#writing) await this.#writing
-    if (this.#due.size === 0) return
-    this.#writing = this.#writeAll().finally(() => {
-      this.#writing = undefined
-      this.#sent = new Map()
-    })
-    await this.#writing
-  }
-
-  async #writeAll(): Promise<void> {
-    const { member, clock, logger } = this.#options
-    const due = [...this.#due.values()]
-    this.#sent = this.#due
-    this.#due = new Map()
+  async #write({ transact }: Scope): Promise<undefined> {
+    const [due, waiting] = [[...this.#due], this.#waiting.splice(0)]
+    this.#due.clear()
+    const write = (batch: readonly LocalLife[]): Promise<void> =>
+      transact((tx) => {
+        for (const local of batch) this.#plan(tx, local)
+      })
     try {
-      // A session that ended meanwhile has no lease: its word is refused, and needed no more.
-      await member.proposeTogether(due.flatMap((one) => commandOf(member, one) ?? []))
+      await allSettled(batchesOf(due, limits.holdersPerTxnMax).map(write))
     } catch (thrown) {
-      logger.debug({ err: asKeeperError(thrown) }, 'what processes do is written a little later')
-      for (const one of due) if (!this.#due.has(one.session.id)) this.#due.set(one.session.id, one)
-      if (!this.#stopping) this.#cancel = clock.setTimer(limits.lifeRetryMs, () => void this.#write())
+      for (const local of due) if (this.#local.get(local.path) === local) this.#due.add(local)
+      throw thrown
+    } finally {
+      for (const resolve of waiting) resolve()
     }
+  }
+
+  /**
+   * Writes only while the session's newest stream is this one. A member that was paused wakes up to streams that broke, and
+   * would call processes away that are at another member since then.
+   */
+  #plan(tx: Tx, local: LocalLife): void {
+    const { session, path } = local
+    const record = this.#recordOf(local)
+    const stored = tx.store.get('system', recordKey(DEFAULT_NAMESPACE, 'life', path))
+    if (stored && decodeText(stored.value) === JSON.stringify(record)) return
+    if (tx.get('session', record.session)?.attachment === session.attachment) tx.set('life', path, record, session.id)
   }
 }
 
-export const stateOf = (state: Life__Output['state']): LifeStateName =>
+const stateOf = (state: Life__Output['state']): LifeStateName =>
   String(state).replace('LIFE_STATE_', '').toLowerCase() as LifeStateName
 
-/**
- * It holds only while the session's stream is here. A member that was paused wakes up to streams that broke, and would
- * call processes away that are at another member since then.
- */
-function commandOf(member: Member, { session, record }: { session: Session; record: LifeRecord }): Command | undefined {
-  const key = recordKey(session.namespace, 'life', ...pathOf(session).split('/'))
-  const streamKey = recordKey(session.namespace, 'session', String(session.id))
-  const stream = readRecord(member.store, session.namespace, 'session', String(session.id))
-  if (stream?.record.member !== member.status().identity.memberId) return undefined
-  const put = { kind: 'put', key, value: encodeRecord('life', record), lease: session.id } as const
-  const plain = { revisionSuffix: false, prevKv: false, ignoreValue: false, ignoreLease: false }
-  return {
-    principal: session.principal,
-    body: {
-      kind: 'txn',
-      keyspace: 'system',
-      txn: {
-        compares: [{ target: 'modRevision', key: streamKey, comparison: 'equal', operand: stream.modRevision }],
-        success: [{ ...put, ...plain }],
-        failure: [],
-      },
-    },
-  }
-}
+/** A state as the wire has it. */
+export const wireStateOf = (state: LifeStateName): `LIFE_STATE_${Uppercase<LifeStateName>}` =>
+  `LIFE_STATE_${state.toUpperCase() as Uppercase<LifeStateName>}`

@@ -1,109 +1,89 @@
-import type { Clock } from '../../base/clock.js'
-import { KeeperError } from '../../base/errors.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { readRecord, type Stored } from '../../model/read.js'
+import { nextEpoch } from '../../model/epoch.js'
+import { pathOf } from '../../model/process.js'
+import { countRecords } from '../../model/read.js'
 import type { LockRecord } from '../../model/records/control.js'
-import { DEFAULT_NAMESPACE, recordKey } from '../../model/records.js'
-import { Writes } from '../../model/writes.js'
-import type { Member } from '../../node/types.js'
-import { proposeBody } from '../../node/writes/propose.js'
-import { watchRecords } from '../../runtime/record-watch.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import { onEachChange } from '../../runtime/record-watch.js'
+import type { Actor, Tx } from '../../runtime/transact.js'
+import { transact } from '../../runtime/transact.js'
 import type { Session } from '../../session/stream/session.js'
-import { EndedHolders } from './holders.js'
-import { pathOf } from './lives.js'
-
-export interface LocksOptions {
-  readonly member: Member
-  readonly clock: Clock
-}
-
-const namespace = DEFAULT_NAMESPACE
+import type { SessionEnds } from './holders.js'
+import { isProcessOf } from './holders.js'
 
 /** Locks that processes hold by their sessions, each hold under a greater epoch than the one before. */
 export class Locks {
-  readonly #options: LocksOptions
-  readonly #ended = new EndedHolders()
+  readonly #actor: Actor
+  readonly #ends: SessionEnds
+  /** The write of an `acquire` that is in flight, by session and name. */
+  readonly #taking = new Map<string, Promise<unknown>>()
 
-  constructor(options: LocksOptions) {
-    this.#options = options
+  constructor(actor: Actor, ends: SessionEnds) {
+    this.#actor = actor
+    this.#ends = ends
   }
 
-  /** Resolves with the epoch once the session holds the lock. Rejects with the signal's reason. */
-  async acquire(session: Session, name: string, signal: AbortSignal): Promise<{ epoch: number }> {
+  /** Resolves with the epoch once the session holds the lock. Rejects E_BAD_NAME, E_TOO_MANY, and with the signal's reason. */
+  async acquire(session: Session, name: string, signal: AbortSignal): Promise<{ epoch: number } | undefined> {
     checkName(name)
-    const { member, clock } = this.#options
-    await member.linearizableRead({ signal })
-    let wake = () => {}
-    const stop = watchRecords(member, namespace, ['lock', 'session', 'instance'], ({ kind, path, deleted }) => {
-      if (kind !== 'lock' ? deleted || kind === '' : path === name) wake()
-    })
-    const onAbort = () => wake()
-    signal.addEventListener('abort', onAbort)
-    try {
-      for (;;) {
+    await this.#actor.member.linearizableRead({ signal })
+    const key = `${session.id} ${name}`
+    let holder: LockRecord | undefined
+    const concerns = ({ kind, path }: RecordChange): boolean => path === (kind === 'lock' ? name : holder?.session)
+    for await (const againIn of onEachChange(this.#actor, { kinds: ['lock', 'session'], concerns, signal })) {
+      const taking = transact(this.#actor, { principal: session.principal, skipsBarrier: true }, (tx) => {
         signal.throwIfAborted()
-        const changed = new Promise<void>((resolve) => {
-          wake = resolve
-        })
-        const epoch = await this.#try(session, name)
-        if (epoch !== undefined) return { epoch }
-        const delayMs = this.#ended.waitMs(clock.monotonic()) ?? limits.lockLookMs
-        const cancel = clock.setTimer(Math.min(delayMs, limits.lockLookMs), () => wake())
-        await changed
-        cancel()
-      }
-    } finally {
-      stop()
-      signal.removeEventListener('abort', onAbort)
+        holder = this.#take(tx, session, name)
+        return holder
+      })
+      this.#taking.set(key, taking)
+      // Others may win a busy lock many times in a row.
+      const lock = await taking
+        .catch(unlessConflict)
+        .finally(() => this.#taking.get(key) === taking && this.#taking.delete(key))
+      if (lock?.session === String(session.id)) return { epoch: lock.epoch }
+      againIn(lock ? this.#ends.waitMs(lock) : 0)
     }
+    return undefined
   }
 
-  /** Gives the lock back; nothing, if another hold is in force. Epoch 0: any hold of the session. */
-  async release(session: Session, name: string, epoch: number): Promise<void> {
-    const { member } = this.#options
-    const stored = readRecord(member.store, namespace, 'lock', name)
-    if (stored?.record.session !== String(session.id) || (epoch !== 0 && stored.record.epoch !== epoch)) return
-    await this.#write(session, name, stored, { ...stored.record, session: '' })
+  /** Gives the lock back; nothing, if another hold is in force. Epoch 0: any hold of the process. */
+  async release({ id, identity, principal }: Session, name: string, epoch: number): Promise<void> {
+    // A process that cancels its `acquire` releases at once.
+    await this.#taking.get(`${id} ${name}`)?.catch(() => {})
+    await transact(this.#actor, { principal }, (tx) => {
+      const lock = tx.get('lock', name)
+      if (lock?.path !== pathOf(identity) || !isProcessOf(lock, String(id), identity.incarnation)) return
+      if (lock.session !== '' && (epoch === 0 || epoch === lock.epoch)) tx.set('lock', name, { ...lock, session: '' })
+    })
   }
 
-  /** The epoch, if the session got the lock or has it already: an answer may have been lost. */
-  async #try(session: Session, name: string): Promise<number | undefined> {
-    const { member, clock } = this.#options
-    const before = readRecord(member.store, namespace, 'lock', name)
-    if (before?.record.session === String(session.id)) return before.record.epoch
-    if (before && !this.#isFree(name, before)) return undefined
-    const record: LockRecord = {
+  /** Takes the lock if it is free. Gives its record after that; the session may have had it before, if an answer was lost. */
+  #take(tx: Tx, { id, identity, ttlMs }: Session, name: string): LockRecord {
+    const before = tx.get('lock', name)
+    if (before && this.#ends.waitMs(before) > 0) return before
+    // A session that ended or has a newer stream meanwhile must not get it.
+    if (!tx.get('session', String(id))) throw new KeeperError('E_SESSION_UNKNOWN', 'the session of this process ended')
+    if (!before && countRecords(tx.store, DEFAULT_NAMESPACE, 'lock') >= limits.locksMax)
+      throw new KeeperError('E_TOO_MANY', `the cluster has ${limits.locksMax} locks: release some`)
+    const lock: LockRecord = {
       v: 1,
-      epoch: Math.max((before?.record.epoch ?? 0) + 1, clock.wall()),
-      session: String(session.id),
-      path: pathOf(session),
-      incarnation: session.identity.incarnation,
-      ttlMs: session.ttlMs,
-      sinceWallMs: clock.wall(),
+      epoch: nextEpoch(tx.store, tx, tx.wallMs, [before?.epoch ?? 0]),
+      session: String(id),
+      path: pathOf(identity),
+      incarnation: identity.incarnation,
+      ttlMs,
+      sinceWallMs: tx.wallMs,
     }
-    const isTaken = await this.#write(session, name, before, record)
-    this.#ended.forget(`${name} ${before?.modRevision}`)
-    return isTaken ? record.epoch : undefined
+    tx.set('lock', name, lock)
+    return lock
   }
+}
 
-  #isFree(name: string, { record, modRevision }: Stored<LockRecord>): boolean {
-    const { member, clock } = this.#options
-    if (record.session === '') return true
-    return this.#ended.hasEnded(member.store, `${name} ${modRevision}`, record, clock.monotonic())
-  }
-
-  async #write(session: Session, name: string, before: Stored<LockRecord> | undefined, record: LockRecord) {
-    const key = recordKey(namespace, 'lock', name)
-    const writes = new Writes()
-    writes.expect(key, before)
-    writes.put(key, 'lock', record)
-    // A session that ended meanwhile must not get it.
-    const alive = recordKey(namespace, 'session', String(session.id))
-    const isAlive = { target: 'version', key: alive, comparison: 'greater', operand: 0 } as const
-    const txn = { compares: [...writes.compares, isAlive], success: writes.puts, failure: [] }
-    const body = { kind: 'txn', keyspace: 'system', txn } as const
-    return (await proposeBody(this.#options.member, session.principal, body)).succeeded
-  }
+function unlessConflict(thrown: unknown): undefined {
+  if (asKeeperError(thrown).code !== 'E_CONFLICT') throw thrown
 }
 
 function checkName(name: string): void {

@@ -1,37 +1,30 @@
 import type { AutomationView } from '@keeper/proto'
+import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { DEFAULT_NAMESPACE, recordKey } from '../../model/records.js'
-import { Writes } from '../../model/writes.js'
-import { proposeBody } from '../../node/writes/propose.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { Tx } from '../../runtime/transact.js'
 import type { Platform } from '../feature.js'
-import { roleOf } from './handlers/events-of.js'
 
 const namespace = DEFAULT_NAMESPACE
 
 /** Stops all automation until it is resumed: slots stay with their holders, events and firings wait. */
-export async function setPaused(
-  { member, clock }: Platform,
+export function setPaused(
+  tx: Tx,
   { paused, author, reason }: { readonly paused: boolean; readonly author: string; readonly reason: string },
-): Promise<void> {
-  await member.linearizableRead()
+): true {
   // Resuming also releases the brake that stops deployments.
-  const before = readRecords(member.store, namespace, 'paused').filter(
-    ({ path }) => path === 'control' || (path === 'brake' && !paused),
-  )
-  if (paused === before.length > 0) return
-  const key = recordKey(namespace, 'paused', 'control')
-  const wallMs = clock.wall()
-  const writes = new Writes()
-  if (paused) writes.put(key, 'paused', { v: 1, author, reason, wallMs })
-  else for (const { kv } of before) writes.delete(kv.key)
-  writes.tell(namespace, wallMs, {
+  const before = (paused ? ['control'] : ['control', 'brake']).filter((path) => tx.get('paused', path))
+  const wasPaused = before.length > 0
+  if (paused === wasPaused) return true
+  if (paused) tx.set('paused', 'control', { v: 1, author, reason, wallMs: tx.wallMs })
+  else for (const path of before) tx.set('paused', path, undefined)
+  tx.note({
     kind: paused ? 'stopped' : 'started',
     text: `${author} ${paused ? 'paused' : 'resumed'} control`,
     author,
     ...(reason !== '' && { reason }),
   })
-  const txn = { compares: [], success: [...writes.puts, ...writes.deletes], failure: [] }
-  await proposeBody(member, author, { kind: 'txn', keyspace: 'system', txn })
+  return true
 }
 
 /** Whether control is paused, and the handlers that failed or wait. */

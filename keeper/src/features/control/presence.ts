@@ -1,20 +1,19 @@
 import type { Discover__Output, Peer as PeerView } from '@keeper/proto'
-import type { CancelTimer, Clock } from '../../base/clock.js'
-import { decodeText, encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { readRecord, readRecords } from '../../model/read.js'
-import type { LifeRecord, LifeStateName } from '../../model/records/control.js'
-import type { InstanceRecord } from '../../model/records/process.js'
-import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { LiveProcess } from '../../model/process.js'
+import { heldSlotOf, instanceOf, lifeStateOf, readLive, readProcess, roleOf } from '../../model/process.js'
+import type { LifeStateName } from '../../model/records/control.js'
+import { readRole, roleOfFile } from '../../model/role.js'
 import type { Member } from '../../node/types.js'
-import { otherMembers } from '../../runtime/member-call.js'
-import { watchRecords } from '../../runtime/record-watch.js'
+import type { Controller, Reconciler } from '../../runtime/controller.js'
+import { MemberCall } from '../../runtime/member-call.js'
 import type { Session } from '../../session/stream/session.js'
 import type { EncodedFrame } from '../../session/types.js'
 import { encodeFrame } from '../../session/wire/frames.js'
-import { type Lives, roleOf } from './lives.js'
-import { ROLES_PREFIX, type Roles } from './roles.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Lives } from './lives.js'
+import { wireStateOf } from './lives.js'
 
 /** An instance of a role as discovery tells it. */
 export interface Presence {
@@ -28,13 +27,6 @@ export interface Presence {
   readonly slot: number
   /** 0: no slot. */
   readonly epoch: number
-}
-
-export interface PresenceOptions {
-  readonly member: Member
-  readonly clock: Clock
-  readonly roles: Roles
-  readonly lives: Lives
 }
 
 /** Which fields of a Peer a frame brings. */
@@ -60,46 +52,51 @@ interface Role {
   slots: number
 }
 
-const LOADS = 'control.loads'
+type Loads = Readonly<Record<string, number>>
 
 /** Tells processes who the instances of a role are. A change is encoded once, however many follow. */
-export class PresenceFeed {
-  readonly #options: PresenceOptions
+export class PresenceFeed implements Controller {
+  readonly name = 'discovery'
+  readonly runsOn = 'every-member'
+  readonly watches = ['instance', 'life', 'config'] as const
+  readonly #store: StoreReader
+  readonly #lives: Lives
+  readonly #loads: MemberCall<string, Loads>
   readonly #roles = new Map<string, Role>()
   #numbers = 0
-  #stops: (() => void)[] = []
-  #cancelLoads: CancelTimer | undefined
 
-  constructor(options: PresenceOptions) {
-    this.#options = options
+  constructor(member: Member, lives: Lives) {
+    this.#store = member.store
+    this.#lives = lives
+    this.#loads = new MemberCall(member, 'control.loads', (role) => this.#ownLoads(role), { isText: true })
   }
 
-  start(): void {
-    const { member } = this.#options
-    const kinds = ['instance', 'life', 'config'] as const
-    this.#stops = [
-      watchRecords(member, DEFAULT_NAMESPACE, kinds, ({ kind, path }) => {
-        if (this.#roles.size === 0) return
-        if (kind === '' || (kind === 'config' && path.startsWith(ROLES_PREFIX))) this.#lookAtAll()
-        else if (kind !== 'config') this.#look(path)
-      }),
-      member.onAsk(LOADS, (body) => encodeText(JSON.stringify(this.#ownLoads(decodeText(body))))),
-    ]
+  /** Its rounds gather the loads that processes follow. */
+  open(): Reconciler {
+    this.#lookAtAll()
+    return {
+      changed: ({ kind, path }) => {
+        if (kind !== 'config') this.#look(path)
+        else if (roleOfFile(path) !== undefined) this.#lookAtAll()
+        return false
+      },
+      reconcile: async () => {
+        const wanted = [...this.#roles.values()].filter(({ watchers }) =>
+          [...watchers.values()].some((one) => one.withLoad),
+        )
+        await Promise.all(wanted.map((role) => this.#gatherLoads(role)))
+        return limits.loadsEveryMs
+      },
+    }
   }
 
-  stop(): void {
-    for (const stop of this.#stops) stop()
-    this.#cancelLoads?.()
-    this.#roles.clear()
-  }
-
-  /** Everybody alive in a role. */
+  /** Everybody alive in a role; without load. */
   list(role: string): Presence[] {
-    return readPresence(this.#options.member, role)
+    return readLive(this.#store, role).map((process) => presenceOf(process, 0))
   }
 
   slotsOf(role: string): number {
-    return this.#options.roles.of(DEFAULT_NAMESPACE, role).slots ?? 0
+    return readRole(this.#store, role).slots ?? 0
   }
 
   follow(session: Session, { role: name, cancel, withLoad }: Discover__Output): void {
@@ -115,7 +112,6 @@ export class PresenceFeed {
     const behind = withLoad || (role.watchers.get(session)?.behind ?? true)
     role.watchers.set(session, { withLoad, behind })
     if (behind) this.#sendWhole(role, session)
-    if (withLoad) this.#askLoads()
   }
 
   writable(session: Session): void {
@@ -158,13 +154,12 @@ export class PresenceFeed {
 
   /** A record of an instance was written or deleted. */
   #look(path: string): void {
-    const [cluster = '', roleName = '', ...rest] = path.split('/')
-    const role = this.#roles.get(`${cluster}/${roleName}`)
+    const role = this.#roles.get(roleOf(path))
     if (!role) return
-    const name = rest.join('/')
+    const name = instanceOf(path)
     const row = role.rows.get(name)
-    const load = row?.presence.load ?? 0
-    const presence = readOne(this.#options.member, role.name, name, load)
+    const { live, ...process } = readProcess(this.#store, path)
+    const presence = live && presenceOf({ ...process, live }, row?.presence.load ?? 0)
     if (!presence) {
       if (row) this.#tellPeer(role, { number: row.number, fields: Fields.gone })
       role.rows.delete(name)
@@ -214,41 +209,20 @@ export class PresenceFeed {
   }
 
   /** Loads of the processes with a stream here. */
-  #ownLoads(role: string): Record<string, number> {
+  #ownLoads(role: string): Loads {
     const loads: Record<string, number> = {}
-    for (const { session, life } of this.#options.lives.all())
-      if (roleOf(session) === role) loads[session.identity.instance] = life.load
+    for (const { path, life } of this.#lives.all()) if (roleOf(path) === role) loads[instanceOf(path)] = life.load
     return loads
   }
 
-  /** While somebody wants them: the loads that the other members know, once a second. */
-  #askLoads(): void {
-    this.#cancelLoads ??= this.#options.clock.setTimer(limits.loadsEveryMs, async () => {
-      const wanted = [...this.#roles.values()].filter(({ watchers }) =>
-        [...watchers.values()].some((one) => one.withLoad),
-      )
-      await Promise.all(wanted.map((role) => this.#gatherLoads(role)))
-      this.#cancelLoads = undefined
-      if (wanted.length > 0) this.#askLoads()
-    })
-  }
-
   /** Of a role's instances, as all members that answer know them. */
-  async loadsOf(role: string): Promise<Readonly<Record<string, number>>> {
-    const { member } = this.#options
-    const others = otherMembers(member).filter(({ active }) => active)
-    const timeoutMs = limits.loadsEveryMs
-    const asked = others.map(({ id }) =>
-      member.ask(id, LOADS, encodeText(role), { timeoutMs }).then(
-        (bytes) => JSON.parse(decodeText(bytes)) as Record<string, number>,
-        () => ({}),
-      ),
-    )
-    return Object.assign({}, ...(await Promise.all(asked)), this.#ownLoads(role))
+  async loadsOf(role: string): Promise<{ loads: Loads; unreachable: string[] }> {
+    const { answers, unreachable } = await this.#loads.all(role, limits.loadsEveryMs)
+    return { loads: Object.assign({}, ...answers), unreachable }
   }
 
   async #gatherLoads(role: Role): Promise<void> {
-    const loads = await this.loadsOf(role.name)
+    const { loads } = await this.loadsOf(role.name)
     const peers: PeerView[] = []
     for (const [name, load] of Object.entries(loads)) {
       const row = role.rows.get(name)
@@ -260,45 +234,14 @@ export class PresenceFeed {
   }
 }
 
-/** Everybody alive in a role, as the records have it; without load. */
-export function readPresence({ store }: Pick<Member, 'store'>, role: string): Presence[] {
-  const lives = new Map(
-    readRecords(store, DEFAULT_NAMESPACE, 'life', ...role.split('/')).map(({ path, record }) => [path, record]),
-  )
-  return readRecords(store, DEFAULT_NAMESPACE, 'instance', ...role.split('/')).map(({ path, record }) => {
-    const name = path.slice(role.length + 1)
-    return presenceOf(name, record, lives.get(path), 0)
-  })
-}
-
-function readOne({ store }: Member, role: string, name: string, load: number): Presence | undefined {
-  const path = [...role.split('/'), name]
-  const instance = readRecord(store, DEFAULT_NAMESPACE, 'instance', ...path)?.record
-  return instance && presenceOf(name, instance, readRecord(store, DEFAULT_NAMESPACE, 'life', ...path)?.record, load)
-}
-
-function presenceOf(
-  name: string,
-  { identity, session }: InstanceRecord,
-  life: LifeRecord | undefined,
-  load: number,
-): Presence {
-  // A word of an earlier process of this name says nothing of this one.
-  const told = life?.session === session ? life : undefined
-  return {
-    name,
-    labels: identity.labels,
-    addresses: identity.addresses,
-    state: told?.state ?? 'joined',
-    away: told?.away === true,
-    load,
-    slot: told?.slot ?? 0,
-    epoch: (told?.state !== 'standby' && told?.state !== 'joined' && told?.epoch) || 0,
-  }
+function presenceOf(process: LiveProcess, load: number): Presence {
+  const { instance: name, labels, addresses } = process.live.identity
+  const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
+  return { name, labels, addresses, state: lifeStateOf(process), away: process.life?.away === true, load, slot, epoch }
 }
 
 const stateFields = ({ state, away, slot, epoch }: Presence): PeerView => ({
-  state: `LIFE_STATE_${state.toUpperCase() as Uppercase<LifeStateName>}`,
+  state: wireStateOf(state),
   away,
   slot,
   epoch,

@@ -2,30 +2,33 @@ import type { CommandAnswer, CommandView, OperationsHandlers, ProcessView, Serve
 import type { Instance } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { readRecords } from '../../model/read.js'
-import type { AnswerEntry, CommandRecord, LifeStateName } from '../../model/records/control.js'
-import { answerOf, type ClientRequest } from '../../model/records/request.js'
-import { DEFAULT_NAMESPACE, recordKey } from '../../model/records.js'
+import type { LiveProcess } from '../../model/process.js'
+import { heldSlotOf, lifeStateOf, readLive, readProcess, roleOf } from '../../model/process.js'
+import { readPaths, readRecords } from '../../model/read.js'
+import type { AnswerEntry, CommandRecord } from '../../model/records/control.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { readRole, roleFileName } from '../../model/role.js'
 import { parseSelector, selectLive, selectPaths } from '../../model/selector.js'
-import { Writes } from '../../model/writes.js'
-import { proposeBody } from '../../node/writes/propose.js'
+import type { Tx } from '../../runtime/transact.js'
+import { commit, transact } from '../../runtime/transact.js'
 import type { Calls } from '../../session/grpc/calls.js'
+import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import type { Progress } from './commands/messages.js'
-import { beginCommand, cancelCommand, followCommand, newestAnswers } from './commands/requests.js'
-import { readAnswers } from './commands/runner.js'
+import { beginCommand, cancelCommand, followCommand, newestAnswers, readAnswers } from './commands/requests.js'
+import { wireStateOf } from './lives.js'
 import { automationView, setPaused } from './pause.js'
+import type { PresenceFeed } from './presence.js'
 
 export interface OperationsContext extends Platform {
   /** Lifts the brakes of other features. */
   readonly onResume?: ((author: string, reason: string) => Promise<void>) | undefined
   readonly progressOf: (id: string) => Promise<readonly Progress[]>
   /** Commands that the processes of all members serve. */
-  readonly servedCommands: (target: string) => Promise<ServedCommand[]>
+  readonly servedCommands: (target: string) => Promise<{ served: ServedCommand[]; unreachableMembers: string[] }>
   /** Those that may be picked, best first. */
   readonly discover: (request: DiscoverQuestion) => Promise<readonly Instance[]>
-  /** Loads of a role's instances, as all members know them. */
-  readonly loadsOf: (role: string) => Promise<Readonly<Record<string, number>>>
+  readonly presence: Pick<PresenceFeed, 'loadsOf'>
 }
 
 export interface DiscoverQuestion {
@@ -41,12 +44,13 @@ export interface DiscoverQuestion {
 const namespace = DEFAULT_NAMESPACE
 
 /** keeper.v1.Operations: processes at work. */
-export function operationsService(context: OperationsContext, calls: Calls): OperationsHandlers {
+export function operationsService(context: OperationsContext, all: Calls): OperationsHandlers {
+  const calls = all.inDefaultNamespace()
   const { member } = context
   return {
     Processes: calls.unary(async ({ target }, caller) => {
       await member.linearizableRead({ signal: caller.signal })
-      return { processes: await processes(context, target), unreachableMembers: [] }
+      return await processViews(context, target)
     }),
     Run: calls.serverStream(async (request, sink, { principal, signal, rights }) => {
       const record = await beginCommand(context, {
@@ -59,6 +63,7 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
         timeoutMs: request.timeoutMs,
         author: request.author || principal,
         rights,
+        signal,
       })
       const states = new Map<string, AnswerEntry['state']>()
       for await (const { record: now, answers, progress } of followCommand(
@@ -84,29 +89,31 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
       const commands = newest.map(({ record }) =>
         viewOf(
           record,
-          newestAnswers(readAnswers(member, record.id), record).map(({ state }) => state),
+          newestAnswers(readAnswers(member.store, record.id), record).map(({ state }) => state),
         ),
       )
-      return { commands, served: await context.servedCommands(target) }
+      return { commands, ...(await context.servedCommands(target)) }
     }),
-    Cancel: calls.unary(async ({ id, author }, { principal, request, rights }) => {
-      const record = await cancelCommand(context, id, author || principal, request, rights)
-      const answers = newestAnswers(readAnswers(member, record.id), record)
+    Cancel: calls.unary(async ({ id, author }, caller) => {
+      const record = await cancelCommand(context, id, author || caller.principal, caller)
+      const answers = newestAnswers(readAnswers(member.store, record.id), record)
       return viewOf(
         record,
         answers.map(({ state }) => state),
       )
     }),
     SetStopped: calls.unary(async (request, caller) => {
-      return await setStopped(context, { ...request, author: request.author || caller.principal }, caller.request)
+      const author = request.author || caller.principal
+      const { answer, revision } = await commit(context, caller, (tx) => setStopped(tx, { ...request, author }))
+      return { processes: answer, revision }
     }),
     Automation: calls.unary(async (_request, caller) => {
       await member.linearizableRead({ signal: caller.signal })
       return automationView(context)
     }),
-    SetPaused: calls.unary(async (request, { principal }) => {
-      const author = request.author || principal
-      await setPaused(context, { ...request, author })
+    SetPaused: calls.unary(async (request, caller) => {
+      const author = request.author || caller.principal
+      await transact(context, caller, (tx) => setPaused(tx, { ...request, author }))
       if (!request.paused) await context.onResume?.(author, request.reason)
       return automationView(context)
     }),
@@ -120,43 +127,52 @@ export function operationsService(context: OperationsContext, calls: Calls): Ope
         ...(Object.keys(near).length > 0 && { near }),
         ...(Object.keys(except).length > 0 && { except }),
       })
-      const all = new Map((await processes(context, role)).map((one) => [one.name, one]))
-      return { processes: found.flatMap(({ name }) => all.get(name) ?? []), unreachableMembers: [] }
+      const { processes, unreachableMembers } = await processViews(context, role)
+      const byName = new Map(processes.map((one) => [one.name, one]))
+      return { processes: found.flatMap(({ name }) => byName.get(name) ?? []), unreachableMembers }
     }),
   }
 }
 
-async function processes(context: OperationsContext, target: string): Promise<ProcessView[]> {
-  const { store } = context.member
-  const found = target === '' ? readRecords(store, namespace, 'instance') : selectLive(store, target)
-  const lives = new Map(readRecords(store, namespace, 'life').map(({ path, record }) => [path, record]))
-  const stops = new Map(readRecords(store, namespace, 'stopped').map(({ path, record }) => [path, record]))
-  const roles = [...new Set(found.map(({ path }) => path.split('/', 2).join('/')))]
-  const loads = new Map(await Promise.all(roles.map(async (role) => [role, await context.loadsOf(role)] as const)))
-  return found.map(({ path, record }): ProcessView => {
-    const role = path.split('/', 2).join('/')
-    const known = lives.get(path)
-    const life = known?.session === record.session ? known : undefined
-    const stopped = stops.get(path) ?? stops.get(role)
-    const { instance, host, pid, labels, addresses } = record.identity
+/** What the processes of a target do for their roles; all for ''. */
+export async function processViews(
+  { member: { store }, presence }: Pick<OperationsContext, 'member' | 'presence'>,
+  target: string,
+): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }> {
+  const found =
+    target === ''
+      ? readLive(store)
+      : selectLive(store, target).map(({ path }) => readProcess(store, path) as LiveProcess)
+  const roles = [...new Set(found.map(({ path }) => roleOf(path)))]
+  const loads = new Map(await Promise.all(roles.map(async (role) => [role, await presence.loadsOf(role)] as const)))
+  const processes = found.map((process): ProcessView => {
+    const { path, live, life, stopped } = process
+    const { instance, host, pid, labels, addresses } = live.identity
+    const role = roleOf(path)
+    const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
+    const lacksSlots = life?.needsSlot && readRole(store, role).slots === undefined
     return {
       role,
       name: instance,
-      state: `LIFE_STATE_${(life?.state ?? 'joined').toUpperCase() as Uppercase<LifeStateName>}`,
+      state: wireStateOf(lifeStateOf(process)),
       away: life?.away === true,
-      load: loads.get(role)?.[instance] ?? 0,
-      slot: life?.slot ?? 0,
-      epoch: (life?.state !== 'standby' && life?.state !== 'joined' && life?.epoch) || 0,
-      reason: stopped?.reason ?? life?.reason ?? '',
+      load: loads.get(role)?.loads[instance] ?? 0,
+      slot,
+      epoch,
+      reason:
+        stopped?.reason ??
+        life?.reason ??
+        (lacksSlots ? `it needs a slot: set \`slots\` in ${roleFileName(role)}.yaml` : ''),
       stoppedBy: stopped?.author ?? '',
       stoppedMs: stopped?.wallMs ?? 0,
       host,
       pid,
-      startedMs: record.startedWallMs,
-      labels: { ...labels },
-      addresses: { ...addresses },
+      startedMs: live.startedWallMs,
+      labels,
+      addresses,
     }
   })
+  return { processes, unreachableMembers: [...new Set([...loads.values()].flatMap(({ unreachable }) => unreachable))] }
 }
 
 interface StopRequest {
@@ -172,55 +188,34 @@ interface StopRequest {
  * A role and an instance are stopped as such, so that processes that come later are stopped, too. Labels stop the processes
  * that have them now.
  */
-async function setStopped(
-  { member, clock }: Platform,
-  request: StopRequest,
-  asked: ClientRequest | undefined,
-): Promise<{ processes: string[]; revision: number }> {
-  await member.linearizableRead()
-  const { store } = member
-  const answered = () => {
-    const found = answerOf<string[]>(store, namespace, asked)
-    return found && { processes: found.answer, revision: found.revision }
-  }
-  const before = answered()
-  if (before) return before
-  const { target, stopped, atOnce, author, reason } = request
+function setStopped(tx: Tx, { target, stopped, atOnce, author, reason, dryRun }: StopRequest): string[] {
+  const { store, wallMs } = tx
   const found = selectPaths(store, target)
   const named = parseSelector(target).path
   const lifted = stopped ? [] : stopsOf(store, target, found)
   if (found.length === 0 && lifted.length === 0)
     throw new KeeperError('E_NOT_FOUND', `nobody is ${target}: \`keeper ps\` lists processes`)
-  const answer = { processes: found, revision: store.revision('system') }
-  if (request.dryRun) return answer
-  const writes = new Writes()
-  const wallMs = clock.wall()
+  if (dryRun) return found
   const stops = named ? [named] : found
   const paths = stopped ? stops : [...new Set([...stops, ...lifted])]
-  for (const path of paths) {
-    const key = recordKey(namespace, 'stopped', path)
-    if (stopped) writes.put(key, 'stopped', { v: 1, author, reason, wallMs, ...(atOnce && { atOnce }) })
-    else writes.delete(key)
-  }
-  writes.tell(namespace, wallMs, {
+  for (const path of paths)
+    tx.set('stopped', path, stopped ? { v: 1, author, reason, wallMs, ...(atOnce && { atOnce }) } : undefined)
+  tx.note({
     kind: stopped ? 'stopped' : 'started',
     text: `${author} ${stopped ? 'stopped' : 'started'} ${target}`,
     author,
     ...(reason !== '' && { reason }),
     names: paths,
   })
-  if (asked) writes.answer(namespace, wallMs, asked, { answer: found })
-  const txn = { compares: writes.compares, success: [...writes.puts, ...writes.deletes], failure: [] }
-  const { revision } = await proposeBody(member, author, { kind: 'txn', keyspace: 'system', txn })
-  return answered() ?? { processes: found, revision }
+  return found
 }
 
 /**
  * The stops that starting a target lifts, also of processes that have ended since. Throws E_CONFLICT when a process would stay
  * stopped with its role.
  */
-function stopsOf(store: Platform['member']['store'], target: string, found: readonly string[]): string[] {
-  const all = readRecords(store, namespace, 'stopped').map(({ path }) => path)
+function stopsOf(store: StoreReader, target: string, found: readonly string[]): string[] {
+  const all = readPaths(store, namespace, 'stopped')
   const role = all.find((stop) => stop !== target && found.some((path) => path.startsWith(`${stop}/`)))
   if (role) throw new KeeperError('E_CONFLICT', `the whole role ${role} is stopped: \`keeper start ${role}\` starts it`)
   if (parseSelector(target).path) return all.filter((path) => `${path}/`.startsWith(`${target}/`))

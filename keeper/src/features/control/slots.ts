@@ -1,226 +1,146 @@
-import type { CancelTimer, Clock } from '../../base/clock.js'
-import { asKeeperError } from '../../base/errors.js'
+/** Gives the slots of roles to instances that stand by. */
+
 import { limits } from '../../base/limits.js'
-import type { Logger } from '../../base/logger.js'
-import { readRecord, readRecords, type Stored } from '../../model/read.js'
+import { holdersSince, nextEpoch } from '../../model/epoch.js'
+import type { LiveProcess } from '../../model/process.js'
+import { instanceOf, readProcess, roleOf } from '../../model/process.js'
+import { readRecords } from '../../model/read.js'
 import type { LifeRecord, SlotRecord } from '../../model/records/control.js'
-import { DEFAULT_NAMESPACE, recordKey } from '../../model/records.js'
-import { Writes } from '../../model/writes.js'
-import type { Member } from '../../node/types.js'
-import { proposeBody } from '../../node/writes/propose.js'
-import { watchRecords } from '../../runtime/record-watch.js'
-import { EndedHolders } from './holders.js'
-import { ROLES_PREFIX, type Roles } from './roles.js'
-import { hasGivenBack } from './slot-index.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { readRole, readRoleNames, roleFileName, roleOfFile } from '../../model/role.js'
+import type { Controller } from '../../runtime/controller.js'
+import { allSettled } from '../../runtime/controller.js'
+import type { Actor, Tx } from '../../runtime/transact.js'
+import type { StoreReader } from '../../store/types.js'
+import type { SessionEnds } from './holders.js'
+import { isProcessOf } from './holders.js'
 
-export interface SlotsOptions {
-  readonly member: Member
-  readonly clock: Clock
-  readonly logger: Logger
-  readonly roles: Roles
-}
+/** What a process reports of itself. */
+type Reported = Pick<LifeRecord, 'session' | 'state' | 'epoch'>
 
-/** An instance that stands by for a slot. */
-interface Candidate {
+/** Has a process given back the slot that it got with `epoch`? Each slot that a process gets has a greater epoch. */
+export const hasGivenBack = ({ state, epoch: told = 0 }: Reported, epoch: number): boolean =>
+  told > epoch || (told === epoch && (state === 'standby' || state === 'joined'))
+
+/** Is the report about this slot? In a later session it is only if the process knows the epoch. */
+export const isAbout = (slot: SlotRecord, life: Reported, incarnation: string): boolean =>
+  slot.session === life.session || (isProcessOf(slot, life.session, incarnation) && (life.epoch ?? 0) >= slot.epoch)
+
+/** Was the slot given for another number of slots? Its keys are then not those that clients send to it. */
+export const isResized = (slot: SlotRecord, slots: number): boolean => (slot.of ?? slots) !== slots
+
+interface Slot {
   readonly path: string
-  readonly life: LifeRecord
-  readonly modRevision: number
-  readonly createRevision: number
+  readonly number: number
+  readonly record: SlotRecord
+  /** The report of its holder, while that has a session. */
+  readonly life: LifeRecord | undefined
 }
 
-const namespace = DEFAULT_NAMESPACE
+const readSlots = (store: StoreReader, role: string): Slot[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'slot', role).map(({ path, record }) => {
+    const { live, life } = readProcess(store, `${role}/${record.instance}`)
+    const isHolders = live && life && isAbout(record, life, live.identity.incarnation)
+    return { path, number: Number(instanceOf(path)), record, life: isHolders ? life : undefined }
+  })
 
-/**
- * Gives the slots of roles to instances that stand by. It runs on the leader, and each of its writes compares the
- * leader's term. A slot is free when its holder gave it back, left, or its lease ran out. A holder whose name went to
- * another process may still work: its slot stays until a whole lease has passed.
- */
-export class Slots {
-  readonly #options: SlotsOptions
-  #term: number | undefined
-  readonly #ended = new EndedHolders()
-  #stops: (() => void)[] = []
-  #cancel: CancelTimer = () => {}
-  #due = false
-  #running: Promise<void> | undefined
+/** Slots that nobody holds, of all roles. */
+export const vacantSlots = (store: StoreReader): number =>
+  readRoleNames(store).reduce((sum, role) => {
+    const { slots = 0 } = readRole(store, role)
+    const held = readSlots(store, role).filter(
+      ({ number, record, life }) => number < slots && life && !hasGivenBack(life, record.epoch),
+    )
+    return sum + slots - held.length
+  }, 0)
 
-  constructor(options: SlotsOptions) {
-    this.#options = options
-  }
-
-  start(): void {
-    const { member } = this.#options
-    const kinds = ['life', 'instance', 'slot', 'stopped', 'config', 'paused'] as const
-    this.#stops = [
-      member.onLeadership((leading, term) => this.#lead(leading ? term : undefined)),
-      watchRecords(member, namespace, kinds, ({ kind, path }) => {
-        if (kind !== 'config' || path.startsWith(ROLES_PREFIX)) this.#look()
-      }),
-    ]
-    const { role, term } = member.status()
-    this.#lead(role === 'leader' ? term : undefined)
-  }
-
-  /** Slots that nobody holds, of all roles; any member knows. */
-  vacant(): number {
-    const { member, roles } = this.#options
-    return this.#rolesWithSlots().reduce((sum, role) => {
-      const path = role.split('/')
-      const held = readRecords(member.store, namespace, 'slot', ...path).filter(({ path: slot, record }) => {
-        const life = readRecord(member.store, namespace, 'life', ...path, record.instance)?.record
-        return (
-          life?.session === record.session &&
-          !hasGivenBack(life, record.epoch) &&
-          Number(slot.slice(role.length + 1)) < (roles.of(namespace, role).slots ?? 0)
-        )
-      })
-      return sum + (roles.of(namespace, role).slots ?? 0) - held.length
-    }, 0)
-  }
-
-  async stop(): Promise<void> {
-    for (const stop of this.#stops) stop()
-    this.#lead(undefined)
-    await this.#running
-  }
-
-  #lead(term: number | undefined): void {
-    this.#term = term
-    this.#ended.clear()
-    this.#cancel()
-    this.#look()
-  }
-
-  /** Something changed: one round soon, however much did. */
-  #look(): void {
-    if (this.#term === undefined) return
-    this.#due = true
-    this.#running ??= this.#rounds().finally(() => {
-      this.#running = undefined
-      if (this.#due) this.#look()
-    })
-  }
-
-  async #rounds(): Promise<void> {
-    while (this.#due && this.#term !== undefined) {
-      this.#due = false
-      const term = this.#term
+export const slotController = ({ member: { store } }: Actor, ends: SessionEnds): Controller => ({
+  name: 'slots',
+  runsOn: 'leader',
+  watches: ['life', 'instance', 'slot', 'stopped', 'config', 'paused'],
+  open({ transact }) {
+    const due = new Set(readRoleNames(store))
+    const fill = async (role: string): Promise<number> => {
+      let waitMs = 0
+      due.delete(role)
       try {
-        await this.#round(term)
-      } catch (thrown) {
-        this.#options.logger.debug({ err: asKeeperError(thrown) }, 'slots are given a little later')
-        this.#later(limits.slotRetryMs)
+        waitMs = await transact((tx) => planSlots(tx, role, ends))
+        return waitMs
+      } finally {
+        if (Number.isFinite(waitMs)) due.add(role)
       }
     }
-  }
+    return {
+      changed({ kind, path }) {
+        const roles = kind === 'paused' ? readRoleNames(store) : [kind === 'config' ? roleOfFile(path) : roleOf(path)]
+        for (const role of roles) if (role !== undefined) due.add(role)
+        return due.size > 0
+      },
+      reconcile: async () => Math.min(...(await allSettled([...due].map(fill)))),
+    }
+  },
+})
 
-  #later(ms: number): void {
-    this.#cancel()
-    this.#cancel = this.#options.clock.setTimer(Math.max(1, ms), () => this.#look())
-  }
-
-  async #round(term: number): Promise<void> {
-    if (readRecord(this.#options.member.store, namespace, 'paused', 'control')) return
-    const { clock } = this.#options
-    const began = clock.monotonic()
-    for (const role of this.#rolesWithSlots()) await this.#fill(term, role)
-    const waitMs = this.#ended.waitMs(began)
-    if (waitMs !== undefined) this.#later(began + waitMs - clock.monotonic())
-  }
-
-  #rolesWithSlots(): string[] {
-    const { member, roles } = this.#options
-    return readRecords(member.store, namespace, 'config', '_keeper', 'roles')
-      .map(({ path }) => path.slice(ROLES_PREFIX.length))
-      .filter((role) => roles.of(namespace, role).slots !== undefined)
-  }
-
-  async #fill(term: number, role: string): Promise<void> {
-    const { member, roles } = this.#options
-    const { store } = member
-    const slots = roles.of(namespace, role).slots ?? 0
-    const held = new Map(
-      readRecords(store, namespace, 'slot', ...role.split('/')).map(({ path, record, kv }) => [
-        Number(path.slice(role.length + 1)),
-        { record, modRevision: kv.modRevision },
-      ]),
-    )
-    const taken = new Map([...held].filter(([number, slot]) => !this.#isFree(role, number, slot)))
-    const holders = new Set([...taken.values()].map(({ record }) => record.session))
-    const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !taken.has(number))
-    if (free.length === 0) return
-    const candidates = this.#candidates(role, holders)
-    await Promise.all(
-      free.map(async (number) => {
-        const next = candidates.shift()
-        if (next) await this.#give(term, role, number, held.get(number), next)
-      }),
-    )
-  }
-
-  #isFree(role: string, number: number, { record, modRevision }: Stored<SlotRecord>): boolean {
-    const { member, clock } = this.#options
-    const { store } = member
-    const path = [...role.split('/'), record.instance]
-    const life = readRecord(store, namespace, 'life', ...path)?.record
-    if (life?.session === record.session) return hasGivenBack(life, record.epoch)
-    const holder = { ...record, path: `${role}/${record.instance}` }
-    return this.#ended.hasEnded(store, `${role}/${number} ${modRevision}`, holder, clock.monotonic())
-  }
-
-  /** Those that stand by, the longest first; those whose start failed last. */
-  #candidates(role: string, holders: ReadonlySet<string>): Candidate[] {
-    const { store } = this.#options.member
-    const stopped = new Set(readRecords(store, namespace, 'stopped', ...role.split('/')).map(({ path }) => path))
-    if (readRecord(store, namespace, 'stopped', ...role.split('/'))) return []
-    return readRecords(store, namespace, 'life', ...role.split('/'))
-      .filter(
-        ({ path, record }) =>
-          record.state === 'standby' && !record.away && !holders.has(record.session) && !stopped.has(path),
-      )
-      .map(({ path, record, kv }) => ({
-        path,
-        life: record,
-        modRevision: kv.modRevision,
-        createRevision: kv.createRevision,
-      }))
-      .sort(
-        (a, b) =>
-          Number(a.life.reason !== undefined) - Number(b.life.reason !== undefined) ||
-          a.createRevision - b.createRevision,
-      )
-  }
-
-  async #give(
-    term: number,
-    role: string,
-    number: number,
-    before: Stored<SlotRecord> | undefined,
-    { path, life, modRevision }: Candidate,
-  ): Promise<void> {
-    const { member, clock } = this.#options
-    const { store } = member
-    const instance = readRecord(store, namespace, 'instance', ...path.split('/'))?.record
-    const lease = store.lease('system', BigInt(life.session))
-    if (!instance || !lease) return
-    const key = recordKey(namespace, 'slot', ...role.split('/'), String(number))
-    const epoch = Math.max((before?.record.epoch ?? 0) + 1, (life.epoch ?? 0) + 1, clock.wall())
-    const writes = new Writes()
-    writes.expect(key, before)
-    writes.expect(recordKey(namespace, 'life', ...path.split('/')), { record: life, modRevision })
-    writes.put(key, 'slot', {
+/** Gives free slots away, and notes what became of the other holders. Gives the time until a holder's TTL ends. */
+function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
+  const { store } = tx
+  const { slots } = readRole(store, role)
+  if (slots === undefined) return Number.POSITIVE_INFINITY
+  tx.dependOn('config', roleFileName(role))
+  const all = readSlots(store, role).map((slot) => {
+    const { life, record } = slot
+    const waitMs = life ? (hasGivenBack(life, record.epoch) ? 0 : Number.POSITIVE_INFINITY) : ends.waitMs(record)
+    return { ...slot, waitMs }
+  })
+  const taken = all.filter(({ waitMs }) => waitMs > 0)
+  // A key must not have two holders, so all old ones end first. An older member would never tell its holders to.
+  const isResizing = store.clusterVersion() >= holdersSince && taken.some(({ record }) => isResized(record, slots))
+  const numbers = new Set(taken.map(({ number }) => number))
+  const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !numbers.has(number))
+  const isGiving = free.length > 0 && !isResizing && !tx.get('paused', 'control')
+  const next = isGiving ? candidatesOf(store, role, taken).slice(0, Math.min(free.length, limits.holdersPerTxnMax)) : []
+  const earlier = [...all.map(({ record }) => record.epoch), ...next.map(({ life }) => life.epoch ?? 0)]
+  const epoch = nextEpoch(store, tx, tx.wallMs, earlier)
+  for (const [at, { path, live, life }] of next.entries()) {
+    tx.dependOn('life', path)
+    tx.set('slot', `${role}/${free[at]}`, {
       v: 1,
-      epoch,
-      instance: instance.identity.instance,
+      epoch: epoch + at,
+      instance: live.identity.instance,
       session: life.session,
-      incarnation: instance.identity.incarnation,
-      ttlMs: lease.ttlSeconds * 1_000,
-      sinceWallMs: clock.wall(),
+      incarnation: live.identity.incarnation,
+      ttlMs: (store.lease('system', BigInt(life.session))?.ttlSeconds ?? 0) * 1_000,
+      sinceWallMs: tx.wallMs,
+      of: slots,
     })
-    const { compares, puts } = writes
-    const txn = { compares: [{ target: 'term', term } as const, ...compares], success: puts, failure: [] }
-    const { succeeded } = await proposeBody(member, 'system', { kind: 'txn', keyspace: 'system', txn })
-    if (succeeded) this.#ended.forget(`${role}/${number} ${before?.modRevision}`)
-    else this.#due = true
   }
+  const given = new Set(free.slice(0, next.length))
+  for (const { path, number, record, life, waitMs } of all) {
+    // The next leader has not seen how the holder ended, so the record keeps the proof.
+    const session = waitMs === 0 ? '' : (life?.session ?? record.session)
+    const isCurrent = session === record.session && record.of !== undefined
+    if (!given.has(number) && !isCurrent && tx.puts.length < limits.holdersPerTxnMax)
+      tx.set('slot', path, { ...record, session, of: record.of ?? slots })
+  }
+  return Math.min(...taken.map(({ waitMs }) => waitMs))
+}
+
+/** The processes that stand by, the longest first; those whose start failed last. */
+function candidatesOf(
+  store: StoreReader,
+  role: string,
+  taken: readonly Slot[],
+): (LiveProcess & { life: LifeRecord })[] {
+  const holders = new Set(taken.map(({ record, life }) => life?.session ?? record.session))
+  return readRecords(store, DEFAULT_NAMESPACE, 'life', role)
+    .filter(({ record }) => record.state === 'standby' && !record.away && !holders.has(record.session))
+    .sort(
+      (a, b) =>
+        Number(a.record.reason !== undefined) - Number(b.record.reason !== undefined) ||
+        a.kv.createRevision - b.kv.createRevision,
+    )
+    .flatMap(({ path }) => {
+      const { live, life, stopped } = readProcess(store, path)
+      return live && life && !stopped ? [{ path, live, life }] : []
+    })
 }

@@ -1,7 +1,7 @@
 /** All that the scheduler decides by, read from the store. Every member can read it. */
 
 import type { Holder } from '@keeper/agent'
-import { groupBy } from '../../base/group-by.js'
+import { groupBy } from '../../base/lists.js'
 import type { Process } from '../../model/process.js'
 import { instanceOf, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'

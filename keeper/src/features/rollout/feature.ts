@@ -2,7 +2,7 @@ import { services } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
-import type { Controller } from '../../runtime/controller.js'
+import { Leading } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Actor } from '../../runtime/transact.js'
 import type { RolloutConfigs } from '../config/types.js'
@@ -27,20 +27,8 @@ export function rolloutFeature(platform: Actor, options: RolloutOptions): Rollou
   const { member } = platform
   const reports = new Reports({ ...platform, ...options })
   const parts = { ...platform, ...options, reports }
-  let steps: RolloutSteps | undefined
-  const stepping: Controller = {
-    name: 'rollouts',
-    runsOn: 'leader',
-    watches: ['rollout', 'paused', 'instance'],
-    open(scope) {
-      steps = new RolloutSteps(parts, scope)
-      scope.signal.addEventListener('abort', () => {
-        steps = undefined
-      })
-      return steps
-    },
-  }
-  const progressCall = new MemberCall(member, 'rollout.progress', () => steps?.progress() ?? {})
+  const steps = new Leading('rollouts', ['rollout', 'paused', 'instance'], (scope) => new RolloutSteps(parts, scope))
+  const progressCall = new MemberCall(member, 'rollout.progress', () => steps.current?.progress() ?? {})
   const progress: ServiceContext['progress'] = () =>
     progressCall.leader(undefined, limits.ledgerAskMs).catch(() => ({}))
   return {
@@ -57,7 +45,7 @@ export function rolloutFeature(platform: Actor, options: RolloutOptions): Rollou
         read: () => readRollouts(member.store, DEFAULT_NAMESPACE).filter(({ record }) => !record.ended).length,
       },
     ],
-    controllers: [stepping, waitingChanges(parts)],
+    controllers: [steps, waitingChanges(parts)],
     close: () => reports.close(),
   }
 }

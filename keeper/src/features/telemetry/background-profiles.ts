@@ -1,5 +1,5 @@
-import { groupBy } from '../../base/group-by.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'

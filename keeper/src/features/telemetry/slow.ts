@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/clock.js'
 import { few } from '../../base/few.js'
-import { groupBy } from '../../base/group-by.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import type { TimelineEntry } from '../../model/records.js'
 import { TimelineNotes } from '../../runtime/notes.js'
 

@@ -1,6 +1,6 @@
 import { few } from '../../base/few.js'
-import { groupBy } from '../../base/group-by.js'
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import type { TimelineEntry } from '../../model/records.js'
 import { TimelineNotes } from '../../runtime/notes.js'
 

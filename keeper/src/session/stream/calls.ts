@@ -18,6 +18,9 @@ export interface CallStream {
   writable(): Promise<void>
 }
 
+/** As `stream.send`. */
+export const sendJson = (stream: CallStream, part: object): boolean => stream.send(encodeText(JSON.stringify(part)))
+
 /** Answers a call: with bytes as they are, anything else as JSON. */
 export type CallHandler = (session: Session, body: Readonly<Record<string, unknown>>, stream: CallStream) => unknown
 

@@ -1,25 +1,19 @@
 import type { CommandAck__Output } from '@keeper/proto'
-import type { CancelTimer, Clock } from '../../../base/clock.js'
 import { decodeText, encodeText } from '../../../base/codec.js'
-import { asKeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import type { Logger } from '../../../base/logger.js'
+import { pathOf } from '../../../model/process.js'
 import type { AnswerEntry, AnswerState } from '../../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import type { Member } from '../../../node/types.js'
+import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
 import type { Session } from '../../../session/stream/session.js'
-import { type Lives, type LocalLife, pathOf } from '../lives.js'
+import type { Lives, LocalLife } from '../lives.js'
 import type { ArgumentCheck } from './argument-check.js'
-import { ANSWERS, type Answers, DELIVER, type Delivery, decode, encode, inBatches, type Progress } from './messages.js'
+import { type Answers, type Delivery, inBatches, type Progress } from './messages.js'
 
 export interface DeliveryOptions {
-  readonly member: Member
-  readonly clock: Clock
-  readonly logger: Logger
   readonly lives: Lives
   readonly check: ArgumentCheck
-  /** This member leads: answers go to its own runner. */
-  readonly answered: (answers: Answers) => void
+  readonly tellLeader: (answers: Answers) => Promise<void>
 }
 
 /** The wire's id of a command: another attempt is another command to a process. */
@@ -32,7 +26,10 @@ const stateOfAck: Readonly<Record<string, AnswerState>> = {
 }
 
 /** Hands commands to the processes with a stream here, and their answers to the leader. */
-export class CommandDelivery {
+export class CommandDelivery implements Controller {
+  readonly name = 'command answers'
+  readonly runsOn = 'every-member'
+  readonly batchMs = limits.answerBatchMs
   readonly #options: DeliveryOptions
   /** The unanswered commands of each stream, by their id on the wire. The leader hands them to a new stream again. */
   readonly #open = new WeakMap<Session, Map<string, Delivery>>()
@@ -40,33 +37,24 @@ export class CommandDelivery {
   readonly #tooOld = new Map<string, Session>()
   /** Answers that are due at the leader, by the command's id on the wire. */
   #due = new Map<string, { id: string; attempt: number; answers: AnswerEntry[]; progress: Progress[] }>()
-  #cancel: CancelTimer = () => {}
-  #stopAnswering: () => void = () => {}
-  #stopped = false
+  #wake = (): void => {}
 
   constructor(options: DeliveryOptions) {
     this.#options = options
   }
 
-  start(): void {
-    this.#stopAnswering = this.#options.member.onAsk(DELIVER, async (body) =>
-      encode(await this.deliver(decode<Delivery>(body))),
-    )
-  }
-
-  stop(): void {
-    this.#stopped = true
-    this.#stopAnswering()
-    this.#cancel()
+  open({ wake }: Scope): Reconciler {
+    this.#wake = wake
+    return { reconcile: () => this.#sendAnswers() }
   }
 
   /** Refuses each command for this process, because its SDK would never answer. */
   refuseFor(session: Session): void {
-    if (session.namespace === DEFAULT_NAMESPACE) this.#tooOld.set(pathOf(session), session)
+    if (session.namespace === DEFAULT_NAMESPACE) this.#tooOld.set(pathOf(session.identity), session)
   }
 
   ended(session: Session): void {
-    if (this.#tooOld.get(pathOf(session)) === session) this.#tooOld.delete(pathOf(session))
+    if (this.#tooOld.get(pathOf(session.identity)) === session) this.#tooOld.delete(pathOf(session.identity))
   }
 
   /** Gives the paths of the processes that cannot take it yet. */
@@ -84,7 +72,7 @@ export class CommandDelivery {
   }
 
   answered(session: Session, acks: readonly CommandAck__Output[]): void {
-    const path = pathOf(session)
+    const path = pathOf(session.identity)
     const open = this.#open.get(session)
     for (const { id, state, result, progress, ...ack } of acks) {
       const reason = ack.reason.slice(0, limits.reasonBytesMax)
@@ -124,38 +112,25 @@ export class CommandDelivery {
     this.#dueOf(delivery).answers.push(answer)
   }
 
-  #dueOf({ id, attempt }: Delivery) {
+  #dueOf({ id, attempt }: Pick<Delivery, 'id' | 'attempt'>) {
     const key = wireId({ id, attempt })
     const known = this.#due.get(key)
     if (known) return known
     const due = { id, attempt, answers: [], progress: [] }
     this.#due.set(key, due)
-    if (this.#due.size === 1) this.#sendSoon(limits.answerBatchMs)
+    this.#wake()
     return due
   }
 
-  #sendSoon(delayMs: number): void {
-    this.#cancel()
-    this.#cancel = this.#options.clock.setTimer(delayMs, () => void this.#sendAnswers())
-  }
-
-  async #sendAnswers(): Promise<void> {
-    const { member, logger, answered } = this.#options
+  async #sendAnswers(): Promise<undefined> {
     const all = [...this.#due.values()].flatMap(inMessages)
     this.#due = new Map()
-    const { leader, identity } = member.status()
-    for (const answers of all) {
-      try {
-        if (leader === identity.memberId) answered(answers)
-        else await member.ask(leader, ANSWERS, encode(answers))
-      } catch (thrown) {
+    for (const [at, answers] of all.entries())
+      await this.#options.tellLeader(answers).catch((thrown: unknown) => {
         // Another leader asks again, and processes answer as before; this one may only be slow.
-        logger.debug({ err: asKeeperError(thrown) }, 'answers of processes wait for a leader')
-        const due = this.#dueOf({ ...answers, name: '', args: '', timeoutMs: 0, targets: [] })
-        due.answers.unshift(...answers.answers)
-      }
-    }
-    if (this.#due.size > 0 && !this.#stopped) this.#sendSoon(limits.answerRetryMs)
+        for (const unsent of all.slice(at)) this.#dueOf(unsent).answers.unshift(...unsent.answers)
+        throw thrown
+      })
   }
 }
 

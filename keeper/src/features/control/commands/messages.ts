@@ -1,6 +1,5 @@
 /** What members tell each other of commands that run. */
 
-import { decodeText, encodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import type { AnswerEntry, CommandTarget } from '../../../model/records/control.js'
 
@@ -31,13 +30,6 @@ export interface Answers {
   readonly answers: readonly AnswerEntry[]
   readonly progress: readonly Progress[]
 }
-
-export const DELIVER = 'control.deliver'
-export const ANSWERS = 'control.answers'
-export const PROGRESS = 'control.progress'
-
-export const encode = (message: unknown): Uint8Array => encodeText(JSON.stringify(message))
-export const decode = <Message>(bytes: Uint8Array): Message => JSON.parse(decodeText(bytes)) as Message
 
 /** Splits answers so that each batch fits one message, and one entry of the log. */
 export function inBatches(answers: readonly AnswerEntry[]): AnswerEntry[][] {

@@ -1,17 +1,19 @@
+import { isDeepStrictEqual } from 'node:util'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { roleOf } from '../../../model/process.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import type { AnswerEntry, CommandRecord } from '../../../model/records/control.js'
-import { answerOf, type ClientRequest } from '../../../model/records/request.js'
-import { DEFAULT_NAMESPACE, recordKey } from '../../../model/records.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { selectLive } from '../../../model/selector.js'
-import { Writes } from '../../../model/writes.js'
-import { proposeBody } from '../../../node/writes/propose.js'
-import { watchRecords } from '../../../runtime/record-watch.js'
+import type { RecordChange } from '../../../runtime/record-watch.js'
+import { onEachChange } from '../../../runtime/record-watch.js'
+import type { Actor } from '../../../runtime/transact.js'
+import { transact } from '../../../runtime/transact.js'
+import type { Caller } from '../../../session/grpc/calls.js'
 import type { Rights } from '../../../session/rights.js'
-import type { Platform } from '../../feature.js'
+import type { StoreReader } from '../../../store/types.js'
 import type { Progress } from './messages.js'
-import { readAnswers } from './runner.js'
 
 export interface CommandRequest {
   /** The same id is the same command. */
@@ -28,7 +30,9 @@ export interface CommandRequest {
   readonly timeoutMs: number
   readonly author: string
   /** Of the client. It needs `command` for the role of each target. */
-  readonly rights?: Rights
+  readonly rights: Rights
+  /** A call that was cancelled before its write begins nothing. */
+  readonly signal: AbortSignal
 }
 
 const namespace = DEFAULT_NAMESPACE
@@ -38,60 +42,60 @@ const idPattern = /^[\w.:-]{1,128}$/
  * Puts a command into the log, or finds the one that this call put there before. One that ended is begun again for
  * another call: only processes that did not answer `done` are asked. Rejects E_INVALID_ARGUMENT, E_TOO_LARGE, E_CONFLICT.
  */
-export async function beginCommand({ member, clock }: Platform, request: CommandRequest): Promise<CommandRecord> {
+export async function beginCommand(actor: Actor, request: CommandRequest): Promise<CommandRecord> {
   checkRequest(request)
-  const { id, call, target, name, args, atOnce, author } = request
-  await member.linearizableRead()
-  const key = recordKey(namespace, 'command', id)
-  const before = readRecord(member.store, namespace, 'command', id)
-  const found = selectLive(member.store, target)
-  const earlier = before ? [...before.record.targets, ...readAnswers(member, id)] : []
-  for (const role of rolesOf([...found, ...earlier])) request.rights?.require('command', role)
-  if (before && before.record.name !== name)
-    throw new KeeperError(
-      'E_CONFLICT',
-      `the id ${id} belongs to the command ${before.record.name}: give each command its own id`,
-    )
-  if (before && (before.record.endedWallMs === undefined || before.record.call === call)) return before.record
-  const done = new Set(
-    before ? readAnswers(member, id).flatMap(({ path, state }) => (state === 'done' ? [path] : [])) : [],
-  )
-  const targets = found
-    .filter(({ path }) => !done.has(path))
-    .map(({ path, record }) => ({ path, incarnation: record.identity.incarnation }))
-  if (targets.length > limits.commandTargetsMax)
-    throw new KeeperError(
-      'E_TOO_MANY',
-      `${targets.length} processes: a command is for at most ${limits.commandTargetsMax}`,
-    )
-  const wallMs = clock.wall()
-  const record: CommandRecord = {
-    v: 1,
-    id,
-    attempt: (before?.record.attempt ?? 0) + 1,
-    call,
-    name,
-    target: typeof target === 'string' ? target : labelText(target),
-    args,
-    atOnce,
-    timeoutMs: request.timeoutMs || limits.commandTimeoutMs,
-    author,
-    wallMs,
-    targets,
-    ...(targets.length === 0 && { endedWallMs: wallMs }),
-  }
-  const writes = new Writes()
-  writes.expect(key, before)
-  writes.put(key, 'command', record)
-  const txn = { compares: writes.compares, success: writes.puts, failure: [] }
-  const { succeeded } = await proposeBody(member, author, { kind: 'txn', keyspace: 'system', txn })
-  const now = readRecord(member.store, namespace, 'command', id)?.record
-  // Another call with this id came first: it is one command.
-  for (const role of rolesOf(now?.targets ?? [])) request.rights?.require('command', role)
-  if (!succeeded && now) return now
-  if (!succeeded) throw new KeeperError('E_CONFLICT', `command ${id} was begun by two at once`)
-  return record
+  const { id, call, target, name, args, atOnce, author, rights, signal } = request
+  return await transact(actor, { principal: author }, (tx) => {
+    signal.throwIfAborted()
+    const before = tx.get('command', id)
+    const found = selectLive(tx.store, target)
+    const answers = before ? readAnswers(tx.store, id) : []
+    for (const role of rolesOf([...found, ...(before?.targets ?? []), ...answers])) rights.require('command', role)
+    const done = new Set(answers.flatMap(({ path, state }) => (state === 'done' ? [path] : [])))
+    const isRunning = before !== undefined && before.endedWallMs === undefined
+    if (before && before.name !== name) throw idTaken(id, `the command ${before.name}`)
+    // Only a command that nobody has done may be asked again with corrected arguments.
+    if (before && (isRunning || done.size > 0) && !isDeepStrictEqual(parsed(before.args), parsed(args)))
+      throw idTaken(id, `${name} with other arguments`)
+    if (before && (isRunning || before.call === call)) return before
+    const targets = found
+      .filter(({ path }) => !done.has(path))
+      .map(({ path, record }) => ({ path, incarnation: record.identity.incarnation }))
+    if (targets.length > limits.commandTargetsMax)
+      throw new KeeperError(
+        'E_TOO_MANY',
+        `${targets.length} processes: a command is for at most ${limits.commandTargetsMax}`,
+      )
+    const record: CommandRecord = {
+      v: 1,
+      id,
+      attempt: (before?.attempt ?? 0) + 1,
+      call,
+      name,
+      target: typeof target === 'string' ? target : labelText(target),
+      args,
+      atOnce,
+      timeoutMs: request.timeoutMs || limits.commandTimeoutMs,
+      author,
+      wallMs: tx.wallMs,
+      targets,
+      ...(targets.length === 0 && { endedWallMs: tx.wallMs }),
+    }
+    tx.set('command', id, record)
+    return record
+  })
 }
+
+const parsed = (args: string): unknown => (args === '' ? undefined : JSON.parse(args))
+
+const idTaken = (id: string, by: string): KeeperError =>
+  new KeeperError('E_CONFLICT', `the id ${id} belongs to ${by}: give each command its own id`)
+
+/** Answers as the log has them; the newest of a process last. */
+export const readAnswers = (store: StoreReader, id: string): (AnswerEntry & { attempt: number })[] =>
+  readRecords(store, namespace, 'answer', id).flatMap(({ record }) =>
+    record.answers.map((answer) => ({ ...answer, attempt: record.attempt })),
+  )
 
 /** What is new of a command. */
 export interface CommandNews {
@@ -103,38 +107,23 @@ export interface CommandNews {
 
 /** Follows a command until it has ended. Rejects with the signal's reason. */
 export async function* followCommand(
-  { member, clock }: Platform,
+  actor: Actor,
   id: string,
   signal: AbortSignal,
   progressOf: (id: string) => Promise<readonly Progress[]>,
 ): AsyncGenerator<CommandNews> {
-  let wake = () => {}
-  const stop = watchRecords(member, namespace, ['command', 'answer'], ({ kind, path }) => {
-    if (kind === '' || path === id || path.startsWith(`${id}/`)) wake()
-  })
-  const onAbort = () => wake()
-  signal.addEventListener('abort', onAbort)
+  const { store } = actor.member
+  const concerns = ({ path }: RecordChange): boolean => path === id || path.startsWith(`${id}/`)
   const told = new Set<string>()
-  try {
-    for (;;) {
-      signal.throwIfAborted()
-      const changed = new Promise<void>((resolve) => {
-        wake = resolve
-      })
-      const record = readRecord(member.store, namespace, 'command', id)?.record
-      if (!record) throw new KeeperError('E_NOT_FOUND', `no command ${id}`)
-      const answers = newestAnswers(readAnswers(member, id), record).filter(({ path }) => !told.has(path))
-      for (const { path } of answers) told.add(path)
-      const hasEnded = record.endedWallMs !== undefined
-      yield { record, answers, progress: hasEnded ? [] : await progressOf(id) }
-      if (hasEnded) return
-      const cancel = clock.setTimer(limits.progressEveryMs, () => wake())
-      await changed
-      cancel()
-    }
-  } finally {
-    stop()
-    signal.removeEventListener('abort', onAbort)
+  for await (const againIn of onEachChange(actor, { kinds: ['command', 'answer'], concerns, signal })) {
+    const record = readRecord(store, namespace, 'command', id)?.record
+    if (!record) throw new KeeperError('E_NOT_FOUND', `no command ${id}`)
+    const answers = newestAnswers(readAnswers(store, id), record).filter(({ path }) => !told.has(path))
+    for (const { path } of answers) told.add(path)
+    const hasEnded = record.endedWallMs !== undefined
+    yield { record, answers, progress: hasEnded ? [] : await progressOf(id) }
+    if (hasEnded) return
+    againIn(limits.progressEveryMs)
   }
 }
 
@@ -150,35 +139,23 @@ export function newestAnswers(
 }
 
 /** Rejects E_NOT_FOUND, E_INVALID_ARGUMENT when `id` begins several. */
-export async function cancelCommand(
-  { member, clock }: Pick<Platform, 'member' | 'clock'>,
-  id: string,
-  author: string,
-  request?: ClientRequest,
-  rights?: Rights,
-): Promise<CommandRecord> {
-  await member.linearizableRead()
-  const answered = answerOf<string>(member.store, namespace, request)
-  const before = answered && readRecord(member.store, namespace, 'command', answered.answer)
-  if (before) return before.record
-  const found = readRecords(member.store, namespace, 'command').filter(
-    ({ path, record }) =>
-      path.startsWith(id) && rolesOf(record.targets).every((role) => rights?.may('command', role) ?? true),
-  )
-  const running = found.filter(({ record }) => record.endedWallMs === undefined)
-  const [only] = found.length > 1 ? running : found
-  if (!only) throw new KeeperError('E_NOT_FOUND', `no command ${id} runs`)
-  if (running.length > 1)
-    throw new KeeperError('E_INVALID_ARGUMENT', `${id} begins ${running.length} commands that run`)
-  if (only.record.endedWallMs !== undefined) return only.record
-  const record = { ...only.record, cancelledBy: author }
-  const writes = new Writes()
-  writes.expect(only.kv.key, { record: only.record, modRevision: only.kv.modRevision })
-  writes.put(only.kv.key, 'command', record)
-  if (request) writes.answer(namespace, clock.wall(), request, { answer: only.path })
-  const txn = { compares: writes.compares, success: writes.puts, failure: [] }
-  const { succeeded } = await proposeBody(member, author, { kind: 'txn', keyspace: 'system', txn })
-  return succeeded ? record : cancelCommand({ member, clock }, only.path, author, request, rights)
+export async function cancelCommand(actor: Actor, id: string, author: string, caller: Caller): Promise<CommandRecord> {
+  const wholeId = await transact(actor, caller, (tx) => {
+    const found = readRecords(tx.store, namespace, 'command').filter(
+      ({ path, record }) =>
+        path.startsWith(id) && rolesOf(record.targets).every((role) => caller.rights.may('command', role)),
+    )
+    const running = found.filter(({ record }) => record.endedWallMs === undefined)
+    const [only] = found.length > 1 ? running : found
+    if (!only) throw new KeeperError('E_NOT_FOUND', `no command ${id} runs`)
+    if (running.length > 1)
+      throw new KeeperError('E_INVALID_ARGUMENT', `${id} begins ${running.length} commands that run`)
+    if (only.record.endedWallMs === undefined) tx.set('command', only.path, { ...only.record, cancelledBy: author })
+    return only.path
+  })
+  const record = readRecord(actor.member.store, namespace, 'command', wholeId)?.record
+  if (!record) throw new KeeperError('E_NOT_FOUND', `no command ${id} runs`)
+  return record
 }
 
 function checkRequest({ id, name, args, atOnce, timeoutMs }: CommandRequest): void {
@@ -198,7 +175,7 @@ function checkRequest({ id, name, args, atOnce, timeoutMs }: CommandRequest): vo
 }
 
 const rolesOf = (all: readonly { readonly path: string }[]): string[] => [
-  ...new Set(all.map(({ path }) => path.split('/', 2).join('/'))),
+  ...new Set(all.map(({ path }) => roleOf(path))),
 ]
 
 const invalid = (message: string) => new KeeperError('E_INVALID_ARGUMENT', message)

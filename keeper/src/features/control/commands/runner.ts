@@ -1,34 +1,20 @@
-import type { CancelTimer, Clock, MonotonicMs } from '../../../base/clock.js'
-import { asKeeperError } from '../../../base/errors.js'
+import type { MonotonicMs } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
-import type { Logger } from '../../../base/logger.js'
-import { readRecord, readRecords, type Stored } from '../../../model/read.js'
+import { readSession } from '../../../model/process.js'
+import { readRecords, type Stored } from '../../../model/read.js'
 import type { AnswerEntry, CommandRecord, CommandTarget } from '../../../model/records/control.js'
 import type { SessionRecord } from '../../../model/records/process.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../../model/records.js'
-import { Writes } from '../../../model/writes.js'
-import type { Member } from '../../../node/types.js'
-import { proposeBody } from '../../../node/writes/propose.js'
-import { watchRecords } from '../../../runtime/record-watch.js'
-import type { Compare, Operation } from '../../../store/types.js'
-import {
-  ANSWERS,
-  type Answers,
-  DELIVER,
-  type Delivery,
-  decode,
-  encode,
-  inBatches,
-  PROGRESS,
-  type Progress,
-} from './messages.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../../model/records.js'
+import type { Reconciler, Scope } from '../../../runtime/controller.js'
+import { allSettled } from '../../../runtime/controller.js'
+import type { RecordChange } from '../../../runtime/record-watch.js'
+import type { Actor } from '../../../runtime/transact.js'
+import { type Answers, type Delivery, inBatches, type Progress } from './messages.js'
+import { readAnswers } from './requests.js'
 
-export interface RunnerOptions {
-  readonly member: Member
-  readonly clock: Clock
-  readonly logger: Logger
-  /** To the processes with a stream to this member. Gives the paths of those that cannot take it yet. */
-  readonly deliver: (delivery: Delivery) => Promise<readonly string[]>
+export interface RunnerOptions extends Actor {
+  /** To the processes with a stream to a member. Gives the paths of those that cannot take it yet. */
+  readonly deliver: (member: number, delivery: Delivery) => Promise<readonly string[]>
 }
 
 const namespace = DEFAULT_NAMESPACE
@@ -50,47 +36,39 @@ interface Run {
   readonly asked: Map<string, Asked>
   readonly progress: Map<string, Progress>
   /** Not in the log yet. */
-  due: AnswerEntry[]
+  readonly due: AnswerEntry[]
 }
 
 /**
- * Goes through the targets of each command, so many at a time, and writes down their answers. It runs on the leader. The
+ * Goes through the targets of each command, so many at a time, and writes down their answers. It lives for one term. The
  * next leader asks again the processes whose answers the log lacks; a process answers as before, for it runs a command
  * once.
  */
-export class CommandRunner {
+export class CommandRunner implements Reconciler {
   readonly #options: RunnerOptions
+  readonly #scope: Scope
   readonly #runs = new Map<string, Run>()
-  #term: number | undefined
-  #stops: (() => void)[] = []
-  #cancel: CancelTimer = () => {}
-  #writing: Promise<void> | undefined
+  #lookAtMs = 0
 
-  constructor(options: RunnerOptions) {
+  constructor(options: RunnerOptions, scope: Scope) {
     this.#options = options
+    this.#scope = scope
+    for (const { record } of readRecords(options.member.store, namespace, 'command')) this.#met(record, true)
   }
 
-  start(): void {
-    const { member } = this.#options
-    this.#stops = [
-      member.onLeadership((leading, term) => this.#lead(leading ? term : undefined)),
-      watchRecords(member, namespace, ['command'], ({ path, kv, deleted }) => {
-        if (kv && !deleted) this.#met(path, decodeRecord('command', kv.value), false)
-      }),
-      member.onAsk(ANSWERS, (body) => {
-        this.answered(decode<Answers>(body))
-        return new Uint8Array()
-      }),
-      member.onAsk(PROGRESS, (body) => encode(this.progressOf(decode<string>(body)))),
-    ]
-    const { role, term } = member.status()
-    this.#lead(role === 'leader' ? term : undefined)
+  changed({ kv }: RecordChange): boolean {
+    if (kv) this.#met(decodeRecord('command', kv.value), false)
+    return this.#runs.size > 0
   }
 
-  async stop(): Promise<void> {
-    for (const stop of this.#stops) stop()
-    this.#lead(undefined)
-    await this.#writing
+  async reconcile(): Promise<number | undefined> {
+    const { clock } = this.#options
+    if (clock.monotonic() >= this.#lookAtMs) {
+      this.#lookAtMs = clock.monotonic() + limits.commandTickMs
+      for (const run of this.#runs.values()) this.#look(run)
+    }
+    await allSettled([...this.#runs.values()].filter(hasNews).map((run) => this.#write(run)))
+    return this.#runs.size > 0 ? Math.max(0, this.#lookAtMs - clock.monotonic()) : undefined
   }
 
   /** Of the processes that run the command now. */
@@ -110,17 +88,8 @@ export class CommandRunner {
     this.#goOn(run)
   }
 
-  #lead(term: number | undefined): void {
-    this.#term = term
-    this.#runs.clear()
-    this.#cancel()
-    if (term === undefined) return
-    for (const { path, record } of readRecords(this.#options.member.store, namespace, 'command'))
-      this.#met(path, record, true)
-  }
-
-  #met(id: string, record: CommandRecord, isInherited: boolean): void {
-    if (this.#term === undefined) return
+  #met(record: CommandRecord, isInherited: boolean): void {
+    const { id } = record
     if (record.endedWallMs !== undefined) {
       this.#runs.delete(id)
       return
@@ -133,10 +102,11 @@ export class CommandRunner {
       return
     }
     const answered = new Set(
-      readAnswers(this.#options.member, id).flatMap(({ attempt, path }) => (attempt === record.attempt ? [path] : [])),
+      readAnswers(this.#options.member.store, id).flatMap(({ attempt, path }) =>
+        attempt === record.attempt ? [path] : [],
+      ),
     )
     const run: Run = { record, isInherited, answered, asked: new Map(), progress: new Map(), due: [] }
-    if (this.#runs.size === 0) this.#tickLater()
     this.#runs.set(id, run)
     this.#goOn(run)
   }
@@ -169,15 +139,13 @@ export class CommandRunner {
       else next.push(target)
     }
     this.#ask(run, next)
-    if (run.due.length > 0 || answered.size === record.targets.length) this.#write()
+    if (hasNews(run)) this.#scope.wake()
   }
 
   /** Undefined when the process is gone. Each new stream rewrites the record. */
   #sessionOf({ path, incarnation }: CommandTarget): Stored<SessionRecord> | undefined {
-    const { store } = this.#options.member
-    const instance = readRecord(store, namespace, 'instance', ...path.split('/'))?.record
-    if (instance?.identity.incarnation !== incarnation) return undefined
-    return readRecord(store, namespace, 'session', instance.session)
+    const session = readSession(this.#options.member.store, path)
+    return session?.record.identity.incarnation === incarnation ? session : undefined
   }
 
   /** Hands the command to processes, or its cancellation. */
@@ -199,13 +167,7 @@ export class CommandRunner {
   }
 
   async #send(run: Run, to: number, delivery: Delivery): Promise<void> {
-    const { member, deliver, logger } = this.#options
-    const isHere = to === member.status().identity.memberId
-    const sent = isHere ? deliver(delivery) : member.ask(to, DELIVER, encode(delivery)).then(decode<string[]>)
-    const missed = await sent.catch((thrown: unknown) => {
-      logger.debug({ err: asKeeperError(thrown) }, 'a command waits for a member')
-      return delivery.targets.map(({ path }) => path)
-    })
+    const missed = await this.#options.deliver(to, delivery).catch(() => delivery.targets.map(({ path }) => path))
     // The next tick hands it over again.
     for (const path of missed) {
       const asked = run.asked.get(path)
@@ -223,15 +185,6 @@ export class CommandRunner {
       run.record.targets.filter(({ path }) => run.asked.has(path)),
     )
     this.#goOn(run)
-  }
-
-  /** Only while commands run. */
-  #tickLater(): void {
-    this.#cancel()
-    this.#cancel = this.#options.clock.setTimer(limits.commandTickMs, () => {
-      for (const run of this.#runs.values()) this.#look(run)
-      if (this.#runs.size > 0) this.#tickLater()
-    })
   }
 
   /** Processes move to other members, end, or say nothing. */
@@ -254,73 +207,23 @@ export class CommandRunner {
     this.#goOn(run)
   }
 
-  /** One write at a time; what comes meanwhile goes with the next. */
-  #write(): void {
-    this.#writing ??= this.#writeAll().finally(() => {
-      this.#writing = undefined
+  /** Writes a batch of answers; with the last one, the end of the command. */
+  async #write(run: Run): Promise<void> {
+    const { id, attempt, targets } = run.record
+    const [answers = []] = inBatches(run.due)
+    const isLast = answers.length === run.due.length && run.answered.size === targets.length
+    await this.#scope.transact((tx) => {
+      const record = isLast ? tx.get('command', id) : run.record
+      if (record?.attempt !== attempt || record.endedWallMs !== undefined) return
+      if (answers.length > 0) tx.put(recordKey(namespace, 'answer', id, ''), 'answer', { v: 1, attempt, answers }, true)
+      if (isLast) tx.set('command', id, { ...record, endedWallMs: tx.wallMs })
     })
-  }
-
-  async #writeAll(): Promise<void> {
-    const { clock, logger } = this.#options
-    const term = this.#term
-    for (;;) {
-      const run = [...this.#runs.values()].find(
-        ({ due, answered, record }) => due.length > 0 || answered.size === record.targets.length,
-      )
-      if (!run || term === undefined || term !== this.#term) return
-      const due = run.due.splice(0, inBatches(run.due)[0]?.length ?? 0)
-      try {
-        await this.#writeOne(term, run, due)
-      } catch (thrown) {
-        run.due.unshift(...due)
-        logger.debug({ err: asKeeperError(thrown) }, 'answers are written a little later')
-        await new Promise<void>((resolve) => clock.setTimer(limits.answerRetryMs, resolve))
-      }
-    }
-  }
-
-  async #writeOne(term: number, run: Run, due: readonly AnswerEntry[]): Promise<void> {
-    const { member, clock } = this.#options
-    const { record, answered } = run
-    const isLast = run.due.length === 0 && answered.size === record.targets.length
-    const writes = new Writes()
-    if (due.length > 0)
-      writes.put(
-        recordKey(namespace, 'answer', record.id, ''),
-        'answer',
-        { v: 1, attempt: record.attempt, answers: due },
-        true,
-      )
-    if (isLast)
-      writes.put(recordKey(namespace, 'command', record.id), 'command', { ...record, endedWallMs: clock.wall() })
-    const compares: Compare[] = [{ target: 'term', term }]
-    const success: Operation[] = [...writes.puts, ...(isLast ? this.#surplus() : [])]
-    const txn = { compares, success, failure: [] }
-    const { succeeded } = await proposeBody(member, 'system', { kind: 'txn', keyspace: 'system', txn })
-    if (succeeded && isLast && this.#runs.get(record.id) === run) this.#runs.delete(record.id)
-  }
-
-  /** The oldest commands that ended, where there are too many. */
-  #surplus(): Operation[] {
-    const all = readRecords(this.#options.member.store, namespace, 'command')
-    const ended = all.filter(({ record }) => record.endedWallMs !== undefined)
-    return ended
-      .sort((a, b) => a.kv.modRevision - b.kv.modRevision)
-      .slice(0, Math.max(0, Math.min(all.length - limits.commandsKeptMax, limits.commandTrimsMax)))
-      .flatMap(({ path, kv }): Operation[] => [
-        { kind: 'delete', key: kv.key, prevKv: false },
-        { kind: 'delete', ...recordRange(namespace, 'answer', path), prevKv: false },
-      ])
+    run.due.splice(0, answers.length)
+    if (run.due.length > 0) this.#scope.wake()
   }
 }
 
-/** Answers as the log has them; the newest of a process last. */
-export function readAnswers({ store }: Pick<Member, 'store'>, id: string): (AnswerEntry & { attempt: number })[] {
-  return readRecords(store, namespace, 'answer', id).flatMap(({ record }) =>
-    record.answers.map((answer) => ({ ...answer, attempt: record.attempt })),
-  )
-}
+const hasNews = ({ due, answered, record }: Run): boolean => due.length > 0 || answered.size === record.targets.length
 
 const refused = ({ path }: CommandTarget, reason: string): AnswerEntry => ({ path, state: 'refused', reason })
 const unknown = ({ path }: CommandTarget, reason: string): AnswerEntry => ({ path, state: 'unknown', reason })

@@ -1,12 +1,15 @@
 import type { Answer } from '@keeper/sdk'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { instanceOf, pathOf } from '../../../model/process.js'
+import { readRecord } from '../../../model/read.js'
 import type { AnswerEntry } from '../../../model/records/control.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { CallStream } from '../../../session/stream/calls.js'
+import { sendJson } from '../../../session/stream/calls.js'
 import type { Session } from '../../../session/stream/session.js'
 import type { Platform } from '../../feature.js'
-import { pathOf } from '../lives.js'
-import { encode, inBatches } from './messages.js'
+import { inBatches } from './messages.js'
 import { beginCommand, followCommand } from './requests.js'
 
 /** How many commands a session may send now, and since when it fills up again. */
@@ -24,7 +27,10 @@ export async function runForSession(
   const { id, call, to, name, args, atOnce = 0, timeoutMs = 0 } = body
   if (typeof to !== 'string' && (typeof to !== 'object' || to === null))
     throw new KeeperError('E_INVALID_ARGUMENT', 'to: expected a role, an instance or labels')
-  spend(session, clock.monotonic())
+  // A call that is repeated on a new stream is no new command.
+  const isRepeated =
+    call && readRecord(platform.member.store, DEFAULT_NAMESPACE, 'command', String(id))?.record.call === call
+  if (!isRepeated) spend(session, clock.monotonic())
   await checkHandler(session, body.handler)
   const record = await beginCommand(platform, {
     id: String(id),
@@ -34,18 +40,21 @@ export async function runForSession(
     args: args === undefined ? '' : JSON.stringify(args),
     atOnce: Number(atOnce),
     timeoutMs: Number(timeoutMs),
-    author: session.rights.sign(pathOf(session)),
+    author: session.rights.sign(pathOf(session.identity)),
     rights: session.rights,
+    signal: stream.signal,
   })
+  // The receipt: the process waits for a keeper no longer.
+  sendJson(stream, { part: 0, answers: [] })
   const answers: AnswerEntry[] = []
   for await (const news of followCommand(platform, record.id, stream.signal, async () => []))
     answers.push(...news.answers)
   for (const [part, batch] of inBatches(answers).entries())
-    if (!stream.send(encode({ part, answers: batch.map(answerOf) }))) await stream.writable()
+    if (!sendJson(stream, { part, answers: batch.map(answerOf) })) await stream.writable()
 }
 
 const answerOf = ({ path, state, reason, result }: AnswerEntry): Answer => ({
-  instance: path.slice(path.indexOf('/', path.indexOf('/') + 1) + 1),
+  instance: instanceOf(path),
   state,
   ...(reason !== undefined && { reason }),
   ...(result !== undefined && result !== '' && { result: JSON.parse(result) }),

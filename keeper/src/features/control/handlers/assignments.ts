@@ -1,122 +1,99 @@
-import type { Clock } from '../../../base/clock.js'
-import { limits } from '../../../base/limits.js'
-import { readRecord, readRecords } from '../../../model/read.js'
-import type { HandlerEvent, ServesRecord, TaskRecord } from '../../../model/records/control.js'
-import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import type { Member } from '../../../node/types.js'
-import type { Tasks } from './event-queue.js'
-import { roleOf } from './events-of.js'
+/** Which process gets a task, and when. */
 
-const namespace = DEFAULT_NAMESPACE
+import { limits } from '../../../base/limits.js'
+import { lifeStateOf, readProcess, roleOf } from '../../../model/process.js'
+import { hasRecord, isControlPaused, readRecords } from '../../../model/read.js'
+import type { HandlerEvent, LifeStateName, ServesRecord, TaskRecord } from '../../../model/records/control.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import type { Tx } from '../../../runtime/transact.js'
+import type { StoreReader } from '../../../store/types.js'
+import { scheduleKey } from './schedules.js'
+
 const minuteMs = 60_000
 
-export interface Holder {
+/** A process that has handlers or schedules. */
+export interface Server {
   readonly record: ServesRecord
-  readonly createRevision: number
+  /** What it handles, as `HandlingRecord` names it. */
+  readonly keys: ReadonlySet<string>
+  readonly isStopped: boolean
 }
 
-/** Gives tasks to processes: all of a role to the one that has served it longest. */
-export class Assignments {
-  readonly #member: Pick<Member, 'store'>
-  readonly #clock: Clock
-  /** What a role got in the last minute, by what it is about. */
-  readonly #recent = new Map<string, number[]>()
+export const eventKey = ({ kind, role }: Pick<HandlerEvent, 'kind' | 'role'>): string =>
+  role === undefined ? kind : `${kind} ${role}`
 
-  constructor({ member, clock }: { readonly member: Pick<Member, 'store'>; readonly clock: Clock }) {
-    this.#member = member
-    this.#clock = clock
-  }
+/** The keys under which a handler may ask for an event. */
+export const keysOf = (event: HandlerEvent): string[] =>
+  event.schedule === undefined ? [event.kind, eventKey(event)] : [event.schedule]
 
-  clear(): void {
-    this.#recent.clear()
-  }
+/** A process that never calls `run` stays `joined`, and works all the same. */
+const preference: readonly LifeStateName[] = ['active', 'joined', 'starting', 'standby', 'draining', 'stopping']
 
-  /** The process that handles the events of a role now. */
-  holderOf(role: string): Holder | undefined {
-    const { store } = this.#member
-    return readRecords(store, namespace, 'serves', ...role.split('/'))
-      .filter(({ record }) => record.events.length + record.schedules.length > 0 && this.#isAlive(record.session))
-      .map(({ record, kv }) => ({ record, createRevision: kv.createRevision }))
-      .sort((a, b) => a.createRevision - b.createRevision)[0]
-  }
-
-  mayWait(role: string, tasks: Tasks): boolean {
-    let waiting = 0
-    for (const [path] of tasks.all()) if (path.startsWith(`${role}/`)) waiting++
-    return waiting < limits.eventsWaitingMax
-  }
-
-  assign(tasks: Tasks): void {
-    const isPaused = readRecord(this.#member.store, namespace, 'paused', 'control') !== undefined
-    const now = this.#clock.wall()
-    const holders = new Map<string, Holder | undefined>()
-    const atWork = new Map<string, number>()
-    const waiting: [string, TaskRecord][] = []
-    for (const [path, record] of tasks.all()) {
-      const role = roleOf(path)
-      if (!holders.has(role)) holders.set(role, this.holderOf(role))
-      if (record.session === undefined || !this.#isAlive(record.session)) waiting.push([path, record])
-      else if (now - (record.sinceWallMs ?? now) > limits.handlerMs)
-        tasks.changed.set(path, failedTask(record, `it did not end within ${limits.handlerMs / minuteMs} minutes`, now))
-      else atWork.set(role, (atWork.get(role) ?? 0) + 1)
-    }
-    if (isPaused) return
-    for (const [path, record] of waiting) {
-      const role = roleOf(path)
-      const holder = holders.get(role)
-      const count = atWork.get(role) ?? 0
-      if (!holder || (record.notBeforeWallMs ?? 0) > now || count >= limits.eventsAtOnceMax) continue
-      const next = this.#give(path, record, holder.record, now)
-      if (next === record) continue
-      tasks.changed.set(path, next)
-      if (next?.session !== undefined) atWork.set(role, count + 1)
-    }
-  }
-
-  /** The task as it is from now on; undefined: nobody handles it any more. */
-  #give(path: string, record: TaskRecord, holder: ServesRecord, now: number): TaskRecord | undefined {
-    const { event, next, attempt, failures, reason } = record
-    if (!serves(holder, event)) return now - holder.wallMs > limits.handlersSettleMs ? undefined : record
-    const about = `${roleOf(path)} ${event.configs ? `config ${event.configs[0]}` : path}`
-    const recent = (this.#recent.get(about) ?? []).filter((at) => now - at < minuteMs)
-    const [first = now] = recent
-    if (recent.length >= limits.eventsPerMinuteMax && event.kind !== 'schedule')
+/** The servers of a role, the best first: connected, then active, then the one that has served longest. */
+export const readServers = (store: StoreReader, role: string): Server[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'serves', role)
+    .map(({ path, record, kv }) => {
+      const process = readProcess(store, path)
       return {
-        v: 1,
-        event,
-        ...(next && { next }),
-        attempt,
-        notBeforeWallMs: first + minuteMs,
-        reason: `it had ${recent.length} events of this in a minute: does the handler cause them itself?`,
+        record,
+        keys: new Set([...record.events.map(eventKey), ...record.schedules.map(scheduleKey)]),
+        isStopped: process.stopped !== undefined,
+        rank: (process.life?.away ? preference.length : 0) + preference.indexOf(lifeStateOf(process)),
+        since: kv.createRevision,
       }
-    this.#recent.set(about, [...recent, now])
-    this.#forget(now)
-    const told = { ...(failures !== undefined && { failures }), ...(failures !== undefined && reason && { reason }) }
-    return {
-      v: 1,
-      event,
-      ...(next && { next }),
-      attempt: attempt + 1,
-      session: holder.session,
-      sinceWallMs: now,
-      ...told,
+    })
+    .filter(({ keys }) => keys.size > 0)
+    .sort((a, b) => a.rank - b.rank || a.since - b.since)
+
+/** When each role got events in the last minute, by what they are about. */
+export type Recent = Map<string, readonly number[]>
+
+/** Gives the waiting tasks of one role to its servers, and fails those that take too long. It adds to `recent`. */
+export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly Server[], recent: Recent): void {
+  const now = tx.wallMs
+  const waiting: [string, TaskRecord][] = []
+  let atWork = 0
+  for (const [path, task] of tasks) {
+    if (task.session === undefined || !hasRecord(tx.store, 'session', task.session)) waiting.push([path, task])
+    else if (now - (task.sinceWallMs ?? now) <= limits.handlerMs) atWork++
+    else tasks.set(path, failedTask(task, `it did not end within ${limits.handlerMs / minuteMs} minutes`, now))
+  }
+  if (servers.length === 0 || isControlPaused(tx.store)) return
+  for (const [path, task] of waiting) {
+    if (atWork >= limits.eventsAtOnceMax) return
+    if ((task.notBeforeWallMs ?? 0) > now) continue
+    const { event, next, attempt, failures, reason } = task
+    const unassigned = { v: 1, event, ...(next && { next }), attempt } as const
+    const handles = ({ keys }: Server): boolean => keysOf(event).some((key) => keys.has(key))
+    const server = servers.find((one) => !one.isStopped && handles(one))
+    if (!server) {
+      if (reason === undefined && !servers.some(handles))
+        tasks.set(path, { ...unassigned, reason: 'no process of the role has a handler for it' })
+      continue
     }
-  }
-
-  #forget(now: number): void {
-    if (this.#recent.size <= limits.eventsWaitingMax) return
-    for (const [about, times] of this.#recent) if (now - (times.at(-1) ?? 0) >= minuteMs) this.#recent.delete(about)
-  }
-
-  #isAlive(session: string): boolean {
-    return readRecord(this.#member.store, namespace, 'session', session) !== undefined
+    const about = `${roleOf(path)} ${event.configs ? `config ${event.configs[0]}` : path}`
+    const times = (recent.get(about) ?? []).filter((at) => now - at < minuteMs)
+    if (times.length >= limits.eventsPerMinuteMax && event.kind !== 'schedule') {
+      const why = `it had ${times.length} events of this in a minute: does the handler cause them itself?`
+      tasks.set(path, { ...unassigned, notBeforeWallMs: (times[0] ?? now) + minuteMs, reason: why })
+      continue
+    }
+    recent.set(about, [...times, now])
+    const failed = failures !== undefined && { failures, ...(reason && { reason }) }
+    tasks.set(path, {
+      ...unassigned,
+      attempt: attempt + 1,
+      session: server.record.session,
+      sinceWallMs: now,
+      ...failed,
+    })
+    atWork++
   }
 }
 
-const serves = ({ events, schedules }: ServesRecord, { kind, role, schedule }: HandlerEvent): boolean =>
-  schedule === undefined
-    ? events.some((one) => one.kind === kind && (one.role === undefined || one.role === role))
-    : schedules.some(({ cron, timeZone }) => `${timeZone} ${cron}` === schedule)
+/** The part of `recent` that still counts. */
+export const stillRecent = (recent: Recent, now: number): Recent =>
+  new Map([...recent].filter(([, times]) => now - (times.at(-1) ?? 0) < minuteMs))
 
 /** A task whose handler failed: it waits, longer each time, unless a newer event has overtaken it. */
 export function failedTask(

@@ -1,7 +1,8 @@
 /** What changes of records mean for handlers. Purely from the log, so that each leader finds the same events. */
 
+import { instanceOf, roleOf } from '../../../model/process.js'
 import { readRecord, readRecords } from '../../../model/read.js'
-import type { HandlerEvent } from '../../../model/records/control.js'
+import type { HandlerEvent, SlotRecord } from '../../../model/records/control.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordPath } from '../../../model/records.js'
 import type { Event, StoreReader } from '../../../store/types.js'
 
@@ -35,7 +36,12 @@ function life({ kv, prevKv }: Event, path: string, store: StoreReader): Found[] 
   if (now.state === 'active' || now.state === 'draining')
     return [instanceEvent(`instance.${now.state}`, path, kv.modRevision, labelsOf(store, path))]
   if (now.state !== 'standby' || now.epoch === undefined) return []
-  return freed(path, kv.modRevision, store, ({ epoch }) => epoch === now.epoch)
+  return freed(
+    path,
+    kv.modRevision,
+    store,
+    ({ epoch, instance }) => epoch === now.epoch && instance === instanceOf(path),
+  )
 }
 
 /**
@@ -66,12 +72,7 @@ function slot({ kv, prevKv }: Event, path: string, store: StoreReader): Found[] 
 }
 
 /** The slots that a process had, unless another has them already. */
-function freed(
-  path: string,
-  revision: number,
-  store: StoreReader,
-  wasHeld: (slot: { readonly epoch: number; readonly incarnation: string }) => boolean,
-): Found[] {
+function freed(path: string, revision: number, store: StoreReader, wasHeld: (slot: SlotRecord) => boolean): Found[] {
   const role = roleOf(path)
   return readRecords(store, DEFAULT_NAMESPACE, 'slot', ...role.split('/'))
     .filter(({ record }) => wasHeld(record))
@@ -125,5 +126,3 @@ const slotEvent = (
 
 const labelsOf = (store: StoreReader, path: string): HandlerEvent['labels'] =>
   readRecord(store, DEFAULT_NAMESPACE, 'instance', ...path.split('/'))?.record.identity.labels ?? {}
-
-export const roleOf = (path: string): string => path.split('/', 2).join('/')

@@ -25,11 +25,9 @@ export function faultOfSchedule(schedule: Schedule, nowWallMs: number): string |
 export const nextFiring = (schedule: Schedule, afterWallMs: number): number =>
   open(schedule).nextRun(new Date(afterWallMs))?.getTime() ?? Number.POSITIVE_INFINITY
 
-/** The newest firing, unless it is older than the time between it and the one before. */
-export function newestFiring(schedule: Schedule, nowWallMs: number): number | undefined {
-  // Firings before a time, without that time itself.
-  const [newest, before] = open(schedule).previousRuns(2, new Date(nowWallMs + 1))
-  if (!newest) return undefined
-  const periodMs = before ? newest.getTime() - before.getTime() : Number.POSITIVE_INFINITY
-  return nowWallMs - newest.getTime() < periodMs ? newest.getTime() : undefined
-}
+/** The newest firing up to a time. */
+export const newestFiring = (schedule: Schedule, nowWallMs: number): number | undefined =>
+  // `previousRuns` counts in whole seconds, and leaves out the time that it is given.
+  open(schedule)
+    .previousRuns(1, new Date(Math.floor(nowWallMs / 1_000) * 1_000 + 1_000))[0]
+    ?.getTime()

@@ -1,17 +1,17 @@
-import { encodeText } from '../../../base/codec.js'
+import { isDeepStrictEqual } from 'node:util'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { pathOf, roleOf } from '../../../model/process.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import type { HandlingRecord, ServesRecord, TaskRecord } from '../../../model/records/control.js'
-import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../../model/records.js'
-import { Writes } from '../../../model/writes.js'
-import { proposeBody } from '../../../node/writes/propose.js'
-import { watchRecords } from '../../../runtime/record-watch.js'
+import { DEFAULT_NAMESPACE, decodeRecord } from '../../../model/records.js'
+import type { Controller, Reconciler } from '../../../runtime/controller.js'
+import type { Actor } from '../../../runtime/transact.js'
+import { bySystem, transact } from '../../../runtime/transact.js'
 import type { CallStream } from '../../../session/stream/calls.js'
+import { sendJson } from '../../../session/stream/calls.js'
 import type { Session } from '../../../session/stream/session.js'
-import type { Platform } from '../../feature.js'
-import { pathOf, roleOf } from '../lives.js'
-import { failedTask } from './assignments.js'
+import { eventKey, failedTask } from './assignments.js'
 import { faultOfSchedule, scheduleKey } from './schedules.js'
 
 const namespace = DEFAULT_NAMESPACE
@@ -22,37 +22,38 @@ type Body = Readonly<Record<string, unknown>>
  * The processes of this member that serve strategies, events and schedules. Each has one call open, and gets its tasks as
  * parts of the answer.
  */
-export class Serving {
-  readonly #platform: Platform
+export class Serving implements Controller {
+  readonly name = 'handlers'
+  readonly runsOn = 'every-member'
+  readonly watches = ['task'] as const
+  readonly #platform: Actor
   /** By session id. */
   readonly #streams = new Map<string, CallStream>()
-  #stop: () => void = () => {}
 
-  constructor(platform: Platform) {
+  constructor(platform: Actor) {
     this.#platform = platform
   }
 
-  start(): void {
-    this.#stop = watchRecords(this.#platform.member, namespace, ['task'], ({ path, kv }) => {
-      const record = kv && kv.value.length > 0 ? decodeRecord('task', kv.value) : undefined
-      if (record) this.#give(path, record)
-    })
-  }
-
-  stop(): void {
-    this.#stop()
+  /** A task may have come inside a snapshot. A process ignores an attempt that it has already. */
+  open(): Reconciler {
+    if (this.#streams.size > 0) this.#giveAll()
+    return {
+      changed: ({ path, kv }) => {
+        if (kv) this.#give(path, decodeRecord('task', kv.value))
+        return false
+      },
+    }
   }
 
   /** `handlers.serve`: says what a process serves, until the next such call. Rejects E_INVALID_ARGUMENT, E_TOO_MANY. */
   async serve(session: Session, body: Body, stream: CallStream): Promise<void> {
     const id = String(session.id)
     const { record, faults } = this.#recordOf(session, body)
-    for (const fault of faults) send(stream, { fault })
-    await this.#register(session, record)
+    for (const fault of faults) sendJson(stream, { fault })
+    await this.#register(session, record, stream.signal)
     stream.signal.throwIfAborted()
     this.#streams.set(id, stream)
-    for (const { path, record: task } of readRecords(this.#platform.member.store, namespace, 'task'))
-      this.#give(path, task)
+    this.#giveAll(roleOf(pathOf(session.identity)), id)
     try {
       await new Promise<void>((resolve) => {
         stream.signal.addEventListener('abort', () => resolve(), { once: true })
@@ -65,28 +66,20 @@ export class Serving {
   /** Hands a message to a process; false when it has no stream here. */
   tell(session: string, message: object): boolean {
     const stream = this.#streams.get(session)
-    if (stream) send(stream, message)
+    if (stream) sendJson(stream, message)
     return stream !== undefined
   }
 
-  /** `handlers.done`: a handler has ended. A word of one that was replaced counts for nothing. */
+  /** `handlers.done`: a handler has ended. The report of one that was replaced is ignored. */
   async done(session: Session, { task, attempt, event, reason }: Body): Promise<void> {
-    const { member, clock } = this.#platform
     const path = String(task)
-    await member.linearizableRead()
-    for (;;) {
-      const stored = readRecord(member.store, namespace, 'task', path)
-      if (!stored || !isHeldBy(stored.record, session, attempt) || stored.record.event.id !== event) return
-      const { record } = stored
-      const key = recordKey(namespace, 'task', path)
-      const writes = new Writes()
-      writes.expect(key, stored)
+    await transact(this.#platform, bySystem, (tx) => {
+      const record = tx.get('task', path)
+      if (!record || !isHeldBy(record, session, attempt) || record.event.id !== event) return
       if (typeof reason === 'string')
-        writes.put(key, 'task', failedTask(record, reason.slice(0, limits.reasonBytesMax), clock.wall()))
-      else if (record.next) writes.put(key, 'task', { v: 1, event: record.next, attempt: record.attempt })
-      else writes.delete(key)
-      if (await this.#propose(writes)) return
-    }
+        tx.set('task', path, failedTask(record, reason.slice(0, limits.reasonBytesMax), tx.wallMs))
+      else tx.set('task', path, record.next && { v: 1, event: record.next, attempt: record.attempt })
+    })
   }
 
   /** Throws E_FENCED unless the handler that sends something still has its task. */
@@ -101,6 +94,12 @@ export class Serving {
         'E_FENCED',
         'this handler was replaced: its event was finished, or given to another process',
       )
+  }
+
+  /** The tasks of one role for one session, or all tasks. */
+  #giveAll(role?: string, session?: string): void {
+    for (const { path, record } of readRecords(this.#platform.member.store, namespace, 'task', ...(role ? [role] : [])))
+      if (session === undefined || record.session === session) this.#give(path, record)
   }
 
   #give(task: string, { session, event, attempt }: TaskRecord): void {
@@ -143,44 +142,29 @@ export class Serving {
   }
 
   /** What a role handles begins when one of its processes says so first. */
-  async #register(session: Session, record: ServesRecord): Promise<void> {
-    const { member } = this.#platform
-    const role = roleOf(session)
-    const key = recordKey(namespace, 'handling', role)
-    for (;;) {
-      await member.linearizableRead()
-      const stored = readRecord(member.store, namespace, 'handling', role)
-      const before: HandlingRecord = stored?.record ?? { v: 1, events: {}, schedules: {} }
-      const revision = member.store.revision('system')
-      const kinds = record.events.map(({ kind, role: of }) => [of === undefined ? kind : `${kind} ${of}`, revision])
+  #register(session: Session, record: ServesRecord, signal: AbortSignal): Promise<void> {
+    const path = pathOf(session.identity)
+    return transact(this.#platform, bySystem, (tx) => {
+      // A later call of the process has replaced this one.
+      signal.throwIfAborted()
+      if (!tx.get('session', record.session))
+        throw new KeeperError('E_SESSION_UNKNOWN', 'the session of this process ended')
+      tx.set('serves', path, record, session.id)
+      if (record.events.length + record.schedules.length === 0) return
+      const before = tx.get('handling', roleOf(path))
+      const kinds = record.events.map((event) => [eventKey(event), tx.store.revision('system')])
       const firings = record.schedules.map((schedule) => [scheduleKey(schedule), record.wallMs])
       const after: HandlingRecord = {
         v: 1,
-        events: { ...Object.fromEntries(kinds), ...before.events },
-        schedules: { ...Object.fromEntries(firings), ...before.schedules },
+        events: { ...Object.fromEntries(kinds), ...before?.events },
+        schedules: { ...Object.fromEntries(firings), ...before?.schedules },
       }
-      const writes = new Writes()
-      const alive = readRecord(member.store, namespace, 'session', record.session)
-      if (!alive) throw new KeeperError('E_SESSION_UNKNOWN', 'the session of this process ended')
-      writes.putLeased(recordKey(namespace, 'serves', pathOf(session)), 'serves', record, session.id)
-      if (kinds.length + firings.length > 0 && JSON.stringify(before) !== JSON.stringify(after)) {
-        writes.expect(key, stored)
-        writes.put(key, 'handling', after)
-      }
-      if (await this.#propose(writes)) return
-    }
-  }
-
-  async #propose({ compares, puts, deletes }: Writes): Promise<boolean> {
-    const txn = { compares, success: [...puts, ...deletes], failure: [] }
-    const body = { kind: 'txn', keyspace: 'system', txn } as const
-    return (await proposeBody(this.#platform.member, 'system', body)).succeeded
+      if (!isDeepStrictEqual(before, after)) tx.set('handling', roleOf(path), after)
+    })
   }
 }
 
 const isHeldBy = (task: TaskRecord, session: Session, attempt: unknown): boolean =>
   task.session === String(session.id) && task.attempt === attempt
-
-const send = (stream: CallStream, message: object): void => void stream.send(encodeText(JSON.stringify(message)))
 
 const invalid = (message: string) => new KeeperError('E_INVALID_ARGUMENT', message)

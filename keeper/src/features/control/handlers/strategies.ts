@@ -1,15 +1,15 @@
 import type { CancelTimer } from '../../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
-import { readRecord, readRecords } from '../../../model/read.js'
+import { readStop } from '../../../model/process.js'
+import { readRecords } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { MemberCall } from '../../../runtime/member-call.js'
 import type { Platform } from '../../feature.js'
-import { decode, encode } from '../commands/messages.js'
 import type { DiscoverQuestion } from '../service.js'
 import type { Serving } from './serving.js'
 
 const namespace = DEFAULT_NAMESPACE
-const ASK = 'control.strategy'
 
 interface Reply {
   /** The process is busy with another question, or not connected now: ask elsewhere. */
@@ -32,19 +32,15 @@ export class Strategies {
   readonly #late = new Map<string, number>()
   #ids = 0
   #turn = 0
-  #stop: () => void = () => {}
+  readonly #call: MemberCall<Asked, Reply>
 
   constructor(platform: Platform, serving: Serving) {
     this.#platform = platform
     this.#serving = serving
-  }
-
-  start(): void {
-    this.#stop = this.#platform.member.onAsk(ASK, async (body) => encode(await this.#askHere(decode<Asked>(body))))
+    this.#call = new MemberCall(platform.member, 'control.strategy', (asked) => this.#askHere(asked))
   }
 
   stop(): void {
-    this.#stop()
     for (const { resolve } of this.#open.values()) resolve({ moved: true })
   }
 
@@ -55,8 +51,8 @@ export class Strategies {
   async choose(question: DiscoverQuestion): Promise<readonly string[]> {
     const { strategy = '' } = question
     for (let turn = 0; turn < limits.strategyTurnsMax; turn++) {
-      const session = this.#pick(strategy)
-      const { names = [], reason, moved } = await this.#ask({ session, question })
+      const { path, session } = this.#pick(strategy)
+      const { names = [], reason, moved } = await this.#ask(path, { session, question })
       if (reason !== undefined) throw new KeeperError('E_STRATEGY', `strategy ${strategy}: ${reason}`)
       if (!moved) return names
       this.#isLate(session)
@@ -73,34 +69,28 @@ export class Strategies {
     else asked.resolve({ reason: 'its answer is no list of names' })
   }
 
-  /** In turn; those that owe an answer last. */
-  #pick(strategy: string): string {
+  /** In turn; those that are stopped or owe an answer last. */
+  #pick(strategy: string): { path: string; session: string } {
     const { store } = this.#platform.member
-    const all = readRecords(store, namespace, 'serves').map(({ record }) => record)
-    const serving = all.filter(({ strategies }) => strategies.includes(strategy)).map(({ session }) => session)
+    const all = readRecords(store, namespace, 'serves').map(({ path, record }) => ({ path, ...record }))
+    const serving = all.filter(({ strategies }) => strategies.includes(strategy))
     if (serving.length === 0) {
       const known = [...new Set(all.flatMap(({ strategies }) => strategies))].sort().join(', ') || 'none'
       throw new KeeperError('E_NOT_FOUND', `no process serves the strategy ${strategy}; there are: ${known}`)
     }
     const now = this.#platform.clock.monotonic()
     for (const [session, until] of this.#late) if (until <= now) this.#late.delete(session)
-    const quick = serving.filter((session) => !this.#late.has(session))
-    const candidates = quick.length > 0 ? quick : serving
-    return candidates[this.#turn++ % candidates.length] ?? ''
+    const quick = serving.filter(({ session }) => !this.#late.has(session))
+    const working = quick.filter(({ path }) => !readStop(store, path))
+    const candidates = [working, quick].find(({ length }) => length > 0) ?? serving
+    return candidates[this.#turn++ % candidates.length] ?? { path: '', session: '' }
   }
 
-  async #ask(asked: Asked): Promise<Reply> {
-    const { member } = this.#platform
-    const at = readRecord(member.store, namespace, 'session', asked.session)?.record.member
-    if (at === undefined || at === member.status().identity.memberId) return await this.#askHere(asked)
-    const timeoutMs = limits.strategyMs + limits.commandGraceMs
-    try {
-      return decode<Reply>(await member.ask(at, ASK, encode(asked), { timeoutMs }))
-    } catch (thrown) {
-      const error = asKeeperError(thrown)
-      if (error.code === 'E_TIMEOUT') this.#isLate(asked.session)
-      throw error
-    }
+  #ask(path: string, asked: Asked): Promise<Reply> {
+    return this.#call.memberOf(path, asked, limits.strategyMs + limits.commandGraceMs).catch((thrown: unknown) => {
+      if (asKeeperError(thrown).code === 'E_TIMEOUT') this.#isLate(asked.session)
+      throw thrown
+    })
   }
 
   #isLate(session: string): void {

@@ -1,0 +1,68 @@
+import type { ServedCommand } from '@keeper/proto'
+import { limits } from '../../../base/limits.js'
+import { groupBy } from '../../../base/lists.js'
+import { roleOf } from '../../../model/process.js'
+import { selectLive } from '../../../model/selector.js'
+import type { Controller } from '../../../runtime/controller.js'
+import { Leading } from '../../../runtime/controller.js'
+import { MemberCall } from '../../../runtime/member-call.js'
+import type { Actor } from '../../../runtime/transact.js'
+import type { Lives } from '../lives.js'
+import { ArgumentCheck } from './argument-check.js'
+import { CommandDelivery } from './delivery.js'
+import type { Answers, Delivery, Progress } from './messages.js'
+import { CommandRunner } from './runner.js'
+
+/** The parts that run commands, connected. */
+export interface Commands {
+  readonly delivery: CommandDelivery
+  readonly controllers: readonly Controller[]
+  /** Of the processes that run a command; empty if the leader does not answer. */
+  progressOf(id: string): Promise<readonly Progress[]>
+  /** The commands that the processes of a target serve; of all processes for ''. */
+  servedCommands(target: string): Promise<{ served: ServedCommand[]; unreachableMembers: string[] }>
+  close(): Promise<void>
+}
+
+export function connectCommands(actor: Actor, lives: Lives): Commands {
+  const { member, clock } = actor
+  const check = new ArgumentCheck(clock)
+  const delivery = new CommandDelivery({ lives, check, tellLeader: (all) => answers.leader(all, limits.ledgerAskMs) })
+  const deliver = new MemberCall(member, 'control.deliver', (one: Delivery) => delivery.deliver(one))
+  const runner = new Leading(
+    'commands',
+    ['command'],
+    (scope) => new CommandRunner({ ...actor, deliver: (to, one) => deliver.at(to, one) }, scope),
+  )
+  const answers: MemberCall<Answers, void> = new MemberCall(member, 'control.answers', (all) =>
+    runner.current?.answered(all),
+  )
+  const progress = new MemberCall(member, 'control.progress', (id: string) => runner.current?.progressOf(id) ?? [])
+  const served = new MemberCall(member, 'control.served', (paths: string[]) => servedHere(lives, new Set(paths)))
+  return {
+    delivery,
+    controllers: [delivery, runner],
+    progressOf: (id) => progress.leader(id, limits.progressEveryMs).catch(() => []),
+    async servedCommands(target) {
+      const paths = target === '' ? [] : selectLive(member.store, target).map(({ path }) => path)
+      if (target !== '' && paths.length === 0) return { served: [], unreachableMembers: [] }
+      const all = await served.all(paths, limits.membersListPatienceMs)
+      return { served: merged(all.answers.flat()), unreachableMembers: all.unreachable }
+    },
+    close: () => check.close(),
+  }
+}
+
+/** Of the processes with a stream here that `wanted` names; of all when it is empty. */
+const servedHere = (lives: Lives, wanted: ReadonlySet<string>): ServedCommand[] =>
+  merged(
+    [...lives.all()]
+      .filter(({ path }) => wanted.size === 0 || wanted.has(path))
+      .flatMap(({ path, commands }) => commands.map((one) => ({ ...one, role: roleOf(path), processes: 1 }))),
+  )
+
+/** One row for each role and name, in their order. */
+const merged = (all: readonly ServedCommand[]): ServedCommand[] =>
+  [...groupBy(all, ({ role, name }) => `${role} ${name}`)]
+    .sort(([a], [b]) => a.localeCompare(b))
+    .map(([, rows]) => ({ ...rows[0], processes: rows.reduce((sum, { processes = 0 }) => sum + processes, 0) }))
