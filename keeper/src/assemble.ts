@@ -15,6 +15,7 @@ import { kvFeature } from './features/kv/feature.js'
 import { createRequestExecutor } from './features/kv/requests.js'
 import { Agreement } from './features/members/agreement.js'
 import { type MembersFeatureOptions, membersFeature } from './features/members/feature.js'
+import { processesFeature } from './features/processes/feature.js'
 import { rolloutFeature } from './features/rollout/feature.js'
 import { secretsFeature } from './features/secrets/feature.js'
 import { telemetryFeature } from './features/telemetry/feature.js'
@@ -23,6 +24,7 @@ import type { ProcessRefusal } from './features/timeline/refusals.js'
 import { surplusEvents } from './features/timeline/timeline.js'
 import { type ZooKeeperFeature, zooKeeperFeature } from './features/zookeeper/feature.js'
 import type { MemberSettings } from './model/member-settings.js'
+import { readMemberName } from './model/read.js'
 import { QuorumWatch } from './node/events/quorum-watch.js'
 import { SystemKeys } from './node/events/system-keys.js'
 import { UserEvents } from './node/events/user-events.js'
@@ -30,6 +32,8 @@ import { Controllers } from './runtime/controller.js'
 import { retention } from './runtime/retention.js'
 import { LocalCalls } from './session/grpc/local-calls.js'
 import { SessionHub } from './session/hub/hub.js'
+import type { Gate } from './session/rights.js'
+import type { Session } from './session/stream/session.js'
 import type { LedgerEntry } from './session/types.js'
 import type { KeeperOptions } from './types.js'
 
@@ -65,30 +69,15 @@ export interface Assembly {
 
 /** Connects the features. Closing `parts` stops them. */
 export function assemble(host: Host, options: KeeperOptions, parts: Parts): Assembly {
-  const { member, clock, random, logger, startedUnixMs, place, tls, peerTls, borrow, clients } = host
-  const shown = [tls, peerTls].filter((one) => one !== undefined)
+  const { member, clock, logger, place, tls, peerTls, borrow, clients } = host
   const access = accessFeature({ member, clock, logger }, { ...options, tls, peerTls })
-  const platform: Platform = {
-    member,
-    memberName: options.name,
-    version,
-    startedUnixMs,
-    clock,
-    random,
-    logger: logger.child({ module: 'features' }),
-    access: access.gate,
-    controllers: new Controllers({ member, clock, logger: logger.child({ module: 'controllers' }) }),
-    systemKeys: new SystemKeys(member),
-    userEvents: new UserEvents(member),
-    quorum: new QuorumWatch(member, clock, (silent) => host.onSilent(silent.map((id) => hub.nameOf(id)))),
-  }
-  parts.onClose(() => platform.quorum.close())
-  parts.onClose(() => platform.systemKeys.close())
-  parts.onClose(() => platform.userEvents.close())
-  const agreement = new Agreement({ member, logger, name: options.name, settings: settingsOf(options) })
-  const timeline = timelineFeature(platform)
+  const platform = openPlatform(host, options, access.gate, parts)
   const hub = new SessionHub({ ...platform, executeRequests: createRequestExecutor(member, logger) })
-  const deploy = deployFeature(platform)
+  const localCalls = new LocalCalls()
+  const agreement = new Agreement({ member, logger, name: options.name, settings: settingsOf(options) })
+  const configsOf = (session: Session): readonly LedgerEntry[] => hub.configsOf(session)
+
+  const timeline = timelineFeature(platform)
   const config = configFeature(platform, {
     ...options,
     hub,
@@ -98,49 +87,59 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     refusedHere: () => agreement.notCommon(),
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
   })
-  const localCalls = new LocalCalls()
-  const streams = () => hub.stats().streams
-  const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams, borrow })
+  const secrets = secretsFeature(platform, {
+    ...(options.sealingKeys && { keys: options.sealingKeys }),
+    requireOpenable: () => agreement.requireOpenable(),
+  })
+  const deploy = deployFeature(platform)
   const control = controlFeature(platform, (author, reason): Promise<void> => rollout.liftBrakes(author, reason))
   const rollout = rolloutFeature(platform, {
     configs: config.forRollouts,
-    configsOf: (session) => hub.configsOf(session),
+    configsOf,
     errorsOf: control.errorsOf,
     deployments: deploy.deployments,
   })
+  const telemetry = telemetryFeature(platform, {
+    file: host.isVolatile ? undefined : join(options.dataDir, 'telemetry.json'),
+    profilesFolder: join(options.dataDir, 'profiles'),
+    configsOf,
+  })
+  const processes = processesFeature(platform, {
+    hub,
+    lives: control.processes,
+    placements: deploy.placements,
+    usage: telemetry.usage,
+  })
+  const members = membersFeature(platform, {
+    hub,
+    agreement,
+    place,
+    clients,
+    configStatus: config.status,
+    warnings: () => [...[tls, peerTls].flatMap((one) => one?.ending() ?? []), ...access.warnings()],
+  })
+  const streams = (): number => hub.stats().streams
+  const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams, borrow })
+
   const features: readonly Feature[] = [
     access,
     config,
     deploy,
     kvFeature(platform),
     zooKeeper,
-    secretsFeature(platform, {
-      ...(options.sealingKeys && { keys: options.sealingKeys }),
-      requireOpenable: () => agreement.requireOpenable(),
-    }),
-    membersFeature(platform, {
-      hub,
-      agreement,
-      place,
-      clients,
-      configStatus: config.status,
-      warnings: () => [...shown.flatMap((one) => one.ending() ?? []), ...access.warnings()],
-    }),
+    secrets,
+    members,
     consoleFeature(platform, localCalls),
     timeline,
     control,
     rollout,
-    telemetryFeature(platform, {
-      file: host.isVolatile ? undefined : join(options.dataDir, 'telemetry.json'),
-      profilesFolder: join(options.dataDir, 'profiles'),
-      configsOf: (session) => hub.configsOf(session),
-    }),
+    telemetry,
+    processes,
   ]
   for (const feature of features) {
     parts.onClose(() => feature.close?.())
     if (feature.sessions) hub.add(feature.sessions)
   }
-
   const start = (): void => {
     parts.onClose(platform.controllers.run(retention(platform)))
     for (const feature of features) {
@@ -150,6 +149,30 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     }
   }
   return { platform, hub, features, localCalls, agreement, access, config, zooKeeper, start }
+}
+
+function openPlatform(host: Host, options: KeeperOptions, access: Gate, parts: Parts): Platform {
+  const { member, clock, random, logger, startedUnixMs } = host
+  const watches = {
+    systemKeys: new SystemKeys(member),
+    userEvents: new UserEvents(member),
+    quorum: new QuorumWatch(member, clock, (silent) =>
+      host.onSilent(silent.map((id) => readMemberName(member.store, id))),
+    ),
+  }
+  for (const watch of Object.values(watches)) parts.onClose(() => watch.close())
+  return {
+    member,
+    memberName: options.name,
+    version,
+    startedUnixMs,
+    clock,
+    random,
+    logger: logger.child({ module: 'features' }),
+    access,
+    controllers: new Controllers({ member, clock, logger: logger.child({ module: 'controllers' }) }),
+    ...watches,
+  }
 }
 
 const refusalOf = (row: LedgerEntry, namespace: string): ProcessRefusal => ({

@@ -15,7 +15,7 @@ import { Parts } from './base/opened-parts.js'
 import { systemRandom } from './base/random.js'
 import { takePlace } from './features/members/place.js'
 import { WaitingFor } from './features/members/waiting.js'
-import { certificateReadings, readings } from './http/keeper-metrics.js'
+import { certificateReadings, controllerReading, readings } from './http/keeper-metrics.js'
 import { type HttpSources, listenHttp } from './http/listener.js'
 import { createRegistry } from './http/metrics.js'
 import { startMember } from './node/member/member.js'
@@ -136,6 +136,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const registry = createRegistry([
     ...readings(member, hub),
     ...certificateReadings(shown),
+    controllerReading(platform.controllers.failures),
     ...features.flatMap(({ metrics = [] }) => metrics),
   ])
   web.notReady = () => (isReady() ? reasonOf(agreement.notReady()) : notReady(member, waiting))

@@ -1,6 +1,6 @@
 import type { Member } from '../node/types.js'
 import type { SessionHub } from '../session/hub/hub.js'
-import type { Reading } from './metrics.js'
+import type { LabelledReading, Reading } from './metrics.js'
 
 /** When the first certificate that this keeper shows ends; nothing without TLS. */
 export function certificateReadings(certificates: readonly { readonly endsMs: number }[]): readonly Reading[] {
@@ -38,3 +38,12 @@ export function readings(member: Member, hub: SessionHub): readonly Reading[] {
     gauge('keeper_streams', 'Attached streams.', () => hub.stats().streams),
   ]
 }
+
+/** `failures`: failed rounds by the name of the controller. */
+export const controllerReading = (failures: ReadonlyMap<string, number>): LabelledReading => ({
+  name: 'keeper_controller_failures_total',
+  help: 'Rounds of a controller that failed at this keeper.',
+  type: 'counter',
+  labels: ['controller'],
+  readAll: () => Array.from(failures, ([controller, value]) => ({ labels: { controller }, value })),
+})

@@ -8,10 +8,12 @@ export interface Reading {
   read(): number
 }
 
-/** A gauge with one value for each combination of labels. */
+/** One value for each combination of labels. */
 export interface LabelledReading {
   readonly name: string
   readonly help: string
+  /** Default: a gauge. */
+  readonly type?: Reading['type']
   readonly labels: readonly string[]
   readAll(): Iterable<{ readonly labels: Readonly<Record<string, string>>; readonly value: number }>
 }
@@ -52,16 +54,16 @@ export function createRegistry(readings: readonly (Reading | LabelledReading)[])
   return registry
 }
 
-function addLabelled(registry: Registry, { name, help, labels: labelNames, readAll }: LabelledReading): void {
-  new Gauge({
+function addLabelled(registry: Registry, { name, help, type, labels, readAll }: LabelledReading): void {
+  const metric: Counter | Gauge = new (type === 'counter' ? Counter : Gauge)({
     name,
     help,
-    labelNames: [...labelNames],
+    labelNames: labels,
     registers: [registry],
     collect() {
       // Combinations that are gone leave the answer.
-      this.reset()
-      for (const { labels, value } of readAll()) this.set(labels, value)
+      metric.reset()
+      for (const one of readAll()) metric.inc(one.labels, one.value)
     },
   })
 }

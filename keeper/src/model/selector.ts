@@ -59,7 +59,7 @@ function byLabels(given: Labels): ProcessSelector {
   if (values.length === 0 || values.some((value) => typeof value !== 'string')) throw wrong(given)
   const [role, instance] = [given.role, given.instance].map((name) => (name?.includes('/') ? labelsOfPath(name) : {}))
   const labels = { ...given, ...role, ...instance }
-  return { labels, withAgents: labels.role === 'agent' }
+  return { labels, withAgents: labels.role === 'agent' || labels.cluster === '_keeper' }
 }
 
 export const selects = ({ labels: wanted, withAgents }: ProcessSelector, labels: Labels): boolean =>

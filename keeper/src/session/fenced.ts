@@ -1,9 +1,9 @@
 /** Processes that lost their name while they were connected. They run on with old values, and no keeper hears of them again. */
 
-import type { InstanceView, LedgerRow } from '@keeper/proto'
+import type { LedgerRow } from '@keeper/proto'
 import type { Clock } from '../base/clock.js'
-import { limits } from '../base/limits.js'
 import { variantFor } from '../model/audience.js'
+import { isFenced } from '../model/process.js'
 import { readRecord, readRecords } from '../model/read.js'
 import { type FinalStateRecord, labelsOf } from '../model/records/process.js'
 import type { Member } from '../node/types.js'
@@ -14,29 +14,13 @@ interface Reader {
 }
 
 /** A process that died before its name was taken had no connection, and is left out. */
-function fencedProcesses({ member: { store }, clock }: Reader, namespace: string): FinalStateRecord[] {
+export function fencedProcesses({ member: { store }, clock }: Reader, namespace: string): FinalStateRecord[] {
   return readRecords(store, namespace, 'lastword').flatMap(({ path, record }) => {
-    if (record.why !== 'replaced' || !record.wasConnected || clock.wall() - record.endedWallMs > limits.fencedShownMs)
-      return []
+    if (!isFenced(record, clock.wall())) return []
     const holder = readRecord(store, namespace, 'instance', path)?.record
     return holder?.identity.incarnation === record.identity.incarnation ? [] : [record]
   })
 }
-
-/** Their rows of `keeper instances`. An empty cluster or role stands for all. */
-export const fencedInstances = (
-  reader: Reader,
-  namespace: string,
-  { cluster, role }: { readonly cluster: string; readonly role: string },
-): InstanceView[] =>
-  fencedProcesses(reader, namespace)
-    .filter(({ identity }) => ['', identity.cluster].includes(cluster) && ['', identity.role].includes(role))
-    .map(({ identity, endedWallMs, applied }) => ({
-      identity,
-      fenced: true,
-      startedUnixMs: endedWallMs,
-      configs: Object.keys(applied).length,
-    }))
 
 /** Their rows of `keeper ledger`, for one config or, with an empty name, for all. */
 export const fencedRows = (reader: Reader, namespace: string, config: string): LedgerRow[] =>

@@ -4762,6 +4762,10 @@ export const descriptor: object = {
       },
       "Operations": {
        "methods": {
+        "List": {
+         "requestType": "ListProcessesRequest",
+         "responseType": "ProcessList"
+        },
         "Processes": {
          "requestType": "ProcessesRequest",
          "responseType": "ProcessesResponse"
@@ -4794,6 +4798,81 @@ export const descriptor: object = {
         "SetPaused": {
          "requestType": "SetPausedRequest",
          "responseType": "AutomationView"
+        }
+       }
+      },
+      "ListProcessesRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 3
+        },
+        "sessionsOnly": {
+         "type": "bool",
+         "id": 4
+        },
+        "withAgentUsage": {
+         "type": "bool",
+         "id": 5
+        }
+       }
+      },
+      "ProcessList": {
+       "fields": {
+        "processes": {
+         "rule": "repeated",
+         "type": "ProcessEntry",
+         "id": 1
+        },
+        "unreachableMembers": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        },
+        "membersWithoutUsage": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
+        }
+       }
+      },
+      "ProcessEntry": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "session": {
+         "type": "InstanceView",
+         "id": 3
+        },
+        "life": {
+         "type": "ProcessView",
+         "id": 4
+        },
+        "placement": {
+         "type": "PlacementView",
+         "id": 5
+        },
+        "usage": {
+         "type": "ProcessUsage",
+         "id": 6
+        },
+        "fenced": {
+         "type": "InstanceView",
+         "id": 7
         }
        }
       },

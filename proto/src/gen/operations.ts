@@ -3,13 +3,21 @@ import type { EnumTypeDefinition, MessageTypeDefinition } from '@grpc/proto-load
 
 import type { Ack as _keeper_v1_Ack, Ack__Output as _keeper_v1_Ack__Output } from './keeper/v1/Ack.js';
 import type { AckBatch as _keeper_v1_AckBatch, AckBatch__Output as _keeper_v1_AckBatch__Output } from './keeper/v1/AckBatch.js';
+import type { AddMemberRequest as _keeper_v1_AddMemberRequest, AddMemberRequest__Output as _keeper_v1_AddMemberRequest__Output } from './keeper/v1/AddMemberRequest.js';
+import type { ApplyFile as _keeper_v1_ApplyFile, ApplyFile__Output as _keeper_v1_ApplyFile__Output } from './keeper/v1/ApplyFile.js';
+import type { ApplyHeader as _keeper_v1_ApplyHeader, ApplyHeader__Output as _keeper_v1_ApplyHeader__Output } from './keeper/v1/ApplyHeader.js';
+import type { ApplyRequest as _keeper_v1_ApplyRequest, ApplyRequest__Output as _keeper_v1_ApplyRequest__Output } from './keeper/v1/ApplyRequest.js';
+import type { ApplyResponse as _keeper_v1_ApplyResponse, ApplyResponse__Output as _keeper_v1_ApplyResponse__Output } from './keeper/v1/ApplyResponse.js';
 import type { Assignment as _keeper_v1_Assignment, Assignment__Output as _keeper_v1_Assignment__Output } from './keeper/v1/Assignment.js';
 import type { AutomationRequest as _keeper_v1_AutomationRequest, AutomationRequest__Output as _keeper_v1_AutomationRequest__Output } from './keeper/v1/AutomationRequest.js';
 import type { AutomationView as _keeper_v1_AutomationView, AutomationView__Output as _keeper_v1_AutomationView__Output } from './keeper/v1/AutomationView.js';
 import type { Call as _keeper_v1_Call, Call__Output as _keeper_v1_Call__Output } from './keeper/v1/Call.js';
 import type { CallBatch as _keeper_v1_CallBatch, CallBatch__Output as _keeper_v1_CallBatch__Output } from './keeper/v1/CallBatch.js';
 import type { CancelCommandRequest as _keeper_v1_CancelCommandRequest, CancelCommandRequest__Output as _keeper_v1_CancelCommandRequest__Output } from './keeper/v1/CancelCommandRequest.js';
+import type { ChangeHostRequest as _keeper_v1_ChangeHostRequest, ChangeHostRequest__Output as _keeper_v1_ChangeHostRequest__Output } from './keeper/v1/ChangeHostRequest.js';
+import type { ChangeHostResponse as _keeper_v1_ChangeHostResponse, ChangeHostResponse__Output as _keeper_v1_ChangeHostResponse__Output } from './keeper/v1/ChangeHostResponse.js';
 import type { ClientFrame as _keeper_v1_ClientFrame, ClientFrame__Output as _keeper_v1_ClientFrame__Output } from './keeper/v1/ClientFrame.js';
+import type { ClusterClient as _keeper_v1_ClusterClient, ClusterDefinition as _keeper_v1_ClusterDefinition } from './keeper/v1/Cluster.js';
 import type { Command as _keeper_v1_Command, Command__Output as _keeper_v1_Command__Output } from './keeper/v1/Command.js';
 import type { CommandAck as _keeper_v1_CommandAck, CommandAck__Output as _keeper_v1_CommandAck__Output } from './keeper/v1/CommandAck.js';
 import type { CommandAckBatch as _keeper_v1_CommandAckBatch, CommandAckBatch__Output as _keeper_v1_CommandAckBatch__Output } from './keeper/v1/CommandAckBatch.js';
@@ -22,17 +30,48 @@ import type { CommandsRequest as _keeper_v1_CommandsRequest, CommandsRequest__Ou
 import type { CommandsResponse as _keeper_v1_CommandsResponse, CommandsResponse__Output as _keeper_v1_CommandsResponse__Output } from './keeper/v1/CommandsResponse.js';
 import type { Compare as _keeper_v1_Compare, Compare__Output as _keeper_v1_Compare__Output } from './keeper/v1/Compare.js';
 import type { ConfigChange as _keeper_v1_ConfigChange, ConfigChange__Output as _keeper_v1_ConfigChange__Output } from './keeper/v1/ConfigChange.js';
+import type { ConfigDelta as _keeper_v1_ConfigDelta, ConfigDelta__Output as _keeper_v1_ConfigDelta__Output } from './keeper/v1/ConfigDelta.js';
+import type { ConfigSummary as _keeper_v1_ConfigSummary, ConfigSummary__Output as _keeper_v1_ConfigSummary__Output } from './keeper/v1/ConfigSummary.js';
+import type { ConfigView as _keeper_v1_ConfigView, ConfigView__Output as _keeper_v1_ConfigView__Output } from './keeper/v1/ConfigView.js';
+import type { ConfigsClient as _keeper_v1_ConfigsClient, ConfigsDefinition as _keeper_v1_ConfigsDefinition } from './keeper/v1/Configs.js';
 import type { DeleteRequest as _keeper_v1_DeleteRequest, DeleteRequest__Output as _keeper_v1_DeleteRequest__Output } from './keeper/v1/DeleteRequest.js';
 import type { DeleteResult as _keeper_v1_DeleteResult, DeleteResult__Output as _keeper_v1_DeleteResult__Output } from './keeper/v1/DeleteResult.js';
+import type { DeployClient as _keeper_v1_DeployClient, DeployDefinition as _keeper_v1_DeployDefinition } from './keeper/v1/Deploy.js';
+import type { Diagnostic as _keeper_v1_Diagnostic, Diagnostic__Output as _keeper_v1_Diagnostic__Output } from './keeper/v1/Diagnostic.js';
 import type { Discover as _keeper_v1_Discover, Discover__Output as _keeper_v1_Discover__Output } from './keeper/v1/Discover.js';
 import type { DiscoverRequest as _keeper_v1_DiscoverRequest, DiscoverRequest__Output as _keeper_v1_DiscoverRequest__Output } from './keeper/v1/DiscoverRequest.js';
+import type { ExitView as _keeper_v1_ExitView, ExitView__Output as _keeper_v1_ExitView__Output } from './keeper/v1/ExitView.js';
+import type { GetConfigRequest as _keeper_v1_GetConfigRequest, GetConfigRequest__Output as _keeper_v1_GetConfigRequest__Output } from './keeper/v1/GetConfigRequest.js';
 import type { Goodbye as _keeper_v1_Goodbye, Goodbye__Output as _keeper_v1_Goodbye__Output } from './keeper/v1/Goodbye.js';
 import type { HandlerTrouble as _keeper_v1_HandlerTrouble, HandlerTrouble__Output as _keeper_v1_HandlerTrouble__Output } from './keeper/v1/HandlerTrouble.js';
 import type { Heartbeat as _keeper_v1_Heartbeat, Heartbeat__Output as _keeper_v1_Heartbeat__Output } from './keeper/v1/Heartbeat.js';
 import type { HeartbeatReply as _keeper_v1_HeartbeatReply, HeartbeatReply__Output as _keeper_v1_HeartbeatReply__Output } from './keeper/v1/HeartbeatReply.js';
 import type { HeldConfig as _keeper_v1_HeldConfig, HeldConfig__Output as _keeper_v1_HeldConfig__Output } from './keeper/v1/HeldConfig.js';
+import type { HeldName as _keeper_v1_HeldName, HeldName__Output as _keeper_v1_HeldName__Output } from './keeper/v1/HeldName.js';
 import type { Hello as _keeper_v1_Hello, Hello__Output as _keeper_v1_Hello__Output } from './keeper/v1/Hello.js';
+import type { HistoryEntry as _keeper_v1_HistoryEntry, HistoryEntry__Output as _keeper_v1_HistoryEntry__Output } from './keeper/v1/HistoryEntry.js';
+import type { HistoryRequest as _keeper_v1_HistoryRequest, HistoryRequest__Output as _keeper_v1_HistoryRequest__Output } from './keeper/v1/HistoryRequest.js';
+import type { HistoryResponse as _keeper_v1_HistoryResponse, HistoryResponse__Output as _keeper_v1_HistoryResponse__Output } from './keeper/v1/HistoryResponse.js';
+import type { HostView as _keeper_v1_HostView, HostView__Output as _keeper_v1_HostView__Output } from './keeper/v1/HostView.js';
+import type { HostsRequest as _keeper_v1_HostsRequest, HostsRequest__Output as _keeper_v1_HostsRequest__Output } from './keeper/v1/HostsRequest.js';
+import type { HostsResponse as _keeper_v1_HostsResponse, HostsResponse__Output as _keeper_v1_HostsResponse__Output } from './keeper/v1/HostsResponse.js';
+import type { InstanceView as _keeper_v1_InstanceView, InstanceView__Output as _keeper_v1_InstanceView__Output } from './keeper/v1/InstanceView.js';
+import type { InstancesRequest as _keeper_v1_InstancesRequest, InstancesRequest__Output as _keeper_v1_InstancesRequest__Output } from './keeper/v1/InstancesRequest.js';
+import type { InstancesResponse as _keeper_v1_InstancesResponse, InstancesResponse__Output as _keeper_v1_InstancesResponse__Output } from './keeper/v1/InstancesResponse.js';
+import type { KeptProfileRequest as _keeper_v1_KeptProfileRequest, KeptProfileRequest__Output as _keeper_v1_KeptProfileRequest__Output } from './keeper/v1/KeptProfileRequest.js';
+import type { KeptProfileResponse as _keeper_v1_KeptProfileResponse, KeptProfileResponse__Output as _keeper_v1_KeptProfileResponse__Output } from './keeper/v1/KeptProfileResponse.js';
+import type { KeptProfileView as _keeper_v1_KeptProfileView, KeptProfileView__Output as _keeper_v1_KeptProfileView__Output } from './keeper/v1/KeptProfileView.js';
+import type { KeptProfilesRequest as _keeper_v1_KeptProfilesRequest, KeptProfilesRequest__Output as _keeper_v1_KeptProfilesRequest__Output } from './keeper/v1/KeptProfilesRequest.js';
+import type { KeptProfilesResponse as _keeper_v1_KeptProfilesResponse, KeptProfilesResponse__Output as _keeper_v1_KeptProfilesResponse__Output } from './keeper/v1/KeptProfilesResponse.js';
 import type { KeyValue as _keeper_v1_KeyValue, KeyValue__Output as _keeper_v1_KeyValue__Output } from './keeper/v1/KeyValue.js';
+import type { KvClient as _keeper_v1_KvClient, KvDefinition as _keeper_v1_KvDefinition } from './keeper/v1/Kv.js';
+import type { KvCompactRequest as _keeper_v1_KvCompactRequest, KvCompactRequest__Output as _keeper_v1_KvCompactRequest__Output } from './keeper/v1/KvCompactRequest.js';
+import type { KvCompactResponse as _keeper_v1_KvCompactResponse, KvCompactResponse__Output as _keeper_v1_KvCompactResponse__Output } from './keeper/v1/KvCompactResponse.js';
+import type { KvEvent as _keeper_v1_KvEvent, KvEvent__Output as _keeper_v1_KvEvent__Output } from './keeper/v1/KvEvent.js';
+import type { KvTxnRequest as _keeper_v1_KvTxnRequest, KvTxnRequest__Output as _keeper_v1_KvTxnRequest__Output } from './keeper/v1/KvTxnRequest.js';
+import type { KvTxnResponse as _keeper_v1_KvTxnResponse, KvTxnResponse__Output as _keeper_v1_KvTxnResponse__Output } from './keeper/v1/KvTxnResponse.js';
+import type { KvWatchRequest as _keeper_v1_KvWatchRequest, KvWatchRequest__Output as _keeper_v1_KvWatchRequest__Output } from './keeper/v1/KvWatchRequest.js';
+import type { KvWatchResponse as _keeper_v1_KvWatchResponse, KvWatchResponse__Output as _keeper_v1_KvWatchResponse__Output } from './keeper/v1/KvWatchResponse.js';
 import type { LeaseGrantRequest as _keeper_v1_LeaseGrantRequest, LeaseGrantRequest__Output as _keeper_v1_LeaseGrantRequest__Output } from './keeper/v1/LeaseGrantRequest.js';
 import type { LeaseGrantResponse as _keeper_v1_LeaseGrantResponse, LeaseGrantResponse__Output as _keeper_v1_LeaseGrantResponse__Output } from './keeper/v1/LeaseGrantResponse.js';
 import type { LeaseKeepAliveRequest as _keeper_v1_LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output as _keeper_v1_LeaseKeepAliveRequest__Output } from './keeper/v1/LeaseKeepAliveRequest.js';
@@ -40,44 +79,106 @@ import type { LeaseKeepAliveResponse as _keeper_v1_LeaseKeepAliveResponse, Lease
 import type { LeaseRevokeRequest as _keeper_v1_LeaseRevokeRequest, LeaseRevokeRequest__Output as _keeper_v1_LeaseRevokeRequest__Output } from './keeper/v1/LeaseRevokeRequest.js';
 import type { LeaseRevokeResponse as _keeper_v1_LeaseRevokeResponse, LeaseRevokeResponse__Output as _keeper_v1_LeaseRevokeResponse__Output } from './keeper/v1/LeaseRevokeResponse.js';
 import type { Leave as _keeper_v1_Leave, Leave__Output as _keeper_v1_Leave__Output } from './keeper/v1/Leave.js';
+import type { LedgerRequest as _keeper_v1_LedgerRequest, LedgerRequest__Output as _keeper_v1_LedgerRequest__Output } from './keeper/v1/LedgerRequest.js';
+import type { LedgerRow as _keeper_v1_LedgerRow, LedgerRow__Output as _keeper_v1_LedgerRow__Output } from './keeper/v1/LedgerRow.js';
+import type { LedgerView as _keeper_v1_LedgerView, LedgerView__Output as _keeper_v1_LedgerView__Output } from './keeper/v1/LedgerView.js';
 import type { Life as _keeper_v1_Life, Life__Output as _keeper_v1_Life__Output } from './keeper/v1/Life.js';
+import type { ListConfigsRequest as _keeper_v1_ListConfigsRequest, ListConfigsRequest__Output as _keeper_v1_ListConfigsRequest__Output } from './keeper/v1/ListConfigsRequest.js';
+import type { ListConfigsResponse as _keeper_v1_ListConfigsResponse, ListConfigsResponse__Output as _keeper_v1_ListConfigsResponse__Output } from './keeper/v1/ListConfigsResponse.js';
+import type { ListMembersRequest as _keeper_v1_ListMembersRequest, ListMembersRequest__Output as _keeper_v1_ListMembersRequest__Output } from './keeper/v1/ListMembersRequest.js';
+import type { ListProcessesRequest as _keeper_v1_ListProcessesRequest, ListProcessesRequest__Output as _keeper_v1_ListProcessesRequest__Output } from './keeper/v1/ListProcessesRequest.js';
+import type { LogsRequest as _keeper_v1_LogsRequest, LogsRequest__Output as _keeper_v1_LogsRequest__Output } from './keeper/v1/LogsRequest.js';
+import type { LogsResponse as _keeper_v1_LogsResponse, LogsResponse__Output as _keeper_v1_LogsResponse__Output } from './keeper/v1/LogsResponse.js';
+import type { MemberStatus as _keeper_v1_MemberStatus, MemberStatus__Output as _keeper_v1_MemberStatus__Output } from './keeper/v1/MemberStatus.js';
+import type { MembersClient as _keeper_v1_MembersClient, MembersDefinition as _keeper_v1_MembersDefinition } from './keeper/v1/Members.js';
+import type { MembersResponse as _keeper_v1_MembersResponse, MembersResponse__Output as _keeper_v1_MembersResponse__Output } from './keeper/v1/MembersResponse.js';
 import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1_Operation__Output } from './keeper/v1/Operation.js';
 import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Output as _keeper_v1_OperationResult__Output } from './keeper/v1/OperationResult.js';
 import type { OperationsClient as _keeper_v1_OperationsClient, OperationsDefinition as _keeper_v1_OperationsDefinition } from './keeper/v1/Operations.js';
+import type { ParkedSet as _keeper_v1_ParkedSet, ParkedSet__Output as _keeper_v1_ParkedSet__Output } from './keeper/v1/ParkedSet.js';
+import type { PathChange as _keeper_v1_PathChange, PathChange__Output as _keeper_v1_PathChange__Output } from './keeper/v1/PathChange.js';
+import type { PauseRolloutRequest as _keeper_v1_PauseRolloutRequest, PauseRolloutRequest__Output as _keeper_v1_PauseRolloutRequest__Output } from './keeper/v1/PauseRolloutRequest.js';
 import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output } from './keeper/v1/Peer.js';
+import type { PlacementUsage as _keeper_v1_PlacementUsage, PlacementUsage__Output as _keeper_v1_PlacementUsage__Output } from './keeper/v1/PlacementUsage.js';
+import type { PlacementView as _keeper_v1_PlacementView, PlacementView__Output as _keeper_v1_PlacementView__Output } from './keeper/v1/PlacementView.js';
+import type { PlacementsRequest as _keeper_v1_PlacementsRequest, PlacementsRequest__Output as _keeper_v1_PlacementsRequest__Output } from './keeper/v1/PlacementsRequest.js';
+import type { PlacementsResponse as _keeper_v1_PlacementsResponse, PlacementsResponse__Output as _keeper_v1_PlacementsResponse__Output } from './keeper/v1/PlacementsResponse.js';
+import type { PlannedName as _keeper_v1_PlannedName, PlannedName__Output as _keeper_v1_PlannedName__Output } from './keeper/v1/PlannedName.js';
+import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Output as _keeper_v1_PlannedRollout__Output } from './keeper/v1/PlannedRollout.js';
+import type { PlannedStep as _keeper_v1_PlannedStep, PlannedStep__Output as _keeper_v1_PlannedStep__Output } from './keeper/v1/PlannedStep.js';
 import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Presence__Output } from './keeper/v1/Presence.js';
+import type { ProcessEntry as _keeper_v1_ProcessEntry, ProcessEntry__Output as _keeper_v1_ProcessEntry__Output } from './keeper/v1/ProcessEntry.js';
 import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Output as _keeper_v1_ProcessIdentity__Output } from './keeper/v1/ProcessIdentity.js';
+import type { ProcessList as _keeper_v1_ProcessList, ProcessList__Output as _keeper_v1_ProcessList__Output } from './keeper/v1/ProcessList.js';
+import type { ProcessProfile as _keeper_v1_ProcessProfile, ProcessProfile__Output as _keeper_v1_ProcessProfile__Output } from './keeper/v1/ProcessProfile.js';
+import type { ProcessUsage as _keeper_v1_ProcessUsage, ProcessUsage__Output as _keeper_v1_ProcessUsage__Output } from './keeper/v1/ProcessUsage.js';
 import type { ProcessView as _keeper_v1_ProcessView, ProcessView__Output as _keeper_v1_ProcessView__Output } from './keeper/v1/ProcessView.js';
 import type { ProcessesRequest as _keeper_v1_ProcessesRequest, ProcessesRequest__Output as _keeper_v1_ProcessesRequest__Output } from './keeper/v1/ProcessesRequest.js';
 import type { ProcessesResponse as _keeper_v1_ProcessesResponse, ProcessesResponse__Output as _keeper_v1_ProcessesResponse__Output } from './keeper/v1/ProcessesResponse.js';
+import type { ProfileRequest as _keeper_v1_ProfileRequest, ProfileRequest__Output as _keeper_v1_ProfileRequest__Output } from './keeper/v1/ProfileRequest.js';
+import type { ProfileResponse as _keeper_v1_ProfileResponse, ProfileResponse__Output as _keeper_v1_ProfileResponse__Output } from './keeper/v1/ProfileResponse.js';
+import type { ProfilingOff as _keeper_v1_ProfilingOff, ProfilingOff__Output as _keeper_v1_ProfilingOff__Output } from './keeper/v1/ProfilingOff.js';
+import type { PromoteMemberRequest as _keeper_v1_PromoteMemberRequest, PromoteMemberRequest__Output as _keeper_v1_PromoteMemberRequest__Output } from './keeper/v1/PromoteMemberRequest.js';
+import type { PublishResult as _keeper_v1_PublishResult, PublishResult__Output as _keeper_v1_PublishResult__Output } from './keeper/v1/PublishResult.js';
 import type { Push as _keeper_v1_Push, Push__Output as _keeper_v1_Push__Output } from './keeper/v1/Push.js';
 import type { PushChunk as _keeper_v1_PushChunk, PushChunk__Output as _keeper_v1_PushChunk__Output } from './keeper/v1/PushChunk.js';
 import type { PutRequest as _keeper_v1_PutRequest, PutRequest__Output as _keeper_v1_PutRequest__Output } from './keeper/v1/PutRequest.js';
 import type { PutResult as _keeper_v1_PutResult, PutResult__Output as _keeper_v1_PutResult__Output } from './keeper/v1/PutResult.js';
 import type { RangeRequest as _keeper_v1_RangeRequest, RangeRequest__Output as _keeper_v1_RangeRequest__Output } from './keeper/v1/RangeRequest.js';
 import type { RangeResponse as _keeper_v1_RangeResponse, RangeResponse__Output as _keeper_v1_RangeResponse__Output } from './keeper/v1/RangeResponse.js';
+import type { ReleaseRequest as _keeper_v1_ReleaseRequest, ReleaseRequest__Output as _keeper_v1_ReleaseRequest__Output } from './keeper/v1/ReleaseRequest.js';
+import type { ReleaseResponse as _keeper_v1_ReleaseResponse, ReleaseResponse__Output as _keeper_v1_ReleaseResponse__Output } from './keeper/v1/ReleaseResponse.js';
+import type { RemoveMemberRequest as _keeper_v1_RemoveMemberRequest, RemoveMemberRequest__Output as _keeper_v1_RemoveMemberRequest__Output } from './keeper/v1/RemoveMemberRequest.js';
 import type { Reply as _keeper_v1_Reply, Reply__Output as _keeper_v1_Reply__Output } from './keeper/v1/Reply.js';
 import type { ReplyBatch as _keeper_v1_ReplyBatch, ReplyBatch__Output as _keeper_v1_ReplyBatch__Output } from './keeper/v1/ReplyBatch.js';
 import type { Request as _keeper_v1_Request, Request__Output as _keeper_v1_Request__Output } from './keeper/v1/Request.js';
 import type { RequestBatch as _keeper_v1_RequestBatch, RequestBatch__Output as _keeper_v1_RequestBatch__Output } from './keeper/v1/RequestBatch.js';
+import type { RestartRequest as _keeper_v1_RestartRequest, RestartRequest__Output as _keeper_v1_RestartRequest__Output } from './keeper/v1/RestartRequest.js';
+import type { RestartResponse as _keeper_v1_RestartResponse, RestartResponse__Output as _keeper_v1_RestartResponse__Output } from './keeper/v1/RestartResponse.js';
 import type { Result as _keeper_v1_Result, Result__Output as _keeper_v1_Result__Output } from './keeper/v1/Result.js';
 import type { ResultBatch as _keeper_v1_ResultBatch, ResultBatch__Output as _keeper_v1_ResultBatch__Output } from './keeper/v1/ResultBatch.js';
+import type { RevisionUsage as _keeper_v1_RevisionUsage, RevisionUsage__Output as _keeper_v1_RevisionUsage__Output } from './keeper/v1/RevisionUsage.js';
+import type { RevisionsRequest as _keeper_v1_RevisionsRequest, RevisionsRequest__Output as _keeper_v1_RevisionsRequest__Output } from './keeper/v1/RevisionsRequest.js';
+import type { RevisionsResponse as _keeper_v1_RevisionsResponse, RevisionsResponse__Output as _keeper_v1_RevisionsResponse__Output } from './keeper/v1/RevisionsResponse.js';
+import type { RollbackRequest as _keeper_v1_RollbackRequest, RollbackRequest__Output as _keeper_v1_RollbackRequest__Output } from './keeper/v1/RollbackRequest.js';
+import type { RolloutList as _keeper_v1_RolloutList, RolloutList__Output as _keeper_v1_RolloutList__Output } from './keeper/v1/RolloutList.js';
+import type { RolloutView as _keeper_v1_RolloutView, RolloutView__Output as _keeper_v1_RolloutView__Output } from './keeper/v1/RolloutView.js';
+import type { RolloutsClient as _keeper_v1_RolloutsClient, RolloutsDefinition as _keeper_v1_RolloutsDefinition } from './keeper/v1/Rollouts.js';
+import type { RolloutsRequest as _keeper_v1_RolloutsRequest, RolloutsRequest__Output as _keeper_v1_RolloutsRequest__Output } from './keeper/v1/RolloutsRequest.js';
 import type { RunCommandRequest as _keeper_v1_RunCommandRequest, RunCommandRequest__Output as _keeper_v1_RunCommandRequest__Output } from './keeper/v1/RunCommandRequest.js';
 import type { Sample as _keeper_v1_Sample, Sample__Output as _keeper_v1_Sample__Output } from './keeper/v1/Sample.js';
+import type { SaveSnapshotRequest as _keeper_v1_SaveSnapshotRequest, SaveSnapshotRequest__Output as _keeper_v1_SaveSnapshotRequest__Output } from './keeper/v1/SaveSnapshotRequest.js';
+import type { SeriesPoint as _keeper_v1_SeriesPoint, SeriesPoint__Output as _keeper_v1_SeriesPoint__Output } from './keeper/v1/SeriesPoint.js';
+import type { SeriesRequest as _keeper_v1_SeriesRequest, SeriesRequest__Output as _keeper_v1_SeriesRequest__Output } from './keeper/v1/SeriesRequest.js';
+import type { SeriesResponse as _keeper_v1_SeriesResponse, SeriesResponse__Output as _keeper_v1_SeriesResponse__Output } from './keeper/v1/SeriesResponse.js';
 import type { ServedCommand as _keeper_v1_ServedCommand, ServedCommand__Output as _keeper_v1_ServedCommand__Output } from './keeper/v1/ServedCommand.js';
 import type { ServerFrame as _keeper_v1_ServerFrame, ServerFrame__Output as _keeper_v1_ServerFrame__Output } from './keeper/v1/ServerFrame.js';
 import type { SessionsClient as _keeper_v1_SessionsClient, SessionsDefinition as _keeper_v1_SessionsDefinition } from './keeper/v1/Sessions.js';
 import type { SetPausedRequest as _keeper_v1_SetPausedRequest, SetPausedRequest__Output as _keeper_v1_SetPausedRequest__Output } from './keeper/v1/SetPausedRequest.js';
+import type { SetProfilingRequest as _keeper_v1_SetProfilingRequest, SetProfilingRequest__Output as _keeper_v1_SetProfilingRequest__Output } from './keeper/v1/SetProfilingRequest.js';
+import type { SetProfilingResponse as _keeper_v1_SetProfilingResponse, SetProfilingResponse__Output as _keeper_v1_SetProfilingResponse__Output } from './keeper/v1/SetProfilingResponse.js';
 import type { SetStoppedRequest as _keeper_v1_SetStoppedRequest, SetStoppedRequest__Output as _keeper_v1_SetStoppedRequest__Output } from './keeper/v1/SetStoppedRequest.js';
 import type { SetStoppedResponse as _keeper_v1_SetStoppedResponse, SetStoppedResponse__Output as _keeper_v1_SetStoppedResponse__Output } from './keeper/v1/SetStoppedResponse.js';
+import type { SnapshotPiece as _keeper_v1_SnapshotPiece, SnapshotPiece__Output as _keeper_v1_SnapshotPiece__Output } from './keeper/v1/SnapshotPiece.js';
+import type { SnapshotsClient as _keeper_v1_SnapshotsClient, SnapshotsDefinition as _keeper_v1_SnapshotsDefinition } from './keeper/v1/Snapshots.js';
+import type { SourcePrefix as _keeper_v1_SourcePrefix, SourcePrefix__Output as _keeper_v1_SourcePrefix__Output } from './keeper/v1/SourcePrefix.js';
+import type { SourceStatus as _keeper_v1_SourceStatus, SourceStatus__Output as _keeper_v1_SourceStatus__Output } from './keeper/v1/SourceStatus.js';
 import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__Output } from './keeper/v1/Status.js';
+import type { StatusRequest as _keeper_v1_StatusRequest, StatusRequest__Output as _keeper_v1_StatusRequest__Output } from './keeper/v1/StatusRequest.js';
+import type { StatusResponse as _keeper_v1_StatusResponse, StatusResponse__Output as _keeper_v1_StatusResponse__Output } from './keeper/v1/StatusResponse.js';
 import type { Subscribe as _keeper_v1_Subscribe, Subscribe__Output as _keeper_v1_Subscribe__Output } from './keeper/v1/Subscribe.js';
 import type { SubscribeFailure as _keeper_v1_SubscribeFailure, SubscribeFailure__Output as _keeper_v1_SubscribeFailure__Output } from './keeper/v1/SubscribeFailure.js';
 import type { SubscribeResult as _keeper_v1_SubscribeResult, SubscribeResult__Output as _keeper_v1_SubscribeResult__Output } from './keeper/v1/SubscribeResult.js';
+import type { TelemetryClient as _keeper_v1_TelemetryClient, TelemetryDefinition as _keeper_v1_TelemetryDefinition } from './keeper/v1/Telemetry.js';
 import type { TelemetryBatch as _keeper_v1_TelemetryBatch, TelemetryBatch__Output as _keeper_v1_TelemetryBatch__Output } from './keeper/v1/TelemetryBatch.js';
+import type { TransferLeadershipRequest as _keeper_v1_TransferLeadershipRequest, TransferLeadershipRequest__Output as _keeper_v1_TransferLeadershipRequest__Output } from './keeper/v1/TransferLeadershipRequest.js';
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
+import type { UsageRequest as _keeper_v1_UsageRequest, UsageRequest__Output as _keeper_v1_UsageRequest__Output } from './keeper/v1/UsageRequest.js';
+import type { UsageResponse as _keeper_v1_UsageResponse, UsageResponse__Output as _keeper_v1_UsageResponse__Output } from './keeper/v1/UsageResponse.js';
+import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
+import type { ZooKeeperStatus as _keeper_v1_ZooKeeperStatus, ZooKeeperStatus__Output as _keeper_v1_ZooKeeperStatus__Output } from './keeper/v1/ZooKeeperStatus.js';
 
 type SubtypeConstructor<Constructor extends new (...args: any) => any, Subtype> = {
   new(...args: ConstructorParameters<Constructor>): Subtype;
@@ -89,13 +190,21 @@ export interface ProtoGrpcType {
       Ack: MessageTypeDefinition<_keeper_v1_Ack, _keeper_v1_Ack__Output>
       AckBatch: MessageTypeDefinition<_keeper_v1_AckBatch, _keeper_v1_AckBatch__Output>
       AckState: EnumTypeDefinition
+      AddMemberRequest: MessageTypeDefinition<_keeper_v1_AddMemberRequest, _keeper_v1_AddMemberRequest__Output>
+      ApplyFile: MessageTypeDefinition<_keeper_v1_ApplyFile, _keeper_v1_ApplyFile__Output>
+      ApplyHeader: MessageTypeDefinition<_keeper_v1_ApplyHeader, _keeper_v1_ApplyHeader__Output>
+      ApplyRequest: MessageTypeDefinition<_keeper_v1_ApplyRequest, _keeper_v1_ApplyRequest__Output>
+      ApplyResponse: MessageTypeDefinition<_keeper_v1_ApplyResponse, _keeper_v1_ApplyResponse__Output>
       Assignment: MessageTypeDefinition<_keeper_v1_Assignment, _keeper_v1_Assignment__Output>
       AutomationRequest: MessageTypeDefinition<_keeper_v1_AutomationRequest, _keeper_v1_AutomationRequest__Output>
       AutomationView: MessageTypeDefinition<_keeper_v1_AutomationView, _keeper_v1_AutomationView__Output>
       Call: MessageTypeDefinition<_keeper_v1_Call, _keeper_v1_Call__Output>
       CallBatch: MessageTypeDefinition<_keeper_v1_CallBatch, _keeper_v1_CallBatch__Output>
       CancelCommandRequest: MessageTypeDefinition<_keeper_v1_CancelCommandRequest, _keeper_v1_CancelCommandRequest__Output>
+      ChangeHostRequest: MessageTypeDefinition<_keeper_v1_ChangeHostRequest, _keeper_v1_ChangeHostRequest__Output>
+      ChangeHostResponse: MessageTypeDefinition<_keeper_v1_ChangeHostResponse, _keeper_v1_ChangeHostResponse__Output>
       ClientFrame: MessageTypeDefinition<_keeper_v1_ClientFrame, _keeper_v1_ClientFrame__Output>
+      Cluster: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ClusterClient> & { service: _keeper_v1_ClusterDefinition }
       Command: MessageTypeDefinition<_keeper_v1_Command, _keeper_v1_Command__Output>
       CommandAck: MessageTypeDefinition<_keeper_v1_CommandAck, _keeper_v1_CommandAck__Output>
       CommandAckBatch: MessageTypeDefinition<_keeper_v1_CommandAckBatch, _keeper_v1_CommandAckBatch__Output>
@@ -108,17 +217,48 @@ export interface ProtoGrpcType {
       CommandsResponse: MessageTypeDefinition<_keeper_v1_CommandsResponse, _keeper_v1_CommandsResponse__Output>
       Compare: MessageTypeDefinition<_keeper_v1_Compare, _keeper_v1_Compare__Output>
       ConfigChange: MessageTypeDefinition<_keeper_v1_ConfigChange, _keeper_v1_ConfigChange__Output>
+      ConfigDelta: MessageTypeDefinition<_keeper_v1_ConfigDelta, _keeper_v1_ConfigDelta__Output>
+      ConfigSummary: MessageTypeDefinition<_keeper_v1_ConfigSummary, _keeper_v1_ConfigSummary__Output>
+      ConfigView: MessageTypeDefinition<_keeper_v1_ConfigView, _keeper_v1_ConfigView__Output>
+      Configs: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ConfigsClient> & { service: _keeper_v1_ConfigsDefinition }
       DeleteRequest: MessageTypeDefinition<_keeper_v1_DeleteRequest, _keeper_v1_DeleteRequest__Output>
       DeleteResult: MessageTypeDefinition<_keeper_v1_DeleteResult, _keeper_v1_DeleteResult__Output>
+      Deploy: SubtypeConstructor<typeof grpc.Client, _keeper_v1_DeployClient> & { service: _keeper_v1_DeployDefinition }
+      Diagnostic: MessageTypeDefinition<_keeper_v1_Diagnostic, _keeper_v1_Diagnostic__Output>
       Discover: MessageTypeDefinition<_keeper_v1_Discover, _keeper_v1_Discover__Output>
       DiscoverRequest: MessageTypeDefinition<_keeper_v1_DiscoverRequest, _keeper_v1_DiscoverRequest__Output>
+      ExitView: MessageTypeDefinition<_keeper_v1_ExitView, _keeper_v1_ExitView__Output>
+      GetConfigRequest: MessageTypeDefinition<_keeper_v1_GetConfigRequest, _keeper_v1_GetConfigRequest__Output>
       Goodbye: MessageTypeDefinition<_keeper_v1_Goodbye, _keeper_v1_Goodbye__Output>
       HandlerTrouble: MessageTypeDefinition<_keeper_v1_HandlerTrouble, _keeper_v1_HandlerTrouble__Output>
       Heartbeat: MessageTypeDefinition<_keeper_v1_Heartbeat, _keeper_v1_Heartbeat__Output>
       HeartbeatReply: MessageTypeDefinition<_keeper_v1_HeartbeatReply, _keeper_v1_HeartbeatReply__Output>
       HeldConfig: MessageTypeDefinition<_keeper_v1_HeldConfig, _keeper_v1_HeldConfig__Output>
+      HeldName: MessageTypeDefinition<_keeper_v1_HeldName, _keeper_v1_HeldName__Output>
       Hello: MessageTypeDefinition<_keeper_v1_Hello, _keeper_v1_Hello__Output>
+      HistoryEntry: MessageTypeDefinition<_keeper_v1_HistoryEntry, _keeper_v1_HistoryEntry__Output>
+      HistoryRequest: MessageTypeDefinition<_keeper_v1_HistoryRequest, _keeper_v1_HistoryRequest__Output>
+      HistoryResponse: MessageTypeDefinition<_keeper_v1_HistoryResponse, _keeper_v1_HistoryResponse__Output>
+      HostView: MessageTypeDefinition<_keeper_v1_HostView, _keeper_v1_HostView__Output>
+      HostsRequest: MessageTypeDefinition<_keeper_v1_HostsRequest, _keeper_v1_HostsRequest__Output>
+      HostsResponse: MessageTypeDefinition<_keeper_v1_HostsResponse, _keeper_v1_HostsResponse__Output>
+      InstanceView: MessageTypeDefinition<_keeper_v1_InstanceView, _keeper_v1_InstanceView__Output>
+      InstancesRequest: MessageTypeDefinition<_keeper_v1_InstancesRequest, _keeper_v1_InstancesRequest__Output>
+      InstancesResponse: MessageTypeDefinition<_keeper_v1_InstancesResponse, _keeper_v1_InstancesResponse__Output>
+      KeptProfileRequest: MessageTypeDefinition<_keeper_v1_KeptProfileRequest, _keeper_v1_KeptProfileRequest__Output>
+      KeptProfileResponse: MessageTypeDefinition<_keeper_v1_KeptProfileResponse, _keeper_v1_KeptProfileResponse__Output>
+      KeptProfileView: MessageTypeDefinition<_keeper_v1_KeptProfileView, _keeper_v1_KeptProfileView__Output>
+      KeptProfilesRequest: MessageTypeDefinition<_keeper_v1_KeptProfilesRequest, _keeper_v1_KeptProfilesRequest__Output>
+      KeptProfilesResponse: MessageTypeDefinition<_keeper_v1_KeptProfilesResponse, _keeper_v1_KeptProfilesResponse__Output>
       KeyValue: MessageTypeDefinition<_keeper_v1_KeyValue, _keeper_v1_KeyValue__Output>
+      Kv: SubtypeConstructor<typeof grpc.Client, _keeper_v1_KvClient> & { service: _keeper_v1_KvDefinition }
+      KvCompactRequest: MessageTypeDefinition<_keeper_v1_KvCompactRequest, _keeper_v1_KvCompactRequest__Output>
+      KvCompactResponse: MessageTypeDefinition<_keeper_v1_KvCompactResponse, _keeper_v1_KvCompactResponse__Output>
+      KvEvent: MessageTypeDefinition<_keeper_v1_KvEvent, _keeper_v1_KvEvent__Output>
+      KvTxnRequest: MessageTypeDefinition<_keeper_v1_KvTxnRequest, _keeper_v1_KvTxnRequest__Output>
+      KvTxnResponse: MessageTypeDefinition<_keeper_v1_KvTxnResponse, _keeper_v1_KvTxnResponse__Output>
+      KvWatchRequest: MessageTypeDefinition<_keeper_v1_KvWatchRequest, _keeper_v1_KvWatchRequest__Output>
+      KvWatchResponse: MessageTypeDefinition<_keeper_v1_KvWatchResponse, _keeper_v1_KvWatchResponse__Output>
       LeaseGrantRequest: MessageTypeDefinition<_keeper_v1_LeaseGrantRequest, _keeper_v1_LeaseGrantRequest__Output>
       LeaseGrantResponse: MessageTypeDefinition<_keeper_v1_LeaseGrantResponse, _keeper_v1_LeaseGrantResponse__Output>
       LeaseKeepAliveRequest: MessageTypeDefinition<_keeper_v1_LeaseKeepAliveRequest, _keeper_v1_LeaseKeepAliveRequest__Output>
@@ -126,45 +266,107 @@ export interface ProtoGrpcType {
       LeaseRevokeRequest: MessageTypeDefinition<_keeper_v1_LeaseRevokeRequest, _keeper_v1_LeaseRevokeRequest__Output>
       LeaseRevokeResponse: MessageTypeDefinition<_keeper_v1_LeaseRevokeResponse, _keeper_v1_LeaseRevokeResponse__Output>
       Leave: MessageTypeDefinition<_keeper_v1_Leave, _keeper_v1_Leave__Output>
+      LedgerRequest: MessageTypeDefinition<_keeper_v1_LedgerRequest, _keeper_v1_LedgerRequest__Output>
+      LedgerRow: MessageTypeDefinition<_keeper_v1_LedgerRow, _keeper_v1_LedgerRow__Output>
+      LedgerView: MessageTypeDefinition<_keeper_v1_LedgerView, _keeper_v1_LedgerView__Output>
       Life: MessageTypeDefinition<_keeper_v1_Life, _keeper_v1_Life__Output>
       LifeState: EnumTypeDefinition
+      ListConfigsRequest: MessageTypeDefinition<_keeper_v1_ListConfigsRequest, _keeper_v1_ListConfigsRequest__Output>
+      ListConfigsResponse: MessageTypeDefinition<_keeper_v1_ListConfigsResponse, _keeper_v1_ListConfigsResponse__Output>
+      ListMembersRequest: MessageTypeDefinition<_keeper_v1_ListMembersRequest, _keeper_v1_ListMembersRequest__Output>
+      ListProcessesRequest: MessageTypeDefinition<_keeper_v1_ListProcessesRequest, _keeper_v1_ListProcessesRequest__Output>
+      LogsRequest: MessageTypeDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsRequest__Output>
+      LogsResponse: MessageTypeDefinition<_keeper_v1_LogsResponse, _keeper_v1_LogsResponse__Output>
+      MemberStatus: MessageTypeDefinition<_keeper_v1_MemberStatus, _keeper_v1_MemberStatus__Output>
+      Members: SubtypeConstructor<typeof grpc.Client, _keeper_v1_MembersClient> & { service: _keeper_v1_MembersDefinition }
+      MembersResponse: MessageTypeDefinition<_keeper_v1_MembersResponse, _keeper_v1_MembersResponse__Output>
       Operation: MessageTypeDefinition<_keeper_v1_Operation, _keeper_v1_Operation__Output>
       OperationResult: MessageTypeDefinition<_keeper_v1_OperationResult, _keeper_v1_OperationResult__Output>
       Operations: SubtypeConstructor<typeof grpc.Client, _keeper_v1_OperationsClient> & { service: _keeper_v1_OperationsDefinition }
+      ParkedSet: MessageTypeDefinition<_keeper_v1_ParkedSet, _keeper_v1_ParkedSet__Output>
+      PathChange: MessageTypeDefinition<_keeper_v1_PathChange, _keeper_v1_PathChange__Output>
+      PauseRolloutRequest: MessageTypeDefinition<_keeper_v1_PauseRolloutRequest, _keeper_v1_PauseRolloutRequest__Output>
       Peer: MessageTypeDefinition<_keeper_v1_Peer, _keeper_v1_Peer__Output>
+      PlacementUsage: MessageTypeDefinition<_keeper_v1_PlacementUsage, _keeper_v1_PlacementUsage__Output>
+      PlacementView: MessageTypeDefinition<_keeper_v1_PlacementView, _keeper_v1_PlacementView__Output>
+      PlacementsRequest: MessageTypeDefinition<_keeper_v1_PlacementsRequest, _keeper_v1_PlacementsRequest__Output>
+      PlacementsResponse: MessageTypeDefinition<_keeper_v1_PlacementsResponse, _keeper_v1_PlacementsResponse__Output>
+      PlannedName: MessageTypeDefinition<_keeper_v1_PlannedName, _keeper_v1_PlannedName__Output>
+      PlannedRollout: MessageTypeDefinition<_keeper_v1_PlannedRollout, _keeper_v1_PlannedRollout__Output>
+      PlannedStep: MessageTypeDefinition<_keeper_v1_PlannedStep, _keeper_v1_PlannedStep__Output>
       Presence: MessageTypeDefinition<_keeper_v1_Presence, _keeper_v1_Presence__Output>
+      ProcessEntry: MessageTypeDefinition<_keeper_v1_ProcessEntry, _keeper_v1_ProcessEntry__Output>
       ProcessIdentity: MessageTypeDefinition<_keeper_v1_ProcessIdentity, _keeper_v1_ProcessIdentity__Output>
+      ProcessList: MessageTypeDefinition<_keeper_v1_ProcessList, _keeper_v1_ProcessList__Output>
+      ProcessProfile: MessageTypeDefinition<_keeper_v1_ProcessProfile, _keeper_v1_ProcessProfile__Output>
+      ProcessUsage: MessageTypeDefinition<_keeper_v1_ProcessUsage, _keeper_v1_ProcessUsage__Output>
       ProcessView: MessageTypeDefinition<_keeper_v1_ProcessView, _keeper_v1_ProcessView__Output>
       ProcessesRequest: MessageTypeDefinition<_keeper_v1_ProcessesRequest, _keeper_v1_ProcessesRequest__Output>
       ProcessesResponse: MessageTypeDefinition<_keeper_v1_ProcessesResponse, _keeper_v1_ProcessesResponse__Output>
+      ProfileRequest: MessageTypeDefinition<_keeper_v1_ProfileRequest, _keeper_v1_ProfileRequest__Output>
+      ProfileResponse: MessageTypeDefinition<_keeper_v1_ProfileResponse, _keeper_v1_ProfileResponse__Output>
+      ProfilingOff: MessageTypeDefinition<_keeper_v1_ProfilingOff, _keeper_v1_ProfilingOff__Output>
+      PromoteMemberRequest: MessageTypeDefinition<_keeper_v1_PromoteMemberRequest, _keeper_v1_PromoteMemberRequest__Output>
+      PublishResult: MessageTypeDefinition<_keeper_v1_PublishResult, _keeper_v1_PublishResult__Output>
       Push: MessageTypeDefinition<_keeper_v1_Push, _keeper_v1_Push__Output>
       PushChunk: MessageTypeDefinition<_keeper_v1_PushChunk, _keeper_v1_PushChunk__Output>
       PutRequest: MessageTypeDefinition<_keeper_v1_PutRequest, _keeper_v1_PutRequest__Output>
       PutResult: MessageTypeDefinition<_keeper_v1_PutResult, _keeper_v1_PutResult__Output>
       RangeRequest: MessageTypeDefinition<_keeper_v1_RangeRequest, _keeper_v1_RangeRequest__Output>
       RangeResponse: MessageTypeDefinition<_keeper_v1_RangeResponse, _keeper_v1_RangeResponse__Output>
+      ReleaseRequest: MessageTypeDefinition<_keeper_v1_ReleaseRequest, _keeper_v1_ReleaseRequest__Output>
+      ReleaseResponse: MessageTypeDefinition<_keeper_v1_ReleaseResponse, _keeper_v1_ReleaseResponse__Output>
+      RemoveMemberRequest: MessageTypeDefinition<_keeper_v1_RemoveMemberRequest, _keeper_v1_RemoveMemberRequest__Output>
       Reply: MessageTypeDefinition<_keeper_v1_Reply, _keeper_v1_Reply__Output>
       ReplyBatch: MessageTypeDefinition<_keeper_v1_ReplyBatch, _keeper_v1_ReplyBatch__Output>
       Request: MessageTypeDefinition<_keeper_v1_Request, _keeper_v1_Request__Output>
       RequestBatch: MessageTypeDefinition<_keeper_v1_RequestBatch, _keeper_v1_RequestBatch__Output>
+      RestartRequest: MessageTypeDefinition<_keeper_v1_RestartRequest, _keeper_v1_RestartRequest__Output>
+      RestartResponse: MessageTypeDefinition<_keeper_v1_RestartResponse, _keeper_v1_RestartResponse__Output>
       Result: MessageTypeDefinition<_keeper_v1_Result, _keeper_v1_Result__Output>
       ResultBatch: MessageTypeDefinition<_keeper_v1_ResultBatch, _keeper_v1_ResultBatch__Output>
+      RevisionUsage: MessageTypeDefinition<_keeper_v1_RevisionUsage, _keeper_v1_RevisionUsage__Output>
+      RevisionsRequest: MessageTypeDefinition<_keeper_v1_RevisionsRequest, _keeper_v1_RevisionsRequest__Output>
+      RevisionsResponse: MessageTypeDefinition<_keeper_v1_RevisionsResponse, _keeper_v1_RevisionsResponse__Output>
+      RollbackRequest: MessageTypeDefinition<_keeper_v1_RollbackRequest, _keeper_v1_RollbackRequest__Output>
+      RolloutList: MessageTypeDefinition<_keeper_v1_RolloutList, _keeper_v1_RolloutList__Output>
+      RolloutView: MessageTypeDefinition<_keeper_v1_RolloutView, _keeper_v1_RolloutView__Output>
+      Rollouts: SubtypeConstructor<typeof grpc.Client, _keeper_v1_RolloutsClient> & { service: _keeper_v1_RolloutsDefinition }
+      RolloutsRequest: MessageTypeDefinition<_keeper_v1_RolloutsRequest, _keeper_v1_RolloutsRequest__Output>
       RunCommandRequest: MessageTypeDefinition<_keeper_v1_RunCommandRequest, _keeper_v1_RunCommandRequest__Output>
       Sample: MessageTypeDefinition<_keeper_v1_Sample, _keeper_v1_Sample__Output>
+      SaveSnapshotRequest: MessageTypeDefinition<_keeper_v1_SaveSnapshotRequest, _keeper_v1_SaveSnapshotRequest__Output>
+      SeriesPoint: MessageTypeDefinition<_keeper_v1_SeriesPoint, _keeper_v1_SeriesPoint__Output>
+      SeriesRequest: MessageTypeDefinition<_keeper_v1_SeriesRequest, _keeper_v1_SeriesRequest__Output>
+      SeriesResponse: MessageTypeDefinition<_keeper_v1_SeriesResponse, _keeper_v1_SeriesResponse__Output>
       ServedCommand: MessageTypeDefinition<_keeper_v1_ServedCommand, _keeper_v1_ServedCommand__Output>
       ServerFrame: MessageTypeDefinition<_keeper_v1_ServerFrame, _keeper_v1_ServerFrame__Output>
       Sessions: SubtypeConstructor<typeof grpc.Client, _keeper_v1_SessionsClient> & { service: _keeper_v1_SessionsDefinition }
       SetPausedRequest: MessageTypeDefinition<_keeper_v1_SetPausedRequest, _keeper_v1_SetPausedRequest__Output>
+      SetProfilingRequest: MessageTypeDefinition<_keeper_v1_SetProfilingRequest, _keeper_v1_SetProfilingRequest__Output>
+      SetProfilingResponse: MessageTypeDefinition<_keeper_v1_SetProfilingResponse, _keeper_v1_SetProfilingResponse__Output>
       SetStoppedRequest: MessageTypeDefinition<_keeper_v1_SetStoppedRequest, _keeper_v1_SetStoppedRequest__Output>
       SetStoppedResponse: MessageTypeDefinition<_keeper_v1_SetStoppedResponse, _keeper_v1_SetStoppedResponse__Output>
+      SnapshotPiece: MessageTypeDefinition<_keeper_v1_SnapshotPiece, _keeper_v1_SnapshotPiece__Output>
+      Snapshots: SubtypeConstructor<typeof grpc.Client, _keeper_v1_SnapshotsClient> & { service: _keeper_v1_SnapshotsDefinition }
+      SourcePrefix: MessageTypeDefinition<_keeper_v1_SourcePrefix, _keeper_v1_SourcePrefix__Output>
+      SourceStatus: MessageTypeDefinition<_keeper_v1_SourceStatus, _keeper_v1_SourceStatus__Output>
       Status: MessageTypeDefinition<_keeper_v1_Status, _keeper_v1_Status__Output>
+      StatusRequest: MessageTypeDefinition<_keeper_v1_StatusRequest, _keeper_v1_StatusRequest__Output>
+      StatusResponse: MessageTypeDefinition<_keeper_v1_StatusResponse, _keeper_v1_StatusResponse__Output>
       Subscribe: MessageTypeDefinition<_keeper_v1_Subscribe, _keeper_v1_Subscribe__Output>
       SubscribeFailure: MessageTypeDefinition<_keeper_v1_SubscribeFailure, _keeper_v1_SubscribeFailure__Output>
       SubscribeResult: MessageTypeDefinition<_keeper_v1_SubscribeResult, _keeper_v1_SubscribeResult__Output>
+      Telemetry: SubtypeConstructor<typeof grpc.Client, _keeper_v1_TelemetryClient> & { service: _keeper_v1_TelemetryDefinition }
       TelemetryBatch: MessageTypeDefinition<_keeper_v1_TelemetryBatch, _keeper_v1_TelemetryBatch__Output>
+      TransferLeadershipRequest: MessageTypeDefinition<_keeper_v1_TransferLeadershipRequest, _keeper_v1_TransferLeadershipRequest__Output>
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>
+      UsageRequest: MessageTypeDefinition<_keeper_v1_UsageRequest, _keeper_v1_UsageRequest__Output>
+      UsageResponse: MessageTypeDefinition<_keeper_v1_UsageResponse, _keeper_v1_UsageResponse__Output>
+      WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>
+      ZooKeeperStatus: MessageTypeDefinition<_keeper_v1_ZooKeeperStatus, _keeper_v1_ZooKeeperStatus__Output>
     }
   }
 }

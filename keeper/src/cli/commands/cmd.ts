@@ -129,7 +129,13 @@ function listCommand(): Command {
     .action(
       withContext<object, [string | undefined]>(async ({ client, output, namespace }, [target = '']) => {
         const request = { namespace, target, limit: 20 }
-        const { commands, served } = await client.call<CommandsResponse__Output>('operations', 'Commands', request)
+        const { commands, served, unreachableMembers } = await client.call<CommandsResponse__Output>(
+          'operations',
+          'Commands',
+          request,
+        )
+        for (const member of unreachableMembers)
+          output.error(`${member} did not answer: the commands of its processes are missing`)
         if (output.json) {
           output.value({ served, commands })
           return ExitCode.done

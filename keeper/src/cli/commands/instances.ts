@@ -1,7 +1,7 @@
-import type { InstancesResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
 import { withContext } from '../client/context.js'
+import { listProcesses } from '../client/processes.js'
 import { ago, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 
@@ -21,15 +21,17 @@ export function instancesCommand(): Command {
   return new Command('instances')
     .description('the processes that are registered, and whether they run what is live for them')
     .option('--cluster <name>', 'only of this push cluster')
-    .option('--role <name>', 'only of this role')
+    .option('--role <name>', 'only of this role: room, or push/room')
     .addHelpText('after', '\nExamples:\n  keeper instances\n  keeper instances --role room --output json')
     .action(
-      withContext<InstanceOptions, []>(async ({ client, output, namespace }, _args, options) => {
-        const { instances, unreachableMembers } = await client.call<InstancesResponse__Output>('cluster', 'Instances', {
-          namespace,
-          cluster: options.cluster ?? '',
-          role: options.role ?? '',
-        })
+      withContext<InstanceOptions, []>(async (context, _args, { cluster, role }) => {
+        const { output } = context
+        const target = [cluster && `cluster=${cluster}`, role && `role=${role}`].filter(Boolean).join(',')
+        const { processes, unreachableMembers } = await listProcesses(context, { target, sessionsOnly: true })
+        const instances = [
+          ...processes.flatMap(({ session }) => session ?? []),
+          ...processes.flatMap(({ fenced }) => fenced ?? []),
+        ]
         if (output.json) {
           for (const instance of instances) output.value(plain(instance))
           return 0

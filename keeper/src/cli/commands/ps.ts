@@ -1,14 +1,9 @@
-import type {
-  PlacementView__Output,
-  ProcessesResponse__Output,
-  ProcessUsage__Output,
-  ProcessView__Output,
-  UsageResponse__Output,
-} from '@keeper/proto'
+import type { PlacementView__Output, ProcessUsage__Output, ProcessView__Output } from '@keeper/proto'
 import { Command, Option } from 'commander'
-import { asKeeperError, ExitCode } from '../../base/errors.js'
+import { ExitCode } from '../../base/errors.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { type Context, withContext } from '../client/context.js'
-import { placementsOf } from '../client/placements.js'
+import { listProcesses } from '../client/processes.js'
 import { ago, table } from '../output/output.js'
 
 export const targetHelp = 'a role (push/room), an instance (room-7) or labels (role=room,zone=bj)'
@@ -201,36 +196,19 @@ const orders: Readonly<Record<'cpu' | 'memory' | 'lag' | 'load', (row: Row) => n
 }
 
 async function rowsOf(context: Context, target: string): Promise<Row[]> {
-  const { client, namespace } = context
-  const { processes } = await client.call<ProcessesResponse__Output>('operations', 'Processes', { namespace, target })
-  const [usage, placements] = await Promise.all([usageOf(context, target), placementsOf(context, target, true)])
-  const pathOf = ({ role, name }: Pick<Row, 'role' | 'name'>): string => `${role}/${name}`
-  const used = new Map(usage.map((one) => [pathOf(one), one]))
-  const placed = new Map(placements.map((one) => [pathOf(one), one]))
-  // `keeper host list` shows the agents.
-  const shown = processes.filter(({ role }) => role !== '_keeper/agent' || target !== '')
-  const live = new Map(shown.map((one) => [pathOf(one), one]))
-  const { compare } = new Intl.Collator('en', { numeric: true })
-  return [...new Map<string, Row>([...live, ...placed])]
-    .sort(([a], [b]) => compare(a, b))
-    .map(([path, { role, name }]) => ({
-      role,
-      name,
-      live: live.get(path),
-      used: used.get(path),
-      placed: placed.get(path),
-    }))
-}
-
-/** Empty where the keeper is too old to know. */
-async function usageOf({ client, namespace, output }: Context, target: string): Promise<ProcessUsage__Output[]> {
-  try {
-    const usage = await client.call<UsageResponse__Output>('telemetry', 'Usage', { namespace, target })
-    for (const member of usage.unreachableMembers)
-      output.error(`${member} did not answer: what its processes use is unknown`)
-    return usage.processes
-  } catch (thrown) {
-    if (asKeeperError(thrown).code === 'E_UNSUPPORTED') return []
-    throw thrown
-  }
+  const { processes, membersWithoutUsage } = await listProcesses(context, { target, withAgentUsage: true })
+  for (const member of membersWithoutUsage)
+    context.output.error(`${member} did not answer: what its processes use is unknown`)
+  return (
+    processes
+      // `keeper host list` shows the agents.
+      .filter(({ role, life, placement }) => (life || placement) && (role !== AGENT_ROLE || target !== ''))
+      .map(({ role, name, life, usage, placement }) => ({
+        role,
+        name,
+        live: life ?? undefined,
+        used: usage ?? undefined,
+        placed: placement ?? undefined,
+      }))
+  )
 }

@@ -192,6 +192,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Kv.LeaseRevoke': { needs: ['write'], check: requireLease },
   'Kv.LeaseKeepAlive': { needs: ['write'], check: requireLease },
 
+  'Operations.List': { needs: ['read'], show: views.processes },
   'Operations.Processes': listing('processes', 'role'),
   'Operations.Discover': discovery(({ role }: Wire.DiscoverRequest__Output) => role),
   'Operations.Commands': { needs: ['read'], show: views.commands },

@@ -54,6 +54,10 @@ export const instances = (view: Wire.InstancesResponse, asker: Asker): Wire.Inst
   ),
 })
 
+export const processes = (view: Wire.ProcessList, asker: Asker): Wire.ProcessList => ({
+  processes: (view.processes ?? []).filter(({ role, name }) => asker.may('read', `${role}/${name}`)),
+})
+
 const changeSet = (set: Wire.ChangeSetView, asker: Asker): Wire.ChangeSetView => ({
   ...set,
   names: readable(asker, set.names),

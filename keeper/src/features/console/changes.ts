@@ -2,6 +2,7 @@
 
 import type { ChangeSetView__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
+import { roleFileName } from '../../model/role.js'
 import type { Facts } from './facts.js'
 import type { Change } from './types.js'
 
@@ -21,7 +22,7 @@ export function changeOf(set: ChangeSetView__Output, name: string = set.names[0]
 /** Recent change sets that touched the file of a role or a config of its processes, newest first. */
 export function changesOfRole({ ledger, changeSets }: Facts, role: string): Change[] {
   const [cluster, roleName] = role.split('/')
-  const names = new Set([`_keeper/roles/${role}`, role])
+  const names = new Set([roleFileName(role), role])
   for (const row of ledger) if (row.role === roleName && row.cluster === cluster) names.add(row.name)
   return changeSets.flatMap((set) => {
     const name = [...set.names, ...set.removed].find((one) => names.has(one))

@@ -1,10 +1,4 @@
-import {
-  type EventBatch__Output,
-  type EventsRequest,
-  type PlacementsResponse__Output,
-  type PlacementView__Output,
-  services,
-} from '@keeper/proto'
+import { type EventBatch__Output, type EventsRequest, services } from '@keeper/proto'
 import type { LocalCaller, LocalCalls } from '../../session/grpc/local-calls.js'
 import type { TimelineEvent } from './types.js'
 
@@ -23,12 +17,6 @@ export class Client {
   /** The first answer. Rejects with the handler's KeeperError. */
   call<Response>(service: keyof typeof services, method: string, request: object = {}): Promise<Response> {
     return this.#calls.unary(this.#caller, services[service], method, { ...request, namespace: this.namespace })
-  }
-
-  /** All pages of the names that agents run. */
-  async placements(after = ''): Promise<PlacementView__Output[]> {
-    const { placements, next } = await this.call<PlacementsResponse__Output>('deploy', 'Placements', { after })
-    return next === '' ? placements : placements.concat(await this.placements(next))
   }
 
   /** Lines of the timeline, newest first. */

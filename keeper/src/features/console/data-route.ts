@@ -60,8 +60,8 @@ export class DataRoute implements Route {
       clock: platform.clock,
       revision: () => platform.member.store.revision('system'),
       // The handlers go through all processes and configs, also for a caller that may see few of them.
-      rowsOf: ({ facts: { status, ledger, events, placements } }) =>
-        status.sessions + status.configs + ledger.length + events.length + placements.length,
+      rowsOf: ({ facts: { status, ledger, events, processes } }) =>
+        status.configs + ledger.length + events.length + processes.length,
     })
   }
 

@@ -16,6 +16,7 @@ import { limits } from '../../base/limits.js'
 import { pprofOf } from '../../base/profile/pprof.js'
 import { addProfiles, unpackProfile } from '../../base/profile/profile.js'
 import { timelineKinds } from '../../model/records.js'
+import { roleFileName } from '../../model/role.js'
 import { parseLabels } from '../../model/selector.js'
 import { changesOfRole } from './changes.js'
 import { type Client, withNumbers } from './client.js'
@@ -152,7 +153,7 @@ async function processFilter({
   if (path === undefined) return () => true
   const process = (await overview()).processes.find(({ row }) => row.path === path)
   const own = [path, path.split('/').at(-1)]
-  const configs = [`_keeper/roles/${process?.row.role}`, ...(process?.ledger.map(({ name }) => name) ?? [])]
+  const configs = [roleFileName(process?.row.role ?? ''), ...(process?.ledger.map(({ name }) => name) ?? [])]
   return ({ kind, names }) => names.some((name) => (kind === 'published' ? configs : own).includes(name))
 }
 
@@ -177,7 +178,7 @@ async function series(question: Question): Promise<Details['series']> {
 
 async function profiles({ client, query: { target = '' } }: Question): Promise<Details['profiles']> {
   const kept = await client.call<KeptProfilesResponse__Output>('telemetry', 'KeptProfiles', { target })
-  return { profiles: kept.profiles.map(withNumbers), offBy: kept.offBy }
+  return { profiles: kept.profiles.map(withNumbers), offBy: kept.offBy, unreachable: kept.unreachableMembers }
 }
 
 async function profile(question: Question): Promise<Details['profile']> {

@@ -3,21 +3,16 @@ import type {
   ChangeSetsResponse__Output,
   ChangeSetView__Output,
   HostsResponse__Output,
-  InstancesResponse__Output,
-  InstanceView__Output,
   LedgerRow__Output,
   LedgerView__Output,
   MemberStatus__Output,
   MembersResponse__Output,
   PendingResponse__Output,
   PendingSet__Output,
-  PlacementView__Output,
-  ProcessesResponse__Output,
-  ProcessUsage__Output,
-  ProcessView__Output,
+  ProcessEntry__Output,
+  ProcessList__Output,
   RolloutList__Output,
   StatusResponse__Output,
-  UsageResponse__Output,
 } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -32,13 +27,10 @@ export interface Facts {
   readonly members: readonly MemberStatus__Output[]
   /** Members that have processes and did not say how these are. */
   readonly unreachable: ReadonlySet<string>
-  readonly instances: readonly InstanceView__Output[]
-  readonly lives: readonly ProcessView__Output[]
-  readonly usage: readonly ProcessUsage__Output[]
+  readonly processes: readonly ProcessEntry__Output[]
   readonly ledger: readonly LedgerRow__Output[]
   readonly automation: AutomationView__Output | undefined
   readonly pending: readonly PendingSet__Output[]
-  readonly placements: readonly PlacementView__Output[]
   readonly fleet: HostsResponse__Output | undefined
   readonly rollouts: readonly Rollout[]
   /** Newest first, as are `events`. */
@@ -64,45 +56,26 @@ export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
   const hasLeader = status.noLeaderSinceMs === '0'
   // Roles and samples exist only in the default namespace.
   const hasRoles = client.namespace === DEFAULT_NAMESPACE
-  const [
-    members,
-    instances,
-    ledger,
-    events,
-    usage,
-    lives,
-    automation,
-    pending,
-    changeSets,
-    rollouts,
-    fleet,
-    placements,
-  ] = await Promise.all([
+  const [members, list, ledger, events, automation, pending, changeSets, rollouts, fleet] = await Promise.all([
     ask<MembersResponse__Output>(true, 'members', 'List', { orOld: true }),
-    ask<InstancesResponse__Output>(true, 'cluster', 'Instances'),
+    ask<ProcessList__Output>(true, 'operations', 'List', { orOld: true }),
     ask<LedgerView__Output>(true, 'configs', 'Ledger', { orOld: true }),
     client.events({ last: limits.consoleRecentEvents }).catch(failed),
-    ask<UsageResponse__Output>(hasRoles, 'telemetry', 'Usage'),
-    ask<ProcessesResponse__Output>(hasLeader && hasRoles, 'operations', 'Processes'),
     ask<AutomationView__Output>(hasLeader && hasRoles, 'operations', 'Automation'),
     ask<PendingResponse__Output>(hasLeader, 'control', 'Pending'),
     ask<ChangeSetsResponse__Output>(hasLeader, 'control', 'ChangeSets', { limit: limits.consoleRecentChanges }),
     ask<RolloutList__Output>(hasLeader && hasRoles, 'rollouts', 'List'),
     ask<HostsResponse__Output>(hasLeader && hasRoles, 'deploy', 'Hosts'),
-    hasLeader && hasRoles ? client.placements().catch(failed) : [],
   ])
   return {
     nowMs,
     status,
     members: members?.members ?? [],
-    unreachable: new Set([instances, ledger].flatMap((answer) => answer?.unreachableMembers ?? [])),
-    instances: instances?.instances ?? [],
-    lives: lives?.processes ?? [],
-    usage: usage?.processes ?? [],
+    unreachable: new Set([list, ledger].flatMap((answer) => answer?.unreachableMembers ?? [])),
+    processes: list?.processes ?? [],
     ledger: ledger?.rows ?? [],
     automation,
     fleet,
-    placements: placements ?? [],
     pending: pending?.sets ?? [],
     rollouts: rollouts?.rollouts.map((one) => ({ ...withNumbers(one), stateMs: Number(one.stateMs) })) ?? [],
     changeSets: changeSets?.sets ?? [],

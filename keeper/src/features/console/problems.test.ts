@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { joinProcesses } from '../../model/process-list.js'
 import { liveViews, overviewOf } from './live-views.js'
 
 const nowMs = 100_000_000
@@ -23,16 +24,13 @@ const event = (kind, name, text, minutes) => ({
 const reverted = { role: 'push/room', state: 'reverted', stateBy: 'keeper', names: ['push/room'] }
 
 /** Of a healthy cluster with one process, but for `changes`. */
-const overview = ({ status, ...changes }) =>
+const overview = ({ status, instances = [session], lives = [], usage = [], placements = [], ...changes }) =>
   overviewOf({
     nowMs,
     members: [],
     unreachable: new Set(),
-    instances: [session],
+    processes: joinProcesses({ sessions: instances, lives, usage, placements }),
     ledger: [row],
-    lives: [],
-    usage: [],
-    placements: [],
     rollouts: [],
     changeSets: [],
     events: [],
@@ -80,6 +78,13 @@ test.each([
   ['a reverted rollout whose names are released', { rollouts: [reverted] }],
 ])('%s is no problem', (_, changes) => {
   expect(overview(changes).problems).toEqual([])
+})
+
+test('a fenced predecessor leaves the process that has its name fine', () => {
+  const instances = [session, { identity: room, fenced: true, connected: false }]
+  const view = overview({ instances, ledger: [row, { ...row, standing: 'fenced', current: false }] })
+  expect(view.problems).toEqual([])
+  expect(liveViews.processes.of(view, {}).rows).toMatchObject([{ instance: 'room-1', health: 'fine' }])
 })
 
 test('the change before a problem reached its role, and came shortly before it began', () => {

@@ -3,9 +3,10 @@
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
+import { pathOf } from '../../model/process.js'
 import { changeBefore, changeOf } from './changes.js'
 import type { Facts } from './facts.js'
-import { type Process, pathOf } from './processes.js'
+import type { Process } from './processes.js'
 import { type Problem, type ProblemKind, problemKinds } from './types.js'
 
 type Finder = (facts: Facts, processes: readonly Process[]) => Problem[]

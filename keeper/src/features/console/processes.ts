@@ -1,22 +1,13 @@
-/** Joins what `keeper instances`, `ps` and `ledger` say of each process. */
+/** The keeper's list of processes, each with its rows of the ledger and its condition. */
 
-import type {
-  InstanceView__Output,
-  LedgerRow__Output,
-  PlacementView__Output,
-  ProcessUsage__Output,
-  ProcessView__Output,
-} from '@keeper/proto'
+import type { LedgerRow__Output, ProcessEntry__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
+import { pathOf, roleOf } from '../../model/process.js'
 import type { Facts } from './facts.js'
 import type { Counts, Health, ProcessRow } from './types.js'
 
 /** A program that reads by HTTP has only `ledger`; a process that has not joined yet has only `placement`. */
-interface Reports {
-  session?: InstanceView__Output
-  life?: ProcessView__Output
-  placement?: PlacementView__Output
-  usage?: ProcessUsage__Output
+interface Reports extends Partial<Pick<ProcessEntry__Output, 'session' | 'life' | 'placement' | 'usage'>> {
   readonly ledger: LedgerRow__Output[]
 }
 
@@ -24,23 +15,15 @@ export interface Process extends Readonly<Reports> {
   readonly row: ProcessRow
 }
 
-export const pathOf = ({ cluster, role, instance }: Record<'cluster' | 'role' | 'instance', string>): string =>
-  `${cluster}/${role}/${instance}`
-
 export function processesOf(facts: Facts): Process[] {
   const all = new Map<string, Reports>()
-  const reportsOf = (path: string): Reports => {
-    const reports = all.get(path) ?? { ledger: [] }
-    all.set(path, reports)
-    return reports
-  }
-  for (const session of facts.instances) if (session.identity) reportsOf(pathOf(session.identity)).session = session
-  for (const life of facts.lives) reportsOf(`${life.role}/${life.name}`).life = life
-  for (const placement of facts.placements) reportsOf(`${placement.role}/${placement.name}`).placement = placement
-  for (const row of facts.ledger) reportsOf(pathOf(row)).ledger.push(row)
-  for (const usage of facts.usage) {
-    const reports = all.get(`${usage.role}/${usage.name}`)
-    if (reports) reports.usage = usage
+  for (const entry of facts.processes)
+    if (entry.session || entry.life || entry.placement) all.set(`${entry.role}/${entry.name}`, { ...entry, ledger: [] })
+  // The rows of a fenced process say nothing about the process that has its name.
+  for (const row of facts.ledger.filter(({ standing }) => standing !== 'fenced')) {
+    const reports = all.get(pathOf(row)) ?? { ledger: [] }
+    all.set(pathOf(row), reports)
+    reports.ledger.push(row)
   }
   return [...all].map(([path, reports]) => ({ ...reports, row: rowOf(path, reports, facts) }))
 }
@@ -55,7 +38,7 @@ const stands =
 
 /** A process that exits again and again is wrong between its exits too. */
 const isCrashing = ({ placement }: Reports, nowMs: number): boolean =>
-  placement !== undefined &&
+  !!placement &&
   placement.restarts > 1 &&
   (placement.state === 'backoff' || nowMs - Number(placement.exits.at(-1)?.wallMs) < limits.consoleCrashingMs)
 
@@ -94,7 +77,7 @@ function rowOf(path: string, reports: Reports, { unreachable, nowMs }: Facts): P
   const [condition, health] = unreachable.has(member)
     ? (['unknown', 'unknown'] as const)
     : (conditions.find(([, , applies]) => applies(reports, nowMs)) ?? ([state, 'fine'] as const))
-  const role = path.split('/', 2).join('/')
+  const role = roleOf(path)
   const identity = life ?? session?.identity ?? placement
   const version = usage?.version || placement?.version
   return {
@@ -111,7 +94,7 @@ function rowOf(path: string, reports: Reports, { unreachable, nowMs }: Facts): P
     startedUnixMs: Number(life?.startedMs ?? session?.startedUnixMs ?? placement?.sinceMs ?? 0),
     configs: ledger.length,
     configsCurrent: ledger.filter(({ current }) => current).length,
-    deployed: placement !== undefined,
+    deployed: Boolean(placement),
     ...(life && life.epoch !== '0' && { slot: { number: life.slot, epoch: Number(life.epoch) } }),
     ...(usage && { cpu: usage.cpu / 1_000, rssBytes: Number(usage.rssBytes), lagMs: usage.lagUs / 1_000 }),
     ...(version && { version }),

@@ -313,7 +313,11 @@ export interface Details {
     readonly metric: string
     readonly changes: readonly Change[]
   }
-  readonly profiles: { readonly profiles: readonly ProfileInfo[]; readonly offBy: string }
+  readonly profiles: {
+    readonly profiles: readonly ProfileInfo[]
+    readonly offBy: string
+    readonly unreachable: readonly string[]
+  }
   readonly profile: {
     readonly info: ProfileInfo
     readonly profile: Stacks

@@ -1,4 +1,4 @@
-import { choosable, holderOf, type Instance, scattered, slotOf } from '@keeper/sdk'
+import { choosable, chooseAmong, type Instance } from '@keeper/sdk'
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -37,17 +37,13 @@ export class Discovery {
       // One that ended since the strategy chose it is left out.
       return names.slice(0, count || names.length).flatMap((name) => byName.get(name) ?? [])
     }
-    const slots = presence.slotsOf(role)
-    if (slots > 0 && key !== undefined && count === 1) {
-      const holder = holderOf(pickable, slotOf(key, slots))
-      return holder ? [holder] : []
-    }
-    return scattered(pickable, {
+    const ask = {
       count: count || pickable.length,
       ...(key !== undefined && { key }),
       ...(near && { near }),
       ...(except && { except }),
-    })
+    }
+    return chooseAmong(pickable, ask, presence.slotsOf(role))
   }
 
   #loadsOf(role: string): Promise<Loads> {

@@ -44,7 +44,7 @@ export interface DiscoverQuestion {
 const namespace = DEFAULT_NAMESPACE
 
 /** keeper.v1.Operations: processes at work. */
-export function operationsService(context: OperationsContext, all: Calls): OperationsHandlers {
+export function operationsService(context: OperationsContext, all: Calls): Omit<OperationsHandlers, 'List'> {
   const calls = all.inDefaultNamespace()
   const { member } = context
   return {

@@ -1,18 +1,16 @@
-import type { ClusterHandlers, InstancesResponse, InstanceView, StatusResponse } from '@keeper/proto'
+import type { ClusterHandlers, StatusResponse } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { fencedInstances } from '../../session/fenced.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { wireStatus } from '../../session/grpc/wire-status.js'
 import type { SessionHub } from '../../session/hub/hub.js'
-import type { InstanceEntry } from '../../session/types.js'
 import type { ConfigStatus } from '../config/types.js'
 import type { Platform } from '../feature.js'
 import type { Agreement } from './agreement.js'
 
 export interface ClusterContext extends Platform {
-  readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf' | 'stats'>
+  readonly hub: Pick<SessionHub, 'nameOf' | 'stats'>
   /** Whether the members were started alike. */
   readonly agreement: Pick<Agreement, 'disagreements'>
   /** Of the certificates of this keeper. */
@@ -21,20 +19,12 @@ export interface ClusterContext extends Platform {
   readonly configStatus: (namespace: string) => ConfigStatus
 }
 
-/** keeper.v1.Cluster: what this member is, and which processes there are. */
-export function clusterService(context: ClusterContext, calls: Calls): ClusterHandlers {
+/** keeper.v1.Cluster: what this member is. */
+export function clusterService(context: ClusterContext, calls: Calls): Pick<ClusterHandlers, 'Status'> {
   return {
     Status: calls.unary(async (request) => {
       const failing = await context.controllers.warnings()
       return status(context, request.namespace || DEFAULT_NAMESPACE, failing)
-    }),
-    Instances: calls.unary((request) => {
-      const namespace = request.namespace || DEFAULT_NAMESPACE
-      const wanted = (entry: InstanceEntry) =>
-        entry.namespace === namespace &&
-        (request.cluster === '' || entry.identity.cluster === request.cluster) &&
-        (request.role === '' || entry.identity.role === request.role)
-      return instances(context, wanted, fencedInstances(context, namespace, request))
     }),
   }
 }
@@ -82,30 +72,3 @@ function status(context: ClusterContext, namespace: string, failing: readonly st
     freeBytes: Number.isFinite(raft.freeBytes) ? raft.freeBytes : 0,
   }
 }
-
-async function instances(
-  context: ClusterContext,
-  wanted: (entry: InstanceEntry) => boolean,
-  fenced: readonly InstanceView[],
-): Promise<InstancesResponse> {
-  const { rows, unreachable } = await context.hub.clusterInstances()
-  return {
-    instances: rows
-      .filter(wanted)
-      .map((entry) => viewOf(entry, context.hub.nameOf(entry.member)))
-      .concat(fenced),
-    unreachableMembers: unreachable.map((member) => context.hub.nameOf(member)),
-  }
-}
-
-const viewOf = (entry: InstanceEntry, member: string): InstanceView => ({
-  identity: entry.identity,
-  sessionId: entry.sessionId.toString(),
-  connected: entry.connected,
-  member,
-  startedUnixMs: entry.startedUnixMs,
-  eventLoopLagMs: Math.round(entry.lagMs),
-  silentMs: Number.isFinite(entry.silentMs) ? Math.round(entry.silentMs) : 0,
-  configs: entry.configs,
-  configsCurrent: entry.configsCurrent,
-})

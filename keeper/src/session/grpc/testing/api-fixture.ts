@@ -23,6 +23,7 @@ import { type ClusterContext, clusterService } from '../../../features/members/c
 import { Members } from '../../../features/members/members.js'
 import { membersService } from '../../../features/members/service.js'
 import { snapshotService } from '../../../features/members/snapshots/service.js'
+import { processesFeature } from '../../../features/processes/feature.js'
 import { secretsFeature } from '../../../features/secrets/feature.js'
 import { timelineFeature } from '../../../features/timeline/feature.js'
 import { QuorumWatch } from '../../../node/events/quorum-watch.js'
@@ -111,11 +112,14 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     features: 0,
   })
   const members = new Members({ ...platform, own, founders: [] })
+  const control = controlFeature(platform)
+  const sources = { hub, lives: control.processes, placements: async () => [], usage: async () => ({ processes: [] }) }
   const served = [
     ...(kvFeature(platform).services ?? []),
     ...(secretsFeature(platform, keys && { keys }).services ?? []),
     ...(timelineFeature(platform).services ?? []),
-    ...(controlFeature(platform).services ?? []),
+    ...(control.services ?? []),
+    ...(processesFeature(platform, sources).services ?? []),
     { definition: services.configs, handlers: (calls: Calls) => configsService(configs, calls) },
     { definition: services.changes, handlers: (calls: Calls) => changesService(configs, calls) },
     { definition: services.control, handlers: (calls: Calls) => controlService(configs, calls) },

@@ -10,6 +10,8 @@ import type { CommandView as _keeper_v1_CommandView, CommandView__Output as _kee
 import type { CommandsRequest as _keeper_v1_CommandsRequest, CommandsRequest__Output as _keeper_v1_CommandsRequest__Output } from '../../keeper/v1/CommandsRequest.js';
 import type { CommandsResponse as _keeper_v1_CommandsResponse, CommandsResponse__Output as _keeper_v1_CommandsResponse__Output } from '../../keeper/v1/CommandsResponse.js';
 import type { DiscoverRequest as _keeper_v1_DiscoverRequest, DiscoverRequest__Output as _keeper_v1_DiscoverRequest__Output } from '../../keeper/v1/DiscoverRequest.js';
+import type { ListProcessesRequest as _keeper_v1_ListProcessesRequest, ListProcessesRequest__Output as _keeper_v1_ListProcessesRequest__Output } from '../../keeper/v1/ListProcessesRequest.js';
+import type { ProcessList as _keeper_v1_ProcessList, ProcessList__Output as _keeper_v1_ProcessList__Output } from '../../keeper/v1/ProcessList.js';
 import type { ProcessesRequest as _keeper_v1_ProcessesRequest, ProcessesRequest__Output as _keeper_v1_ProcessesRequest__Output } from '../../keeper/v1/ProcessesRequest.js';
 import type { ProcessesResponse as _keeper_v1_ProcessesResponse, ProcessesResponse__Output as _keeper_v1_ProcessesResponse__Output } from '../../keeper/v1/ProcessesResponse.js';
 import type { RunCommandRequest as _keeper_v1_RunCommandRequest, RunCommandRequest__Output as _keeper_v1_RunCommandRequest__Output } from '../../keeper/v1/RunCommandRequest.js';
@@ -54,6 +56,15 @@ export interface OperationsClient extends grpc.Client {
   discover(argument: _keeper_v1_DiscoverRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
   discover(argument: _keeper_v1_DiscoverRequest, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
   
+  List(argument: _keeper_v1_ListProcessesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
+  List(argument: _keeper_v1_ListProcessesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
+  List(argument: _keeper_v1_ListProcessesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
+  List(argument: _keeper_v1_ListProcessesRequest, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
+  list(argument: _keeper_v1_ListProcessesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
+  list(argument: _keeper_v1_ListProcessesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
+  list(argument: _keeper_v1_ListProcessesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
+  list(argument: _keeper_v1_ListProcessesRequest, callback: grpc.requestCallback<_keeper_v1_ProcessList__Output>): grpc.ClientUnaryCall;
+  
   Processes(argument: _keeper_v1_ProcessesRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
   Processes(argument: _keeper_v1_ProcessesRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
   Processes(argument: _keeper_v1_ProcessesRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ProcessesResponse__Output>): grpc.ClientUnaryCall;
@@ -97,6 +108,8 @@ export interface OperationsHandlers extends grpc.UntypedServiceImplementation {
   
   Discover: grpc.handleUnaryCall<_keeper_v1_DiscoverRequest__Output, _keeper_v1_ProcessesResponse>;
   
+  List: grpc.handleUnaryCall<_keeper_v1_ListProcessesRequest__Output, _keeper_v1_ProcessList>;
+  
   Processes: grpc.handleUnaryCall<_keeper_v1_ProcessesRequest__Output, _keeper_v1_ProcessesResponse>;
   
   Run: grpc.handleServerStreamingCall<_keeper_v1_RunCommandRequest__Output, _keeper_v1_CommandUpdate>;
@@ -112,6 +125,7 @@ export interface OperationsDefinition extends grpc.ServiceDefinition {
   Cancel: MethodDefinition<_keeper_v1_CancelCommandRequest, _keeper_v1_CommandView, _keeper_v1_CancelCommandRequest__Output, _keeper_v1_CommandView__Output>
   Commands: MethodDefinition<_keeper_v1_CommandsRequest, _keeper_v1_CommandsResponse, _keeper_v1_CommandsRequest__Output, _keeper_v1_CommandsResponse__Output>
   Discover: MethodDefinition<_keeper_v1_DiscoverRequest, _keeper_v1_ProcessesResponse, _keeper_v1_DiscoverRequest__Output, _keeper_v1_ProcessesResponse__Output>
+  List: MethodDefinition<_keeper_v1_ListProcessesRequest, _keeper_v1_ProcessList, _keeper_v1_ListProcessesRequest__Output, _keeper_v1_ProcessList__Output>
   Processes: MethodDefinition<_keeper_v1_ProcessesRequest, _keeper_v1_ProcessesResponse, _keeper_v1_ProcessesRequest__Output, _keeper_v1_ProcessesResponse__Output>
   Run: MethodDefinition<_keeper_v1_RunCommandRequest, _keeper_v1_CommandUpdate, _keeper_v1_RunCommandRequest__Output, _keeper_v1_CommandUpdate__Output>
   SetPaused: MethodDefinition<_keeper_v1_SetPausedRequest, _keeper_v1_AutomationView, _keeper_v1_SetPausedRequest__Output, _keeper_v1_AutomationView__Output>

@@ -1,0 +1,117 @@
+import type {
+  ClusterHandlers,
+  InstanceView,
+  ListProcessesRequest__Output,
+  OperationsHandlers,
+  PlacementView,
+  ProcessList,
+  ProcessUsage,
+  ProcessView,
+} from '@keeper/proto'
+import { services } from '@keeper/proto'
+import { joinProcesses } from '../../model/process-list.js'
+import type { FinalStateRecord, ProcessIdentity } from '../../model/records/process.js'
+import { labelsOf } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { ProcessSelector } from '../../model/selector.js'
+import { parseSelector, selects } from '../../model/selector.js'
+import { fencedProcesses } from '../../session/fenced.js'
+import type { Caller, Calls } from '../../session/grpc/calls.js'
+import type { SessionHub } from '../../session/hub/hub.js'
+import type { Rights } from '../../session/rights.js'
+import type { InstanceEntry } from '../../session/types.js'
+import type { Feature, Platform } from '../feature.js'
+
+/** What the other features know of the processes of a target; of all for ''. */
+export interface ProcessSources {
+  readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
+  lives(target: string): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }>
+  placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
+  usage(target: string): Promise<{ processes: ProcessUsage[]; unreachableMembers?: string[] }>
+}
+
+/** The one list of processes that `keeper ps`, `keeper instances` and the console read. */
+export function processesFeature(platform: Platform, sources: ProcessSources): Feature {
+  const operations = (calls: Calls): Pick<OperationsHandlers, 'List'> => ({
+    List: calls.unary((request, caller) => list(platform, sources, request, caller)),
+  })
+  const cluster = (calls: Calls): Pick<ClusterHandlers, 'Instances'> => ({
+    Instances: calls.unary(({ namespace, cluster, role }) => {
+      const labels = { ...(cluster && { cluster }), ...(role && { role }) }
+      const selector = cluster || role ? { ...parseSelector(labels), withAgents: true } : undefined
+      return sessions(platform, sources, namespace, selector)
+    }),
+  })
+  return {
+    services: [
+      { definition: services.operations, handlers: operations },
+      { definition: services.cluster, handlers: cluster },
+    ],
+  }
+}
+
+async function list(
+  platform: Platform,
+  sources: ProcessSources,
+  { namespace, target, orOld, sessionsOnly, withAgentUsage }: ListProcessesRequest__Output,
+  { rights, signal }: Caller,
+): Promise<ProcessList> {
+  const selector = target === '' ? undefined : parseSelector(target)
+  // Only the default namespace has roles and samples.
+  const isWhole = !sessionsOnly && ['', DEFAULT_NAMESPACE].includes(namespace)
+  if (isWhole) await platform.quorum.read({ orOld, signal })
+  const [{ instances, unreachableMembers }, lives, placements, usage] = await Promise.all([
+    sessions(platform, sources, namespace, selector),
+    isWhole ? sources.lives(target) : undefined,
+    isWhole ? sources.placements(target, rights, withAgentUsage) : [],
+    isWhole ? sources.usage(target) : undefined,
+  ])
+  return {
+    processes: joinProcesses({
+      sessions: instances,
+      lives: lives?.processes ?? [],
+      placements,
+      usage: usage?.processes ?? [],
+    }),
+    unreachableMembers,
+    membersWithoutUsage: [...new Set([lives, usage].flatMap((part) => part?.unreachableMembers ?? []))],
+  }
+}
+
+/** The sessions as the member with each stream knows them, then the fenced processes. */
+async function sessions(
+  platform: Platform,
+  { hub }: ProcessSources,
+  asked: string,
+  selector: ProcessSelector | undefined,
+): Promise<{ instances: InstanceView[]; unreachableMembers: string[] }> {
+  const namespace = asked || DEFAULT_NAMESPACE
+  const isWanted = ({ identity }: { identity: ProcessIdentity }): boolean =>
+    !selector || selects(selector, labelsOf(identity))
+  const { rows, unreachable } = await hub.clusterInstances()
+  const live = rows.filter((entry) => entry.namespace === namespace && isWanted(entry))
+  const fenced = fencedProcesses(platform, namespace).filter(isWanted)
+  return {
+    instances: [...live.map((entry) => viewOf(entry, hub.nameOf(entry.member))), ...fenced.map(fencedView)],
+    unreachableMembers: unreachable.map((member) => hub.nameOf(member)),
+  }
+}
+
+const viewOf = (entry: InstanceEntry, member: string): InstanceView => ({
+  identity: entry.identity,
+  sessionId: entry.sessionId.toString(),
+  connected: entry.connected,
+  member,
+  startedUnixMs: entry.startedUnixMs,
+  eventLoopLagMs: Math.round(entry.lagMs),
+  silentMs: Number.isFinite(entry.silentMs) ? Math.round(entry.silentMs) : 0,
+  configs: entry.configs,
+  configsCurrent: entry.configsCurrent,
+})
+
+const fencedView = ({ identity, endedWallMs, applied }: FinalStateRecord): InstanceView => ({
+  identity,
+  fenced: true,
+  startedUnixMs: endedWallMs,
+  configs: Object.keys(applied).length,
+})

@@ -1,0 +1,58 @@
+/** Joins what sessions, control, deploy and telemetry say of each name. */
+
+interface Named {
+  readonly role?: string
+  readonly name?: string
+}
+
+interface Joined {
+  readonly identity?: { readonly cluster?: string; readonly role?: string; readonly instance?: string } | null
+  readonly fenced?: boolean
+}
+
+/** As `ProcessEntry` of the wire, whichever side has made its parts. */
+export interface ProcessParts<Session, Life, Placement, Usage> {
+  readonly role: string
+  readonly name: string
+  session: Session | null
+  life: Life | null
+  placement: Placement | null
+  usage: Usage | null
+  fenced: Session | null
+}
+
+/** One entry for each name. Samples alone make none, because they may be of a process that has just ended. */
+export function joinProcesses<
+  Session extends Joined,
+  Life extends Named,
+  Placement extends Named,
+  Usage extends Named,
+>(lists: {
+  readonly sessions: readonly Session[]
+  readonly lives: readonly Life[]
+  readonly placements: readonly Placement[]
+  readonly usage: readonly Usage[]
+}): ProcessParts<Session, Life, Placement, Usage>[] {
+  const all = new Map<string, ProcessParts<Session, Life, Placement, Usage>>()
+  const entryOf = ({ role = '', name = '' }: Named): ProcessParts<Session, Life, Placement, Usage> => {
+    const entry = all.get(`${role}/${name}`) ?? {
+      role,
+      name,
+      session: null,
+      life: null,
+      placement: null,
+      usage: null,
+      fenced: null,
+    }
+    all.set(`${role}/${name}`, entry)
+    return entry
+  }
+  for (const session of lists.sessions) {
+    const { cluster, role, instance = '' } = session.identity ?? {}
+    entryOf({ role: `${cluster}/${role}`, name: instance })[session.fenced ? 'fenced' : 'session'] = session
+  }
+  for (const life of lists.lives) entryOf(life).life = life
+  for (const placement of lists.placements) entryOf(placement).placement = placement
+  for (const usage of lists.usage) if (all.has(`${usage.role}/${usage.name}`)) entryOf(usage).usage = usage
+  return [...all.values()]
+}
