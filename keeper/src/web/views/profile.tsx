@@ -70,6 +70,9 @@ export function ProfileList({
   if (!data) return <div>{errorLine(error)}</div>
   return (
     <>
+      {data.unreachable.length > 0 && (
+        <p>{t('{0} did not answer: its profiles are missing.', data.unreachable.join(', '))}</p>
+      )}
       {data.offBy ? (
         <>
           <p>{t('{0} switched profiling off.', person(data.offBy))}</p>

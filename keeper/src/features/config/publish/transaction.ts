@@ -13,6 +13,7 @@ import type { Change, CheckChange } from '../../access/types.js'
 import type { Parking } from '../plan/parking.js'
 import { changeSets, deltasOf } from '../plan/past.js'
 import { accessWarnings } from '../plan/plan.js'
+import { slotWarnings } from '../plan/slot-notes.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
@@ -121,16 +122,22 @@ export class ChangeSetWriter {
     const readers = first.wantsReaders ? await this.#options.readers() : []
     const plan = readers.length > 0 ? await step.plan({ ...view, readers }) : first
     const [problem] = plan.problems
+    const blob = (hash: string): Uint8Array | undefined => step.blobs().get(hash) ?? view.blob(hash)
+    const resized = slotWarnings(
+      view,
+      plan.drafts.map(({ record }) => record),
+      blob,
+    )
     const warnings = this.#options.checkChange({
       rights: step.rights,
       namespace: step.namespace,
       permission: step.dryRun ? 'read' : step.permission,
       records: [...plan.drafts, ...(plan.heldDrafts ?? [])].map(({ record }) => record),
-      blob: (hash) => step.blobs().get(hash) ?? view.blob(hash),
+      blob,
     })
     if (problem) throw problem
     const result = await this.#carryOut(step, view, plan)
-    return result && { ...result, diagnostics: accessWarnings(warnings) }
+    return result && { ...result, diagnostics: [...accessWarnings(warnings), ...resized] }
   }
 
   #carryOut(step: Step, view: PublishView, plan: ChangeSetPlan): PublishResult | Promise<PublishResult | undefined> {

@@ -10,6 +10,7 @@ import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
+import { slotWarnings } from '../plan/slot-notes.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import { keyOrderNotes } from '../review/key-order.js'
@@ -58,6 +59,7 @@ export async function plan(
     ...output.diagnostics,
     ...idleReleases(view, options.release),
     ...accessWarnings(warnings),
+    ...slotWarnings(view, review.records, blob),
     ...(await keyOrderNotes(view, output)),
   ]
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
