@@ -216,13 +216,15 @@ test('a watch tells each change of its keys once, in order, and pauses for a slo
   }
 })
 
-test('the holder of a slot that its role no longer has drains and stands by', async () => {
+test('with fewer slots both holders drain and stop, and then one starts anew', async () => {
   write('_keeper/roles/push/shard.yaml', 'slots: 2\n')
   const calls = []
   for (const name of ['shard-1', 'shard-2']) (await joinAs('shard', name)).run({ needsSlot: true, ...life(calls) })
   await expect.poll(() => calls.length, { timeout: 10_000 }).toBe(2)
   write('_keeper/roles/push/shard.yaml', 'slots: 1\n')
-  await expect.poll(() => calls.slice(2), { timeout: 10_000 }).toEqual(['drain', 'stop'])
+  await expect.poll(() => calls.length, { timeout: 10_000 }).toBe(7)
+  expect(calls.slice(2, 6).sort()).toEqual(['drain', 'drain', 'stop', 'stop'])
+  expect(calls[6]).toMatch(/^start/)
 })
 
 test('a process that is started again does not get the command that its predecessor ran', async () => {

@@ -1,13 +1,15 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { silentLogger } from '../../base/logger.js'
 import { systemRandom } from '../../base/random.js'
 import { idOf, LocalCluster, put, soon, valueAt } from '../../node/testing/local-cluster.js'
 import type { StartedMember } from '../../node/types.js'
+import { Controllers } from '../../runtime/controller.js'
+import { bySystem, transact } from '../../runtime/transact.js'
 import { CLUSTER_VERSION } from '../../store/commands/cluster-version.js'
 import { Members } from './members.js'
-import { readMember, writeMember } from './records.js'
+import { readMember } from './records.js'
 import type { JoinAnswer, MemberView } from './types.js'
 
 /** Members of one process with their books. */
@@ -46,7 +48,8 @@ class Fixture {
     const parts = { member, clock: systemClock, random: systemRandom, logger: silentLogger }
     const members = new Members({ ...parts, own, founders, intervalMs: 20 })
     this.books.set(id, members)
-    members.start()
+    const stop = new Controllers(parts).run(members.controller)
+    onTestFinished(stop)
     return members
   }
 
@@ -233,7 +236,9 @@ test('a member whose record wants it removed goes, though it leads by the time s
   const id = idOf(leader)
   const read = await soon(() => readMember(leader.store, id))
   // the word of a leader before this one, which fell between the word and the deed
-  expect(await writeMember(leader, { ...read.record, wanted: 'removed' }, read)).toBe(true)
+  await transact({ member: leader, clock: systemClock }, bySystem, (tx) =>
+    tx.set('member', String(read.record.id), { ...read.record, wanted: 'removed' }),
+  )
   await leader.halted
   expect(leader.failure()?.code).toBe('E_MEMBER_REMOVED')
   expect((await fixture.cluster.leader()).memberList().map((one) => one.id)).not.toContain(id)

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
+import { silentLogger } from '../../base/logger.js'
+import { Controllers } from '../../runtime/controller.js'
 import { makeShop } from '../config/testing/shop.js'
 import { BackgroundProfiles } from './background-profiles.js'
 import { KeptProfiles } from './kept-profiles.js'
@@ -80,8 +82,7 @@ test('a role file with a share has that share profiled at once', async () => {
     isHere: () => true,
     capture: async (path) => captured.push(path),
   })
-  background.start()
-  onTestFinished(() => background.stop())
+  onTestFinished(new Controllers({ member, clock, logger: silentLogger }).run(background))
   await publish({ '_keeper/roles/push/room.yaml': 'profile: 50%\n' })
   expect(captured).toEqual(['push/room/a', 'push/room/b'])
 })

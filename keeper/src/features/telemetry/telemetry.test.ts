@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
 import { silentLogger } from '../../base/logger.js'
+import { Controllers } from '../../runtime/controller.js'
 import { makeShop } from '../config/testing/shop.js'
 import { eventsAfter } from '../timeline/timeline.js'
 import { readReadings, shownMetrics } from './readings.js'
@@ -69,12 +70,14 @@ test('of what a process sends only sound metrics are taken', () => {
 
 test('the timeline tells processes that become slow together, and none twice', async () => {
   const { member } = makeShop()
-  const notes = new SlowNotes({ member, clock: systemClock, logger: silentLogger })
+  const notes = new SlowNotes(systemClock)
+  const stop = new Controllers({ member, clock: systemClock, logger: silentLogger }).run(notes.controller)
   const told = () =>
     eventsAfter(member.store, 'default', 0).flatMap(({ record }) =>
       record.entries.map(({ kind, text }) => [kind, text]),
     )
-  const note = (instance, lagMs) => notes.note({ role: 'push/room', instance, lagUs: lagMs * 1_000 })
+  const note = (instance, lagMs) =>
+    notes.note({ namespace: 'default', role: 'push/room', instance, lagUs: lagMs * 1_000 })
   note('room-1', 250)
   note('room-2', 200)
   note('room-3', 900)
@@ -85,5 +88,5 @@ test('the timeline tells processes that become slow together, and none twice', a
   note('room-4', 201)
   await expect.poll(told, { timeout: 5_000 }).toHaveLength(2)
   expect(told()[1]).toEqual(['slow', 'room-4 of push/room slow: the event loop is up to 201 ms late'])
-  notes.stop()
+  await stop()
 })

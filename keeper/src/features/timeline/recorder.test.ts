@@ -5,16 +5,18 @@ import { silentLogger } from '../../base/logger.js'
 import { readRecords } from '../../model/read.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { encodeRecord, recordKey } from '../../model/records.js'
+import { Controllers } from '../../runtime/controller.js'
+import { scopeOf } from '../../runtime/testing/scope.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import { longClock } from '../config/testing/long-clock.js'
 import { makeShop, put, type Shop } from '../config/testing/shop.js'
 import { Sweeper } from '../config/upkeep/sweeper.js'
-import { Recorder } from './recorder.js'
-import { RefusalNotes } from './refusals.js'
+import { recorder as controller } from './recorder.js'
+import { refusalNotes } from './refusals.js'
 import { eventsAfter, startOfLast, surplusEvents } from './timeline.js'
 
-const recorderOf = ({ member }: Shop, memberName = 'n1') =>
-  new Recorder({ member, memberName, clock: systemClock, logger: silentLogger })
+const recorderOf = ({ member }: Shop, memberName = 'n1', term = 1) =>
+  controller({ member, clock: systemClock }, memberName).open(scopeOf(member, term))
 
 const entries = ({ member }: Shop, after = 0) =>
   eventsAfter(member.store, 'default', after).flatMap(({ record }) => record.entries)
@@ -33,10 +35,10 @@ describe('the recorder', () => {
     const shop = makeShop()
     const recorder = recorderOf(shop)
     shop.enter('push', 'room', 'room-1')
-    await recorder.round(1)
+    await recorder.reconcile()
     leave(shop, 'room-1', 'expired')
-    await recorder.round(1)
-    await recorder.round(1)
+    await recorder.reconcile()
+    await recorder.reconcile()
     expect(texts(shop)).toEqual([
       'room-1 of push/room joined',
       'n1 leads, in term 1',
@@ -46,13 +48,13 @@ describe('the recorder', () => {
 
   test('goes on where the last leader stopped: nothing twice, nothing left out', async () => {
     const shop = makeShop()
-    await recorderOf(shop, 'n1').round(1)
+    await recorderOf(shop, 'n1').reconcile()
     // What happens while nobody records is told by the next.
     shop.enter('push', 'room', 'room-1')
     leave(shop, 'room-1', 'left')
     shop.enter('push', 'register', 'register-1')
-    await recorderOf(shop, 'n2').round(1)
-    await recorderOf(shop, 'n3').round(1)
+    await recorderOf(shop, 'n2').reconcile()
+    await recorderOf(shop, 'n3').reconcile()
     expect(texts(shop)).toEqual([
       ...['n1 leads, in term 1', 'room-1 of push/room joined', 'room-1 of push/room left'],
       'register-1 of push/register joined',
@@ -73,7 +75,7 @@ describe('the recorder', () => {
     put(shop.log, key('slot'), encodeRecord('slot', { v: 1, epoch: 7, ...holder }))
     live('active')
     end()
-    await recorderOf(shop).round(1)
+    await recorderOf(shop).reconcile()
     expect(texts(shop)).toEqual([
       '2 of push/room became active: room-1, room-1',
       'room-1 of push/room drains',
@@ -86,9 +88,9 @@ describe('the recorder', () => {
   test('that does not lead in the term writes nothing', async () => {
     const shop = makeShop()
     shop.enter('push', 'room', 'room-1')
-    await recorderOf(shop).round(7)
+    await expect(recorderOf(shop, 'n1', 7).reconcile()).rejects.toMatchObject({ code: 'E_NOT_LEADER' })
     expect(entries(shop)).toEqual([])
-    await recorderOf(shop).round(1)
+    await recorderOf(shop).reconcile()
     expect(kinds(shop)).toEqual(['joined', 'leader'])
   })
 
@@ -96,7 +98,7 @@ describe('the recorder', () => {
     const shop = makeShop()
     for (let at = 0; at < 300; at++) shop.enter('push', 'room', `room-${at}`)
     shop.enter('push', 'register', 'register-1')
-    await recorderOf(shop).round(1)
+    await recorderOf(shop).reconcile()
     expect(texts(shop)).toEqual([
       '300 of push/room joined: room-0, room-1, room-2, room-3, room-4 and 295 more',
       ...['register-1 of push/register joined', 'n1 leads, in term 1'],
@@ -109,7 +111,7 @@ describe('the recorder', () => {
     shop.enter('push', 'room', 'room-2')
     const revision = shop.member.store.revision('system')
     shop.log.apply([{ principal: 'test', body: { kind: 'compact', keyspace: 'system', revision } }])
-    await recorderOf(shop).round(1)
+    await recorderOf(shop).reconcile()
     expect(kinds(shop)).toEqual(['gap', 'joined', 'leader'])
     expect(texts(shop)[1]).toBe('room-2 of push/room joined')
   })
@@ -117,11 +119,11 @@ describe('the recorder', () => {
   test('needs no history for what it told: that survives compaction', async () => {
     const shop = makeShop()
     shop.enter('push', 'room', 'room-1')
-    await recorderOf(shop).round(1)
+    await recorderOf(shop).reconcile()
     const revision = shop.member.store.revision('system')
     shop.log.apply([{ principal: 'test', body: { kind: 'compact', keyspace: 'system', revision } }])
     shop.enter('push', 'room', 'room-2')
-    await recorderOf(shop).round(1)
+    await recorderOf(shop).reconcile()
     expect(kinds(shop)).toEqual(['joined', 'leader', 'joined'])
   })
 })
@@ -157,12 +159,12 @@ describe('the timeline', () => {
     const now = systemClock.wall()
     for (let old = 1; old <= 3; old++) put(shop.log, at(old), entry(now - limits.eventAgeMs - 1))
     put(shop.log, at(4), entry(now))
-    const sweeper = new Sweeper({ member: shop.member, clock: longClock(), logger: silentLogger, surplusEvents })
-    await sweeper.round(0)
-    expect(await sweeper.round(1)).toBe(3)
+    const sweeper = new Sweeper({ member: shop.member, clock: longClock(), surplusEvents })
+    await sweeper.round(scopeOf(shop.member))
+    expect(await sweeper.round(scopeOf(shop.member))).toBe(3)
     expect(eventsAfter(shop.member.store, 'default', 0).map(({ revision }) => revision)).toEqual([4])
     for (let more = 5; more <= limits.eventsMax + 5; more++) put(shop.log, at(more), entry(now))
-    expect(await sweeper.round(1)).toBe(2)
+    expect(await sweeper.round(scopeOf(shop.member))).toBe(2)
     expect(eventsAfter(shop.member.store, 'default', 0)[0]?.revision).toBe(6)
   })
 
@@ -174,24 +176,25 @@ describe('the timeline', () => {
     const [record] = parked()
     if (!record) throw new Error('nothing is parked')
     const clock = longClock({ aheadMs: limits.pendingAgeMs + 1 })
-    const sweeper = new Sweeper({ member: shop.member, clock, logger: silentLogger, surplusEvents })
-    expect(await sweeper.round(2)).toBe(0)
-    expect(await sweeper.round(1)).toBe(1)
+    const sweeper = new Sweeper({ member: shop.member, clock, surplusEvents })
+    expect(await sweeper.round(scopeOf(shop.member))).toBe(0)
+    expect(await sweeper.round(scopeOf(shop.member))).toBe(1)
     expect(parked()).toEqual([])
     expect(kinds(shop)).toEqual(['published', 'parked', 'expired'])
   })
 
   test('has what processes refuse, one line for a revision, so many lines at most', async () => {
     const shop = makeShop()
-    const notes = new RefusalNotes({ member: shop.member, clock: systemClock, intervalMs: 1 })
-    const fact = { namespace: 'default', state: 'rejected', of: 'push/room', reason: 'port must be positive' } as const
-    for (let at = 0; at < 7; at++) notes.note({ ...fact, name: 'push/room', revision: 12, instance: `room-${at}` })
-    for (let at = 0; at < 9; at++) notes.note({ ...fact, name: `push/c${at}`, revision: 13, instance: 'room-1' })
+    const notes = refusalNotes(1)
+    const stop = new Controllers({ member: shop.member, clock: systemClock, logger: silentLogger }).run(notes)
+    const fact = { namespace: 'default', state: 'rejected', reason: 'port must be positive' } as const
+    for (let at = 0; at < 7; at++) notes.add({ ...fact, name: 'push/room', revision: 12, instance: `room-${at}` })
+    for (let at = 0; at < 9; at++) notes.add({ ...fact, name: `push/c${at}`, revision: 13, instance: 'room-1' })
     await expect.poll(() => entries(shop).length).toBe(limits.rejectionsPerSecond + 1)
     expect(texts(shop)[0]).toBe(
       'room-0, room-1, room-2, room-3, room-4 and 2 more rejected push/room r12: port must be positive',
     )
     expect(texts(shop).at(-1)).toBe('and 5 more refusals: keeper ledger')
-    notes.close()
+    await stop()
   })
 })

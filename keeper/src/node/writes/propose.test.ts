@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
-import { silentLogger } from '../../base/logger.js'
 import { makeShop, type Shop } from '../../features/config/testing/shop.js'
 import { BlobCollector } from '../../features/config/upkeep/blob-collector.js'
+import { scopeOf } from '../../runtime/testing/scope.js'
 import { CLUSTER_VERSION, versionOf } from '../../store/commands/cluster-version.js'
 import type { Command, CommandBody } from '../../store/types.js'
 import { putBlobs } from './propose.js'
@@ -80,10 +80,10 @@ test('what a large value was made of is collected once nothing is made of it any
   expect(lost.length).toBeGreaterThan(0)
   shop.log.apply([{ principal: 'system', body: { kind: 'blobDelete', hashes: [sha256(list('one'))] } }])
   // the other is named by nobody either: it is read here all the time
-  const collector = new BlobCollector({ member: shop.member, clock: systemClock, logger: silentLogger })
-  expect(await collector.round(1)).toBe(0)
-  expect(await collector.round(1)).toBe(lost.length + 1)
-  expect(await collector.round(1)).toBe(0)
-  expect(await collector.round(1)).toBe(two?.length)
+  const collector = new BlobCollector({ member: shop.member, clock: systemClock }, scopeOf(shop.member))
+  expect(await collector.round()).toBe(0)
+  expect(await collector.round()).toBe(lost.length + 1)
+  expect(await collector.round()).toBe(0)
+  expect(await collector.round()).toBe(two?.length)
   expect([...store.blobHashes()]).toEqual([])
 })

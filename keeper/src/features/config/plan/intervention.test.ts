@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { systemClock } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
-import { silentLogger } from '../../../base/logger.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import { encodeRecord, recordKey } from '../../../model/records.js'
+import { scopeOf } from '../../../runtime/testing/scope.js'
 import { historyKey, historyRevisions } from '../records/view.js'
 import { compiled, type Files, makeShop, put, type Shop } from '../testing/shop.js'
 import { BlobCollector } from '../upkeep/blob-collector.js'
@@ -222,8 +222,8 @@ describe('a parked intervention', () => {
     const { parked } = await undo(shop)
     expect(parked?.guards.map(({ kind }) => kind)).toEqual(['empties'])
     forget(shop, 'push/common', revision)
-    const collector = new BlobCollector({ member: shop.member, clock: systemClock, logger: silentLogger })
-    for (let round = 0; round < 4; round++) await collector.round(1)
+    const collector = new BlobCollector({ member: shop.member, clock: systemClock }, scopeOf(shop.member))
+    for (let round = 0; round < 4; round++) await collector.round()
     await approve(shop, parked?.id)
     expect(shop.value('push/common')).toEqual({})
   })

@@ -5,12 +5,15 @@ import { limits } from '../../../base/limits.js'
 import { silentLogger } from '../../../base/logger.js'
 import { DOOMED_KEY, encodeDoomed, readDoomed } from '../../../model/doomed.js'
 import { putBlob } from '../../../node/writes/propose.js'
+import { Controllers } from '../../../runtime/controller.js'
+import { scopeOf } from '../../../runtime/testing/scope.js'
 import { ManualClock } from '../../../session/testing/manual-clock.js'
 import type { Command } from '../../../store/types.js'
 import { compiled, makeShop, put, type Shop } from '../testing/shop.js'
-import { BlobCollector } from './blob-collector.js'
+import { BlobCollector, blobCollector } from './blob-collector.js'
 
-const collectorOf = (shop: Shop) => new BlobCollector({ member: shop.member, clock: systemClock, logger: silentLogger })
+const collectorOf = ({ member }: Shop, term = 1, signal?: AbortSignal) =>
+  new BlobCollector({ member, clock: systemClock }, scopeOf(member, term, systemClock, signal))
 
 const stray = Buffer.from('"nobody names me"')
 const strayHash = createHash('sha256').update(stray).digest('hex')
@@ -26,9 +29,9 @@ async function shopWithStray(): Promise<{ shop: Shop; hash: string }> {
 test('a blob that nothing names goes in the second round; what history names stays', async () => {
   const { shop, hash } = await shopWithStray()
   const collector = collectorOf(shop)
-  expect(await collector.round(1)).toBe(0)
+  expect(await collector.round()).toBe(0)
   expect(shop.member.store.hasBlob(hash)).toBe(true)
-  expect(await collector.round(1)).toBe(1)
+  expect(await collector.round()).toBe(1)
   expect(shop.member.store.hasBlob(hash)).toBe(false)
   expect(readDoomed(shop.member.store).modRevision).toBe(0)
   await shop.publisher.rollback({ name: 'push/room', stepsBack: 1, author: 'o', reason: '' })
@@ -36,40 +39,41 @@ test('a blob that nothing names goes in the second round; what history names sta
 })
 
 describe('thousands that nothing names, as there are pieces of large values', () => {
-  async function shopWithMany(): Promise<{ shop: Shop; collector: BlobCollector }> {
+  async function shopWithMany(signal?: AbortSignal): Promise<{ shop: Shop; collector: BlobCollector }> {
     const { shop } = await shopWithStray()
     for (let at = 0; at < 2_500; at++) {
       const bytes = Buffer.from(`"stray ${at}"`)
       await putBlob(shop.member, 'test', createHash('sha256').update(bytes).digest('hex'), bytes)
     }
-    const collector = collectorOf(shop)
-    await collector.round(1)
+    const collector = collectorOf(shop, 1, signal)
+    await collector.round()
     return { shop, collector }
   }
 
   test('go in one round', async () => {
     const { shop, collector } = await shopWithMany()
-    expect(await collector.round(1)).toBe(2_501)
+    expect(await collector.round()).toBe(2_501)
     expect(readDoomed(shop.member.store).modRevision).toBe(0)
   })
 
   test('hold nobody up who stops', async () => {
-    const { shop, collector } = await shopWithMany()
+    const stop = new AbortController()
+    const { shop, collector } = await shopWithMany(stop.signal)
     const propose = shop.member.propose.bind(shop.member)
     shop.member.propose = (command: Command) => {
-      if (command.body.kind === 'blobDelete') void collector.close()
+      if (command.body.kind === 'blobDelete') stop.abort()
       return propose(command)
     }
-    expect(await collector.round(1)).toBeLessThan(2_501)
+    expect(await collector.round()).toBeLessThan(2_501)
     expect(readDoomed(shop.member.store).modRevision).toBe(0)
   })
 })
 
 test('a deposed leader deletes nothing', async () => {
   const { shop, hash } = await shopWithStray()
-  const collector = collectorOf(shop)
-  await collector.round(9)
-  expect(await collector.round(9)).toBe(0)
+  const collector = collectorOf(shop, 9)
+  await collector.round()
+  await expect(collector.round()).rejects.toMatchObject({ code: 'E_NOT_LEADER' })
   expect(shop.member.store.hasBlob(hash)).toBe(true)
 })
 
@@ -78,7 +82,7 @@ test('a value that is published while it is being deleted is written anew', asyn
   const wanted = compiled({ 'center/z.yaml': 'a: 1\n' })
   for (const [hash, bytes] of wanted.blobs) await putBlob(shop.member, 'test', hash, bytes)
   const collector = collectorOf(shop)
-  await collector.round(1)
+  await collector.round()
   // The list is written; the delete waits until the publisher has met it and looks again.
   const propose = shop.member.propose.bind(shop.member)
   let publishing: Promise<unknown> | undefined
@@ -93,7 +97,7 @@ test('a value that is published while it is being deleted is written anew', asyn
     }
     return propose(command)
   }
-  expect(await collector.round(1)).toBeGreaterThan(1)
+  expect(await collector.round()).toBeGreaterThan(1)
   await publishing
   expect(shop.value('center/z')).toEqual({ a: 1 })
   for (const hash of wanted.configs[0]?.files.map((file) => file.hash) ?? [])
@@ -105,22 +109,23 @@ test('a list that another leader left is finished a round later, and spares what
   const named = [...shop.member.store.blobHashes()].filter((other) => other !== hash)
   put(shop.log, DOOMED_KEY, encodeDoomed([hash, ...named]))
   const collector = collectorOf(shop)
-  expect(await collector.round(1)).toBe(0)
+  expect(await collector.round()).toBe(0)
   expect(shop.member.store.hasBlob(hash)).toBe(true)
-  expect(await collector.round(1)).toBe(1)
+  expect(await collector.round()).toBe(1)
   expect([...shop.member.store.blobHashes()].sort()).toEqual(named.sort())
 })
 
 test('rounds run on the leader, each interval', async () => {
   const { shop, hash } = await shopWithStray()
   const clock = new ManualClock()
-  const collector = new BlobCollector({ member: shop.member, clock, logger: silentLogger })
-  collector.start()
+  const options = { member: shop.member, clock, logger: silentLogger }
+  const stop = new Controllers(options).run(blobCollector(options))
+  await expect.poll(() => clock.pending).toBe(1)
   for (let round = 0; shop.member.store.hasBlob(hash); round++) {
     if (round > 2) throw new Error('never collected')
     clock.advance(limits.blobCollectIntervalMs)
     await expect.poll(() => clock.pending).toBe(1)
   }
-  await collector.close()
+  await stop()
   expect(clock.pending).toBe(0)
 })

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { limits } from '../../../base/limits.js'
-import { silentLogger } from '../../../base/logger.js'
 import { readNamespaces, readRecords } from '../../../model/read.js'
 import { encodeRecord, recordKey } from '../../../model/records.js'
+import { scopeOf } from '../../../runtime/testing/scope.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import { eventsAfter, surplusEvents } from '../../timeline/timeline.js'
 import { historyAt, historyRevisions } from '../records/view.js'
@@ -12,8 +12,8 @@ import { Sweeper } from './sweeper.js'
 
 /** A sweeper that has read the clock before. */
 async function sweeperOf({ member }: Shop, shift = { aheadMs: 0 }): Promise<Sweeper> {
-  const sweeper = new Sweeper({ member, clock: longClock(shift), logger: silentLogger, surplusEvents })
-  await sweeper.round(0)
+  const sweeper = new Sweeper({ member, clock: longClock(shift), surplusEvents })
+  await sweeper.round(scopeOf(member))
   return sweeper
 }
 const room = (max: number) => ({ 'push/room.yaml': `max: ${max}\n` })
@@ -47,8 +47,8 @@ test('what is too old goes in every namespace: parked change sets, the timeline,
   expect(readNamespaces(store)).toEqual(['default', 'staging'])
   const sweep = async (days: number) => {
     const sweeper = await sweeperOf(shop, { aheadMs: days * day })
-    await sweeper.round(1)
-    await sweeper.historyRound(1)
+    await sweeper.round(scopeOf(shop.member))
+    await sweeper.historyRound(scopeOf(shop.member))
     return [left('default'), left('staging')]
   }
   expect(await sweep(6)).toEqual([
@@ -71,8 +71,8 @@ test('nothing goes for its age while the clock is ahead of an earlier reading', 
   const shift = { aheadMs: 0 }
   const sweeper = await sweeperOf(shop, shift)
   shift.aheadMs = 100 * day
-  expect(await sweeper.historyRound(1)).toBe(0)
-  expect(await sweeper.historyRound(1)).toBe(2)
+  expect(await sweeper.historyRound(scopeOf(shop.member))).toBe(0)
+  expect(await sweeper.historyRound(scopeOf(shop.member))).toBe(2)
 })
 
 test('what was written while the clock was behind is as young as what was written before it', async () => {
@@ -87,7 +87,7 @@ test('what was written while the clock was behind is as young as what was writte
   shop.remember('push/room', second, { ...record, wallMs: 0 })
   put(shop.log, parked.kv.key, encodeRecord('pending', { ...parked.record, wallMs: 0 }))
   const sweeper = await sweeperOf(shop)
-  expect([await sweeper.round(1), await sweeper.historyRound(1)]).toEqual([0, 0])
+  expect([await sweeper.round(scopeOf(shop.member)), await sweeper.historyRound(scopeOf(shop.member))]).toEqual([0, 0])
 })
 
 test('what is live and the value before it stay however old they are, of each name apart', async () => {
@@ -95,7 +95,7 @@ test('what is live and the value before it stay however old they are, of each na
   for (const max of [1, 2, 3]) await shop.publish({ ...room(max), 'push/room/deep.yaml': `max: ${max}\n` })
   for (const name of ['push/room', 'push/room/deep']) age(shop, 'default', name, 0)
   const live = shop.member.store.get('system', recordKey('default', 'config', 'push/room'))?.modRevision
-  expect(await (await sweeperOf(shop)).historyRound(1)).toBe(2)
+  expect(await (await sweeperOf(shop)).historyRound(scopeOf(shop.member))).toBe(2)
   const kept = historyRevisions(shop.member.store, 'default', 'push/room')
   expect([kept.length, kept.at(-1)]).toEqual([2, live])
 })
@@ -104,7 +104,7 @@ test('a leader of a former term takes nothing away', async () => {
   const shop = makeShop()
   for (const max of [1, 2, 3]) await shop.publish(room(max))
   age(shop, 'default', 'push/room', 0)
-  expect(await (await sweeperOf(shop)).historyRound(2)).toBe(0)
+  await expect((await sweeperOf(shop)).historyRound(scopeOf(shop.member, 2))).rejects.toThrow('term 2 is over')
   expect(historyRevisions(shop.member.store, 'default', 'push/room')).toHaveLength(3)
 })
 
@@ -115,25 +115,5 @@ test('more history than one page is swept page by page', async () => {
   const record = historyAt(shop.member.store, 'default', 'push/room', revision)
   if (!record) throw new Error('no history')
   for (let at = 1; at <= 1_200; at++) shop.remember('push/other', at, { ...record, wallMs: 1 })
-  expect(await (await sweeperOf(shop)).historyRound(1)).toBe(1_198)
-})
-
-test('an old lock goes when it is free, or a lease after its holder has gone', async () => {
-  const shop = makeShop()
-  const sweeper = await sweeperOf(shop, { aheadMs: 0 })
-  const lock = (name: string, session: string, epoch = Date.now() - 2 * day) => {
-    const record = { v: 1, epoch, session, path: 'a/b/c', incarnation: 'i', ttlMs: 10_000, sinceWallMs: epoch } as const
-    put(shop.log, recordKey('default', 'lock', name), encodeRecord('lock', record))
-  }
-  put(shop.log, recordKey('default', 'session', '7'), encodeRecord('session', { v: 1 } as never))
-  lock('free', '')
-  lock('held', '7')
-  lock('orphaned', '8')
-  lock('young', '', Date.now())
-  const left = async () => {
-    await sweeper.round(1)
-    return readRecords(shop.member.store, 'default', 'lock').map(({ path }) => path)
-  }
-  expect(await left()).toEqual(['held', 'orphaned', 'young'])
-  expect(await left()).toEqual(['held', 'young'])
+  expect(await (await sweeperOf(shop)).historyRound(scopeOf(shop.member))).toBe(1_198)
 })

@@ -3,6 +3,7 @@ import { systemClock } from '../../../base/clock.js'
 import { silentLogger } from '../../../base/logger.js'
 import { seededRandom } from '../../../base/testing/seeded-random.js'
 import { recordKey } from '../../../model/records.js'
+import { Controllers } from '../../../runtime/controller.js'
 import { type LogMember, SharedLog } from '../../../session/testing/shared-log.js'
 import { Publisher } from '../publish/publisher.js'
 import { compiled } from '../testing/shop.js'
@@ -19,8 +20,7 @@ function holdLease(member: LogMember | undefined, at: number): PublisherLease {
     member,
     clock: systemClock,
     random: seededRandom(at),
-    logger: silentLogger,
-    namespace: 'default',
+    controllers: new Controllers({ member, clock: systemClock, logger: silentLogger }),
     source: 'team',
     memberName: member.name,
     directory: `/config-${member.name}`,

@@ -54,8 +54,9 @@ export async function beginCommand(actor: Actor, request: CommandRequest): Promi
     const done = new Set(answers.flatMap(({ path, state }) => (state === 'done' ? [path] : [])))
     const isRunning = before !== undefined && before.endedWallMs === undefined
     if (before && before.name !== name) throw idTaken(id, `the command ${before.name}`)
-    // Only a command that nobody has done may be asked again with corrected arguments.
-    if (before && (isRunning || done.size > 0) && !isDeepStrictEqual(parsed(before.args), parsed(args)))
+    // Other arguments may correct a command that failed somewhere. Otherwise the caller would get the old results for them.
+    const hasFailed = done.size === 0 || answers.some(({ path }) => !done.has(path))
+    if (before && (isRunning || !hasFailed) && !isDeepStrictEqual(parsed(before.args), parsed(args)))
       throw idTaken(id, `${name} with other arguments`)
     if (before && (isRunning || before.call === call)) return before
     const targets = found
