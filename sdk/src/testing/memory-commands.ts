@@ -88,8 +88,9 @@ export class MemoryCommands {
   #commandOf({ id, name, args: given }: Request): Command {
     const args = argsOf(given)
     const command: Command = this.#commands.get(id) ?? { name, args, attempt: 0, call: '', answers: new Map() }
-    // A command that no process has done may be asked again with corrected arguments.
-    const isBound = command.running || [...command.answers.values()].some(({ state }) => state === 'done')
+    // Other arguments may correct a command that failed somewhere.
+    const answers = [...command.answers.values()]
+    const isBound = command.running || (answers.length > 0 && answers.every(({ state }) => state === 'done'))
     if (command.name !== name || (isBound && command.args !== args)) {
       const other = command.name === name ? `${name} with other arguments` : command.name
       throw new KeeperClientError('E_CONFLICT', `the id ${id} belongs to the command ${other}: give each its own id`)
