@@ -192,7 +192,7 @@ describe('joining', () => {
       KEEPER_CLUSTER: 'push',
       KEEPER_ROLE: 'room',
       KEEPER_INSTANCE: 'room-1',
-      KEEPER_LABELS: 'zone=bj, track=canary',
+      KEEPER_LABELS: 'zone=bj, track = canary',
       KEEPER_ADDRESSES: 'tcp=10.0.0.7:443',
       KEEPER_ENDPOINTS: 'k1:7400,k2:7400',
       KEEPER_STATE_DIR: '/var/lib/x',

@@ -236,7 +236,7 @@ function pairs(variable: string, text: string | undefined): Record<string, strin
   const entries = list(text).map((pair): [string, string] => {
     const at = pair.indexOf('=')
     if (at <= 0) throw wrong(`${variable}: ${JSON.stringify(pair)} is not name=value`)
-    return [pair.slice(0, at), pair.slice(at + 1)]
+    return [pair.slice(0, at).trim(), pair.slice(at + 1).trim()]
   })
   return Object.fromEntries(entries)
 }

@@ -216,6 +216,7 @@ export class Control {
 
   /** The process left or was fenced: open and later calls reject with `error`. */
   close(error: KeeperClientError): void {
+    this.#deps.scope.disable()
     this.shares.stop()
     this.discovery.close()
     this.#sampler.stop()

@@ -15,6 +15,7 @@ interface Running {
 /** Knows which event handler the calling code belongs to. */
 export class HandlerScope {
   readonly #storage = new AsyncLocalStorage<Running | undefined>()
+  readonly #running = new Set<Running>()
 
   get current(): Readonly<Running> | undefined {
     return this.#storage.getStore()
@@ -22,11 +23,19 @@ export class HandlerScope {
 
   async run(fence: Fence, handler: () => unknown): Promise<void> {
     const running: Running = { fence }
+    this.#running.add(running)
     try {
       await this.#storage.run(running, handler)
     } finally {
       running.fence = undefined
+      this.#running.delete(running)
+      if (this.#running.size === 0) this.disable()
     }
+  }
+
+  /** Until the next `run`. Before Node 24, an enabled storage slows every promise of the process. */
+  disable(): void {
+    this.#storage.disable()
   }
 
   /** Runs code that belongs to no handler, although a handler may have caused it. */

@@ -1,5 +1,5 @@
-import { AsyncResource } from 'node:async_hooks'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { limits } from '../limits.js'
 import { gate, outcomeOf, ScriptedControl } from './testing/scripted-control.js'
 
@@ -53,6 +53,28 @@ describe('the fence of a handler', () => {
     await scene.answer('life.hidden')
     expect(fences()).toEqual([undefined])
   })
+})
+
+test('the context of handlers is tracked only while one runs, and not after leave', async () => {
+  const disable = vi.spyOn(AsyncLocalStorage.prototype, 'disable')
+  onTestFinished(() => disable.mockRestore())
+  await handle(({ id }) => id === 'e2' && gate().opened)
+  expect(disable).toHaveBeenCalledTimes(1)
+  await scene.answer('handlers.serve', { ...fence, event: { ...event, id: 'e2' } }, true)
+  await scene.answer('handlers.serve', { ...fence, task: 'push/room/2', event }, true)
+  expect(disable).toHaveBeenCalledTimes(1)
+  void scene.keeper.leave()
+  await scene.live(limits.handlersEndMs)
+  expect(disable).toHaveBeenCalledTimes(2)
+})
+
+test('the fence is on the commands of a later handler too', async () => {
+  await handle(async () => {
+    await null
+    kick()
+  })
+  await scene.answer('handlers.serve', { ...fence, attempt: 3, event: { ...event, id: 'e2' } }, true)
+  expect(fences()).toEqual([fence, { ...fence, attempt: 3 }])
 })
 
 test('handlers that a keeper refused are registered again, with one warning', async () => {
