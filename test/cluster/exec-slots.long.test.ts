@@ -98,12 +98,14 @@ test.runIf(process.platform === 'linux')('a program with a slot dies with a keep
   await expect.poll(() => hasEnded, { timeout: 10_000 }).toBe(true)
 })
 
-test('a program starts anew when its role gets slots', async () => {
+test('a program starts anew when its role gets slots, and when their number changes', async () => {
   const holder = exec('a')
-  const pid = await pidOf(holder)
-  await setRole('slots: 1')
-  await pidOf(holder, 1)
-  expect(() => process.kill(pid, 0)).toThrow('ESRCH')
+  for (const run of [0, 1]) {
+    const pid = await pidOf(holder, run)
+    await setRole(`slots: ${run + 1}`)
+    await pidOf(holder, run + 1)
+    expect(() => process.kill(pid, 0)).toThrow('ESRCH')
+  }
 })
 
 test('a namesake ends a program, and a keeper exec that stands by', async () => {
