@@ -59,7 +59,7 @@ export function deployFeature(platform: Platform): DeployFeature {
           questions.attach(host, stream)
           return sendOrders(platform, host, stream)
         },
-        'agent.report': (session, body) => takeReports(platform, hostOf(session), body),
+        'agent.report': (session, body) => takeReports(platform, hostOf(session), session, body),
         'agent.drain': (session, body, { signal }) => drain(platform, hostOf(session), body, signal),
         'agent.answer': (session, body) => questions.answered(hostOf(session), body),
       },

@@ -12,6 +12,7 @@ import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
+import type { Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
 
 type Body = Readonly<Record<string, unknown>>
@@ -19,11 +20,19 @@ type Body = Readonly<Record<string, unknown>>
 const isPlacedOn = (store: StoreReader, host: string, path: string): boolean =>
   readRecord(store, namespace, 'placement', path)?.record.host === host
 
-/** Rejects E_INVALID_ARGUMENT. A report about a name that is not on the host is dropped: it may just have moved. */
-export async function takeReports(actor: Actor, host: string, body: Body): Promise<true> {
+/** Rejects E_INVALID_ARGUMENT, E_CONNECTION. A report about a name that is not on the host is dropped: it may just have moved. */
+export async function takeReports(
+  actor: Actor,
+  host: string,
+  from: Pick<Session, 'id' | 'attachment'>,
+  body: Body,
+): Promise<true> {
   const reports = new Map(listOf(body.runs, isReport).map((report) => [report.path, report]))
   const artefacts = listOf(body.fetched, isFetched)
   await transact(actor, bySystem, (tx) => {
+    // A report that waited at another keeper must not replace a newer one, because an agent sends each report once.
+    if (tx.get('session', String(from.id))?.attachment !== from.attachment)
+      throw new KeeperError('E_CONNECTION', 'the agent of this host has a newer stream')
     for (const report of reports.values()) if (isPlacedOn(tx.store, host, report.path)) writeReport(tx, host, report)
     if (!isDeepStrictEqual(artefacts, readRecord(tx.store, namespace, 'fetched', host)?.record.artefacts ?? []))
       tx.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
