@@ -16,11 +16,12 @@ interface Rule extends Sweep<never> {
   readonly kind: RecordKind
 }
 
-const rules: readonly Rule[] = Object.entries(kinds).flatMap(([kind, { retention }]) =>
-  typeof retention === 'string'
-    ? []
-    : retention.map((rule) => ({ ...(rule as Sweep<never>), kind: kind as RecordKind })),
-)
+const readRules = (): Rule[] =>
+  Object.entries(kinds).flatMap(([kind, { retention }]) =>
+    typeof retention === 'string'
+      ? []
+      : retention.map((rule) => ({ ...(rule as Sweep<never>), kind: kind as RecordKind })),
+  )
 
 interface Unused {
   readonly path: string
@@ -31,7 +32,7 @@ interface Unused {
 }
 
 /** A kind is swept soon after a write took it over its number, and all kinds now and then. */
-export const retention = (actor: Actor): Controller => ({
+export const retention = (actor: Actor, rules: readonly Rule[] = readRules()): Controller => ({
   name: 'retention',
   runsOn: 'leader',
   watches: [...new Set(rules.map(({ kind }) => kind))],

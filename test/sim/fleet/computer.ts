@@ -32,6 +32,8 @@ export interface Line {
 interface Open {
   readonly keeper: SimProcess | undefined
   readonly owner: Owner
+  /** Its packets vanish. */
+  isSwallowed: boolean
   /** Both ends learn that the connection is gone, unless its packets vanish. */
   reset(): void
   /** Its packets vanish from now on. */
@@ -66,6 +68,13 @@ export class Computer {
     if (isCutOff) for (const open of this.#open) open.swallow()
   }
 
+  /** Is it cut off, or a process paused? Does a process still use a connection that was cut? */
+  get isHarmed(): boolean {
+    const { now } = this.fleet.keepers.time
+    const isPaused = [...this.processes.values()].some(({ owner }) => owner.pausedUntil > now)
+    return this.#isCutOff || isPaused || [...this.#open].some(({ isSwallowed }) => isSwallowed)
+  }
+
   cutOff(forMs: number): void {
     const { time, trace } = this.fleet.keepers
     trace.note(`${this.name} is cut off for ${forMs} ms`)
@@ -91,21 +100,20 @@ export class Computer {
     const keeperLife = process?.owner
     let handler: StreamHandler | undefined
     let early: Uint8Array[] | undefined = []
-    let isSwallowed = false
     let isCancelled = false
     const tell = (event: () => void): unknown => time.after(0, () => isCancelled || event(), owner)
     const close = (why: KeeperError | 'reset' | undefined): void => {
-      if (!this.#open.delete(open) || isSwallowed) return
+      if (!this.#open.delete(open) || open.isSwallowed) return
       pipe.break()
       time.after(1, () => void accepted?.then(() => handler?.onClosed()), keeperLife)
       time.after(1, () => isCancelled || dial.onClosed(why), owner)
     }
     const pipe = new Pipe({ time, random, arrive: (bytes) => tell(() => dial.onBytes(bytes)), closed: close })
     const swallow = (): void => {
-      isSwallowed = true
+      open.isSwallowed = true
       pipe.break()
     }
-    const open: Open = { keeper: process, owner, swallow, reset: () => close('reset') }
+    const open: Open = { keeper: process, owner, isSwallowed: false, swallow, reset: () => close('reset') }
     let accepted: Promise<void> | undefined
     const accept = async (): Promise<void> => {
       handler = keeper && (await dial.accept(keeper, pipe))

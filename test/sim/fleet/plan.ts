@@ -2,6 +2,7 @@ import { seededRandom } from '../../../keeper/src/base/testing/seeded-random.js'
 import { type FaultKind, faultKinds } from '../fault-kinds.js'
 import { calmPlan } from '../keepers.js'
 import { flushOf, type MemberPlan, pick } from '../swarm.js'
+import { type ReleaseKind, releaseKinds } from './users/releases.js'
 
 /** What the world of one seed is like. */
 export interface FleetPlan {
@@ -22,9 +23,9 @@ export interface FleetPlan {
   /** The disks stay low until slots, locks and discovery have settled. */
   readonly endsOnLowDisk: boolean
   /** What is rolled out when all has settled. */
-  readonly lastRelease: 'config' | 'program' | undefined
-  /** A month passes in the end, and the store must forget what is gone. */
-  readonly ages: boolean
+  readonly lastRelease: ReleaseKind | undefined
+  /** The keepers keep no spare records, and the store must return to its size. */
+  readonly sweeps: boolean
 }
 
 /** Damaged disks and jumping clocks are left to the world of `npm run sim`. */
@@ -43,7 +44,7 @@ export function fleetPlanOf(seed: number): FleetPlan {
     killShare: pick(random, [0, 0, 0.02, 0.1]),
     restores: random.unit() < 0.15,
     endsOnLowDisk: random.unit() < 0.15,
-    lastRelease: pick(random, [undefined, undefined, undefined, 'config', 'program'] as const),
-    ages: random.unit() < 0.08,
+    lastRelease: random.unit() < 0.4 ? pick(random, releaseKinds) : undefined,
+    sweeps: random.unit() < 0.05,
   }
 }

@@ -3,7 +3,7 @@ import { Nemesis } from '../nemesis.js'
 import { pick } from '../swarm.js'
 import { CommandChecker } from './checkers/commands.js'
 import { HoldChecker } from './checkers/holds.js'
-import { expectForgotten } from './checkers/size.js'
+import { SizeChecker, withoutSpareRecords } from './checkers/size.js'
 import { Fleet } from './fleet.js'
 import { MEMBERS } from './keeper.js'
 import { type FleetPlan, fleetPlanOf } from './plan.js'
@@ -35,6 +35,8 @@ export interface FleetVerdict {
 
 /** Virtual time in which everything must settle after the harm. An agent's longest backoff is 60 s. */
 const SETTLE_MS = 90_000
+/** The leader sweeps all kinds once a minute, and a record may wait for the sweep of another one. */
+const SWEEP_MS = 200_000
 /** The wall clocks of the keepers differ by at most this. */
 const SKEW_MS = 1_500
 
@@ -69,7 +71,13 @@ export class FleetWorld {
     this.#rooms = new Rooms(stage, this.#commands)
     this.#workers = new Workers(stage, this.#commands, this.#registers)
     this.#zooKeeper = new ZooKeeperUsers(stage)
-    this.#users = [new Janitor(stage), this.#registers, this.#rooms, this.#workers, this.#zooKeeper]
+    this.#users = [
+      new Janitor(stage, this.#rooms.releases),
+      this.#registers,
+      this.#rooms,
+      this.#workers,
+      this.#zooKeeper,
+    ]
     const all = [keeperHarm(stage), ...[this.#access, ...this.#users].map(({ acts }) => acts)].flatMap(Object.entries)
     this.#acts = [pick(random, all), ...all.filter(() => random.unit() < this.#plan.actShare)]
     killBetweenWrites(stage, this.#plan.killShare)
@@ -77,7 +85,8 @@ export class FleetWorld {
 
   async run(): Promise<FleetVerdict> {
     const { keepers } = this.#fleet
-    await this.#live().catch((error) => keepers.fail(error))
+    const lived = this.#plan.sweeps ? withoutSpareRecords(() => this.#live()) : this.#live()
+    await lived.catch((error) => keepers.fail(error))
     endAsyncContexts()
     const counts = {
       'virtual seconds': keepers.time.now / 1_000,
@@ -97,23 +106,24 @@ export class FleetWorld {
 
   async #live(): Promise<void> {
     const fleet = this.#fleet
-    const { harmMs, restores, endsOnLowDisk, lastRelease, ages } = this.#plan
+    const { harmMs, restores, endsOnLowDisk, lastRelease, sweeps } = this.#plan
     for (const { clock } of fleet.keepers.processes) clock.jumpWall(this.#stage.random.below(SKEW_MS))
     await fleet.start()
     await fleet.awaited(this.#access.start())
     await fleet.awaited(Promise.all(this.#users.map((users) => users.start())))
     await this.#settle()
+    const size = new SizeChecker(fleet)
     if (restores) await this.#harmAndRestore()
     await this.#harm(restores ? harmMs / 2 : harmMs)
     if (endsOnLowDisk) await this.#settleOnLowDisk()
     await this.#settle()
     await fleet.awaited(this.#rooms.expectCommandDone())
     if (lastRelease) {
-      const expectArrived = await fleet.awaited(this.#rooms.releases.publishGood(lastRelease === 'program'))
+      const expectOutcome = await fleet.awaited(this.#rooms.releases.publishLast(lastRelease))
       await this.#settle()
-      expectArrived()
+      expectOutcome()
     }
-    if (ages) await expectForgotten(fleet, 'visitor')
+    if (sweeps) await fleet.settle(() => size.unfinished(), SWEEP_MS, 'steady size')
   }
 
   /** Resolves when all harm has ended. */
@@ -187,6 +197,8 @@ export class FleetWorld {
   #settle(): Promise<void> {
     const unfinished = (): string | undefined => {
       const [open] = this.#open
+      const harmed = this.#fleet.computers.find(({ isHarmed }) => isHarmed)
+      if (harmed) return `${harmed.name} is paused, or uses a connection that was cut`
       return open
         ? `"${open.what}" has not ended`
         : (this.#fleet.keepers.unwell() ?? this.#first((users) => users.unfinished()))

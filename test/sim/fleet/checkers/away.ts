@@ -30,8 +30,12 @@ export class AwayChecker {
     if (type !== 'put' || !prevKv) return
     const [before, { generation, why }] = [decodeRecord('placement', prevKv.value), decodeRecord('placement', kv.value)]
     if (generation === before.generation) return
-    if (before.host !== '' && this.#isHealthy(path, before.generation) && this.#restarting.size >= this.#away)
-      this.#fleet.fail('away', `${path} is taken away (${why}) while ${[...this.#restarting.keys()]} restarts`)
+    // A name whose old process has come back on another host is not missing.
+    const missing = [...this.#restarting.keys()].filter(
+      (one) => !this.#fleet.record('run', one)?.reason.includes('has the name'),
+    )
+    if (before.host !== '' && this.#isHealthy(path, before.generation) && missing.length >= this.#away)
+      this.#fleet.fail('away', `${path} is taken away (${why}) while ${missing} restarts`)
     this.#restarting.set(path, generation)
   }
 

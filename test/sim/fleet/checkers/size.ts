@@ -1,19 +1,40 @@
-import { decodeText } from '../../../../keeper/src/base/codec.js'
-import { everything } from '../../../../keeper/src/model/read.js'
-import { recordPath } from '../../../../keeper/src/model/records.js'
+import { kinds } from '../../../../keeper/src/model/kinds.js'
+import type { RecordKind } from '../../../../keeper/src/model/records.js'
 import type { Fleet } from '../fleet.js'
 
-const MONTH_MS = 30 * 86_400_000
-const SWEEP_MS = 180_000
+/** A keeper leaves hundreds of unused records of these kinds in its store. */
+const lowered = ['lastword', 'host', 'stopped', 'command'] as const
 
-/** Lets a month pass on all wall clocks. The store must then forget every process, lock and host with `name` in its name. */
-export async function expectForgotten(fleet: Fleet, name: string): Promise<void> {
-  fleet.keepers.trace.note('a month passes')
-  for (const { clock } of [...fleet.keepers.processes, ...fleet.computers]) clock.jumpWall(MONTH_MS)
-  const left = (): string | undefined => {
-    const { kvs } = fleet.store.range('system', { ...everything, key: Buffer.from('/'), rangeEnd: Buffer.from('0') })
-    const found = kvs.filter(({ key }) => recordPath(key).path.includes(name)).map(({ key }) => decodeText(key))
-    return found.length > 0 ? `the store still has ${found.join(', ')}` : undefined
+/** The past that users ask for stays for days, and the slots beyond a role's number for 20 minutes. */
+const lasting: ReadonlySet<string> = new Set(['event', 'request', 'history', 'changeset', 'rollout', 'slot'])
+
+/** Keepers that start while `work` runs keep no unused final state, host, stop or command. */
+export async function withoutSpareRecords(work: () => Promise<void>): Promise<void> {
+  const before = lowered.map((kind) => [kind, kinds[kind]] as const)
+  for (const [kind, policy] of before) {
+    const rules = typeof policy.retention === 'string' ? [] : policy.retention
+    const retention = rules.map((rule) => ('keptMax' in rule ? { ...rule, keptMax: 0 } : rule))
+    Object.assign(kinds, { [kind]: { ...policy, retention } })
   }
-  await fleet.settle(left, SWEEP_MS, 'steady size')
+  await work().finally(() => Object.assign(kinds, Object.fromEntries(before)))
+}
+
+/** The store returns to the number of records that it had when this checker was made. */
+export class SizeChecker {
+  readonly #fleet: Fleet
+  readonly #counts: ReadonlyMap<RecordKind, number>
+
+  constructor(fleet: Fleet) {
+    const counted = (Object.keys(kinds) as RecordKind[]).filter((kind) => !lasting.has(kind))
+    this.#fleet = fleet
+    this.#counts = new Map(counted.map((kind) => [kind, fleet.records(kind).length]))
+  }
+
+  unfinished(): string | undefined {
+    for (const [kind, count] of this.#counts) {
+      const paths = this.#fleet.records(kind).map(({ path }) => path)
+      if (paths.length > count) return `the store had ${count} records of the kind ${kind}, and has [${paths}]`
+    }
+    return undefined
+  }
 }

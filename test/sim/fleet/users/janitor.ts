@@ -1,11 +1,14 @@
+import type { Releases } from './releases.js'
 import { type Acts, type Stage, type Users, unlessRefused } from './users.js'
 
-/** An operator who takes back stops, drains, holds and pauses: now and then during the harm, and all of them after it. */
+/** An operator who takes back stops, drains, holds, pauses and bad versions: now and then during the harm, and all of them after it. */
 export class Janitor implements Users {
   readonly acts: Acts
   readonly #stage: Stage
+  readonly #releases: Releases
 
-  constructor(stage: Stage) {
+  constructor(stage: Stage, releases: Releases) {
+    this.#releases = releases
     this.#stage = stage
     this.acts = { 'keeper control pause': () => stage.fleet.operator.call('operations', 'SetPaused', { paused: true }) }
   }
@@ -21,8 +24,10 @@ export class Janitor implements Users {
 
   async #run(): Promise<void> {
     const { fleet, random } = this.#stage
-    for (; ; await fleet.keepers.time.sleep(this.#stage.isHarmed ? random.below(3_000) : 300))
+    for (; ; await fleet.keepers.time.sleep(this.#stage.isHarmed ? random.below(3_000) : 300)) {
       await Promise.all([...this.#chores().values()].map((chore) => unlessRefused(chore(), 'E_NOT_FOUND')))
+      if (fleet.records('pending').length === 0) await this.#releases.repair()
+    }
   }
 
   /** By their command lines. */

@@ -7,12 +7,16 @@ import { type Acts, byChance, type Stage, type Users } from './users.js'
 
 export const REGISTERS = 'chat/register'
 const START_MS = 1_000
+/** The longest that a `stop` takes. */
+const STOP_MS = 200
 
 interface Life {
   /** Starts that resolved, less the calls of `stop`. */
   unstopped: number
   starting: number
   slot?: Slot
+  /** From a start that resolved in time until its `stop` has ended, or the signal of that `stop` aborts. */
+  isWorking: () => boolean
 }
 
 /** Processes that hold slots, and compete for a lock. Some of their starts fail, or end after their time limit. */
@@ -76,6 +80,16 @@ export class Registers implements Users {
     )
   }
 
+  /** A holder that is paused cannot stop in time. */
+  #expectAlone(service: Service, { number, signal }: Slot): void {
+    const { fleet } = this.#stage
+    for (const [other, { slot, isWorking }] of this.#lives) {
+      const isRunning = other.isAlive && other.owner.pausedUntil < fleet.keepers.time.now - STOP_MS
+      if (isRunning && slot?.number === number && isWorking() && !signal.aborted)
+        fleet.fail('one holder', `${service} starts with slot ${number} before ${other} has stopped`)
+    }
+  }
+
   #resize(slots: number): Promise<unknown> {
     const files = { [`_keeper/roles/${REGISTERS}.json`]: JSON.stringify({ slots, start: START_MS }) }
     return this.#stage.fleet.operator.apply(files, { source: 'chat' })
@@ -84,12 +98,15 @@ export class Registers implements Users {
   async #live(service: Service, keeper: Keeper): Promise<void> {
     const stage = this.#stage
     const { random, holds, fleet } = stage
-    const life: Life = { unstopped: 0, starting: 0 }
+    const life: Life = { unstopped: 0, starting: 0, isWorking: () => false }
     this.#lives.set(service, life)
+    const expectAlone = (slot: Slot): void => this.#expectAlone(service, slot)
     keeper.run({
       needsSlot: true,
       async start({ slot }) {
+        if (life.unstopped > 0) fleet.fail('lifecycle', `${service} starts again without a stop`)
         holds.began(`slot ${slot.number}`, service, slot)
+        expectAlone(slot)
         life.slot = slot
         life.starting++
         await service.sleep(byChance(stage, 0.15) ? START_MS + random.below(5_000) : random.below(100))
@@ -97,12 +114,15 @@ export class Registers implements Users {
         if (byChance(stage, 0.1)) throw new Error('this start fails')
         service.note('has started')
         life.unstopped++
+        if (!slot.signal.aborted) life.isWorking = () => true
       },
       drain: () => service.sleep(random.below(200)),
-      async stop() {
+      async stop({ signal }) {
         service.note('stops')
         if (--life.unstopped < 0) fleet.fail('lifecycle', `${service} got a stop without a start`)
-        await service.sleep(random.below(200))
+        if (life.isWorking()) life.isWorking = () => !signal.aborted
+        await service.sleep(random.below(STOP_MS))
+        life.isWorking = () => false
       },
     })
     await this.#locks.use(service, keeper)

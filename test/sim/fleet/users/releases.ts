@@ -11,10 +11,16 @@ export const SECRET = 'correct-horse-battery'
 const ROLE_CONFIG = '_keeper/roles/push/room'
 const NAMES = ['push/room', 'push/common', ROLE_CONFIG]
 
+export const releaseKinds = ['good config', 'good program', 'bad config', 'bad program'] as const
+export type ReleaseKind = (typeof releaseKinds)[number]
+
 interface Release {
   readonly program: string
   readonly refusedBy?: readonly string[]
 }
+
+const isBad = (release: Release | undefined): boolean =>
+  release?.refusedBy !== undefined || release?.program.endsWith('-crashes') === true
 
 const roleFile = (program: string): string =>
   JSON.stringify({
@@ -35,31 +41,34 @@ export class Releases {
   #isPublishing = false
 
   constructor(stage: Stage) {
-    const { fleet, random } = stage
     this.#stage = stage
-    this.steps = new StepChecker(fleet)
-    const refused = (by: string): Promise<unknown> => this.#publish({ program: this.#goodProgram, refusedBy: [by] })
-    this.acts = {
-      'a good config is published': () => this.#publish({ program: this.#goodProgram }),
-      'a good program is published': () => this.#publish({ program: this.#newProgram() }),
-      'a bad config is published': () => refused(pick(random, ['all', 'room-1'])),
-      'a bad program is published': () => this.#publish({ program: `p${this.#releases.size + 1}-crashes` }),
-    }
+    this.steps = new StepChecker(stage.fleet)
+    this.acts = Object.fromEntries(releaseKinds.map((kind) => [`a ${kind} is published`, () => this.#publish(kind)]))
   }
 
   async start(): Promise<void> {
     await this.#stage.fleet.operator.call('secrets', 'Put', { name: 'db', value: Buffer.from(SECRET) })
-    await this.#publish({ program: this.#goodProgram })
+    await this.#publish('good config')
   }
 
-  /** Publishes a good version, and gives a check that it has reached the rooms. */
-  async publishGood(withProgram: boolean): Promise<() => void> {
+  /** Publishes a version without harm. The result checks that a good one has stayed, and that a bad one went back. */
+  async publishLast(kind: ReleaseKind): Promise<() => void> {
     const { fleet } = this.#stage
-    await this.#publish({ program: withProgram ? this.#newProgram() : this.#goodProgram })
+    await this.#publish(kind)
+    const n = this.#releases.size
     return () => {
-      if (fleet.config<RoomConfig>('push/room')?.n === this.#releases.size) return
-      fleet.fail('rollout', `without harm, a good version went back: ${fleet.rollouts[0]?.record.ended?.reason}`)
+      const ended = fleet.rollouts.find(({ record }) => record.reason === String(n))?.record.ended
+      if (ended?.as !== (isBad(this.#releases.get(n)) ? 'reverted' : 'done'))
+        fleet.fail('rollout', `without harm, a ${kind} ended as ${ended?.as}: ${ended?.reason}`)
     }
+  }
+
+  /** A bad version passes its rollout if the rooms that it hurts are silent. The operator then publishes a good one. */
+  async repair(): Promise<void> {
+    const { fleet } = this.#stage
+    const isOver = fleet.rollouts.every(({ record }) => record.ended)
+    if (isOver && isBad(this.#releases.get(fleet.config<RoomConfig>('push/room')?.n ?? 0)))
+      await this.#publish('good config')
   }
 
   took(room: DeployedRoom, own: number, common: number): void {
@@ -78,6 +87,7 @@ export class Releases {
     const [pending] = fleet.records('pending')
     if (pending) return `the change set ${pending.path} waits`
     const n = fleet.config<RoomConfig>('push/room')?.n
+    if (isBad(this.#releases.get(n ?? 0))) return `the bad version ${n} is live`
     const program = fleet.config<{ deploy: { command: string[] } }>(ROLE_CONFIG)?.deploy.command[1]
     const behind = rooms.find((room) => room.value?.own !== n || room.program !== program || room.password !== SECRET)
     return (
@@ -90,16 +100,19 @@ export class Releases {
     this.steps.firstVersion = this.#releases.size + 1
   }
 
-  #newProgram(): string {
-    this.#goodProgram = `p${this.#releases.size + 1}`
-    return this.#goodProgram
+  #releaseOf(kind: ReleaseKind, n: number): Release {
+    if (kind === 'bad program') return { program: `p${n}-crashes` }
+    if (kind === 'good program') this.#goodProgram = `p${n}`
+    const program = this.#goodProgram
+    return kind === 'bad config' ? { program, refusedBy: [pick(this.#stage.random, ['all', 'room-1'])] } : { program }
   }
 
   /** One at a time, so that versions reach the keepers in order. */
-  async #publish(release: Release): Promise<void> {
+  async #publish(kind: ReleaseKind): Promise<void> {
     if (this.#isPublishing) return
     this.#isPublishing = true
     const n = this.#releases.size + 1
+    const release = this.#releaseOf(kind, n)
     this.#releases.set(n, release)
     const config = { password: `\${secret:db}`, refusedBy: release.refusedBy ?? [] }
     const header = { source: 'push', reason: String(n), release: NAMES }

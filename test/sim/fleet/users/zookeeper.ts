@@ -9,6 +9,8 @@ import { FORBIDDEN } from './access.js'
 import { type Acts, byChance, type Stage, tokenOf, type Users } from './users.js'
 
 const GROUP = '/group'
+/** A client of ZooKeeper trusts its session for two thirds of the timeout after each answer. */
+const TRUSTED_SECONDS = (2 / 3) * (SESSION_MS / 1_000)
 const Mode = { persistent: 0, ephemeralSequential: 3 } as const
 const openAcl = [{ permissions: Permission.all, scheme: 'world', id: 'anyone' }]
 
@@ -129,7 +131,7 @@ export class ZooKeeperUsers implements Users {
     member.view = undefined
     if (!(await client.connect())) return this.#sessions.refused(before)
     service.note(`has the session ${client.session}`)
-    if (before === 0n) this.#sessions.granted(client.session, SESSION_MS / 1_000, connectedAt)
+    if (before === 0n) this.#sessions.granted(client.session, TRUSTED_SECONDS, connectedAt)
     await client.ask(Op.auth, (to) => to.int(0).text('keeper').text(tokenOf('zookeeper')))
     if (!this.#stage.fleet.store.tree.node(GROUP)) await create(client, GROUP, Mode.persistent)
     for (; !byChance(this.#stage, 0.02); await service.sleep(200 + random.below(600))) {
