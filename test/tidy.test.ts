@@ -158,6 +158,50 @@ describe('the modules', () => {
   })
 })
 
+describe('a feature', () => {
+  const features = product.filter(({ path }) => path.startsWith('features/'))
+  const linesWith = (pattern: RegExp, files = features): string[] =>
+    files.flatMap(({ path, text }) =>
+      text.split('\n').flatMap((line, at) => (pattern.test(line) ? [`${path}:${at + 1}`] : [])),
+    )
+
+  test('does not listen for leadership', () => {
+    expect(linesWith(/\bonLeadership\b/), 'write a Controller (runtime/controller.ts)').toEqual([])
+  })
+
+  test('asks no member by itself', () => {
+    expect(
+      linesWith(/\bonAsk\b|member\.ask\b|'ask' \|| \| 'ask'/),
+      'use a MemberCall (runtime/member-call.ts)',
+    ).toEqual([])
+  })
+
+  test('builds no transaction of the system keyspace, but for the publisher', () => {
+    const others = features.filter(({ path }) => path !== 'features/config/publish/transaction.ts')
+    const built = others.filter(({ text }) =>
+      /kind: 'txn',\s*keyspace: (?!'user')|keyspace: 'system',\s*txn\b/.test(text),
+    )
+    expect(
+      built.map(({ path }) => path),
+      'use transact (runtime/transact.ts)',
+    ).toEqual([])
+  })
+
+  test('does not know the name of a role file', () => {
+    const running = features.filter(({ path }) => !/^features\/(?:access|config\/compile)\//.test(path))
+    expect(linesWith(/['`]_keeper\/roles\/|'_keeper', 'roles'/, running), 'use model/role.ts').toEqual([])
+  })
+})
+
+test('the store knows no roles, rollouts or agents', () => {
+  const store = product.filter(({ path }) => path.startsWith('store/'))
+  const knowing = store.filter(({ text }) => /@keeper\/agent|\b(?:rollout|placement)s?\b/i.test(text))
+  expect(
+    knowing.map(({ path }) => path),
+    'they belong to model/',
+  ).toEqual([])
+})
+
 test('only the platform module of a package asks for the operating system, or syncs a file handle', () => {
   const breaches = ['keeper', 'sdk', 'proto', 'agent']
     .flatMap((name) => filesBelow(join(root, name, 'src')))

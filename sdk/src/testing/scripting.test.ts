@@ -41,7 +41,7 @@ const fail = (text) => () => Promise.reject(new Error(text))
 
 describe('slots', () => {
   test('of a role file in the directory go to standbys, also after lose', async () => {
-    const [keepers, calls] = [open({ directory: directoryWith('slots: 1\ndrain: 5s\n') }), []]
+    const [keepers, calls] = [open({ directory: directoryWith('slots: 1\ndrain: 5s\n'), manualSlots: false }), []]
     const [a] = [await register(keepers, 'a', calls), await register(keepers, 'b', calls)]
     await expect.poll(() => calls).toEqual(['a start 0/1'])
     await keepers.lose(a)
@@ -83,8 +83,8 @@ describe('slots', () => {
     expect(calls).toEqual(['a start 0/1'])
   })
 
-  test('come only from the test with manualSlots', async () => {
-    const [keepers, calls] = [open({ configs: { [ROLE_FILE]: { slots: 2 } }, manualSlots: true }), []]
+  test('come only from the test with manualSlots, which a directory implies', async () => {
+    const [keepers, calls] = [open({ directory: directoryWith('slots: 2\n') }), []]
     const a = await register(keepers, 'a', calls)
     await sleep(50)
     await keepers.start(a, { slot: 1 })

@@ -23,7 +23,11 @@ import type { NotInferred, TestEvent, TestJoinOptions, TestKeeper, TestKeeperOpt
 export function createTestKeeper<Types = Untyped>(options?: TestKeeperOptions<NotInferred<Types>>): TestKeeper<Types>
 /** Takes any name and value. This signature is the last, because `ReturnType` reads the last one. */
 export function createTestKeeper(options?: TestKeeperOptions): TestKeeper
-export function createTestKeeper({ configs, directory, manualSlots = false }: TestKeeperOptions = {}): TestKeeper {
+export function createTestKeeper({
+  configs,
+  directory,
+  manualSlots = directory !== undefined,
+}: TestKeeperOptions = {}): TestKeeper {
   const keeper = new MemoryKeeper()
   keeper.slots.isManual = manualSlots
   if (configs || directory !== undefined) keeper.publish(configs ?? {})

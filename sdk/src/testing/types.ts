@@ -26,7 +26,7 @@ export interface TestKeeperOptions<Types = Untyped> {
   readonly configs?: TestConfigs<Types>
   /** A config directory. Each `join` compiles it, with the overlays and audiences of that process. */
   readonly directory?: string
-  /** Only `start` gives slots, even in a role whose role file has `slots`. */
+  /** Only `start` gives slots, even in a role whose role file has `slots`. Default: true with a `directory`. */
   readonly manualSlots?: boolean
 }
 

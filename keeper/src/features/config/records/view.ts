@@ -5,6 +5,7 @@ import { everything, readConfigs, readRecord, readRecords, type Stored } from '.
 import type { ChangeSetRecord, HistoryRecord } from '../../../model/records/config.js'
 import { readPlaced } from '../../../model/records/deploy.js'
 import { decodeRecord, recordKey, recordPath, recordRange } from '../../../model/records.js'
+import { readRoleNames, roleFileName } from '../../../model/role.js'
 import { readRollouts } from '../../../model/rollout/record.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
@@ -83,10 +84,7 @@ export function viewOf(store: StoreReader, namespace: string, labels = new Proce
     readers: [],
     clusterVersion: store.clusterVersion(),
     rollouts: () => readRollouts(store, namespace),
-    roleFiles: () =>
-      store
-        .range('system', { ...everything, ...recordRange(namespace, 'config', '_keeper', 'roles'), keysOnly: true })
-        .kvs.map(({ key }) => recordPath(key).path),
+    roleFiles: () => readRoleNames(store).map(roleFileName),
     slotHolders: (role) => new Set(readRecords(store, namespace, 'slot', role).map(({ record }) => record.instance)),
     placed: (role) => readPlaced(store, role),
   }

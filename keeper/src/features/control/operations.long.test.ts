@@ -1,0 +1,89 @@
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
+import { keeperCommand } from '../../../../test/harness/command-line.js'
+import { KeeperError } from '../../base/errors.js'
+import { SpaceQuota } from '../../node/member/space-quota.js'
+import { startTestServer } from './testing/test-server.js'
+
+let server
+const soon = { timeout: 10_000 }
+const keeper = (...args) => keeperCommand(['--endpoints', server.client, ...args])
+const done = async (...args) => {
+  const { code, stdout, stderr } = await keeper(...args)
+  expect({ args, code, stderr: code === 0 ? '' : stderr }).toEqual({ args, code: 0, stderr: '' })
+  return stdout
+}
+
+beforeAll(async () => {
+  server = await startTestServer({ '_keeper/roles/push/register.yaml': 'slots: 1\n', 'push/room.yaml': 'max: 1\n' })
+})
+afterEach(() => vi.restoreAllMocks())
+afterAll(() => server?.close())
+
+test('failover, discovery, locks, commands, stop, release, revoke and pause work while the store is full', async () => {
+  server.write('push/room.yaml', 'max: 2\n')
+  await expect.poll(() => keeper('get', 'push/room').then(({ stdout }) => stdout), soon).toContain('2')
+  await done('rollback', 'push/room', '--to', '~1', '--reason', 'test')
+  await done('token', 'create', 'ci')
+  const started = []
+  const join = async (role, name) => {
+    const one = await server.join(role, name)
+    one.onCommand('ping', () => name)
+    one.run({ start: () => void started.push(name) })
+    return one
+  }
+  const holder = await join('register', 'holder')
+  await expect.poll(() => started, soon).toEqual(['holder'])
+  const lock = await holder.lock('job')
+  // A low disk and the quota both refuse here.
+  vi.spyOn(SpaceQuota.prototype, 'refusal').mockReturnValue(new KeeperError('E_NO_SPACE', 'full'))
+  await expect(holder.kv.put('k', 'v')).rejects.toMatchObject({ code: 'E_NO_SPACE' })
+
+  const standby = await join('register', 'standby')
+  await lock.release()
+  expect((await standby.lock('job')).epoch).toBeGreaterThan(lock.epoch)
+  await holder.leave()
+  const registers = await standby.discover('push/register')
+  await expect.poll(() => registers.pick('user')?.name, soon).toBe('standby')
+  expect(await standby.command({ role: 'push/register' }, 'ping')).toMatchObject([{ result: 'standby' }])
+  await done('stop', 'standby')
+  await done('start', 'standby')
+  await done('control', 'pause', '--reason', 'test')
+  await done('control', 'resume')
+  await done('token', 'revoke', 'ci')
+  await done('release', 'push/room')
+})
+
+test.each([
+  ['stop', 'room-1'],
+  ['restart', 'room-1'],
+  ['cmd', 'room-1', 'ping'],
+  ['control', 'pause'],
+  ['host', 'list'],
+  ['profile', 'off'],
+  ['discover', 'push/room'],
+])('keeper %s %s is refused for another namespace', async (...args) => {
+  const { code, stderr } = await keeper(...args, '--namespace', 'staging')
+  expect([code, stderr]).toEqual([2, expect.stringContaining('namespace staging has no processes')])
+})
+
+test('ps and instances list the same process, and instances adds its fenced predecessor', async () => {
+  const rows = async (...args) => (await done(...args, '--output', 'json')).trim().split('\n').map(JSON.parse)
+  await server.join('gate', 'gate-1')
+  const second = await server.join('gate', 'gate-1', { labels: { copy: 'second' } })
+  second.run({ needsSlot: true })
+  await expect
+    .poll(() => rows('instances', '--role', 'push/gate'), soon)
+    .toMatchObject([{ fenced: false }, { fenced: true }])
+  await expect
+    .poll(() => rows('ps', 'push/gate'), soon)
+    .toMatchObject([{ labels: { copy: 'second' }, reason: expect.stringContaining('it needs a slot') }])
+  expect(await done('ps', '--namespace', 'staging')).toContain('no processes')
+})
+
+test('a released lock leaves the store, and its next epoch is greater', async () => {
+  const app = await server.join('app', 'app-1')
+  const first = await app.lock('once')
+  await first.release()
+  await expect.poll(() => server.record('lock', 'once'), soon).toBeUndefined()
+  expect((await app.lock('once')).epoch).toBeGreaterThan(first.epoch)
+})
