@@ -21,6 +21,7 @@ export interface Release {
 export const releases: readonly Release[] = [
   { version: '0.1.0', commit: 'eb12846', isConfigOnly: true },
   { version: '0.2.0', commit: '1d7974b' },
+  { version: '0.3.0', commit: '109e0e8' },
 ]
 
 export interface BuiltRelease extends Release {

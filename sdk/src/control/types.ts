@@ -23,7 +23,7 @@ export interface Holding {
 /** A place in a role that one instance holds at a time. */
 export interface Slot extends Holding {
   readonly number: number
-  /** How many slots the role has. When that changes, each holder starts anew. Keepers before 0.3.0 do not tell it: 0. */
+  /** How many slots the role has. When that changes, each holder starts anew. Keepers before 0.4.0 do not tell it: 0. */
   readonly of: number
 }
 
