@@ -141,12 +141,14 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     if (feature.sessions) hub.add(feature.sessions)
   }
   const start = (): void => {
-    parts.onClose(platform.controllers.run(retention(platform)))
     for (const feature of features) {
       parts.onClose(() => feature.stop?.())
       feature.start?.()
-      for (const controller of feature.controllers ?? []) parts.onClose(platform.controllers.run(controller))
     }
+    const controllers = [retention(platform), ...features.flatMap((feature) => feature.controllers ?? [])]
+    const stops = controllers.map((controller) => platform.controllers.run(controller))
+    // All at once, because each may wait for a write that has no quorum.
+    parts.onClose(() => Promise.all(stops.map((stop) => stop())))
   }
   return { platform, hub, features, localCalls, agreement, access, config, zooKeeper, start }
 }

@@ -153,25 +153,23 @@ export class Controllers {
     }
     let reconciler: Reconciler | undefined
     // After a failure the barrier also settles a write whose outcome is unknown.
-    for (let failures = 0, needsBarrier = term !== undefined; !signal.aborted; ) {
+    for (let failures = 0; !signal.aborted; ) {
       try {
-        if (needsBarrier) await member.linearizableRead({ signal })
+        if (term !== undefined && (!reconciler || failures > 0)) await member.linearizableRead({ signal })
         signal.throwIfAborted()
         reconciler ??= this.#open(controller, scope)
         const againInMs = await reconciler.reconcile?.()
-        ;[failures, needsBarrier] = [0, false]
+        failures = 0
         this.#failing.delete(name)
         await changes.waitAtMost(clock, againInMs)
         if (batchMs) await this.#gather(changes, batchMs, signal)
       } catch (thrown) {
         if (signal.aborted) break
-        needsBarrier = term !== undefined
         this.#failed(name, thrown, ++failures)
-        const backoffMs = Math.min(limits.controllerRetryFirstMs * 2 ** (failures - 1), limits.controllerRetryMsMax)
         // Without a leader every write fails at once, and the next leader should not wait for a long backoff.
-        await delay(clock, member.status().leader === 0 ? limits.controllerRetryFirstMs : backoffMs, signal).catch(
-          () => {},
-        )
+        const doublings = member.status().leader === 0 ? 0 : failures - 1
+        const backoffMs = Math.min(limits.controllerRetryFirstMs * 2 ** doublings, limits.controllerRetryMsMax)
+        await delay(clock, backoffMs, signal).catch(() => {})
       }
     }
     this.#failing.delete(name)
