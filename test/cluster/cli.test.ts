@@ -175,7 +175,7 @@ test('what cannot be done is said with a code, a remedy and an exit code', async
   expect(await run('frobnicate')).toMatchObject({ code: 2 })
   expect(await run('apply')).toMatchObject({ code: 2 })
   expect(await run('get', 'no/such')).toMatchObject({ code: 1, stderr: expect.stringContaining('E_NOT_FOUND') })
-  expect(await run('get', 'one/room', '--as', 'a=b=c')).toMatchObject({ code: 2 })
+  expect(await run('get', 'one/room', '--as', 'a=b,c')).toMatchObject({ code: 2 })
   expect(await run('rollback', 'one/room', '--to', 'yesterday')).toMatchObject({ code: 2 })
   for (const unset of [
     ['undo', ''],

@@ -167,11 +167,12 @@ export class Lives implements Controller {
     const stopped = readStop(store, local.path)
     const { reported, slots } = this.#slotsOf(local)
     const [number = 0, slot] = slots.find(([, { epoch }]) => !hasGivenBack(reported, epoch)) ?? []
-    // The holder drains and stands by. While control is paused nobody would get a new slot, so only a surplus one ends.
+    // The holder drains and stands by. While control is paused nobody would get a new slot, so it keeps this one.
     const resized =
       slot !== undefined &&
       role.slots !== undefined &&
-      (number >= role.slots || (isResized(slot, role.slots) && !isControlPaused(store)))
+      (number >= role.slots || isResized(slot, role.slots)) &&
+      !isControlPaused(store)
     return {
       stopped: stopped !== undefined || resized,
       resized: resized && !stopped,

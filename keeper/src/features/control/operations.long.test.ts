@@ -80,6 +80,33 @@ test('ps and instances list the same process, and instances adds its fenced pred
   expect(await done('ps', '--namespace', 'staging')).toContain('no processes')
 })
 
+test('a new number of slots waits while control is paused, for holders and for clients', async () => {
+  const file = '_keeper/roles/push/shard'
+  server.write(`${file}.yaml`, 'slots: 3\n')
+  const held = new Map()
+  for (const name of ['a', 'b', 'c'])
+    (await server.join('shard', name)).run({
+      needsSlot: true,
+      start: ({ slot }) => void held.set(name, `${slot.number} of ${slot.of}`),
+      stop: () => void held.delete(name),
+    })
+  const client = await server.join('client', 'client-1')
+  const shards = await client.discover('push/shard')
+  const keys = Array.from({ length: 50 }, (_, at) => `user-${at}`)
+  const holdersOfKeys = () => [...new Set(keys.map((key) => held.get(shards.pick(key)?.name)))].sort()
+  await expect.poll(holdersOfKeys, soon).toEqual(['0 of 3', '1 of 3', '2 of 3'])
+  await done('control', 'pause', '--reason', 'test')
+  const before = server.record('config', file).changeSet
+  server.write(`${file}.yaml`, 'slots: 2\n')
+  await expect.poll(() => server.record('config', file).changeSet, soon).not.toBe(before)
+  // The answers come behind all that the change sent to these processes.
+  await client.command('push/shard', 'none')
+  expect(holdersOfKeys()).toEqual(['0 of 3', '1 of 3', '2 of 3'])
+  await done('control', 'resume')
+  await expect.poll(holdersOfKeys, soon).toEqual(['0 of 2', '1 of 2'])
+  expect((await keeper('undo', file, '--dry-run')).stderr).toContain('the slots of push/shard change from 2 to 3')
+})
+
 test('a released lock leaves the store, and its next epoch is greater', async () => {
   const app = await server.join('app', 'app-1')
   const first = await app.lock('once')

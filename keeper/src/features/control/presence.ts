@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import type { LiveProcess } from '../../model/process.js'
 import { heldSlotOf, instanceOf, lifeStateOf, readLive, readProcess, roleOf } from '../../model/process.js'
 import type { LifeStateName } from '../../model/records/control.js'
-import { readRole, roleOfFile } from '../../model/role.js'
+import { roleOfFile } from '../../model/role.js'
 import type { Member } from '../../node/types.js'
 import type { Controller, Reconciler } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
@@ -14,6 +14,7 @@ import { encodeFrame } from '../../session/wire/frames.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Lives } from './lives.js'
 import { wireStateOf } from './lives.js'
+import { slotsInForce } from './slots.js'
 
 /** An instance of a role as discovery tells it. */
 export interface Presence {
@@ -58,7 +59,7 @@ type Loads = Readonly<Record<string, number>>
 export class PresenceFeed implements Controller {
   readonly name = 'discovery'
   readonly runsOn = 'every-member'
-  readonly watches = ['instance', 'life', 'config'] as const
+  readonly watches = ['instance', 'life', 'config', 'paused'] as const
   readonly #store: StoreReader
   readonly #lives: Lives
   readonly #loads: MemberCall<string, Loads>
@@ -76,8 +77,8 @@ export class PresenceFeed implements Controller {
     this.#lookAtAll()
     return {
       changed: ({ kind, path }) => {
-        if (kind !== 'config') this.#look(path)
-        else if (roleOfFile(path) !== undefined) this.#lookAtAll()
+        if (kind === 'instance' || kind === 'life') this.#look(path)
+        else if (kind === 'paused' || roleOfFile(path) !== undefined) this.#lookAtAll()
         return false
       },
       reconcile: async () => {
@@ -96,7 +97,7 @@ export class PresenceFeed implements Controller {
   }
 
   slotsOf(role: string): number {
-    return readRole(this.#store, role).slots ?? 0
+    return slotsInForce(this.#store, role)
   }
 
   follow(session: Session, { role: name, cancel, withLoad }: Discover__Output): void {

@@ -4,7 +4,7 @@ import { limits } from '../../base/limits.js'
 import { holdersSince, nextEpoch } from '../../model/epoch.js'
 import type { LiveProcess } from '../../model/process.js'
 import { instanceOf, readProcess, roleOf } from '../../model/process.js'
-import { readRecords } from '../../model/read.js'
+import { isControlPaused, readRecords } from '../../model/read.js'
 import type { LifeRecord, SlotRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRole, readRoleNames, roleFileName, roleOfFile } from '../../model/role.js'
@@ -44,10 +44,18 @@ const readSlots = (store: StoreReader, role: string): Slot[] =>
     return { path, number: Number(instanceOf(path)), record, life: isHolders ? life : undefined }
   })
 
+/** The number of slots by which clients find a key's holder. A change waits while control is paused, as the holders do. */
+export function slotsInForce(store: StoreReader, role: string): number {
+  const { slots = 0 } = readRole(store, role)
+  if (slots === 0 || !isControlPaused(store)) return slots
+  const [newest] = readRecords(store, DEFAULT_NAMESPACE, 'slot', role).sort((a, b) => b.record.epoch - a.record.epoch)
+  return newest?.record.of ?? slots
+}
+
 /** Slots that nobody holds, of all roles. */
 export const vacantSlots = (store: StoreReader): number =>
   readRoleNames(store).reduce((sum, role) => {
-    const { slots = 0 } = readRole(store, role)
+    const slots = slotsInForce(store, role)
     const held = readSlots(store, role).filter(
       ({ number, record, life }) => number < slots && life && !hasGivenBack(life, record.epoch),
     )

@@ -18,7 +18,7 @@ export function slotWarnings(
     const effect =
       to === undefined
         ? 'every holder drains and stops, and all instances start without a slot'
-        : 'keys move, so every holder drains and stops, and only then are the slots given out with new epochs'
+        : 'keys move, so every holder drains, stops and starts anew with a new epoch; this waits while control is paused'
     const message = `the slots of ${role} change from ${from} to ${to ?? 'none'}: ${effect}`
     return [{ severity: 'warning', rule: 'plan/slots', file: record.files[0]?.path ?? '', message }]
   })
