@@ -22,7 +22,11 @@ export const nextEpoch = (store: StoreReader, writes: Writes, nowMs: number, ear
   earlier.reduce((next, epoch) => Math.max(next, epoch + 1), Math.max(nowMs, readFloor(store, writes) + 1))
 
 /** To be written with the deletion of these slots or locks. */
-export function raiseFloor(store: StoreReader, writes: Writes, deleted: readonly { readonly epoch: number }[]): void {
-  const epoch = Math.max(readFloor(store, writes), ...deleted.map((one) => one.epoch))
+export function raiseFloor(
+  store: StoreReader,
+  writes: Writes,
+  deleted: readonly { readonly record: { readonly epoch: number } }[],
+): void {
+  const epoch = Math.max(readFloor(store, writes), ...deleted.map(({ record }) => record.epoch))
   writes.puts.push(putOf(FLOOR_KEY, encodeText(JSON.stringify({ v: 1, epoch }))))
 }

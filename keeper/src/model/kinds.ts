@@ -14,6 +14,11 @@ import { readRole } from './role.js'
 import { readRollouts } from './rollout/record.js'
 import type { Writes } from './writes.js'
 
+interface Deleted<Value> {
+  readonly path: string
+  readonly record: Value
+}
+
 /** A rule by which the leader deletes records that are no longer in use. */
 export interface Sweep<Value> {
   /** Reads what the rule needs, once for a sweep. The result tells whether a record is out of use. Default: all are. */
@@ -23,7 +28,7 @@ export interface Sweep<Value> {
   /** A record goes when one leader has seen it unused for so long. */
   readonly keptMs?: number
   /** Adds what must be written with the deletion. */
-  readonly also?: (store: StoreReader, writes: Writes, deleted: readonly Value[]) => void
+  readonly also?: (store: StoreReader, writes: Writes, deleted: readonly Deleted<Value>[]) => void
 }
 
 export interface KindPolicy<Value> {
@@ -58,6 +63,10 @@ function emptyHosts(isDrained: boolean): Required<Sweep<HostRecord>>['unused'] {
     const used = new Set(readRecords(store, DEFAULT_NAMESPACE, 'placement').map(({ record }) => record.host))
     return (host, name) => isSilent(host) && !used.has(name) && (host.drained !== undefined) === isDrained
   }
+}
+
+function deleteBelow(writes: Writes, kind: RecordKind, deleted: readonly Deleted<unknown>[]): void {
+  for (const { path } of deleted) writes.deleteRange(recordRange(DEFAULT_NAMESPACE, kind, path))
 }
 
 /** The names and roles that have a session or a placement. */
@@ -155,14 +164,25 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
       {
         unused: () => (command) => command.endedWallMs !== undefined,
         keptMax: limits.commandsKeptMax,
-        also(_store, writes, deleted) {
-          for (const { id } of deleted) writes.deleteRange(recordRange(DEFAULT_NAMESPACE, 'answer', id))
-        },
+        also: (_store, writes, deleted) => deleteBelow(writes, 'answer', deleted),
       },
     ],
   },
   answer: { whenFull: 'allow', retention: 'It goes with its command.' },
-  handling: { whenFull: 'allow', retention: 'The event queue deletes it after `handlingKeptMs` without a handler.' },
+  // The event queue also deletes it, after `handlingKeptMs` without a handler.
+  handling: {
+    whenFull: 'allow',
+    retention: [
+      {
+        unused(store) {
+          const served = new Set(readPaths(store, DEFAULT_NAMESPACE, 'serves').map(roleOf))
+          return (_handling, role) => !served.has(role)
+        },
+        keptMax: limits.unservedRolesKeptMax,
+        also: (_store, writes, deleted) => deleteBelow(writes, 'task', deleted),
+      },
+    ],
+  },
   task: { whenFull: 'allow', retention: 'At most `eventsWaitingMax` for a role; it goes with its `handling`.' },
   paused: { whenFull: 'allow', retention: 'Two at most.' },
   profiling: { whenFull: 'allow', retention: 'One at most.' },

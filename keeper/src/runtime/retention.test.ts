@@ -46,6 +46,7 @@ test.each([
   ['lock', lock, 0],
   ['host', host, limits.emptyHostsKeptMax],
   ['stopped', { author: 'ops' }, limits.unusedStopsKeptMax],
+  ['handling', {}, limits.unservedRolesKeptMax],
   ['command', { id: 'x', endedWallMs: 1 }, limits.commandsKeptMax],
 ])('ever-new names of the kind %s leave the store at a steady size, with the newest', async (kind, record, kept) => {
   const { write, pass, paths } = stage()

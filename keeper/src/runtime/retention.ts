@@ -77,12 +77,7 @@ function sweeperOf({ member: { store }, clock }: Actor, { transact }: Scope, rul
         ({ path, kv, record }) => store.get('system', kv.key)?.modRevision === kv.modRevision && isUnused(record, path),
       )
       for (const { path } of going) tx.set(kind, path, undefined)
-      if (going.length > 0)
-        rule.also?.(
-          store,
-          tx,
-          going.map(({ record }) => record),
-        )
+      if (going.length > 0) rule.also?.(store, tx, going)
     }, namespace)
 
   return async () => {

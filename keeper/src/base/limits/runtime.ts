@@ -7,6 +7,7 @@ export const runtimeLimits = {
   emptyHostsKeptMax: 200, // silent hosts without processes; as many again may be drained
   emptyHostKeptMs: 7 * 86_400_000, // time after which such a host is forgotten, unless it is drained
   unusedStopsKeptMax: 1_000, // stops of names and roles that have no process
+  unservedRolesKeptMax: 100, // roles whose events wait while none of their processes is there
   commandsKeptMax: 1_000, // ended commands, with their answers
   /** A kind that was written is swept this soon, and all kinds this often. A record goes in its second sweep at the earliest. */
   sweepSoonMs: 2_000,

@@ -116,6 +116,17 @@ describe('the recorder', () => {
     expect(texts(shop)[1]).toBe('room-2 of push/room joined')
   })
 
+  test('deletes the surplus that others wrote, also when it has nothing to tell', async () => {
+    const shop = makeShop()
+    const recorder = recorderOf(shop)
+    await recorder.reconcile()
+    const entry = encodeRecord('event', { v: 1, wallMs: 1, entries: [] })
+    for (let at = 1; at < limits.eventsMax + limits.eventTrimsPerWrite; at++)
+      put(shop.log, recordKey('default', 'event', revisionSuffix(100 + at)), entry)
+    await recorder.reconcile()
+    expect(readRecords(shop.member.store, 'default', 'event')).toHaveLength(limits.eventsMax)
+  })
+
   test('needs no history for what it told: that survives compaction', async () => {
     const shop = makeShop()
     shop.enter('push', 'room', 'room-1')

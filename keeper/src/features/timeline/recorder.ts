@@ -18,7 +18,7 @@ const ENTRIES_MAX = 1_000
 export const recorder = (actor: Actor, memberName: string): Controller => ({
   name: 'timeline',
   runsOn: 'leader',
-  watches: recordedKinds,
+  watches: [...recordedKinds, 'event'],
   batchMs: limits.eventBatchMs,
   open(scope) {
     const cursor = new HistoryCursor(actor, scope, 'timeline')
@@ -28,11 +28,15 @@ export const recorder = (actor: Actor, memberName: string): Controller => ({
         const isNewTerm = batch.position.term !== scope.term
         const all = [...batch.gaps.map(gap), ...batch.items, ...(isNewTerm ? [leads(memberName, scope.term)] : [])]
         await cursor.commit(batch, (tx) => {
-          for (const [namespace, entries] of together(all)) {
+          const byNamespace = together(all)
+          for (const namespace of new Set([DEFAULT_NAMESPACE, ...byNamespace.keys()])) {
             const writes = new Writes()
-            writes.tell(namespace, tx.wallMs, ...entries.slice(0, ENTRIES_MAX))
+            writes.tell(namespace, tx.wallMs, ...(byNamespace.get(namespace) ?? []).slice(0, ENTRIES_MAX))
             tx.puts.push(...writes.puts)
-            for (const key of surplusEvents(tx.store, namespace)) tx.delete(key)
+            // Others write records, too. Their surplus is worth a write of its own once it is a whole batch.
+            const surplus = surplusEvents(tx.store, namespace)
+            if (writes.puts.length === 0 && surplus.length < limits.eventTrimsPerWrite) continue
+            for (const key of surplus) tx.delete(key)
           }
         })
         return limits.eventCursorMs
