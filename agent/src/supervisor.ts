@@ -250,8 +250,9 @@ export class Supervisor {
     if (order.want === 'stop' || order.want === 'kill' || order.generation !== generation) return { why: order.why }
     // An earlier agent has drained it already.
     if (report.state === 'stopping') return { why: report.reason }
-    // A process that lost its name is fenced for good: only a new one can have the name again.
-    if (session && this.#otherHolder()) return { why: 'another process took its name' }
+    // A process that lost its name is fenced for good: only a new one can have the name again. The other process
+    // may be dead already, because a keeper can commit a hello long after it was sent.
+    if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
     const isOver = this.#proxy?.state === 'over'
     if (program.up && report.state === 'launching' && (isOver || ageMs > startMs))
       return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }

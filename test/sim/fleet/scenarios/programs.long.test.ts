@@ -3,6 +3,7 @@ import { tokenHash } from '../../../../keeper/src/model/records/access.js'
 import { AgentHost } from '../agent-host.js'
 import { DeployedRoom } from '../deployed-room.js'
 import { ROLE_FILE, version } from '../room.js'
+import { Service } from '../service.js'
 import { openScene } from './scene.js'
 
 const roleFile = (program: string, count = 3, more = '') =>
@@ -147,4 +148,15 @@ test.each([
   await fleet.apply({ ...version(1, ''), [ROLE_FILE]: file('v2') })
   expect(await fleet.rolloutsEnded()).toMatch(/^reverted .* exited twice/)
   expect(new Set(all.filter(({ program }) => program === 'v2').map(({ name }) => name)).size).toBe(reached)
+})
+
+test('a process that lost its name to a process that is dead already is started again', async () => {
+  const { fleet, hosts, room, hostOf } = await open()
+  const [fenced, computer] = [room(0), hostOf(0)]
+  hosts.find((host) => host.computer === computer).agent.pause(500)
+  const namesake = new Service(computer, 'room-0')
+  await fleet.awaited(namesake.join({ cluster: 'push', role: 'room', instance: 'room-0', ttlMs: 3_000 }))
+  namesake.exit()
+  await fleet.until('a new room-0', () => room(0) && room(0) !== fenced, 20_000)
+  expect(fenced.service.isAlive).toBe(false)
 })
