@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { build } from 'esbuild'
 import { type Mutant, mutatedFiles, root, type WorldName } from './mutant.js'
 
-/** Beside the packages, so that the bundle finds those that it does not hold. */
-const folder = join(root, 'node_modules/.cache/mutants')
+/** Beside the packages, so that the bundle finds those that it does not hold, and `../../package.json` for its version. */
+const folder = join(root, 'node_modules/.mutants')
 
 /** Bundles a world with the mutant's bug in it, or as it is; gives the bundle's path. */
 export async function bundle(world: WorldName, mutant?: Mutant): Promise<string> {

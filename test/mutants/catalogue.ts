@@ -1,10 +1,17 @@
+import { access } from './catalogue/access.js'
+import { agent } from './catalogue/agent.js'
+import { control } from './catalogue/control.js'
+import { deploy } from './catalogue/deploy.js'
 import { disk } from './catalogue/disk.js'
 import { elections } from './catalogue/elections.js'
 import { leases } from './catalogue/leases.js'
 import { membership } from './catalogue/membership.js'
 import { reads } from './catalogue/reads.js'
 import { replication } from './catalogue/replication.js'
+import { rollout } from './catalogue/rollout.js'
+import { sdk } from './catalogue/sdk.js'
 import { state } from './catalogue/state.js'
+import { zookeeper } from './catalogue/zookeeper.js'
 import type { Mutant } from './mutant.js'
 
 /** Every bug that the simulation must find. */
@@ -16,4 +23,7 @@ export const mutants: readonly Mutant[] = [
   ...state,
   ...leases,
   ...disk,
+  ...[...control, ...deploy, ...rollout, ...access, ...sdk, ...agent, ...zookeeper].map(
+    (mutant): Mutant => ({ ...mutant, world: 'fleet' }),
+  ),
 ]

@@ -1,0 +1,31 @@
+import type { Mutant } from '../mutant.js'
+
+const supervisor = 'agent/src/supervisor.ts'
+
+/** An agent runs one process of each name, with the program that the keepers want. */
+export const agent: readonly Mutant[] = [
+  {
+    name: 'agent-adopts-nothing',
+    bug: 'a new agent takes the processes of the last one for ended, and starts others beside them',
+    patches: [
+      { file: supervisor, find: 'if (started && this.#machine.proc.isAlive(started.id)) {', replace: 'if (false) {' },
+      { file: supervisor, find: 'if (this.#host.survivors.has(this.#folder))', replace: 'if (false)' },
+    ],
+    noticed: ['one process'],
+  },
+  {
+    name: 'agent-ignores-a-new-generation',
+    bug: 'an agent lets a process run on when its order has a new generation',
+    patches: [
+      { file: supervisor, find: ' || order.generation !== generation) return { why', replace: ') return { why' },
+    ],
+    noticed: ['liveness'],
+    quick: true,
+  },
+  {
+    name: 'agent-keeps-a-name-that-moved',
+    bug: 'an agent that comes back keeps the processes that were replaced while it was away',
+    patches: [{ file: 'agent/src/agent.ts', find: 'if (!paths.has(path))', replace: 'if (false)' }],
+    noticed: ['liveness'],
+  },
+]

@@ -1,0 +1,49 @@
+import type { Mutant } from '../mutant.js'
+
+/** A rollout keeps its steps, pairs program and config, and takes a bad version back. */
+export const rollout: readonly Mutant[] = [
+  {
+    name: 'step-not-watched',
+    bug: 'a step ends as soon as its processes have the change',
+    patches: [
+      { file: 'keeper/src/features/rollout/role-watch.ts', find: 'goodMs >= part.watchMs', replace: 'goodMs >= 0' },
+    ],
+    noticed: ['rollout'],
+  },
+  {
+    name: 'config-before-its-step',
+    bug: 'every process gets a change when the first step begins',
+    patches: [
+      {
+        file: 'keeper/src/model/rollout/record.ts',
+        find: '|| found.reached.has(instance)',
+        replace: '|| found.reached.size > 0',
+      },
+    ],
+    noticed: ['rollout'],
+  },
+  {
+    name: 'old-program-gets-the-new-config',
+    bug: 'a process gets the new config with its step, before it has restarted',
+    patches: [
+      {
+        file: 'keeper/src/model/rollout/record.ts',
+        find: 'this.isNewProgram(role, deployed) && this.hasTurn(',
+        replace: 'this.hasTurn(',
+      },
+    ],
+    noticed: ['rollout'],
+  },
+  {
+    name: 'refusal-does-not-stop-a-rollout',
+    bug: 'a rollout waits for a process that has refused the change, and never goes back',
+    patches: [
+      {
+        file: 'keeper/src/features/rollout/role-watch.ts',
+        find: 'all.find(({ fault }) => fault)?.fault ??',
+        replace: '',
+      },
+    ],
+    noticed: ['liveness'],
+  },
+]
