@@ -13,6 +13,7 @@ const run = (file: string, ...args: string[]) =>
 
 test.each([
   'sim/main.ts',
+  'sim/fleet/main.ts',
   'mutants/main.ts',
   'cluster/torture.ts',
   'bench/main.ts',

@@ -86,5 +86,7 @@ export class Operator {
 
 function mayRepeat(error: Error): boolean {
   const { code = '' } = error as { code?: string }
+  // A conflict may last until the operator does something else.
+  if (code === 'E_CONFLICT') return false
   return keeperFaults.has(code) || (errorKinds as Record<string, { retry?: boolean }>)[code]?.retry === true
 }

@@ -34,8 +34,11 @@ const kinds: readonly FaultKind[] = [...faultKinds.network, 'kill', 'power failu
 export function fleetPlanOf(seed: number): FleetPlan {
   const random = seededRandom(seed ^ 0x5eed_f1_01)
   const harmShare = pick(random, [0, 0.2, 0.5])
+  const endsOnLowDisk = random.unit() < 0.15
+  // A follower with a low disk cannot take a snapshot, so the leader must keep enough of its log.
+  const flush = endsOnLowDisk ? calmPlan.flush : flushOf(random)
   return {
-    member: { ...calmPlan, flush: flushOf(random), tickMs: 100, electionTimeoutTicks: 6 },
+    member: { ...calmPlan, flush, tickMs: 100, electionTimeoutTicks: 6 },
     harmMs: pick(random, [3_000, 5_000, 8_000]),
     harm: new Map(kinds.filter(() => random.unit() < harmShare).map((kind) => [kind, 1 + random.below(4)])),
     calmMs: pick(random, [700, 2_000]),
@@ -43,7 +46,7 @@ export function fleetPlanOf(seed: number): FleetPlan {
     actMs: pick(random, [150, 300, 500]),
     killShare: pick(random, [0, 0, 0.02, 0.1]),
     restores: random.unit() < 0.15,
-    endsOnLowDisk: random.unit() < 0.15,
+    endsOnLowDisk,
     lastRelease: random.unit() < 0.4 ? pick(random, releaseKinds) : undefined,
     sweeps: random.unit() < 0.05,
   }

@@ -80,13 +80,15 @@ export class Access implements Users {
 
   /** Locks the cluster down. The other users need its tokens. */
   async start(): Promise<void> {
-    const { operator } = this.#stage.fleet
+    const { operator, keepers } = this.#stage.fleet
     const create = (name: string): Promise<unknown> =>
       operator.call('access', 'CreateToken', { name, hash: tokenHash(tokenOf(name)) })
     await Promise.all(Object.keys(principals).map(create))
     operator.token = tokenOf('ops')
     const lines = Object.entries(principals).map(([name, line]) => ({ who: `token:${name}`, ...line }))
     await operator.apply({ '_keeper/access.yaml': JSON.stringify(lines) }, { source: 'access' })
+    // A member that lacks the tokens would let a client in as anonymous, and shut it out when it has the file.
+    while (keepers.unwell()) await keepers.time.sleep(10)
     await joinAs(this.#stage, new Service(this.#computer, 'former-0'), 'web/former')
     this.#guest = await joinAs(this.#stage, new Service(this.#computer, 'guest-0'), 'push/guest')
   }

@@ -86,8 +86,10 @@ export class Rooms implements Users {
     this.releases.restoring()
   }
 
-  /** Without harm, every room must do a command. */
+  /** Without harm, every room must do a command. The earlier commands of the operator come once more before it. */
   async expectCommandDone(): Promise<void> {
+    for (const { path } of this.#stage.fleet.records('command'))
+      if (path.startsWith('operator-')) await this.#command(path)
     const states = await this.#command('last')
     if (states.filter((state) => state === 'done').length !== ROOMS.count)
       this.#stage.fleet.fail('command answer', `without harm, the rooms answered [${states}]`)

@@ -35,9 +35,9 @@ export const tokenOf = (name: string): string => `token-of-${name}`
 /** True in this share of the calls, while the harm lasts. */
 export const byChance = ({ isHarmed, random }: Stage, share: number): boolean => isHarmed && random.unit() < share
 
-/** Resolves with undefined when `work` is refused with one of these codes, or for a low disk. */
+/** Resolves with undefined when `work` is refused with one of these codes, for a low disk or for a conflict. */
 export const unlessRefused = <Result>(work: Promise<Result>, ...codes: string[]): Promise<Result | undefined> =>
   work.catch((error: unknown) => {
-    if ([...codes, 'E_NO_SPACE'].includes(String(codeOf(error)))) return undefined
+    if ([...codes, 'E_NO_SPACE', 'E_CONFLICT'].includes(String(codeOf(error)))) return undefined
     throw error
   })
