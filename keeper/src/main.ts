@@ -117,7 +117,10 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     parts,
   )
 
-  const isReady = () => member.status().condition === 'clean' && member.status().leader !== 0
+  const isReady = (): boolean => {
+    const { condition, leader, isStuck } = member.status()
+    return condition === 'clean' && leader !== 0 && !isStuck
+  }
   const api = await startApi({
     hub,
     services: features.flatMap(({ services = [] }) => services),
@@ -208,6 +211,7 @@ async function untilReady(isReady: () => boolean, clock: Clock): Promise<void> {
 }
 
 function notReady(member: Member, waiting: WaitingFor): string {
-  const { condition } = member.status()
+  const { condition, isStuck } = member.status()
+  if (isStuck) return 'member is behind, and its disk has no room for a snapshot'
   return condition === 'clean' ? `no leader: ${waiting.reason}` : `member is ${condition}`
 }

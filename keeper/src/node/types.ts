@@ -46,6 +46,8 @@ export interface MemberStatus {
   readonly fault?: KeeperError
   readonly logBytes: number
   readonly alarms: readonly Alarm[]
+  /** It needs a snapshot and has no room for it, so its state stands still. */
+  readonly isStuck?: true
   /** Of the disk under the data folder; infinite where nobody looks. */
   readonly freeBytes: number
   /** For how long what was asked of the leader, or of a quorum, is without an answer; about 0 when all is well. */

@@ -165,6 +165,7 @@ class RunningMember implements StartedMember {
       ...(fault && { fault }),
       logBytes: flusher.logBytes,
       alarms: spaceQuota.alarms(),
+      ...(this.#parts.state.isStuck && { isStuck: true }),
       freeBytes: this.#options.disk.space().freeBytes,
       unansweredMs: Math.max(traffic.forwarding.unansweredTicks, reads.unansweredTicks) * this.#settings.tickMs,
     }

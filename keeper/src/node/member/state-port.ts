@@ -45,6 +45,8 @@ export class StatePort {
   /** The newest snapshot in flight to each member. */
   readonly #sending = new Map<MemberId, Message>()
   #confState: ConfState
+  /** The applied index at which a snapshot last had no room. */
+  #stuckAt: number | undefined
 
   constructor(parts: StatePortParts) {
     this.#parts = parts
@@ -54,6 +56,11 @@ export class StatePort {
   /** The configuration as of the applied index. */
   get confState(): ConfState {
     return this.#confState
+  }
+
+  /** This member needs a snapshot and has no room for it, so its state stands still. */
+  get isStuck(): boolean {
+    return this.#stuckAt === this.#parts.store.appliedIndex
   }
 
   /** As of the applied index, in whatever way. */
@@ -188,6 +195,7 @@ export class StatePort {
     } catch (thrown) {
       // nor is a disk with no room for it, which writes other things on
       const noRoom = thrown instanceof KeeperError && thrown.code === 'E_NO_SPACE'
+      if (noRoom) this.#stuckAt = this.#parts.store.appliedIndex
       if (thrown !== broken && !noRoom) this.#parts.fault(thrown)
       throw thrown
     }

@@ -1,4 +1,5 @@
-import { afterEach, describe, expect, test } from 'vitest'
+import { afterEach, describe, expect, test, vi } from 'vitest'
+import { KeeperError } from '../../base/errors.js'
 import { encodeRecord, type MemberRecord, recordKey } from '../../model/records.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import type { ConfChangeType } from '../../raft/types.js'
@@ -64,6 +65,24 @@ describe('who takes part', () => {
     await soon(() => valueAt(second, 'k') === '29')
     expect(first.status().flushedIndex).toBeGreaterThan(flushed)
     expect(second.store.hash()).toBe(first.store.hash())
+  })
+
+  test('a member without room for its snapshot says that it is stuck, until it has room', async () => {
+    cluster = await LocalCluster.begin(1, flushOften)
+    const first = await cluster.leader()
+    for (let i = 0; i < 30; i++) await first.propose(put('k', `${i}`))
+    await soon(() => first.status().flushedIndex || undefined)
+    await first.changeMembership(change('addLearnerNode', 2))
+    cluster.cut.add(2)
+    const second = await cluster.start(2)
+    const full = vi
+      .spyOn(cluster.disks.get(2), 'stageSnapshot')
+      .mockRejectedValue(new KeeperError('E_NO_SPACE', 'full'))
+    cluster.cut.clear()
+    await soon(() => second.status().isStuck)
+    full.mockRestore()
+    await soon(() => valueAt(second, 'k') === '29')
+    expect(second.status().isStuck).toBeUndefined()
   })
 
   test('changes asked for at once happen one after the other', async () => {

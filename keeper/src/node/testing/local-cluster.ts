@@ -8,6 +8,7 @@ import { silentLogger } from '../../base/logger.js'
 import { systemRandom } from '../../base/random.js'
 import { LevelDisk } from '../../storage/files/level-disk.js'
 import { openMemberDisk } from '../../storage/member-disk.js'
+import type { MemberDisk } from '../../storage/types.js'
 import type { Command } from '../../store/types.js'
 import { LocalNetwork } from '../../transport/testing/local-network.js'
 import { startMember } from '../member/member.js'
@@ -57,6 +58,7 @@ export const soon = <T>(look: () => T | undefined): Promise<T> =>
 export class LocalCluster {
   readonly founders: readonly number[]
   readonly members = new Map<number, StartedMember>()
+  readonly disks = new Map<number, MemberDisk>()
   /** Members that nothing reaches and that reach nobody. */
   readonly cut = new Set<number>()
   readonly #folder: string
@@ -83,6 +85,7 @@ export class LocalCluster {
   async start(id: number, options: Partial<MemberOptions> = {}): Promise<StartedMember> {
     const identity = { clusterId: 'c1', memberId: id, memberName: `n${id}` }
     const disk = await openMemberDisk(new LevelDisk(this.folderOf(id)), { identity })
+    this.disks.set(id, disk)
     const member = await startMember({
       disk,
       clock: systemClock,

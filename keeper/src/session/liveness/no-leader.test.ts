@@ -19,6 +19,10 @@ test('a member that knows a leader that answers is of use again', () => {
   expect(said([0, { leader: 0 }], [300, { leader: 0 }], [400, {}], [500, { leader: 0 }])).toEqual([0, 300, 0, 0])
 })
 
+test('a member that cannot catch up lets its processes go, although its leader answers', () => {
+  expect(said([0, { isStuck: true }], [900, { isStuck: true }], [1_000, {}])).toEqual([0, 900, 0])
+})
+
 test('a leader that no quorum answers lets its processes go in half the time, also when it leads no more', () => {
   const asked = { role: 'leader', unansweredMs: 400 }
   const deposed = { leader: 0, unansweredMs: 0 }
