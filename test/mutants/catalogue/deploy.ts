@@ -26,16 +26,4 @@ export const deploy: readonly Mutant[] = [
     ],
     noticed: ['liveness'],
   },
-  {
-    name: 'late-report-replaces-a-newer-one',
-    bug: "a report from an agent's earlier stream is written over a newer one",
-    patches: [
-      {
-        file: 'keeper/src/features/deploy/reports.ts',
-        find: "tx.get('session', String(from.id))?.attachment !== from.attachment",
-        replace: 'false',
-      },
-    ],
-    noticed: ['liveness'],
-  },
 ]

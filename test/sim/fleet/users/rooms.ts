@@ -22,6 +22,7 @@ export class Rooms implements Users {
   readonly #away: AwayChecker
   readonly #hosts: readonly AgentHost[]
   #rooms: DeployedRoom[] = []
+  #calls = 0
   #passing: AgentHost | undefined
 
   constructor(stage: Stage, commands: CommandChecker) {
@@ -113,7 +114,16 @@ export class Rooms implements Users {
   }
 
   async #command(id: string): Promise<string[]> {
-    const request = { id, target: 'push/room', name: 'note', argsJson: JSON.stringify(id), timeoutMs: COMMAND_MS }
+    // Without a new `attempt` the keepers would take it for the same call, and ask no room again.
+    const attempt = `call-${++this.#calls}`
+    const request = {
+      id,
+      attempt,
+      target: 'push/room',
+      name: 'note',
+      argsJson: JSON.stringify(id),
+      timeoutMs: COMMAND_MS,
+    }
     const updates = await unlessRefused(
       this.#stage.fleet.operator.call<CommandUpdate__Output>('operations', 'Run', request),
     )

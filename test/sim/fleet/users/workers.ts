@@ -38,7 +38,12 @@ export class Workers implements Users {
     this.#units = new Units(stage, WORKERS, 2, (service, keeper) => this.#live(service, keeper))
     this.acts = {
       ...this.#units.acts,
-      'a visitor leaves': () => this.#visit(async (keeper) => keeper.leave()),
+      'a visitor leaves': () =>
+        this.#visit(async (keeper) => {
+          const stop = { target: `${WORKERS}/worker-${stage.random.below(2)}`, stopped: true }
+          if (byChance(stage, 0.3)) await fleet.operator.call('operations', 'SetStopped', stop)
+          await keeper.leave()
+        }),
       'a visitor dies': () => this.#visit(async () => {}),
       'a visitor dies with a lock': () => this.#visit((keeper) => keeper.lock(keeper.self.name)),
       'a visitor is stopped and dies': () =>
