@@ -37,8 +37,12 @@ export interface Brake {
 }
 
 /** The brake goes on when more than a fifth of the hosts, and at least three, fall silent within a minute. */
-export function brakeOf({ hosts, brake }: Pick<Fleet, 'hosts' | 'brake'>): Brake {
-  const inUse = [...hosts].filter(([, host]) => !host.drained && host.state !== 'lost')
+export function brakeOf({ hosts, names, brake }: Pick<Fleet, 'hosts' | 'names' | 'brake'>): Brake {
+  const occupied = new Set([...names.values()].flat().map(({ placement }) => placement?.host))
+  // A silent host without processes has nothing to replace. Machines that were scaled away look like that.
+  const inUse = [...hosts].filter(
+    ([name, host]) => !host.drained && host.state !== 'lost' && (!isSilent(host) || occupied.has(name)),
+  )
   const needed = Math.max(3, Math.floor(inUse.length / 5) + 1)
   const silent = inUse.filter(([, host]) => isSilent(host))
   const fresh = silent.filter(([, host]) => !host.braked)

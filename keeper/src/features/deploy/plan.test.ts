@@ -173,6 +173,12 @@ describe('silent hosts', () => {
     expect(brakeOf(fleet).reason !== undefined).toBe(isOn)
   })
 
+  test('silent hosts without processes do not set the brake', () => {
+    const { fleet, silence } = world('aaaaa', { count: 2 })
+    for (const name of ['h1', 'h2', 'h3', 'h4']) silence(name, 20)
+    expect(brakeOf(fleet).reason).toBeUndefined()
+  })
+
   test('the brake replaces nothing, stays off after resume, and ends when fewer are silent', () => {
     const { fleet, hosts, step, silence } = world('aaaaa', { count: 5 })
     for (const name of ['h0', 'h1', 'h2']) silence(name, 20).braked = true
