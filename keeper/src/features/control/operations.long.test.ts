@@ -105,6 +105,8 @@ test('a new number of slots waits while control is paused, for holders and for c
   await done('control', 'resume')
   await expect.poll(holdersOfKeys, soon).toEqual(['0 of 2', '1 of 2'])
   expect((await keeper('undo', file, '--dry-run')).stderr).toContain('the slots of push/shard change from 2 to 3')
+  const planned = await keeper('plan', server.directoryWith(`${file}.yaml`, 'slots: 1\n'), '--takeover')
+  expect(planned.stdout).toContain('changes for 2 processes')
 })
 
 test('a released lock leaves the store, and its next epoch is greater', async () => {

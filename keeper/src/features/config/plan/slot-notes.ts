@@ -4,17 +4,28 @@ import { decodeRole, roleOfFile } from '../../../model/role.js'
 import type { Diagnostic } from '../compile/types.js'
 import type { PublishView } from '../types.js'
 
-/** A warning for each role whose number of slots these records change: every holder starts anew. */
-export function slotWarnings(
-  view: Pick<PublishView, 'namespace' | 'config'>,
-  records: readonly ConfigRecord[],
-  blob: PublishView['blob'],
-): Diagnostic[] {
+type View = Pick<PublishView, 'namespace' | 'config'>
+
+export interface Resizing {
+  /** `CLUSTER/ROLE`. */
+  readonly role: string
+  readonly from: number
+  readonly to: number | undefined
+}
+
+/** How a config changes the number of slots of a role that has some. Every holder then starts anew. */
+export function resizingBy(view: View, record: ConfigRecord, blob: PublishView['blob']): Resizing | undefined {
+  const role = view.namespace === DEFAULT_NAMESPACE ? roleOfFile(record.name) : undefined
+  if (role === undefined) return undefined
+  const [from, to] = [view.config(record.name)?.record, record].map((file) => decodeRole(file, blob).slots)
+  return from === undefined || from === to ? undefined : { role, from, to }
+}
+
+export function slotWarnings(view: View, records: readonly ConfigRecord[], blob: PublishView['blob']): Diagnostic[] {
   return records.flatMap((record): Diagnostic[] => {
-    const role = view.namespace === DEFAULT_NAMESPACE ? roleOfFile(record.name) : undefined
-    if (role === undefined) return []
-    const [from, to] = [view.config(record.name)?.record, record].map((file) => decodeRole(file, blob).slots)
-    if (from === undefined || from === to) return []
+    const resizing = resizingBy(view, record, blob)
+    if (!resizing) return []
+    const { role, from, to } = resizing
     const effect =
       to === undefined
         ? 'every holder drains and stops, and all instances start without a slot'

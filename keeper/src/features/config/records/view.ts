@@ -85,7 +85,10 @@ export function viewOf(store: StoreReader, namespace: string, labels = new Proce
     clusterVersion: store.clusterVersion(),
     rollouts: () => readRollouts(store, namespace),
     roleFiles: () => readRoleNames(store).map(roleFileName),
-    slotHolders: (role) => new Set(readRecords(store, namespace, 'slot', role).map(({ record }) => record.instance)),
+    slotHolders: (role) =>
+      new Set(
+        readRecords(store, namespace, 'slot', role).flatMap(({ record }) => (record.session ? [record.instance] : [])),
+      ),
     placed: (role) => readPlaced(store, role),
   }
 }

@@ -12,17 +12,22 @@ import type { LiveProcess, Outcome, ReviewedConfig } from './types.js'
 
 type Labels = Readonly<Record<string, string>>
 
-/** Reviews the change of one config. Calls `onAffected` for each process whose value changes. */
+/**
+ * Reviews the change of one config. Calls `onAffected` for each process whose value changes, and for each of
+ * `restarted`: processes that do not read the config, but start anew because of it.
+ */
 export function reviewConfig(
   { record, before }: Draft,
   processes: ProcessIndex,
   comparison: Comparison,
   onAffected: (process: LiveProcess) => void = () => {},
+  restarted: readonly LiveProcess[] = [],
 ): ReviewedConfig {
   const live = before && !before.record.removed ? before.record : undefined
   const next = record.removed ? undefined : record
   const concerned = processes.of(live?.audience, next?.audience)
   const steps = stepsOf(live, next, concerned)
+  steps[0]?.processes.push(...restarted)
   for (const step of steps) if (isChange(step)) for (const process of step.processes) onAffected(process)
   const outcomes = steps.map((step) => outcomeOf(step, comparison))
   return {
@@ -32,7 +37,7 @@ export function reviewConfig(
     digest: next ? digestOf(next) : '',
     audience: record.audience,
     hasSchema: next?.schemaHash !== undefined,
-    processes: concerned.length,
+    processes: concerned.length + restarted.length,
     affected: steps.filter(isChange).reduce((sum, step) => sum + step.processes.length, 0),
     outcomes: outcomes.slice(0, limits.planOutcomesMax),
     outcomesTotal: outcomes.length,

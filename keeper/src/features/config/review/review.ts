@@ -2,6 +2,7 @@ import type { KeeperError } from '../../../base/errors.js'
 import type { CompileOutput } from '../compile/types.js'
 import { comparisonOf } from '../plan/deltas.js'
 import { planChangeSet } from '../plan/plan.js'
+import { resizingBy } from '../plan/slot-notes.js'
 import { staleness } from '../plan/staleness.js'
 import type { ChangeSetPlan, PlannedName, PublishOptions, PublishView } from '../types.js'
 import { ProcessIndex } from './process-index.js'
@@ -67,10 +68,14 @@ function reviewDrafts(
 ): Omit<Review, 'refusals' | 'holds' | 'guards' | 'rollouts'> {
   const index = new ProcessIndex(processes)
   const affected = new Set<LiveProcess>()
-  const configs = plan.drafts.map((draft) =>
+  const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
+  const configs = plan.drafts.map((draft) => {
+    const resizing = resizingBy(view, draft.record, blob)
+    const restarted = resizing ? holdersOf(view, resizing.role, index) : []
     // A comparison keeps parsed values, so each config gets its own.
-    reviewConfig(draft, index, comparisonOf({ fresh: output.blobs, stored: view }), (process) => affected.add(process)),
-  )
+    const comparison = comparisonOf({ fresh: output.blobs, stored: view })
+    return reviewConfig(draft, index, comparison, (process) => affected.add(process), restarted)
+  })
   return {
     revision: view.revision,
     configs,
@@ -79,4 +84,11 @@ function reviewDrafts(
     affected: affected.size,
     unknown: [...affected].filter(({ state }) => state === 'unknown').length,
   }
+}
+
+function holdersOf(view: PublishView, role: string, index: ProcessIndex): LiveProcess[] {
+  const holders = view.slotHolders(role)
+  return index.all.filter(
+    ({ instance, labels }) => holders.has(instance) && `${labels.cluster}/${labels.role}` === role,
+  )
 }

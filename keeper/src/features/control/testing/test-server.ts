@@ -14,6 +14,8 @@ export interface TestServer {
   join(role: string, instance: string, options?: object): Promise<Keeper>
   /** Saves a file of the watched directory. */
   write(path: string, text: string): void
+  /** Gives another directory, which has only this file. */
+  directoryWith(path: string, text: string): string
   /** A record of the keeper's store, for tests that wait until something is committed. */
   record<K extends RecordKind>(kind: K, path: string): RecordTypes[K] | undefined
   close(): Promise<void>
@@ -22,8 +24,8 @@ export interface TestServer {
 export async function startTestServer(files: Readonly<Record<string, string>> = {}): Promise<TestServer> {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-control-'))
   const loopback = { host: '127.0.0.1', port: 0 }
-  const write = (path: string, text: string) => {
-    const file = join(folder, 'config', path)
+  const write = (path: string, text: string, directory = join(folder, 'config')) => {
+    const file = join(directory, path)
     mkdirSync(dirname(file), { recursive: true })
     writeFileSync(file, text)
   }
@@ -44,6 +46,11 @@ export async function startTestServer(files: Readonly<Record<string, string>> = 
     http: `http://${server.addresses.http}`,
     client: server.addresses.client,
     write,
+    directoryWith(path, text) {
+      const directory = mkdtempSync(join(folder, 'other-'))
+      write(path, text, directory)
+      return directory
+    },
     record: (kind, path) => readRecord(server.member.store, DEFAULT_NAMESPACE, kind, path)?.record,
     async join(name, instance, options = {}) {
       const [cluster, role] = name.includes('/') ? name.split('/') : ['push', name]
