@@ -1,10 +1,15 @@
 import { decodeRecord } from '../../../../keeper/src/model/records.js'
 import type { Change, Fleet } from '../fleet.js'
 
+/** A plan may be in flight for so long, and does not know of a process that became healthy meanwhile. */
+const PLAN_MS = 1_000
+
 /** The scheduler takes no healthy process away while `away` names wait for the start that it has ordered. */
 export class AwayChecker {
   readonly #fleet: Fleet
   readonly #away: number
+  /** Path → when its agent or its process last reported a change. */
+  readonly #reportedAt = new Map<string, number>()
   readonly #stop: () => void
   /** Path → the generation that was ordered, until an agent has started a process of it. */
   readonly #restarting = new Map<string, number>()
@@ -13,7 +18,10 @@ export class AwayChecker {
     this.#fleet = fleet
     this.#away = away
     this.#stop = fleet.onEntry.add((changes) => {
-      for (const change of changes) if (change.kind === 'placement') this.#placed(change)
+      for (const change of changes) {
+        if (change.kind === 'placement') this.#placed(change)
+        if (change.kind === 'run' || change.kind === 'life') this.#reportedAt.set(change.path, fleet.keepers.time.now)
+      }
     })
   }
 
@@ -40,6 +48,7 @@ export class AwayChecker {
   }
 
   #isHealthy(path: string, generation: number): boolean {
+    if (this.#fleet.keepers.time.now - (this.#reportedAt.get(path) ?? 0) < PLAN_MS) return false
     const [run, life] = [this.#fleet.record('run', path), this.#fleet.record('life', path)]
     const isStopped = [path, path.split('/', 2).join('/')].some((one) => this.#fleet.record('stopped', one))
     return run?.generation === generation && run.state === 'running' && life?.state === 'active' && !isStopped

@@ -26,7 +26,7 @@ export class Janitor implements Users {
     const { fleet, random } = this.#stage
     for (; ; await fleet.keepers.time.sleep(this.#stage.isHarmed ? random.below(3_000) : 300)) {
       await Promise.all([...this.#chores().values()].map((chore) => unlessRefused(chore(), 'E_NOT_FOUND')))
-      if (fleet.records('pending').length === 0) await this.#releases.repair()
+      await this.#releases.repair()
     }
   }
 

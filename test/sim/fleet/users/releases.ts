@@ -63,12 +63,21 @@ export class Releases {
     }
   }
 
-  /** A bad version passes its rollout if the rooms that it hurts are silent. The operator then publishes a good one. */
+  /**
+   * A bad version passes its rollout if the rooms that it hurts are silent. The operator then publishes a good config. A new
+   * program would wait for the crashing rooms for ever, because they use up `away`, so the operator undoes its rollout first.
+   */
   async repair(): Promise<void> {
     const { fleet } = this.#stage
-    const isOver = fleet.rollouts.every(({ record }) => record.ended)
-    if (isOver && isBad(this.#releases.get(fleet.config<RoomConfig>('push/room')?.n ?? 0)))
-      await this.#publish('good config')
+    const records = fleet.rollouts.map(({ record }) => record)
+    const open = records.find(({ ended }) => !ended)
+    const done = this.#releases.get(Number(records.find(({ ended }) => ended?.as === 'done')?.reason))
+    const live = this.#releases.get(fleet.config<RoomConfig>('push/room')?.n ?? 0)
+    if (open?.roles[0]?.restarts && done?.refusedBy)
+      await unlessRefused(fleet.operator.call('changes', 'Undo', { changeSet: open.id }), 'E_NOT_FOUND', 'E_MOVED')
+    if (open || !isBad(live) || fleet.records('pending').length > 0) return
+    if (live?.refusedBy) this.#goodProgram = live.program
+    await this.#publish('good config')
   }
 
   took(room: DeployedRoom, own: number, common: number): void {
