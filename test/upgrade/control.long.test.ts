@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Keeper, silentLogger } from '@keeper/sdk'
 import { expect, onTestFinished, test } from 'vitest'
+import { releases } from '../harness/older-keeper.js'
 import { describeReleases, eventually, Site } from './site.js'
 
 const roleFile = '_keeper/roles/shop/till.yaml'
@@ -31,8 +32,10 @@ function sendSlowCommand(keeper) {
   return keeper.command(keeper.self.name, 'count', {}, { timeoutMs: 2_000 })
 }
 
-describeReleases((release, built) => {
-  test.skipIf(release.isConfigOnly)('its keepers give the new SDK a slot, a lock, a watch and answers', async () => {
+const withControl = releases.filter(({ isConfigOnly }) => !isConfigOnly)
+
+describeReleases((_, built) => {
+  test('its keepers give the new SDK a slot, a lock, a watch and answers', async () => {
     const site = await Site.begin(built(), 1, 'released')
     await site.publish({ [roleFile]: 'slots: 2' })
     const keeper = await joinWithNewSdk(site, 'till-1')
@@ -47,22 +50,19 @@ describeReleases((release, built) => {
     expect(await sendSlowCommand(keeper)).toMatchObject([{ state: 'done', result: 'counted' }])
   })
 
-  test.skipIf(release.isConfigOnly)(
-    'its SDK starts anew when slots change, and picks as the new SDK does',
-    async () => {
-      const site = await Site.begin(built(), 1, 'new')
-      await site.publish({ [roleFile]: 'slots: 2' })
-      const both = [await site.join('till-1'), await joinWithNewSdk(site, 'till-2')]
-      const slots = both.map(slotsOf)
-      await expect.poll(() => slots.map(({ length }) => length), eventually).toEqual([1, 1])
-      await site.publish({ [roleFile]: 'slots: 3' })
-      await expect.poll(() => slots.map(({ length }) => length), eventually).toEqual([2, 2])
-      const lists = await Promise.all(both.map((keeper) => keeper.discover('shop/till')))
-      const [released, current] = lists.map((tills) =>
-        Array.from({ length: 100 }, (_, at) => tills.slot(`k${at}`).number),
-      )
-      expect([current, new Set(current).size]).toEqual([released, 3])
-      expect(await sendSlowCommand(both[0])).toMatchObject([{ state: 'done', result: 'counted' }])
-    },
-  )
-})
+  test('its SDK starts anew when slots change, and picks as the new SDK does', async () => {
+    const site = await Site.begin(built(), 1, 'new')
+    await site.publish({ [roleFile]: 'slots: 2' })
+    const both = [await site.join('till-1'), await joinWithNewSdk(site, 'till-2')]
+    const slots = both.map(slotsOf)
+    await expect.poll(() => slots.map(({ length }) => length), eventually).toEqual([1, 1])
+    await site.publish({ [roleFile]: 'slots: 3' })
+    await expect.poll(() => slots.map(({ length }) => length), eventually).toEqual([2, 2])
+    const lists = await Promise.all(both.map((keeper) => keeper.discover('shop/till')))
+    const [released, current] = lists.map((tills) =>
+      Array.from({ length: 100 }, (_, at) => tills.slot(`k${at}`).number),
+    )
+    expect([current, new Set(current).size]).toEqual([released, 3])
+    expect(await sendSlowCommand(both[0])).toMatchObject([{ state: 'done', result: 'counted' }])
+  })
+}, withControl)

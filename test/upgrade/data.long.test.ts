@@ -59,6 +59,13 @@ const kindOf = (key: string): string => key.split('/')[2] ?? ''
 /** A start changes these: the member's addresses, the short lease of a publisher, and two cursors. */
 const changing = new Set(['member', 'seat', 'timeline', 'handlers'])
 
+/** The leader adds a field to each slot of an older release: the number of slots that it was given for. */
+function keptOf(key, stored) {
+  if (kindOf(key) !== 'slot') return stored
+  const value = expect.toBeOneOf([stored.value, JSON.stringify({ ...JSON.parse(stored.value), of: 1 })])
+  return { ...stored, value, modRevision: expect.any(Number), version: expect.any(Number) }
+}
+
 describeReleases((release, built) => {
   test.each(['SIGKILL', 'SIGTERM'] as const)('a folder opens whose keeper got %s at its start', async (signal) => {
     const site = await Site.begin(built(), 1, 'released')
@@ -86,7 +93,8 @@ describeReleases((release, built) => {
         ([key, { modRevision }]) => modRevision <= systemRevision && !changing.has(kindOf(key)),
       )
       expect(stored.map(([key]) => key)).toContain('/default/config/shop/till')
-      const wanted = { system: expect.objectContaining(Object.fromEntries(stored)), ...rest }
+      const kept = Object.fromEntries(stored.map(([key, one]) => [key, keptOf(key, one)]))
+      const wanted = { system: expect.objectContaining(kept), ...rest }
       expect(await open(site, startKeeper, name), name).toEqual(wanted)
       expect(await open(site, startKeeper, name), `${name}, opened again`).toEqual(wanted)
     }

@@ -14,8 +14,8 @@ import { listenFlags } from '../zookeeper/servers.js'
 export const eventually = { timeout: 30_000 }
 
 /** Declares the tests of `suite` once for each release. Only tests may call `built`. */
-export function describeReleases(suite: (release: Release, built: () => BuiltRelease) => void): void {
-  for (const release of releases)
+export function describeReleases(suite: (release: Release, built: () => BuiltRelease) => void, which = releases): void {
+  for (const release of which)
     describe.runIf(process.platform === 'linux' && isInClone(release))(release.version, { timeout: 180_000 }, () => {
       let folder: string
       let built: BuiltRelease
