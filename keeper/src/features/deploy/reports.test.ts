@@ -33,3 +33,22 @@ test.each([
   await expect(report(earlier, 'stopping')).rejects.toMatchObject({ code: 'E_CONNECTION' })
   expect(readRecord(member.store, 'default', 'run', path).record.state).toBe('stopped')
 })
+
+test('a reported exit frees the slot of that session alone, also after its name has a new session', async () => {
+  const [member] = new SharedLog(systemClock, ['n1']).members
+  const actor = { member, clock: systemClock }
+  await transact(actor, bySystem, (tx) => {
+    tx.set('placement', path, { v: 1, host: 'h1' })
+    tx.set('session', '2', { v: 1, attachment: 1 })
+    tx.set('instance', path, { v: 1, session: '8' })
+    tx.set('slot', 'push/room/0', { v: 1, instance: 'room-0', session: '7' })
+    tx.set('slot', 'push/room/1', { v: 1, instance: 'room-1', session: '9' })
+  })
+  const holdersAfter = async (session: string) => {
+    const run = { ...nothing, path, generation: 1, state: 'backoff', ended: { session, wasAsked: false, reason: '' } }
+    await takeReports(actor, 'h1', { id: 2n, attachment: 1 }, { runs: [run], fetched: [] })
+    return [0, 1].map((number) => readRecord(member.store, 'default', 'slot', `push/room/${number}`).record.session)
+  }
+  expect(await holdersAfter('9')).toEqual(['7', '9'])
+  expect(await holdersAfter('7')).toEqual(['', '9'])
+})

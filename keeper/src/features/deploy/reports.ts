@@ -5,7 +5,7 @@ import type { Fetched, Report, RunState } from '@keeper/agent'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
-import { readRecord } from '../../model/read.js'
+import { readRecord, readRecords } from '../../model/read.js'
 import type { RunRecord } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -56,6 +56,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   }
   const instance = readRecord(store, namespace, 'instance', path)?.record
   const exit = run.exits.at(-1)
+  if (ended && ended.session !== instance?.session) endSlotOf(tx, path, ended.session)
   if (instance && instance.session === ended?.session) {
     const { identity } = instance
     const why = ended.wasAsked ? 'left' : 'expired'
@@ -76,6 +77,13 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
       about: roleOf(path),
     })
   }
+}
+
+/** The next process of a name can replace the session before the exit is reported. The report still proves the end. */
+function endSlotOf(tx: Tx, path: string, session: string): void {
+  for (const { path: slot, record } of readRecords(tx.store, namespace, 'slot', roleOf(path)))
+    if (session !== '' && record.session === session && record.instance === instanceOf(path))
+      tx.set('slot', slot, { ...record, session: '' })
 }
 
 /**
