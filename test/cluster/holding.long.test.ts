@@ -83,8 +83,12 @@ test('a command that times out at a stalled keeper does not run when the keeper 
   gate.onCommand('kick', (user) => void kicked.push(user))
   await new Promise((start) => gate.run({ start }))
   keeper.signal('SIGSTOP')
-  const late = gate.command('push/gate', 'kick', 'late', { timeoutMs: 1_000 })
-  await expect(late.finally(() => keeper.signal('SIGCONT'))).rejects.toMatchObject({ code: 'E_TIMEOUT' })
+  onTestFinished(() => keeper.signal('SIGCONT'))
+  const timeout = { code: 'E_TIMEOUT', message: expect.stringContaining('it may still happen') }
+  await expect(gate.command('push/gate', 'kick', 'late', { timeoutMs: 1_000 })).rejects.toMatchObject(timeout)
+  // Node writes the cancel after the rejection. It is on the wire once a later request has been sent.
+  await expect(gate.kv.get('-', { timeoutMs: 100 })).rejects.toMatchObject(timeout)
+  keeper.signal('SIGCONT')
   expect(await gate.command({ role: 'push/gate' }, 'kick', 'next', { id: 'k' })).toMatchObject([{ state: 'done' }])
   await expect(gate.command('push/gate', 'kick', 'other', { id: 'k' })).rejects.toMatchObject({ code: 'E_CONFLICT' })
   expect(kicked).toEqual(['next'])
