@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { compare, figuresOf } from './against.js'
 import { openClient } from './clients/client.js'
 import { Crew } from './load/crew.js'
 import { quantileMs } from './load/histogram.js'
@@ -12,6 +13,19 @@ test('only what was asked wrongly is told without its stack, whatever an error h
   const others = [new Error('x'), Object.assign(new Error('x'), { code: 14 }), 'thrown']
   expect(asked.map(isUsageError)).toEqual([true, true])
   expect(others.map(isUsageError)).toEqual([false, false, false])
+})
+
+test('two trees are compared pair by pair, in the figures that both have', () => {
+  const report = (perSecond, more = []) =>
+    new Map(figuresOf({ options: { loops: 8 }, measured: [...more, { kind: 'keeper', perSecond, failed: 0 }] }))
+  const pairs = [
+    { before: report(100), after: report(90, [{ kind: 'etcd', perSecond: 1 }]) },
+    { before: report(50), after: report(60) },
+  ]
+  expect(compare(pairs)).toEqual([
+    { what: 'measured keeper perSecond', before: 75, after: 75, ratios: [0.9, 1.2] },
+    { what: 'measured keeper failed', before: 0, after: 0, ratios: [1, 1] },
+  ])
 })
 
 test('a load counts what a keeper really holds, and a keeper’s CPU and memory are read', () =>

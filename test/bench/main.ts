@@ -1,5 +1,6 @@
 import { plainly, wrongUsage } from '../harness/tool-options.js'
 import { accessBench } from './access.js'
+import { againstBench } from './against.js'
 import { agentBench } from './agent.js'
 import { compileBench } from './compile.js'
 import { consoleBench } from './console.js'
@@ -40,6 +41,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   control: controlBench,
   telemetry: telemetryBench,
   profile: profileTool,
+  against: againstBench,
   writes: writesBench,
   reads: readsBench,
   zookeeper: zooKeeperBench,
@@ -68,6 +70,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   slow       one subscriber that reads nothing
   telemetry  what samples and profiles cost a process
   profile    what takes the time in .cpuprofile files
+  against    any of these in this tree and in an earlier commit, as ratios
 
 Each has a --help of its own. Peers are those of Debian: apt-get install etcd-server zookeeper
 

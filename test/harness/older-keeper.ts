@@ -35,7 +35,7 @@ export interface BuiltRelease extends Release {
 const git = (...args: string[]): Buffer => execFileSync('git', ['-C', root, ...args], { maxBuffer: 2 ** 28 })
 
 /** False without git, and in a shallow clone. */
-export const isInClone = ({ commit }: Release): boolean =>
+export const isInClone = ({ commit }: Pick<Release, 'commit'>): boolean =>
   spawnSync('git', ['-C', root, 'cat-file', '-e', commit]).status === 0
 
 /** The kinds of system records that the source of a release declares. */
@@ -44,9 +44,14 @@ export function recordKindsOf({ commit }: Release): string[] {
   return found.slice(0, found.indexOf('\n}')).match(/(?<=^ {2})\w+(?=:)/gm) ?? []
 }
 
+/** Writes the files of a commit into the empty `folder`. */
+export function unpack({ commit }: Pick<Release, 'commit'>, folder: string): void {
+  execFileSync('tar', ['-x', '-C', folder], { input: git('archive', commit) })
+}
+
 /** Builds a release in the empty `folder`. It uses the third-party packages that are installed here. */
 export async function buildRelease(release: Release, folder: string): Promise<BuiltRelease> {
-  execFileSync('tar', ['-x', '-C', folder], { input: git('archive', release.commit) })
+  unpack(release, folder)
   const modules = join(folder, 'node_modules')
   mkdirSync(join(modules, '@keeper'), { recursive: true })
   for (const name of readdirSync(join(root, 'node_modules')))
