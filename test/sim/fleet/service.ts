@@ -69,8 +69,11 @@ export class Service {
 
   /** As on SIGSTOP. A pause is never cut short, because its events would come out of order. */
   pause(forMs: number): void {
+    const { now } = this.computer.fleet.keepers.time
+    // A pause that grew would deliver the frames of its first part after the later ones.
+    if (this.owner.pausedUntil >= now) return
     this.note(`pauses for ${forMs} ms`)
-    this.owner.pausedUntil = Math.max(this.owner.pausedUntil, this.computer.fleet.keepers.time.now + forMs)
+    this.owner.pausedUntil = now + forMs
   }
 
   /** As `Keeper.join`, with `env` as the environment. It keeps no last good values. */

@@ -20,14 +20,19 @@ interface Progress {
 export class StepChecker {
   readonly #fleet: Fleet
   readonly #versions = new Map<number, Progress>()
+  /** Versions that were parked when a hold began. They commit without the names that are still held then. */
+  readonly #partial = new Set<number>()
   /** Older versions are not checked. */
   firstVersion = 0
 
   constructor(fleet: Fleet) {
     this.#fleet = fleet
     fleet.onEntry.add((changes) => {
-      for (const { kind, type, kv } of changes)
+      for (const { kind, type, kv } of changes) {
         if (kind === 'rollout' && type === 'put') this.#moved(decodeRecord('rollout', kv.value))
+        if (kind === 'hold' && type === 'put')
+          for (const { record } of fleet.records('pending')) this.#partial.add(Number(record.reason))
+      }
     })
   }
 
@@ -36,7 +41,8 @@ export class StepChecker {
   }
 
   took({ name, seen }: RoomConfigs, own: number, common: number): void {
-    if (own !== common) this.#fail(`${name} has half of a change set: ${own} and ${common}`)
+    if (own !== common && !this.#partial.has(Math.max(own, common)))
+      this.#fail(`${name} has half of a change set: ${own} and ${common}`)
     const last = seen.at(-2) ?? 0
     if (own < this.firstVersion) return
     // A change that no process would notice has no rollout.

@@ -76,6 +76,8 @@ export class Rooms implements Users {
       const rooms = this.#living.filter(({ name }) => path.endsWith(`/${name}`))
       if (rooms.map(({ service, isActive }) => isActive && service.computer.name).join() !== record.host)
         return `${path} belongs on ${record.host}, and has the processes [${rooms.map(({ service }) => service)}]`
+      // The session of a room that has not reconnected yet may still run out.
+      if (rooms[0]?.service.keeper?.status.state !== 'live') return `${path} is not connected`
       if (fleet.record('life', path)?.state !== 'active') return `the keepers do not take ${path} for active`
     }
     if (this.#living.length !== ROOMS.count) return `${this.#living.length} rooms run`
