@@ -80,6 +80,15 @@ describe('the store grows', () => {
     expect([await trio.refusing(), trio.leader]).toEqual([[1, 2, 3], 1])
   })
 
+  test('not when all disks are low, and the leader stays, also before it has heard of the others', () => {
+    const trio = new Trio()
+    for (const id of [1, 2, 3]) trio.low.add(id)
+    for (let ticks = 0; ticks < 5; ticks++) {
+      trio.tick()
+      expect(trio.leader).toBe(1)
+    }
+  })
+
   test('not over its quota, on the leader or elsewhere', async () => {
     const trio = new Trio()
     trio.bytesInUse = 1_001

@@ -37,8 +37,8 @@ const AMPLE = Uint8Array.of(0)
  */
 export class SpaceQuota {
   readonly #parts: SpaceQuotaParts
-  /** When a member last said that its disk is low; only at the leader. */
-  readonly #low = new Map<MemberId, MonotonicMs>()
+  /** What each member last reported of its disk; only at the leader. */
+  readonly #reports = new Map<MemberId, { readonly isLow: boolean; readonly at: MonotonicMs }>()
   /** What the leader said last; empty when all is well. */
   #told: { readonly reason: string; readonly at: MonotonicMs } | undefined
   #nextAt: number
@@ -67,8 +67,7 @@ export class SpaceQuota {
 
   /** A follower tells of its disk, and hears whether the cluster may grow. */
   answer(body: Uint8Array, from: MemberId): Uint8Array {
-    if (body[0] === LOW[0]) this.#low.set(from, this.#parts.clock.monotonic())
-    else this.#low.delete(from)
+    this.#reports.set(from, { isLow: body[0] === LOW[0], at: this.#parts.clock.monotonic() })
     return encodeText(this.#parts.leader() === 'self' ? this.#disksFull() : '')
   }
 
@@ -81,7 +80,7 @@ export class SpaceQuota {
       this.#giveWay()
       return
     }
-    this.#low.clear()
+    this.#reports.clear()
     if (to === undefined) return
     ask(to, spaceTopic, space().low ? LOW : AMPLE).then(
       (answer) => {
@@ -103,34 +102,37 @@ export class SpaceQuota {
     if (leads !== 'self')
       return leads !== undefined && this.#told && this.#isFresh(this.#told.at) ? this.#told.reason : ''
     if (space().low) return `the disk of the leader is almost full: ${space().freeBytes} bytes are free`
-    return this.#majorityHasSpace()
+    const isAnyLow = [...this.#reports.values()].some(({ isLow }) => isLow)
+    return !isAnyLow || this.#isMajority((member) => this.#isLow(member) !== true)
       ? ''
       : 'the disks of so many members are almost full that the others are no majority'
   }
 
-  #majorityHasSpace(): boolean {
-    if (this.#low.size === 0 && !this.#parts.space().low) return true
-    const { config, id } = this.#parts.raw.status()
-    const ample = (member: MemberId) => (member === id ? !this.#parts.space().low : !this.#isLow(member))
-    return jointVote(config.voters, config.votersOutgoing, ample) === 'won'
+  #isMajority(counts: (member: MemberId) => boolean): boolean {
+    const { config } = this.#parts.raw.status()
+    return jointVote(config.voters, config.votersOutgoing, counts) === 'won'
   }
 
-  #isLow(member: MemberId): boolean {
-    const at = this.#low.get(member)
-    return at !== undefined && this.#isFresh(at)
+  /** Undefined without a recent report, and for this member. */
+  #isLow(member: MemberId): boolean | undefined {
+    const report = this.#reports.get(member)
+    return report && this.#isFresh(report.at) ? report.isLow : undefined
   }
 
   #isFresh(at: MonotonicMs): boolean {
     return this.#parts.clock.monotonic() - at < 3 * limits.diskCheckIntervalMs
   }
 
-  /** To the most up-to-date of those that have space. */
+  /**
+   * To the most up-to-date of those that have reported space. A new leader has no reports yet: if it took that for space,
+   * members with low disks would pass the leadership round for ever.
+   */
   #giveWay(): void {
     const { raw, space, wake } = this.#parts
-    if (!space().low || !this.#majorityHasSpace()) return
-    const { progress, id } = raw.status()
-    const fit = [...progress].filter(
-      ([other, one]) => other !== id && !one.isLearner && one.recentActive && !this.#isLow(other),
+    const hasSpace = (member: MemberId): boolean => this.#isLow(member) === false
+    if (!space().low || !this.#isMajority(hasSpace)) return
+    const fit = [...raw.status().progress].filter(
+      ([other, one]) => !one.isLearner && one.recentActive && hasSpace(other),
     )
     const heir = fit.sort(([, a], [, b]) => b.match - a.match)[0]?.[0]
     if (heir === undefined) return
