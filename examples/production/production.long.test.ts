@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { freePorts } from '../../test/bench/subjects/scratch.js'
+import { freePorts } from '../../keeper/src/transport/testing/free-address.js'
 import { blocksFor } from '../../test/docs/tested-blocks.js'
 import { until } from '../../test/harness/keeper-process.js'
 

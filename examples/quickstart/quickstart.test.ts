@@ -4,7 +4,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../../test/harness/command-line.js'
 
 const home = import.meta.dirname
@@ -141,7 +141,7 @@ test('a register is killed, and the other one takes over its slot and its users'
 })
 
 test('what another shell does is told too: a rollback, by whom and why', async () => {
-  port = (await freeAddress()).replace(/.*:/, '')
+  port = String(await freePort())
   const run = new Run()
   await run.says(/→ edit/)
   await edit('maxConnections: 1000', 'maxConnections: 2000')
@@ -152,7 +152,7 @@ test('what another shell does is told too: a rollback, by whom and why', async (
 })
 
 test('killed with SIGKILL, the keeper comes back with all it had, and its processes meanwhile run on', async () => {
-  port = (await freeAddress()).replace(/.*:/, '')
+  port = String(await freePort())
   const first = new Run()
   const [, revision] = await first.says(/room-1 {6}push\/room r(\d+) applied/)
   await first.says(/→ edit/)

@@ -1,10 +1,10 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chmod, mkdir, mkdtemp, open, rm, writeFile } from 'node:fs/promises'
-import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../harness/command-line.js'
 
 const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
@@ -25,15 +25,6 @@ function keeper(args: readonly string[], wrap: readonly string[] = []) {
     text += String(chunk)
   })
   return { child, closed: once(child, 'close'), errors: () => text }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as { port: number }
-  server.close()
-  await once(server, 'close')
-  return port
 }
 
 test('the first of three keepers says for whom it waits, and answers monitoring from the start', async () => {

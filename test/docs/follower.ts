@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { chmod, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { until } from '../harness/keeper-process.js'
 import type { Step } from './blocks.js'
 import { contains, matches } from './compare.js'
@@ -173,7 +173,7 @@ export class Follower {
       )
     }
     for (const [, port = ''] of text.matchAll(/\b127\.0\.0\.1:(74\d\d)\b/g))
-      if (!this.#ports.has(port)) this.#ports.set(port, (await freeAddress()).split(':')[1] ?? '')
+      if (!this.#ports.has(port)) this.#ports.set(port, String(await freePort()))
     return text.replace(/\b127\.0\.0\.1:(74\d\d)\b/g, (all, port) => `127.0.0.1:${this.#ports.get(port) ?? all}`)
   }
 

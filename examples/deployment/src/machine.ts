@@ -1,7 +1,7 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, openSync, rmSync, symlinkSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
+import { createServer } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -10,11 +10,16 @@ const root = join(import.meta.dirname, '../../..')
 const bin = join(root, 'keeper/bin/keeper.js')
 const zones = { h1: 'bj', h2: 'sh' }
 
+/** Below the ports that the kernel gives to connections and to listeners on port 0. */
+const PORT_FIRST = 18_900
+
 async function freeAddresses(count: number): Promise<string[]> {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
-  await Promise.all(servers.map((server) => once(server, 'listening')))
-  const addresses = servers.map((server) => `127.0.0.1:${(server.address() as AddressInfo).port}`)
-  await Promise.all(servers.map((server) => once(server.close(), 'close')))
+  const addresses: string[] = []
+  for (let port = PORT_FIRST; addresses.length < count; port++) {
+    const probe = createServer().listen(port, '127.0.0.1')
+    if (await once(probe, 'listening').catch(() => false)) addresses.push(`127.0.0.1:${port}`)
+    await once(probe.close(), 'close')
+  }
   return addresses
 }
 

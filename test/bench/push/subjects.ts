@@ -1,12 +1,12 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
-import { createServer } from 'node:net'
 import { join } from 'node:path'
 import * as grpc from '@grpc/grpc-js'
 import { loadSync } from '@grpc/proto-loader'
 import type { ApplyRequest, ApplyResponse__Output, HistoryResponse__Output } from '@keeper/proto'
 import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
+import { freePort } from '../../../keeper/src/transport/testing/free-address.js'
 import { KeeperProcess, until } from '../../harness/keeper-process.js'
 import type { Subject } from './run.js'
 
@@ -127,13 +127,4 @@ export async function etcdSubject(folder: string, ack: boolean, tls?: ServerTls)
       await exited
     },
   }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as { port: number }
-  server.close()
-  await once(server, 'close')
-  return port
 }

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
+import { freePorts } from '../../../keeper/src/transport/testing/free-address.js'
 import type { Blueprint } from './cluster.js'
 import { readMetrics } from './cluster.js'
-import { freePorts } from './scratch.js'
 
 /** etcd's version, when it is on the PATH. */
 export function etcdVersion(): string | undefined {

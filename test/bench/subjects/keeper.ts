@@ -2,9 +2,9 @@ import { join } from 'node:path'
 import type { RangeResponse__Output } from '@keeper/proto'
 import { version } from '../../../keeper/src/base/version.js'
 import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
+import { freePorts } from '../../../keeper/src/transport/testing/free-address.js'
 import { asShipped } from '../../harness/as-shipped.js'
 import { type Blueprint, readMetrics } from './cluster.js'
-import { freePorts } from './scratch.js'
 
 /** Keepers as shipped. `nodeFlags` are for profiles. */
 export async function keeperBlueprint(

@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
+import { freePorts } from '../../../keeper/src/transport/testing/free-address.js'
 import type { Blueprint } from './cluster.js'
-import { freePorts } from './scratch.js'
 
 /** Where Debian's package puts it; the jar's manifest names the rest. */
 const jar = '/usr/share/java/zookeeper.jar'

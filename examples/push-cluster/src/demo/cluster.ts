@@ -1,7 +1,7 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import * as fs from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
+import { createServer } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
@@ -22,11 +22,16 @@ interface Member {
   readonly http: string
 }
 
+/** The kernel gives no port this low to a connection or a listener on port 0, so none is lost while a keeper is down. */
+const KEEPER_PORT_FIRST = 21_900
+
 async function newMembers(): Promise<Member[]> {
-  const probes = Array.from({ length: 9 }, () => createServer().listen(0, '127.0.0.1'))
-  await Promise.all(probes.map((probe) => once(probe, 'listening')))
-  const ports = probes.map((probe) => (probe.address() as AddressInfo).port)
-  await Promise.all(probes.map((probe) => once(probe.close(), 'close')))
+  const ports: number[] = []
+  for (let port = KEEPER_PORT_FIRST; ports.length < 9; port++) {
+    const probe = createServer().listen(port, '127.0.0.1')
+    if (await once(probe, 'listening').catch(() => false)) ports.push(port)
+    await once(probe.close(), 'close')
+  }
   const next = (): string => `127.0.0.1:${ports.pop()}`
   return ['n1', 'n2', 'n3'].map((name) => ({ name, peer: next(), client: next(), http: next() }))
 }

@@ -1,21 +1,32 @@
+import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 
-/** Below the ports that the kernel gives to connections and to listeners on port 0: nobody takes one of these by chance. */
-const PORT_FIRST = 12_000
-const PORTS = 20_000
+/** Above the ranges that tests give to agents, and below the ports that the kernel gives to connections and to port 0. */
+const PORT_FIRST = 23_000
+const PORTS = 9_000
 
-/** An address of loopback that is free, and stays so unless another test draws the same of 20,000. */
-export async function freeAddress(): Promise<string> {
-  for (;;) {
+/**
+ * A TCP port of loopback for a server that must know its port before it listens, or keep it across a restart.
+ * No other caller on this machine gets it while this process lives: a UDP socket of the same number is the lock.
+ */
+export async function freePort(): Promise<number> {
+  for (let tries = 0; tries < PORTS; tries++) {
     const port = PORT_FIRST + Math.floor(Math.random() * PORTS)
-    const server = createServer().listen(port, '127.0.0.1')
-    const free = await new Promise<boolean>((resolve) => {
-      server.once('listening', () => resolve(true)).once('error', () => resolve(false))
-    })
-    if (!free) continue
-    server.close()
-    await once(server, 'close')
-    return `127.0.0.1:${port}`
+    const lock = createSocket('udp4').unref()
+    try {
+      await once(lock.bind(port, '127.0.0.1'), 'listening')
+      const probe = createServer().listen(port, '127.0.0.1')
+      await once(probe, 'listening')
+      await once(probe.close(), 'close')
+      return port
+    } catch {
+      lock.close()
+    }
   }
+  throw new Error(`no free port from ${PORT_FIRST} to ${PORT_FIRST + PORTS - 1}`)
 }
+
+export const freePorts = (count: number): Promise<number[]> => Promise.all(Array.from({ length: count }, freePort))
+
+export const freeAddress = async (): Promise<string> => `127.0.0.1:${await freePort()}`
