@@ -24,6 +24,7 @@ const long = [
   'test/sim/disk/*.test.ts',
   'test/bench/**/*.test.ts',
   'test/types/commands.test.ts',
+  'test/types/go.test.ts',
   'test/types/typescript.test.ts',
   'test/mutants/mutants.test.ts',
   'test/harness/tools.test.ts',

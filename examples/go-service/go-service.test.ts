@@ -1,20 +1,11 @@
-import { execFileSync } from 'node:child_process'
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { keeperCommand } from '../../test/harness/command-line.js'
+import { go, hasGo } from '../../test/harness/go.js'
 import { KeeperProcess, until } from '../../test/harness/keeper-process.js'
 import { RunningCommand } from '../../test/harness/running-command.js'
-
-const hasGo = (() => {
-  try {
-    execFileSync('go', ['version'], { stdio: 'ignore' })
-    return true
-  } catch {
-    return false
-  }
-})()
 
 let folder: string
 let config: string
@@ -33,20 +24,11 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-/** Builds with a cache of its own and no network. */
-function build(): string {
-  const binary = join(folder, 'gate')
-  execFileSync('go', ['build', '-o', binary, '.'], {
-    cwd: import.meta.dirname,
-    env: { ...process.env, GOCACHE: join(folder, 'cache'), GOPROXY: 'off', GOFLAGS: '-mod=mod', GOTOOLCHAIN: 'local' },
-  })
-  return binary
-}
-
 test.skipIf(!hasGo)(
   `a Go program is kept current, and its death is the ledger’s${hasGo ? '' : ' (skipped: no go on the PATH)'}`,
   async () => {
-    const binary = build()
+    const binary = join(folder, 'gate')
+    await go(['build', '-o', binary, '.'], import.meta.dirname)
     keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir: config })
     const env = { KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_STATE_DIR: join(folder, 'state') }
     const rendered = join(folder, 'gate.json')

@@ -6,6 +6,8 @@ import { promisify } from 'node:util'
 
 export const goModule: string = join(import.meta.dirname, '../go')
 
+export const hasGo: boolean = spawnSync('go', ['version']).status === 0
+
 /** Whether the Go on the PATH is new enough for that module. */
 export const hasGoTools: boolean = spawnSync('go', ['list', '-m'], { cwd: goModule }).status === 0
 

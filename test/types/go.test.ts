@@ -1,4 +1,4 @@
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,6 +7,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { compileTree } from '../../keeper/src/features/config/compile/config/compiler.js'
 import { tree } from '../../keeper/src/features/config/compile/testing/tree.js'
 import { goOf } from '../../keeper/src/features/config/compile/typegen/go.js'
+import { hasGo } from '../harness/go.js'
 
 const run = promisify(execFile)
 let folder: string
@@ -15,15 +16,6 @@ beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-go-'))
 })
 afterEach(() => rm(folder, { recursive: true, force: true }))
-
-const hasGo = (() => {
-  try {
-    execFileSync('go', ['version'], { stdio: 'ignore' })
-    return true
-  } catch {
-    return false
-  }
-})()
 
 const seconds = { type: 'number', unit: 's' }
 const schema = {
