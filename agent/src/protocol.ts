@@ -74,6 +74,8 @@ export type RunState =
 export interface Exit {
   readonly wallMs: number
   readonly reason: string
+  /** How long it had lived. */
+  readonly ageMs?: number
 }
 
 /** What an agent says of one name. The newest report counts. */
@@ -96,6 +98,8 @@ export interface Report {
   readonly restarts: number
   /** The last few, oldest first. */
   readonly exits: readonly Exit[]
+  /** Why the process needs a restart to take a changed file. The keepers order it within `away`. */
+  readonly restartFor?: string | undefined
   /** The session of a process that is gone. The keepers end it, which frees its slot and locks. */
   readonly ended?: { readonly session: string; readonly wasAsked: boolean; readonly reason: string }
 }

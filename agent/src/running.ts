@@ -19,7 +19,7 @@ export class Running {
   readonly gone: Promise<void>
   usage = { cores: 0, rssBytes: 0 }
   /** Set once the process has ended. The exit code of an adopted process is not known. */
-  exit: { readonly code?: number; readonly reason: string } | undefined
+  exit: { readonly code?: number; readonly reason: string; readonly ageMs?: number } | undefined
   /** Its age when it was first seen with a session. */
   joinedAtMs: number | undefined
   readonly #machine: Machine
@@ -99,6 +99,7 @@ export class Running {
     const cause = this.#killedFor === undefined ? how : `killed for ${this.#killedFor},`
     this.exit = {
       reason: `${cause} after ${(this.ageMs / 1_000).toFixed(1)} s${memory}`,
+      ageMs: Math.round(this.ageMs),
       ...(code !== undefined && { code }),
     }
     this.#tellEnded()

@@ -295,7 +295,9 @@ export class Supervisor {
     const wasAsked = stop !== undefined && !stop.isFault
     const reason = (stop?.why ?? exit.reason).slice(0, limits.reasonChars)
     const gone = { pid: 0, ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }) }
-    const exits = [...report.exits, { wallMs: this.#machine.wallMs(), reason }].slice(-limits.exitsKept)
+    const exits = [...report.exits, { wallMs: this.#machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 }].slice(
+      -limits.exitsKept,
+    )
     this.saved.started = this.saved.session = undefined
     this.#failures = wasAsked ? 0 : this.#failures + 1
     this.#tell(exit.reason)

@@ -19,6 +19,7 @@ export interface ProcessParts<Session, Life, Placement, Usage> {
   placement: Placement | null
   usage: Usage | null
   fenced: Session | null
+  readonly health: null
 }
 
 /** One entry for each name. Samples alone make none, because they may be of a process that has just ended. */
@@ -43,6 +44,7 @@ export function joinProcesses<
       placement: null,
       usage: null,
       fenced: null,
+      health: null,
     }
     all.set(`${role}/${name}`, entry)
     return entry

@@ -69,6 +69,16 @@ export function readSession(store: StoreReader, path: string): Stored<SessionRec
   return live && readRecord(store, DEFAULT_NAMESPACE, 'session', live.session)
 }
 
+/** The agent's report, unless it is about an earlier generation. */
+export const currentRun = ({ placement, run }: Process): RunRecord | undefined =>
+  run?.generation === placement?.generation ? run : undefined
+
+/** A process that no agent started has the name. */
+export function isUnmanaged(process: Process): boolean {
+  const run = currentRun(process)
+  return process.live !== undefined && run?.state === 'placed' && run.reason !== ''
+}
+
 export const lifeStateOf = ({ life }: Process): LifeStateName => life?.state ?? 'joined'
 
 /** The slot that a process says it works in. */

@@ -27,6 +27,8 @@ export interface DeploySpec {
   readonly hosts: Readonly<Record<string, string | number | boolean>>
   readonly apart: readonly string[]
   readonly hostLostMs: number
+  /** An agent restarts a process that has been unhealthy so long; undefined: never. */
+  readonly restartAfterMs: number | undefined
   /** Set for a job. */
   readonly schedule: { readonly cron: string; readonly timeZone: string } | undefined
 }
@@ -65,6 +67,7 @@ interface RoleFile {
   readonly deploy?: Program & {
     readonly count?: number
     readonly place?: Partial<Pick<DeploySpec, 'hosts' | 'apart'>> & { readonly hostLost?: number }
+    readonly restartAfter?: number
     readonly at?: string
     readonly timeZone?: string
   }
@@ -96,7 +99,7 @@ function specOf(file: RoleFile): RoleSpec {
 
 function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
   if (!deploy || !Array.isArray(deploy.command)) return undefined
-  const { count = 1, place, at, timeZone = 'UTC', ...program } = deploy
+  const { count = 1, place, restartAfter, at, timeZone = 'UTC', ...program } = deploy
   const version = program.version !== undefined && { version: String(program.version) }
   return {
     program: { ...program, command: program.command.map(String), ...version },
@@ -104,6 +107,7 @@ function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
     hosts: place?.hosts ?? {},
     apart: place?.apart ?? ['zone', 'host'],
     hostLostMs: place?.hostLost ?? roleDefaults.hostLostMs,
+    restartAfterMs: restartAfter,
     schedule: at === undefined ? undefined : { cron: at, timeZone },
   }
 }
@@ -129,6 +133,10 @@ export function decodeRole(config: ConfigRecord | undefined, blob: (hash: string
 /** What the newest file of a role says. */
 export const readRole = (store: StoreReader, role: string): RoleSpec =>
   decodeRole(readRecord(store, DEFAULT_NAMESPACE, 'config', roleFileName(role))?.record, (hash) => store.blob(hash))
+
+/** `push/room/room-0` and so on. */
+export const deployedPaths = (role: string, count: number): string[] =>
+  Array.from({ length: count }, (_, number) => `${role}/${role.split('/')[1]}-${number}`)
 
 /** The roles that have or had a file. */
 export const readRoleNames = (store: StoreReader): string[] =>

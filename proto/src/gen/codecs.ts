@@ -1220,6 +1220,14 @@ function readLeave(reader: WireReader, end: number): Leave__Output {
 }
 
 function writeLife(writer: WireWriter, message: Life): void {
+  if (message.probes) {
+    writer.varint(message.probes >>> 0)
+    writer.varint(256)
+  }
+  if (message.probeFault?.length) {
+    writer.string(message.probeFault)
+    writer.varint(250)
+  }
   if (message.errors) {
     writer.varint(message.errors >>> 0)
     writer.varint(240)
@@ -1266,6 +1274,8 @@ function readLife(reader: WireReader, end: number): Life__Output {
   const commands: Mutable<Life__Output['commands']> = []
   let sameCommands = false
   let errors = 0
+  let probeFault = ''
+  let probes = 0
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1277,11 +1287,13 @@ function readLife(reader: WireReader, end: number): Life__Output {
       case 50: commands.push(readCommandInfo(reader, reader.inner(end))); break
       case 56: sameCommands = reader.boolean(); break
       case 240: errors = reader.varint(); break
+      case 250: probeFault = reader.string(); break
+      case 256: probes = reader.varint(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { state, epoch, load, reason, needsSlot, commands, sameCommands, errors } as Life__Output
+  return { state, epoch, load, reason, needsSlot, commands, sameCommands, errors, probeFault, probes } as Life__Output
 }
 
 function writeOperation(writer: WireWriter, message: Operation): void {

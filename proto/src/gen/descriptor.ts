@@ -1218,6 +1218,14 @@ export const descriptor: object = {
         "errors": {
          "type": "uint32",
          "id": 30
+        },
+        "probeFault": {
+         "type": "string",
+         "id": 31
+        },
+        "probes": {
+         "type": "uint32",
+         "id": 32
         }
        }
       },
@@ -4873,6 +4881,34 @@ export const descriptor: object = {
         "fenced": {
          "type": "InstanceView",
          "id": 7
+        },
+        "health": {
+         "type": "ProcessHealth",
+         "id": 8
+        }
+       }
+      },
+      "ProcessHealth": {
+       "fields": {
+        "state": {
+         "type": "string",
+         "id": 1
+        },
+        "reason": {
+         "type": "string",
+         "id": 2
+        },
+        "sinceMs": {
+         "type": "uint64",
+         "id": 3
+        },
+        "cause": {
+         "type": "string",
+         "id": 4
+        },
+        "wantedProgram": {
+         "type": "bool",
+         "id": 5
         }
        }
       },

@@ -108,6 +108,7 @@ import type { PlannedRollout as _keeper_v1_PlannedRollout, PlannedRollout__Outpu
 import type { PlannedStep as _keeper_v1_PlannedStep, PlannedStep__Output as _keeper_v1_PlannedStep__Output } from './keeper/v1/PlannedStep.js';
 import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Presence__Output } from './keeper/v1/Presence.js';
 import type { ProcessEntry as _keeper_v1_ProcessEntry, ProcessEntry__Output as _keeper_v1_ProcessEntry__Output } from './keeper/v1/ProcessEntry.js';
+import type { ProcessHealth as _keeper_v1_ProcessHealth, ProcessHealth__Output as _keeper_v1_ProcessHealth__Output } from './keeper/v1/ProcessHealth.js';
 import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Output as _keeper_v1_ProcessIdentity__Output } from './keeper/v1/ProcessIdentity.js';
 import type { ProcessList as _keeper_v1_ProcessList, ProcessList__Output as _keeper_v1_ProcessList__Output } from './keeper/v1/ProcessList.js';
 import type { ProcessProfile as _keeper_v1_ProcessProfile, ProcessProfile__Output as _keeper_v1_ProcessProfile__Output } from './keeper/v1/ProcessProfile.js';
@@ -296,6 +297,7 @@ export interface ProtoGrpcType {
       PlannedStep: MessageTypeDefinition<_keeper_v1_PlannedStep, _keeper_v1_PlannedStep__Output>
       Presence: MessageTypeDefinition<_keeper_v1_Presence, _keeper_v1_Presence__Output>
       ProcessEntry: MessageTypeDefinition<_keeper_v1_ProcessEntry, _keeper_v1_ProcessEntry__Output>
+      ProcessHealth: MessageTypeDefinition<_keeper_v1_ProcessHealth, _keeper_v1_ProcessHealth__Output>
       ProcessIdentity: MessageTypeDefinition<_keeper_v1_ProcessIdentity, _keeper_v1_ProcessIdentity__Output>
       ProcessList: MessageTypeDefinition<_keeper_v1_ProcessList, _keeper_v1_ProcessList__Output>
       ProcessProfile: MessageTypeDefinition<_keeper_v1_ProcessProfile, _keeper_v1_ProcessProfile__Output>

@@ -16,5 +16,12 @@ export const deployLimits = {
   hostSettleMs: 2_000,
   /** No process is late sooner: one that neither joins nor has `up` is up only after 10 s. */
   launchMsMin: 15_000,
+  crashLoopMs: 300_000, // time between two exits of a process up to which they are a crash loop
+  /** A process that crashed again and again is healthy when it has been up so long, and has outlived its last run. */
+  curedMs: 10_000,
+  /** A living process whose session ran out is unhealthy when its agent has stayed so much longer. */
+  hungAfterMs: 6_000,
+  /** A standby whose `start` failed is healthy again after so long without another failure. */
+  failedStartMs: 45_000,
   brakeWindowMs: 60_000,
 } as const

@@ -34,7 +34,7 @@ export interface ControlFeature extends Feature {
 /** What processes do for their roles: lifecycle, slots, discovery and commands. */
 export function controlFeature(platform: Platform, onResume?: OperationsContext['onResume']): ControlFeature {
   const { member, clock } = platform
-  const lives = new Lives(member)
+  const lives = new Lives(platform)
   const presence = new PresenceFeed(member, lives)
   const ends = new SessionEnds(platform)
   const locks = new Locks(platform, ends)

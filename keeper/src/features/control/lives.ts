@@ -1,5 +1,6 @@
 import type { Assignment, CommandInfo__Output, Life__Output } from '@keeper/proto'
 import { toSafe } from '@keeper/proto'
+import type { Clock } from '../../base/clock.js'
 import { decodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
@@ -12,7 +13,7 @@ import type { Member } from '../../node/types.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { allSettled } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
-import type { Tx } from '../../runtime/transact.js'
+import type { Actor, Tx } from '../../runtime/transact.js'
 import type { Session } from '../../session/stream/session.js'
 import { hasGivenBack, isAbout, isResized } from './slots.js'
 
@@ -28,7 +29,11 @@ export interface LocalLife {
   assigned: string
   /** Its stream has ended. */
   isAway: boolean
+  /** When its probe succeeded last, by the monotonic clock. */
+  probedAt?: number
 }
+
+const recordedKeys = ['state', 'epoch', 'needsSlot', 'reason', 'probeFault'] as const
 
 /**
  * What the processes of this member do for their roles. It keeps their `life` records equal to their newest reports, and sends
@@ -40,6 +45,7 @@ export class Lives implements Controller {
   readonly watches = ['slot', 'stopped', 'config', 'paused', 'life'] as const
   readonly batchMs = limits.lifeBatchMs
   readonly #member: Member
+  readonly #clock: Clock
   /** By path. */
   readonly #local = new Map<string, LocalLife>()
   /** The processes whose record may differ from their report. */
@@ -49,8 +55,9 @@ export class Lives implements Controller {
   readonly #waiting: (() => void)[] = []
   #wake = (): void => {}
 
-  constructor(member: Member) {
+  constructor({ member, clock }: Actor) {
     this.#member = member
+    this.#clock = clock
   }
 
   open(scope: Scope): Reconciler {
@@ -75,12 +82,19 @@ export class Lives implements Controller {
     return step ? Math.min(1, (step - 1) / 10_000) : undefined
   }
 
+  /** When the process proved last that it works, by the monotonic clock: by a probe, or else by any frame. */
+  provenAt(session: Session): number | undefined {
+    const local = this.#of(session)
+    return local?.life.probes ? local.probedAt : session.heardAt
+  }
+
   /** A process reports what it does. */
   told(session: Session, life: Life__Output): void {
     const path = pathOf(session.identity)
     const known = this.#of(session)
     const local = known ?? { session, path, life, commands: [], assigned: '', isAway: false }
-    const isSame = (['state', 'epoch', 'needsSlot', 'reason'] as const).every((key) => known?.life[key] === life[key])
+    const isSame = recordedKeys.every((key) => known?.life[key] === life[key])
+    if (life.probes > local.life.probes) local.probedAt = this.#clock.monotonic()
     local.life = life
     if (!life.sameCommands) local.commands = life.commands
     this.#local.set(path, local)
@@ -188,7 +202,7 @@ export class Lives implements Controller {
   }
 
   #recordOf(local: LocalLife): LifeRecord {
-    const { needsSlot, reason } = local.life
+    const { needsSlot, reason, probeFault } = local.life
     const { reported, slots } = this.#slotsOf(local)
     const { session, state, epoch } = reported
     const [slot] = slots.find(([, one]) => one.epoch === epoch) ?? []
@@ -200,6 +214,7 @@ export class Lives implements Controller {
       ...(epoch > 0 && { epoch }),
       ...(slot !== undefined && { slot }),
       ...(reason !== '' && { reason: reason.slice(0, limits.reasonBytesMax) }),
+      ...(probeFault !== '' && { probeFault: probeFault.slice(0, limits.reasonBytesMax) }),
       ...(local.isAway && { away: true }),
     }
   }
@@ -227,10 +242,26 @@ export class Lives implements Controller {
    */
   #plan(tx: Tx, local: LocalLife): void {
     const { session, path } = local
-    const record = this.#recordOf(local)
     const stored = tx.store.get('system', recordKey(DEFAULT_NAMESPACE, 'life', path))
+    const record = withTimes(this.#recordOf(local), stored && decodeRecord('life', stored.value), tx.wallMs)
     if (stored && decodeText(stored.value) === JSON.stringify(record)) return
     if (tx.get('session', record.session)?.attachment === session.attachment) tx.set('life', path, record, session.id)
+  }
+}
+
+/** Adds what health needs and a process does not report: since when it is in trouble, and that a start follows a failure. */
+function withTimes(record: LifeRecord, stored: LifeRecord | undefined, nowMs: number): LifeRecord {
+  const before = stored?.session === record.session ? stored : undefined
+  const lastReason = record.state === 'starting' ? (before?.reason ?? before?.lastReason) : undefined
+  const next = { ...record, ...(lastReason !== undefined && { lastReason }) }
+  const troubleOf = (life: LifeRecord | undefined): string =>
+    [life?.away, life?.probeFault, life?.reason ?? life?.lastReason].map((one) => one !== undefined).join()
+  const sinceWallMs = troubleOf(next) === troubleOf(before) ? before?.sinceWallMs : nowMs
+  const isSameFailure = before?.reason === record.reason && before?.epoch === record.epoch
+  return {
+    ...next,
+    ...(record.reason !== undefined && { failedWallMs: (isSameFailure && before?.failedWallMs) || nowMs }),
+    ...(sinceWallMs !== undefined && { sinceWallMs }),
   }
 }
 

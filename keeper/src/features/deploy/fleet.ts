@@ -3,16 +3,16 @@
 import type { Holder } from '@keeper/agent'
 import { groupBy } from '../../base/lists.js'
 import type { Process } from '../../model/process.js'
-import { instanceOf, readProcess, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, isUnmanaged, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'
 import type { LifeRecord, PausedRecord, StoppedRecord } from '../../model/records/control.js'
-import { AGENT_ROLE, type HostRecord, type RunRecord } from '../../model/records/deploy.js'
+import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import { roleOfFile } from '../../model/role.js'
+import { deployedPaths, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
-import { pathsOf, type Role, readDeployedRoles } from './roles.js'
+import { type Role, readDeployedRoles } from './roles.js'
 
 /** One instance name of a deployed role. */
 export interface Name extends Process {
@@ -103,7 +103,10 @@ export class FleetCache {
     const known = this.#namesByRole.get(roleName)
     if (known) return known
     const role = this.#roles?.get(roleName)
-    const paths = new Set([...(role ? pathsOf(role) : []), ...(this.#placed?.get(roleName) ?? [])])
+    const paths = new Set([
+      ...(role ? deployedPaths(roleName, role.count) : []),
+      ...(this.#placed?.get(roleName) ?? []),
+    ])
     const names = Array.from(paths, (path) => this.#names.get(path) ?? readName(this.#store, path, role))
     for (const name of names) this.#names.set(name.path, name)
     this.#namesByRole.set(roleName, names)
@@ -130,16 +133,6 @@ function holderState(life: LifeRecord | undefined, hasSlots: boolean): Holder['s
   if (!life || life.state === 'joined') return 'joined'
   const standsBy = life.state === 'standby' && hasSlots && life.reason === undefined
   return life.state === 'active' || standsBy ? 'ready' : 'busy'
-}
-
-/** The agent's report, unless it is about an earlier generation. */
-export const currentRun = ({ placement, run }: Name): RunRecord | undefined =>
-  run?.generation === placement?.generation ? run : undefined
-
-/** A process that no agent started has the name. */
-export const isUnmanaged = (name: Name): boolean => {
-  const run = currentRun(name)
-  return name.holder !== undefined && run?.state === 'placed' && run.reason !== ''
 }
 
 /** Does a process do the work of this name? Every other name counts against `away`. */

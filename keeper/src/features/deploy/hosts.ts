@@ -2,9 +2,10 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { limits } from '../../base/limits.js'
+import { isUnmanaged } from '../../model/process.js'
 import type { HostRecord } from '../../model/records/deploy.js'
 import { isSilent } from '../../model/records/deploy.js'
-import { type Fleet, isUnmanaged } from './fleet.js'
+import type { Fleet } from './fleet.js'
 
 /** The hosts whose records must change. A host is silent when its agent and all its processes are. */
 export function changedHosts({ hosts, agents, names, nowMs }: Fleet): Map<string, HostRecord> {

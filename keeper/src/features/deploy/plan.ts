@@ -2,11 +2,11 @@
 
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
-import { instanceOf } from '../../model/process.js'
+import { currentRun, instanceOf, isUnmanaged } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import { isSilent } from '../../model/records/deploy.js'
 import { programOf, roleDefaults } from '../../model/role.js'
-import { currentRun, type Fleet, isUnmanaged, isUp, type Name } from './fleet.js'
+import { type Fleet, isUp, type Name } from './fleet.js'
 import { fits, type Role } from './roles.js'
 import { Spread } from './spread.js'
 

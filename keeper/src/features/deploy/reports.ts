@@ -46,7 +46,8 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   // By the keeper's clock, because a rollout judges by this time and the host's clock may be wrong.
   const isSameState =
     before?.state === report.state && before.pid === report.pid && before.generation === report.generation
-  const run: RunRecord = { ...report, v: 1, sinceWallMs: isSameState ? before.sinceWallMs : wallMs }
+  const sinceWallMs = isSameState ? before.sinceWallMs : wallMs
+  const run: RunRecord = { ...report, v: 1, sinceWallMs, ...failingSince(report, before, wallMs) }
   tx.dependOn('placement', path)
   if (!isDeepStrictEqual(run, before)) tx.set('run', path, run)
   if (run.credential !== before?.credential) {
@@ -77,6 +78,18 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
       about: roleOf(path),
     })
   }
+}
+
+/** An exit long after the one before begins anew. */
+function failingSince(
+  { generation, restarts, exits }: Omit<Report, 'path'>,
+  before: RunRecord | undefined,
+  nowMs: number,
+): Pick<RunRecord, 'failingSinceWallMs'> {
+  if (restarts === 0) return {}
+  const gapMs = (exits.at(-1)?.wallMs ?? 0) - (exits.at(-2)?.wallMs ?? 0)
+  const goesOn = before?.generation === generation && (before.restarts === restarts || gapMs <= limits.crashLoopMs)
+  return { failingSinceWallMs: (goesOn && before.failingSinceWallMs) || nowMs }
 }
 
 /** The next process of a name can replace the session before the exit is reported. The report still proves the end. */
@@ -137,12 +150,14 @@ const states: readonly RunState[] = [
 
 const isReport = (one: Report): boolean =>
   states.includes(one.state) &&
-  [one.path, one.reason, one.version, one.credential, one.ended ? one.ended.reason : ''].every(isText) &&
+  [one.path, one.reason, one.version, one.credential, one.restartFor ?? '', one.ended ? one.ended.reason : ''].every(
+    isText,
+  ) &&
   [one.generation, one.sinceWallMs, one.pid, one.restarts].every(isCount) &&
   /^(?:[0-9a-f]{64})?$/.test(one.credential) &&
   one.addresses instanceof Object &&
   Object.values(one.addresses).every(isText) &&
   Array.isArray(one.exits) &&
-  one.exits.every((exit) => isCount(exit?.wallMs) && isText(exit.reason))
+  one.exits.every((exit) => isCount(exit?.wallMs) && isCount(exit.ageMs ?? 0) && isText(exit.reason))
 
 const isFetched = ({ artefact, error = '' }: Fetched): boolean => isText(artefact?.from) && isText(error)

@@ -1,7 +1,6 @@
 /** Roles with `deploy`, as the scheduler sees them during and between rollouts. */
 
 import type { Artefact, Program } from '@keeper/agent'
-import { instanceOf } from '../../model/process.js'
 import type { Stored } from '../../model/read.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import type { HostRecord } from '../../model/records/deploy.js'
@@ -57,10 +56,6 @@ export function readDeployedRoles(store: StoreReader): Map<string, Role> {
   const names = readRoleNames(store).filter((name) => name.split('/').length === 2)
   return new Map(names.flatMap((name) => readDeployedRole(store, name) ?? []).map((role) => [role.name, role]))
 }
-
-/** `push/room/room-0` and so on. */
-export const pathsOf = ({ name, count }: Role): string[] =>
-  Array.from({ length: count }, (_, number) => `${name}/${instanceOf(name)}-${number}`)
 
 export const labelOf = (name: string, host: HostRecord, label: string): string | undefined =>
   label === 'host' ? name : host.labels[label]

@@ -2,14 +2,15 @@
 
 import type { HostsResponse, PlacementView } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { instanceOf, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, isUnmanaged, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import { isSilent } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { deployedPaths } from '../../model/role.js'
 import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
-import { currentRun, type Fleet, isUnmanaged, isUp, type Name, readBrake, readHosts, readName } from './fleet.js'
-import { pathsOf, type Role, readDeployedRole } from './roles.js'
+import { type Fleet, isUp, type Name, readBrake, readHosts, readName } from './fleet.js'
+import { type Role, readDeployedRole } from './roles.js'
 
 export function hostsView({ hosts, names, brake }: Fleet): HostsResponse {
   const counts = new Map([...hosts.keys()].map((name) => [name, { processes: 0, up: 0 }]))
@@ -68,7 +69,7 @@ function stateOf({ placement, run, holder, stopped }: Name, hosts: Fleet['hosts'
 
 export function deployments({ member, clock }: Platform): Deployments {
   const namesOf = (role: Role | undefined): Name[] =>
-    role ? pathsOf(role).map((path) => readName(member.store, path, role)) : []
+    role ? deployedPaths(role.name, role.count).map((path) => readName(member.store, path, role)) : []
   return {
     processes(roleName) {
       const [role, hosts] = [readDeployedRole(member.store, roleName), readHosts(member.store)]

@@ -4,15 +4,19 @@ import type {
   ListProcessesRequest__Output,
   OperationsHandlers,
   PlacementView,
+  ProcessHealth,
   ProcessList,
   ProcessUsage,
   ProcessView,
 } from '@keeper/proto'
 import { services } from '@keeper/proto'
+import { type Moment, readHealth, runsWantedProgram } from '../../model/health.js'
+import { readProcess, roleOf } from '../../model/process.js'
 import { joinProcesses } from '../../model/process-list.js'
 import type { FinalStateRecord, ProcessIdentity } from '../../model/records/process.js'
 import { labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { readRole } from '../../model/role.js'
 import type { ProcessSelector } from '../../model/selector.js'
 import { parseSelector, selects } from '../../model/selector.js'
 import { fencedProcesses } from '../../session/fenced.js'
@@ -20,6 +24,7 @@ import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { Rights } from '../../session/rights.js'
 import type { InstanceEntry } from '../../session/types.js'
+import type { StoreReader } from '../../store/types.js'
 import type { Feature, Platform } from '../feature.js'
 
 /** What the other features know of the processes of a target; of all for ''. */
@@ -66,16 +71,27 @@ async function list(
     isWhole ? sources.placements(target, rights, withAgentUsage) : [],
     isWhole ? sources.usage(target) : undefined,
   ])
+  const processes = joinProcesses({
+    sessions: instances,
+    lives: lives?.processes ?? [],
+    placements,
+    usage: usage?.processes ?? [],
+  })
+  const moment = platform.quorum.moment()
   return {
-    processes: joinProcesses({
-      sessions: instances,
-      lives: lives?.processes ?? [],
-      placements,
-      usage: usage?.processes ?? [],
-    }),
+    processes: processes.map((entry) =>
+      isWhole && (entry.session || entry.life || entry.placement)
+        ? { ...entry, health: healthView(platform.member.store, `${entry.role}/${entry.name}`, moment) }
+        : entry,
+    ),
     unreachableMembers,
     membersWithoutUsage: [...new Set([lives, usage].flatMap((part) => part?.unreachableMembers ?? []))],
   }
+}
+
+function healthView(store: StoreReader, path: string, moment: Moment): ProcessHealth {
+  const [process, role] = [readProcess(store, path), readRole(store, roleOf(path))]
+  return { ...readHealth(store, process, moment, role), wantedProgram: runsWantedProgram(process, role) }
 }
 
 /** The sessions as the member with each stream knows them, then the fenced processes. */

@@ -15,6 +15,14 @@ export interface LifeRecord {
   readonly slot?: number
   /** Why its start failed. */
   readonly reason?: string
+  /** While it starts again: why the start before failed. */
+  readonly lastReason?: string
+  /** When `reason` was reported. */
+  readonly failedWallMs?: number
+  /** Why its `up` has failed three times in a row. */
+  readonly probeFault?: string
+  /** When it began or ceased to be away, to fail its start or to fail its probe. */
+  readonly sinceWallMs?: number
 }
 
 /** `/<ns>/slot/<cluster>/<role>/<number>`: the holder of a slot. It outlives the holder's session. */

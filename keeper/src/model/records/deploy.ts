@@ -55,6 +55,8 @@ export interface PlacementRecord {
 /** `/default/run/<cluster>/<role>/<instance>`: the newest report of the agent on the name's host. */
 export interface RunRecord extends Omit<Report, 'path' | 'ended'> {
   readonly v: 1
+  /** The first of its exits that followed each other closely, by the keeper's clock. */
+  readonly failingSinceWallMs?: number
 }
 
 /** `/default/fetched/<host>`: the artefacts that an agent has fetched ahead of rollouts. */

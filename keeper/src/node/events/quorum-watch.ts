@@ -1,6 +1,7 @@
 import type { CancelTimer, Clock, WallMs } from '../../base/clock.js'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { Moment } from '../../model/health.js'
 import type { MemberId } from '../../raft/types.js'
 import type { Member } from '../types.js'
 
@@ -10,6 +11,8 @@ export class QuorumWatch {
   readonly #clock: Clock
   readonly #onChange: (silent: readonly MemberId[]) => void
   #lost: { readonly wallMs: WallMs; readonly at: number } | undefined
+  #ledSinceMs: WallMs
+  #lookedAt: number
   #cancel: CancelTimer = () => {}
 
   /** `onChange` gets the voters that this member does not hear while there is no leader; none when there is one. */
@@ -21,6 +24,8 @@ export class QuorumWatch {
     this.#member = member
     this.#clock = clock
     this.#onChange = onChange
+    this.#ledSinceMs = clock.wall()
+    this.#lookedAt = clock.monotonic()
     this.#look()
   }
 
@@ -32,6 +37,13 @@ export class QuorumWatch {
   get lostSince(): number {
     const isLost = this.#lost && this.#clock.monotonic() - this.#lost.at >= limits.quorumPatienceMs
     return isLost && this.#member.status().leader === 0 ? (this.#lost?.wallMs ?? 0) : 0
+  }
+
+  /** The time for a judgement of health. An election is no outage; a start or a standstill of this member is one. */
+  moment(): Moment {
+    const nowMs = this.#clock.wall()
+    if (this.lostSince > 0) return { nowMs, ledSinceMs: Number.POSITIVE_INFINITY }
+    return { nowMs, ledSinceMs: this.#stoodStill() ? nowMs : Math.min(nowMs, this.#ledSinceMs) }
   }
 
   /** The voters that this member does not hear. */
@@ -56,7 +68,13 @@ export class QuorumWatch {
     }
   }
 
+  #stoodStill(): boolean {
+    return this.#clock.monotonic() - this.#lookedAt > limits.quorumCheckMs + limits.quorumPatienceMs
+  }
+
   #look(): void {
+    if (this.lostSince > 0 || this.#stoodStill()) this.#ledSinceMs = this.#clock.wall()
+    this.#lookedAt = this.#clock.monotonic()
     if (this.#member.status().leader !== 0) this.#lost = undefined
     else this.#lost ??= { wallMs: this.#clock.wall(), at: this.#clock.monotonic() }
     if (!this.#lost) this.#onChange([])

@@ -13,6 +13,8 @@ export interface Life {
   'commands'?: (_keeper_v1_CommandInfo)[];
   'sameCommands'?: (boolean);
   'errors'?: (number);
+  'probeFault'?: (string);
+  'probes'?: (number);
 }
 
 export interface Life__Output {
@@ -24,4 +26,6 @@ export interface Life__Output {
   'commands': (_keeper_v1_CommandInfo__Output)[];
   'sameCommands': (boolean);
   'errors': (number);
+  'probeFault': (string);
+  'probes': (number);
 }

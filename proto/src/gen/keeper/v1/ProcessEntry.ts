@@ -4,6 +4,7 @@ import type { InstanceView as _keeper_v1_InstanceView, InstanceView__Output as _
 import type { ProcessView as _keeper_v1_ProcessView, ProcessView__Output as _keeper_v1_ProcessView__Output } from '../../keeper/v1/ProcessView.js';
 import type { PlacementView as _keeper_v1_PlacementView, PlacementView__Output as _keeper_v1_PlacementView__Output } from '../../keeper/v1/PlacementView.js';
 import type { ProcessUsage as _keeper_v1_ProcessUsage, ProcessUsage__Output as _keeper_v1_ProcessUsage__Output } from '../../keeper/v1/ProcessUsage.js';
+import type { ProcessHealth as _keeper_v1_ProcessHealth, ProcessHealth__Output as _keeper_v1_ProcessHealth__Output } from '../../keeper/v1/ProcessHealth.js';
 
 export interface ProcessEntry {
   'role'?: (string);
@@ -13,6 +14,7 @@ export interface ProcessEntry {
   'placement'?: (_keeper_v1_PlacementView | null);
   'usage'?: (_keeper_v1_ProcessUsage | null);
   'fenced'?: (_keeper_v1_InstanceView | null);
+  'health'?: (_keeper_v1_ProcessHealth | null);
 }
 
 export interface ProcessEntry__Output {
@@ -23,4 +25,5 @@ export interface ProcessEntry__Output {
   'placement': (_keeper_v1_PlacementView__Output | null);
   'usage': (_keeper_v1_ProcessUsage__Output | null);
   'fenced': (_keeper_v1_InstanceView__Output | null);
+  'health': (_keeper_v1_ProcessHealth__Output | null);
 }

@@ -89,6 +89,12 @@ export const deployProperties = {
       signal: text('Sent when a rendered file has changed.', '^(?:SIG)?(?:HUP|USR1|USR2|INT|TERM|QUIT|WINCH)$'),
       pprof: text('Where a Go program serves net/http/pprof: the name of a port, or a URL on loopback.'),
       version: { type: ['string', 'number'], maxLength: 100, description: 'Default: the file name of the artefact.' },
+      restartAfter: {
+        type: 'integer',
+        unit: 'ms',
+        minimum: 1_000,
+        description: 'An agent restarts a process that has been unhealthy so long. Default: never.',
+      },
       limits: object('For each process.', {
         memory: { type: 'integer', unit: 'bytes', minimum: 1_000_000 },
         openFiles: { type: 'integer', minimum: 16 },

@@ -1,0 +1,185 @@
+/** The one health of each process, from the evidence in the store. Every view and controller asks here. */
+
+import { limits } from '../base/limits.js'
+import type { StoreReader } from '../store/types.js'
+import type { Process } from './process.js'
+import { currentRun, isUnmanaged, readProcess, roleOf } from './process.js'
+import { readPaths, readRecord } from './read.js'
+import type { HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
+import { isSilent } from './records/deploy.js'
+import type { FinalStateRecord, InstanceRecord } from './records/process.js'
+import { DEFAULT_NAMESPACE } from './records.js'
+import type { RoleSpec } from './role.js'
+import { deployedPaths, programOf, readRole } from './role.js'
+
+export const healthStates = ['healthy', 'starting', 'unhealthy', 'unknown', 'stopped'] as const
+export type HealthState = (typeof healthStates)[number]
+
+/** Why a process is unhealthy. `hung`: it lives, but its session ran out. `probe`: its `up` no longer answers. */
+export type Cause = 'unplaced' | 'cannot-start' | 'late' | 'crashing' | 'start-failed' | 'hung' | 'probe'
+
+export interface Health {
+  readonly state: HealthState
+  /** For people. Of a healthy process it is empty, or `NOT_CHECKED`. */
+  readonly reason: string
+  /** Unix time; 0 where no record has it. */
+  readonly sinceMs: number
+  readonly cause?: Cause
+}
+
+/** The program has neither the SDK nor `up`. */
+export const NOT_CHECKED = 'not checked'
+
+/** The time of a judgement. A deadline counts only time in which a leader listened. */
+export interface Moment {
+  readonly nowMs: number
+  /** Unix time since which the cluster has had a leader without an outage; infinite during one. */
+  readonly ledSinceMs: number
+}
+
+/** What the store says beside the records of the name. */
+export interface Surroundings extends Moment {
+  readonly role: Pick<RoleSpec, 'startMs' | 'slots'>
+  /** The host that the name is placed on. */
+  readonly host: HostRecord | undefined
+  /** How the last session of the name ended. */
+  readonly ended: Pick<FinalStateRecord, 'endedWallMs'> | undefined
+}
+
+const health = (state: HealthState, reason: string, sinceMs: number): Health => ({ state, reason, sinceMs })
+const unhealthy = (cause: Cause, reason: string, sinceMs: number): Health => ({
+  ...health('unhealthy', reason, sinceMs),
+  cause,
+})
+
+export function healthOf(process: Process, around: Surroundings): Health {
+  const { stopped, placement, live } = process
+  if (stopped && !stopped.byAgent)
+    return health('stopped', `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`, stopped.wallMs)
+  if (around.ledSinceMs > around.nowMs) return health('unknown', 'the keepers have no quorum', 0)
+  if (live && (!placement || isUnmanaged(process))) return ofSession(process, live, around)
+  return placement ? ofPlaced(process, placement, around) : health('starting', 'it is not placed yet', 0)
+}
+
+/** What a process says of itself, or its agent for it. */
+function ofSession({ life }: Process, live: InstanceRecord, { role, nowMs }: Surroundings): Health {
+  const sinceMs = life?.sinceWallMs ?? live.startedWallMs
+  if (life?.away) return health('unknown', 'its connection is lost', sinceMs)
+  if (life?.probeFault) return unhealthy('probe', life.probeFault, sinceMs)
+  const failure = life?.reason ?? life?.lastReason
+  // A standby tries again only when a slot is free. Then its failure is recent.
+  const isPast =
+    role.slots !== undefined && life?.state === 'standby' && nowMs - (life.failedWallMs ?? nowMs) > limits.failedStartMs
+  if (failure !== undefined && !isPast) return unhealthy('start-failed', failure, sinceMs)
+  if (life?.state === 'starting') return health('starting', 'it is starting', sinceMs)
+  if (life?.state === 'draining' || life?.state === 'stopping') return health('stopped', `it is ${life.state}`, sinceMs)
+  return health('healthy', '', sinceMs)
+}
+
+function ofPlaced(process: Process, placement: PlacementRecord, around: Surroundings): Health {
+  const { host, nowMs, role } = around
+  const { live } = process
+  if (placement.job?.isDue === false) return health('stopped', 'it waits for its time', placement.job.afterWallMs)
+  if (!host)
+    return nowMs - placement.wallMs > role.startMs
+      ? unhealthy('unplaced', 'no host takes it', placement.wallMs)
+      : health('starting', 'it waits for a host', placement.wallMs)
+  if (host.state !== 'up') {
+    if (live) return ofSession(process, live, around)
+    const why = isSilent(host) ? `host ${placement.host} is silent` : `the agent of ${placement.host} is not there`
+    return health('unknown', why, host.sinceWallMs)
+  }
+  const run = currentRun(process)
+  if (!run || placement.leaving) return health('starting', placement.why, placement.wallMs)
+  if (run.state === 'stopped' || run.state === 'done') return health('stopped', run.reason, run.sinceWallMs)
+  if (run.state === 'failed') return unhealthy('cannot-start', run.reason, run.sinceWallMs)
+  return (
+    ofExits(run, around) ??
+    (run.state === 'running' ? ofRunning(process, placement, run, around) : ofLaunching(process, run, around))
+  )
+}
+
+/** The agent's words when it ends a program whose `up` has not answered in time. */
+const wasLate = (reason: string | undefined): reason is string => reason?.startsWith('not up within ') === true
+
+/** A process that fails again and again is unhealthy between its exits, too. */
+function ofExits(run: RunRecord, { nowMs, role }: Surroundings): Health | undefined {
+  const { state, restarts, reason, sinceWallMs, failingSinceWallMs = sinceWallMs } = run
+  if (state === 'stopping' && wasLate(reason)) return unhealthy('late', reason, failingSinceWallMs)
+  const last = restarts > 0 ? run.exits.at(-1) : undefined
+  if (!last) return undefined
+  if (wasLate(last.reason))
+    return state === 'running' ? undefined : unhealthy('late', last.reason, failingSinceWallMs - role.startMs)
+  const isLoop = restarts > 1 && last.wallMs - (run.exits.at(-2)?.wallMs ?? 0) <= limits.crashLoopMs
+  // It is cured when it has clearly outlived its last run.
+  const isCured = state === 'running' && nowMs - sinceWallMs > Math.max(limits.curedMs, 1.5 * (last.ageMs ?? 0))
+  return isLoop && !isCured ? unhealthy('crashing', last.reason, failingSinceWallMs) : undefined
+}
+
+function ofLaunching(process: Process, run: RunRecord, around: Surroundings): Health {
+  const { role, nowMs } = around
+  const { live } = process
+  const own = live && run.state === 'launching' ? ofSession(process, live, around) : undefined
+  if (own?.cause) return own
+  const starting = health('starting', run.reason || 'it is starting', run.sinceWallMs)
+  // The SDK limits `start` itself, and one that makes progress may take any time. The agent limits the wait for a port.
+  const hasOwnLimit = (live && run.pid > 0) || run.reason.startsWith('waits for port ')
+  const limitMs = Math.max(role.startMs, limits.launchMsMin)
+  if (run.state !== 'launching' || hasOwnLimit || nowMs - run.sinceWallMs <= limitMs) return starting
+  if (mayBeReturning(around)) return health('unknown', 'it has not joined since an outage', run.sinceWallMs)
+  return unhealthy('late', `not up within ${role.startMs / 1_000} s: ${starting.reason}`, run.sinceWallMs)
+}
+
+function ofRunning(process: Process, { program }: PlacementRecord, run: RunRecord, around: Surroundings): Health {
+  const { live, life } = process
+  const isProxied = (program.up ?? program.render ?? program.pprof) !== undefined
+  const unchecked = health('healthy', NOT_CHECKED, run.sinceWallMs)
+  if (live) {
+    const own = ofSession(process, live, around)
+    // A holder that gives its slot back.
+    if (own.state === 'stopped') return { ...own, state: 'starting' }
+    if (own.state !== 'healthy') return own
+    if (isProxied && !program.up && life?.state === 'active') return unchecked
+    return { ...own, sinceMs: Math.max(own.sinceMs, run.sinceWallMs) }
+  }
+  if (isProxied) return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
+  if (!run.hasJoined) return unchecked
+  const endedMs = Math.max(around.ended?.endedWallMs ?? 0, run.sinceWallMs)
+  // If the whole host is gone, the session of its agent ends within one heartbeat of this one.
+  if (around.nowMs - endedMs <= limits.hungAfterMs || mayBeReturning(around))
+    return health('unknown', 'its session has ended', endedMs)
+  return unhealthy('hung', `pid ${run.pid} lives, but its session ran out`, endedMs)
+}
+
+/** After an outage of the keepers or of its host, a process needs time to connect again. */
+const mayBeReturning = ({ nowMs, ledSinceMs, host }: Surroundings): boolean =>
+  nowMs - Math.max(ledSinceMs, host?.sinceWallMs ?? 0) <= limits.sessionTtlMs
+
+/** Does the process run the program of the newest role file, with no restart due? True for one that no agent runs. */
+export function runsWantedProgram(process: Process, { deploy }: Pick<RoleSpec, 'deploy'>): boolean {
+  const { placement, live } = process
+  if (!deploy || isUnmanaged(process)) return true
+  if (!placement) return live !== undefined
+  const run = currentRun(process)
+  return run !== undefined && !run.restartFor && programOf(placement.program) === programOf(deploy.program)
+}
+
+export function readHealth(store: StoreReader, process: Process, moment: Moment, role?: RoleSpec): Health {
+  const { path, placement, live } = process
+  return healthOf(process, {
+    ...moment,
+    role: role ?? readRole(store, roleOf(path)),
+    host: placement && readRecord(store, DEFAULT_NAMESPACE, 'host', placement.host)?.record,
+    ended: live ? undefined : readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record,
+  })
+}
+
+/** The processes of a role with their health: those that it shall have, then all others with a placement or a session. */
+export function readRoleHealth(store: StoreReader, name: string, moment: Moment): (Process & { health: Health })[] {
+  const role = readRole(store, name)
+  const found = (['placement', 'instance'] as const).flatMap((kind) => readPaths(store, DEFAULT_NAMESPACE, kind, name))
+  return Array.from(new Set([...deployedPaths(name, role.deploy?.count ?? 0), ...found]), (path) => {
+    const process = readProcess(store, path)
+    return { ...process, health: readHealth(store, process, moment, role) }
+  })
+}
