@@ -2,6 +2,7 @@
 
 import { join } from 'node:path'
 import type { FileCertificates } from './base/certificate-files.js'
+import { type Timings, timed } from './base/durations.js'
 import type { Parts } from './base/opened-parts.js'
 import { version } from './base/version.js'
 import { type AccessFeature, accessFeature } from './features/access/feature.js'
@@ -50,6 +51,8 @@ export interface Host extends Pick<Platform, 'member' | 'clock' | 'random' | 'lo
   readonly onSilent: (names: readonly string[]) => void
   /** Compiles what clients apply. Default: a worker thread. */
   readonly compiler?: TreeCompiler
+  /** Gets the time of the requests of sessions. */
+  readonly timings?: Timings
   /** Telemetry keeps its sums in memory only. */
   readonly isVolatile?: boolean
 }
@@ -72,7 +75,11 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
   const { member, clock, logger, place, tls, peerTls, borrow, clients } = host
   const access = accessFeature({ member, clock, logger }, { ...options, tls, peerTls })
   const platform = openPlatform(host, options, access.gate, parts)
-  const hub = new SessionHub({ ...platform, executeRequests: createRequestExecutor(member, logger) })
+  const [execute, requestTimes] = [createRequestExecutor(member, logger), host.timings?.request('Session.Request')]
+  const hub = new SessionHub({
+    ...platform,
+    executeRequests: (session, batch) => timed(requestTimes, execute(session, batch), batch.requests.length),
+  })
   const localCalls = new LocalCalls()
   const agreement = new Agreement({ member, logger, name: options.name, settings: settingsOf(options) })
   const configsOf = (session: Session): readonly LedgerEntry[] => hub.configsOf(session)

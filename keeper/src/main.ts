@@ -9,13 +9,14 @@ import { assemble, type Host, rhythm } from './assemble.js'
 import { hostPortOf, isAnyAddress } from './base/address.js'
 import { type CertificateFiles, FileCertificates } from './base/certificate-files.js'
 import { type Clock, delay, systemClock } from './base/clock.js'
+import { Timings } from './base/durations.js'
 import { KeeperError } from './base/errors.js'
 import { type Logger, silentLogger } from './base/logger.js'
 import { Parts } from './base/opened-parts.js'
 import { systemRandom } from './base/random.js'
 import { takePlace } from './features/members/place.js'
 import { WaitingFor } from './features/members/waiting.js'
-import { certificateReadings, controllerReading, readings } from './http/keeper-metrics.js'
+import { certificateReadings, controllerReading, readings, timingReadings } from './http/keeper-metrics.js'
 import { type HttpSources, listenHttp } from './http/listener.js'
 import { createRegistry } from './http/metrics.js'
 import { startMember } from './node/member/member.js'
@@ -84,7 +85,9 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   parts.onClose(() => place.close())
   // Older versions kept the large files of an apply there.
   await rm(join(options.dataDir, 'incoming'), { recursive: true, force: true }).catch(() => {})
+  const timings = new Timings()
   const member = await startMember({
+    timings,
     disk: place.disk,
     transport: place.transport,
     voters: place.voters,
@@ -104,6 +107,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     random,
     logger,
     startedUnixMs,
+    timings,
     place,
     tls,
     peerTls,
@@ -132,12 +136,14 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     ready: isReady,
     access: platform.access,
     localCalls,
+    timings,
   })
   parts.onClose(() => api.close())
   parts.onClose(member.onLeadership(() => api.refreshHealth()))
   clients.push(...reachedAt(options, api.port, logger))
   const registry = createRegistry([
     ...readings(member, hub),
+    ...timingReadings(timings),
     ...certificateReadings(shown),
     controllerReading(platform.controllers.failures),
     ...features.flatMap(({ metrics = [] }) => metrics),

@@ -1,6 +1,7 @@
+import type { Durations, Timings } from '../base/durations.js'
 import type { Member } from '../node/types.js'
 import type { SessionHub } from '../session/hub/hub.js'
-import type { LabelledReading, Reading } from './metrics.js'
+import type { HistogramReading, LabelledReading, Reading } from './metrics.js'
 
 /** When the first certificate that this keeper shows ends; nothing without TLS. */
 export function certificateReadings(certificates: readonly { readonly endsMs: number }[]): readonly Reading[] {
@@ -18,6 +19,7 @@ export function readings(member: Member, hub: SessionHub): readonly Reading[] {
   return [
     gauge('keeper_raft_term', 'Current term.', () => status().term),
     gauge('keeper_raft_is_leader', '1 on the leader.', () => (status().role === 'leader' ? 1 : 0)),
+    gauge('keeper_raft_has_leader', '1 while this keeper knows a leader.', () => (status().leader === 0 ? 0 : 1)),
     gauge('keeper_raft_commit_index', 'Last committed entry.', () => status().commitIndex),
     gauge('keeper_raft_applied_index', 'Last applied entry.', () => status().appliedIndex),
     gauge('keeper_state_flushed_index', 'Entry up to which the state is on disk.', () => status().flushedIndex),
@@ -38,6 +40,25 @@ export function readings(member: Member, hub: SessionHub): readonly Reading[] {
       () => hub.stats().sessions,
     ),
     gauge('keeper_streams', 'Attached streams.', () => hub.stats().streams),
+  ]
+}
+
+/** The histograms of disk time have the names and buckets of etcd's. */
+export function timingReadings({ fsync, flush, commit, requests }: Timings): readonly HistogramReading[] {
+  const plain = (name: string, help: string, durations: Durations): HistogramReading => ({
+    name,
+    help,
+    histograms: () => [{ labels: {}, durations }],
+  })
+  return [
+    plain('keeper_disk_wal_fsync_duration_seconds', 'Time of a synced write of the Raft log.', fsync),
+    plain('keeper_disk_backend_commit_duration_seconds', 'Time of a synced write of the state.', flush),
+    plain('keeper_raft_commit_duration_seconds', 'Time from a proposal at this keeper until it is applied.', commit),
+    {
+      name: 'keeper_request_duration_seconds',
+      help: 'Time until the answer to a unary gRPC call, or to a request on a session stream.',
+      histograms: () => Array.from(requests, ([method, durations]) => ({ labels: { method }, durations })),
+    },
   ]
 }
 

@@ -1,4 +1,5 @@
-import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client'
+import { Counter, collectDefaultMetrics, Gauge, type Histogram, Registry } from 'prom-client'
+import { bucketsMs, type Durations } from '../base/durations.js'
 
 /** A number read when Prometheus asks. */
 export interface Reading {
@@ -18,12 +19,23 @@ export interface LabelledReading {
   readAll(): Iterable<{ readonly labels: Readonly<Record<string, string>>; readonly value: number }>
 }
 
+/** One histogram for each combination of labels. */
+export interface HistogramReading {
+  readonly name: string
+  readonly help: string
+  histograms(): readonly { readonly labels: Readonly<Record<string, string>>; readonly durations: Durations }[]
+}
+
 /** A registry of the process' own metrics and of `readings`. */
-export function createRegistry(readings: readonly (Reading | LabelledReading)[]): Registry {
+export function createRegistry(readings: readonly (Reading | LabelledReading | HistogramReading)[]): Registry {
   const registry = new Registry()
   // Its default wakes an idle keeper 100 times a second.
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: 50 })
   for (const reading of readings) {
+    if ('histograms' in reading) {
+      registry.registerMetric(histogramOf(reading))
+      continue
+    }
     if ('readAll' in reading) {
       addLabelled(registry, reading)
       continue
@@ -52,6 +64,22 @@ export function createRegistry(readings: readonly (Reading | LabelledReading)[])
     }
   }
   return registry
+}
+
+/** prom-client takes no counts of buckets. It prints whatever `get` of a metric gives. */
+function histogramOf({ name, help, histograms }: HistogramReading): Histogram {
+  const values = (): object[] =>
+    histograms().flatMap(({ labels, durations }) => {
+      let count = 0
+      const buckets = durations.counts.map((more, at) => {
+        count += more
+        const le = at < bucketsMs.length ? Number(bucketsMs[at]) / 1_000 : '+Inf'
+        return { metricName: `${name}_bucket`, labels: { ...labels, le }, value: count }
+      })
+      const sum = { metricName: `${name}_sum`, labels, value: durations.sumMs / 1_000 }
+      return [...buckets, sum, { metricName: `${name}_count`, labels, value: count }]
+    })
+  return { name, get: () => ({ name, help, type: 'histogram', values: values() }) } as unknown as Histogram
 }
 
 function addLabelled(registry: Registry, { name, help, type, labels, readAll }: LabelledReading): void {

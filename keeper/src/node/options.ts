@@ -1,4 +1,5 @@
 import type { Clock } from '../base/clock.js'
+import type { Timings } from '../base/durations.js'
 import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
 import type { Random } from '../base/random.js'
@@ -15,6 +16,8 @@ export interface MemberOptions {
   readonly clock: Clock
   readonly random: Random
   readonly logger: Logger
+  /** Default: nothing is timed. */
+  readonly timings?: Timings
   /** An empty store that reads history through the disk. Default: that of `store/`. */
   readonly createStore?: (reader: StateReader) => StateMachine
   /** Members of a new cluster; what the disk knows goes before. Default: this one alone. */

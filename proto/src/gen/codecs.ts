@@ -2038,6 +2038,10 @@ function readResultBatch(reader: WireReader, end: number): ResultBatch__Output {
 }
 
 function writeSample(writer: WireWriter, message: Sample): void {
+  if (message.stallUs) {
+    writer.varint(message.stallUs >>> 0)
+    writer.byte(40)
+  }
   if (message.metrics?.length) {
     writer.bytes(message.metrics)
     writer.byte(34)
@@ -2058,6 +2062,7 @@ function readSample(reader: WireReader, end: number): Sample__Output {
   let rssBytes = '0'
   let lagUs = 0
   let metrics: Buffer = noBytes
+  let stallUs = 0
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2065,11 +2070,12 @@ function readSample(reader: WireReader, end: number): Sample__Output {
       case 16: rssBytes = reader.uint64(); break
       case 24: lagUs = reader.varint(); break
       case 34: metrics = reader.bytes(); break
+      case 40: stallUs = reader.varint(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { cpu, rssBytes, lagUs, metrics } as Sample__Output
+  return { cpu, rssBytes, lagUs, metrics, stallUs } as Sample__Output
 }
 
 function writeServerFrame(writer: WireWriter, message: ServerFrame): void {

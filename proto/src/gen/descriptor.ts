@@ -1181,6 +1181,10 @@ export const descriptor: object = {
         "metrics": {
          "type": "bytes",
          "id": 4
+        },
+        "stallUs": {
+         "type": "uint32",
+         "id": 5
         }
        }
       },
@@ -5493,6 +5497,10 @@ export const descriptor: object = {
         "metric": {
          "type": "double",
          "id": 5
+        },
+        "stallUs": {
+         "type": "uint32",
+         "id": 6
         }
        }
       },
@@ -5533,6 +5541,10 @@ export const descriptor: object = {
         "slow": {
          "type": "bool",
          "id": 9
+        },
+        "stallUs": {
+         "type": "uint32",
+         "id": 10
         }
        }
       },
@@ -5605,6 +5617,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 9
+        },
+        "stallUs": {
+         "type": "uint32",
+         "id": 10
         }
        }
       },

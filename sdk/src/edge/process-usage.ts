@@ -1,26 +1,39 @@
-import { monitorEventLoopDelay, performance } from 'node:perf_hooks'
+import { createHistogram, performance } from 'node:perf_hooks'
 import type { Usage } from '../telemetry/sampler.js'
+import { clearInterval, setInterval } from './timers.js'
 
-/** Delays are measured by a timer of so many milliseconds, which each of them contains. */
-const resolution = 50
+// As the timers: real, whatever a test fakes later.
+const now = performance.now.bind(performance)
 
-/** Measures this process from now on; each call of `take` tells of the time since the last one. */
+/** Delays are measured by a timer of so many milliseconds. */
+const resolutionMs = 50
+
+/**
+ * Measures this process from now on; each call of `take` tells of the time since the last one.
+ * Node's `monitorEventLoopDelay` drops the delay that spans a reset, and a sample is often due at the end of a stall.
+ */
 export function processUsage(): { take(): Usage; close(): void } {
-  const delays = monitorEventLoopDelay({ resolution })
-  delays.enable()
+  const delaysUs = createHistogram()
   let cpu = process.cpuUsage()
-  let at = performance.now()
+  let takenAt = now()
+  let tickedAt = takenAt
+  const tick = (): void => {
+    const at = now()
+    delaysUs.record(Math.max(1, Math.round((at - tickedAt - resolutionMs) * 1_000)))
+    tickedAt = at
+  }
+  const timer = setInterval(tick, resolutionMs).unref()
   return {
     take() {
+      tick()
       const used = process.cpuUsage(cpu)
-      const now = performance.now()
-      const cores = (used.user + used.system) / 1_000 / Math.max(1, now - at)
+      const cores = (used.user + used.system) / 1_000 / Math.max(1, tickedAt - takenAt)
       cpu = process.cpuUsage()
-      at = now
-      const lagMs = delays.count === 0 ? 0 : Math.max(0, delays.percentile(99) / 1e6 - resolution)
-      delays.reset()
-      return { cores, rssBytes: process.memoryUsage.rss(), lagMs }
+      takenAt = tickedAt
+      const [lagMs, stallMs] = [delaysUs.percentile(99) / 1_000, delaysUs.max / 1_000]
+      delaysUs.reset()
+      return { cores, rssBytes: process.memoryUsage.rss(), lagMs, stallMs }
     },
-    close: () => void delays.disable(),
+    close: () => clearInterval(timer),
   }
 }

@@ -10,6 +10,8 @@ export interface Usage {
   readonly rssBytes: number
   /** How late the event loop was: the p99 of its delays, in milliseconds. */
   readonly lagMs: number
+  /** The longest of those delays. Absent: the program has no event loop to measure. */
+  readonly stallMs?: number
 }
 
 export interface SamplerDeps {
@@ -20,6 +22,9 @@ export interface SamplerDeps {
   send(frame: ClientFrame): void
 }
 
+/** The wire has 32 bits for them. */
+const microseconds = (ms: number): number => Math.min(Math.round(ms * 1_000), 2 ** 32 - 1)
+
 /**
  * Tells the keepers about every ten seconds what the process uses. A sample goes with a heartbeat, because two frames in
  * one packet cost a keeper little more than one.
@@ -27,6 +32,9 @@ export interface SamplerDeps {
 export class Sampler {
   readonly #deps: SamplerDeps
   #dueAtMs = Number.POSITIVE_INFINITY
+  #hasStarted = false
+  /** The longest stall between the last sample and a new connection, which the stall may have caused. */
+  #unsentStallMs = 0
 
   constructor(deps: SamplerDeps) {
     this.#deps = deps
@@ -37,7 +45,9 @@ export class Sampler {
     this.stop()
     const { runtime, takeUsage } = this.#deps
     if (!takeUsage) return
-    takeUsage()
+    const stallMs = takeUsage()?.stallMs ?? 0
+    if (this.#hasStarted) this.#unsentStallMs = Math.max(this.#unsentStallMs, stallMs)
+    this.#hasStarted = true
     this.#dueAtMs = runtime.monotonicMs() + limits.sampleEveryMs * runtime.unit()
   }
 
@@ -60,6 +70,8 @@ export class Sampler {
     const usage = takeUsage()
     if (!usage) return
     const { cores, rssBytes, lagMs } = usage
+    const stallMs = Math.max(usage.stallMs ?? 0, this.#unsentStallMs)
+    this.#unsentStallMs = 0
     const readings = await metrics.read()
     const text = JSON.stringify(readings)
     send({
@@ -68,7 +80,8 @@ export class Sampler {
           {
             cpu: Math.round(cores * 1_000),
             rssBytes,
-            lagUs: Math.round(lagMs * 1_000),
+            lagUs: microseconds(lagMs),
+            ...(stallMs > 0 && { stallUs: microseconds(stallMs) }),
             ...(text !== '{}' && text.length <= limits.sampleBytesMax && { metrics: Buffer.from(text) }),
           },
         ],

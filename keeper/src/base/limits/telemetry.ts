@@ -7,6 +7,7 @@ export const telemetryLimits = {
   /** Samples of a process that has just begun do not count; one whose event loop is later than that is slow. */
   warmUpMs: 10_000,
   slowLagMs: 200,
+  slowStallMs: 1_000, // stall of the event loop above which a process is slow
   slowBatchMs: 1_000,
   slowRepeatMs: 600_000,
   fencedShownMs: 86_400_000, // time for which `instances` and `ledger` list a fenced process

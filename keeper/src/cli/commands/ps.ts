@@ -1,6 +1,12 @@
-import type { PlacementView__Output, ProcessUsage__Output, ProcessView__Output } from '@keeper/proto'
+import type {
+  PlacementView__Output,
+  ProcessHealth__Output,
+  ProcessUsage__Output,
+  ProcessView__Output,
+} from '@keeper/proto'
 import { Command, Option } from 'commander'
 import { ExitCode } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
@@ -32,20 +38,32 @@ const jsonOf = (one: ProcessView__Output) => ({
 
 const loadOf = ({ load }: ProcessView__Output): number | undefined => (load > 0 ? (load - 1) / 20 : undefined)
 
-/** One name: its session, what it says it uses, and what its agent says. */
+/** One name: its session, what it says it uses, what its agent says, and its health. An older keeper sends no health. */
 interface Row {
   readonly role: string
   readonly name: string
   readonly live?: ProcessView__Output | undefined
   readonly used?: ProcessUsage__Output | undefined
   readonly placed?: PlacementView__Output | undefined
+  readonly health?: ProcessHealth__Output | undefined
 }
+
+/** Empty where nothing measures stalls. */
+export const stallJson = ({ stallUs }: { stallUs: number }): object => (stallUs > 0 ? { stallMs: stallUs / 1_000 } : {})
+
+const healthJson = (health: ProcessHealth__Output | undefined): object | undefined =>
+  health && {
+    health: health.state,
+    ...(health.reason !== '' && { healthReason: health.reason }),
+    ...(health.sinceMs !== '0' && { healthSinceUnixMs: Number(health.sinceMs) }),
+  }
 
 const usageJson = (used: ProcessUsage__Output | undefined) =>
   used && {
     cpu: used.cpu / 1_000,
     rssBytes: Number(used.rssBytes),
     lagMs: used.lagUs / 1_000,
+    ...stallJson(used),
     slow: used.slow,
     ...(used.version !== '' && { version: used.version }),
     metrics: JSON.parse(used.metricsJson || '{}'),
@@ -61,8 +79,8 @@ const hostOf = ({ live, placed }: Row): string =>
   live && placed?.state === 'placed' ? live.host : placed?.host || live?.host || ''
 
 function rowJson(row: Row): object {
-  const { role, name, live, used, placed } = row
-  const own = { ...(live && jsonOf(live)), ...usageJson(used) }
+  const { role, name, live, used, placed, health } = row
+  const own = { ...(live && jsonOf(live)), ...usageJson(used), ...healthJson(health) }
   if (!placed) return own
   const { state, up, pid, restarts, version, labels, addresses, usage } = placed
   const reason = [live?.reason, placed.reason].filter(Boolean).join(' · ')
@@ -85,19 +103,25 @@ function rowJson(row: Row): object {
   }
 }
 
+const slowness = ({ lagUs, stallUs }: ProcessUsage__Output): string =>
+  stallUs > limits.slowStallMs * 1_000 ? `stalled for ${lagOf(stallUs)}` : `is ${lagOf(lagUs)} late`
+
 /** Why it does not work, or what keeps it from it. */
-function remark({ live, used, placed }: Row): string {
+function remark({ live, used, placed, health }: Row): string {
   const now = Date.now()
   if (live && isStopped(live))
     return `stopped ${ago(Number(live.stoppedMs), now)} by ${live.stoppedBy}${live.reason && `: ${live.reason}`}`
   const exit = placed?.restarts || placed?.state === 'scheduled' ? placed.exits.at(-1) : undefined
   const remarks = [
     live?.away ? 'its connection is lost' : live?.reason,
-    used?.slow && !live?.away && `slow: its event loop is ${lagOf(used.lagUs)} late`,
+    used?.slow && !live?.away && `slow: its event loop ${slowness(used)}`,
     placed?.reason,
     exit && !placed?.reason.includes(exit.reason) && `last exit ${ago(Number(exit.wallMs), now)}: ${exit.reason}`,
-  ]
-  return remarks.filter(Boolean).join(' · ')
+  ].filter((text): text is string => Boolean(text))
+  // For the other states, the columns and the remarks say what the reason says.
+  const reason = health && ['healthy', 'unhealthy', 'unknown'].includes(health.state) ? health.reason : ''
+  if (reason === '' || remarks.some((text) => text.includes(reason))) return remarks.join(' · ')
+  return [reason, ...remarks.filter((text) => !reason.includes(text))].join(' · ')
 }
 
 /** The agent's figures are newer, and include the children of the process. */
@@ -105,12 +129,12 @@ const spent = ({ used, placed }: Row): { cpu: number; rssBytes: string } | undef
 
 const metricsOf = ({ used }: Row): Record<string, number> => JSON.parse(used?.metricsJson || '{}')
 
-/** At most so many metrics have a column. */
+/** At most so many metrics have a column, beside `errors`. */
 const METRICS_SHOWN = 2
 
 /** Heading and cell of each column. */
 function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[]): [string, string][] {
-  const { name, role, live, used, placed } = row
+  const { name, role, live, used, placed, health } = row
   const [load, usage] = [live && loadOf(live), spent(row)]
   const sinceMs = placed?.pid ? placed.sinceMs : live?.startedMs
   const cells = {
@@ -118,10 +142,12 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[]): [str
     ROLE: role,
     STATE: live ? `${stateWord(live)}${live.away ? ', away' : ''}` : placed?.state,
     SLOT: live?.epoch === '0' ? undefined : live?.slot,
+    HEALTH: health?.state,
     LOAD: load === undefined ? undefined : `${Math.round(load * 100)} %`,
     CPU: usage && percentOf(usage.cpu),
     MEMORY: usage && megabytesOf(usage.rssBytes),
     LAG: used && lagOf(used.lagUs),
+    STALL: used?.stallUs ? lagOf(used.stallUs) : undefined,
     ...Object.fromEntries(metrics.map((metric) => [metric, rounded(metricsOf(row)[metric])])),
     VERSION: used?.version || placed?.version || undefined,
     HOST: hostOf(row) || undefined,
@@ -134,17 +160,18 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[]): [str
 
 const rounded = (value: number | undefined): number | undefined => value && Number(value.toPrecision(3))
 
-/** Metrics have columns only where all rows are of one role, because each role has its own. */
+/** Metrics other than `errors` have columns only where all rows are of one role, because each role has its own. */
 function printProcesses({ output }: Context, rows: readonly Row[], empty: string): void {
   if (output.json) {
     for (const row of rows) output.value(rowJson(row))
     return
   }
   const hasAgents = rows.some(({ placed }) => placed)
-  const named = rows.every(({ role }) => role === rows[0]?.role)
-    ? rows.flatMap((row) => Object.keys(metricsOf(row)))
+  const named = [...new Set(rows.flatMap((row) => Object.keys(metricsOf(row))))]
+  const own = rows.every(({ role }) => role === rows[0]?.role)
+    ? named.filter((metric) => metric !== 'load' && metric !== 'errors')
     : []
-  const metrics = [...new Set(named)].filter((metric) => metric !== 'load').slice(0, METRICS_SHOWN)
+  const metrics = [...named.filter((metric) => metric === 'errors'), ...own.slice(0, METRICS_SHOWN)]
   const lines = rows.map((row) => cellsOf(row, hasAgents, metrics))
   const head = lines[0]?.map(([heading]) => heading) ?? []
   output.line(
@@ -171,7 +198,7 @@ export function printPeers({ output }: Context, peers: readonly ProcessView__Out
 /** `keeper ps`. */
 export function psCommand(): Command {
   return new Command('ps')
-    .description('what each process does for its role, and why not')
+    .description('what each process does for its role, whether it is healthy, and why not')
     .argument('[target]', `${targetHelp}; default: all`)
     .addOption(new Option('--sort <by>', 'the greatest first').choices(Object.keys(orders)))
     .addHelpText(
@@ -188,10 +215,11 @@ export function psCommand(): Command {
     )
 }
 
-const orders: Readonly<Record<'cpu' | 'memory' | 'lag' | 'load', (row: Row) => number>> = {
+const orders: Readonly<Record<'cpu' | 'memory' | 'lag' | 'stall' | 'load', (row: Row) => number>> = {
   cpu: (row) => spent(row)?.cpu ?? -1,
   memory: (row) => Number(spent(row)?.rssBytes ?? -1),
   lag: ({ used }) => used?.lagUs ?? -1,
+  stall: ({ used }) => used?.stallUs ?? -1,
   load: ({ live }) => live?.load ?? 0,
 }
 
@@ -203,12 +231,13 @@ async function rowsOf(context: Context, target: string): Promise<Row[]> {
     processes
       // `keeper host list` shows the agents.
       .filter(({ role, life, placement }) => (life || placement) && (role !== AGENT_ROLE || target !== ''))
-      .map(({ role, name, life, usage, placement }) => ({
+      .map(({ role, name, life, usage, placement, health }) => ({
         role,
         name,
         live: life ?? undefined,
         used: usage ?? undefined,
         placed: placement ?? undefined,
+        health: health ?? undefined,
       }))
   )
 }

@@ -1,7 +1,7 @@
 import type { RevisionsResponse__Output, RevisionUsage__Output as Usage } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
 import type { Context } from '../client/context.js'
-import { lagOf, megabytesOf, percentOf } from '../commands/ps.js'
+import { lagOf, megabytesOf, percentOf, stallJson } from '../commands/ps.js'
 import { table } from '../output/output.js'
 
 /** At most so many metrics have a column. */
@@ -12,6 +12,8 @@ export class RevisionUsage {
   readonly #answer: RevisionsResponse__Output
   readonly #byRevision: ReadonlyMap<string, Usage>
   readonly #histograms: ReadonlySet<string>
+  /** Older SDKs and keepers report no stalls. */
+  readonly #hasStalls: boolean
   /** The metrics that differ most between the rows. */
   readonly #metrics: readonly string[]
 
@@ -25,6 +27,7 @@ export class RevisionUsage {
     this.#answer = answer
     this.#byRevision = new Map(answer.revisions.map((one) => [one.revision, one]))
     this.#histograms = new Set(all.flatMap(({ histograms }) => histograms))
+    this.#hasStalls = all.some(({ stallUs }) => stallUs > 0)
     this.#metrics = [...new Set(metrics.flatMap(Object.keys))]
       .sort((a, b) => spread(b) - spread(a))
       .slice(0, METRICS_SHOWN)
@@ -73,6 +76,7 @@ export class RevisionUsage {
     return [
       'BUSY',
       'LAG',
+      ...(this.#hasStalls ? ['STALL'] : []),
       'MEMORY',
       ...this.#metrics.map((name) => (this.#histograms.has(name) ? `${name} p99` : name)),
     ]
@@ -86,7 +90,8 @@ export class RevisionUsage {
       const text = name.endsWith('_seconds') && value < 1 ? `${rounded(value * 1_000)} ms` : String(rounded(value))
       return this.#histograms.has(name) ? `≤ ${text}` : text
     })
-    return [percentOf(used.cpu), lagOf(used.lagUs), megabytesOf(used.rssBytes), ...shown]
+    const stall = this.#hasStalls ? [used.stallUs > 0 ? lagOf(used.stallUs) : '-'] : []
+    return [percentOf(used.cpu), lagOf(used.lagUs), ...stall, megabytesOf(used.rssBytes), ...shown]
   }
 }
 
@@ -100,6 +105,7 @@ const jsonOf = (used: Usage): object => ({
   cpu: used.cpu / 1_000,
   rssBytes: Number(used.rssBytes),
   lagMs: used.lagUs / 1_000,
+  ...stallJson(used),
   metrics: metricsOf(used),
 })
 
@@ -110,6 +116,7 @@ function isClearlyWorse(now: Usage, before: Usage): boolean {
   return (
     grew(now.cpu, before.cpu, 20) ||
     grew(now.lagUs, before.lagUs, 20_000) ||
+    (before.stallUs > 0 && grew(now.stallUs, before.stallUs, 500_000)) ||
     grew(Number(now.rssBytes), Number(before.rssBytes), 20e6) ||
     grew(metrics.errors, earlier.errors, 0.01) ||
     now.histograms.some((name) => grew(metrics[name], earlier[name]))

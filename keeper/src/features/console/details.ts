@@ -169,6 +169,7 @@ async function series(question: Question): Promise<Details['series']> {
       cpu: point.cpu / 1_000,
       rssBytes: Number(point.rssBytes),
       lagMs: point.lagUs / 1_000,
+      stallMs: point.stallUs / 1_000,
       metric: point.metric,
     })),
     metric,

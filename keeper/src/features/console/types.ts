@@ -255,6 +255,8 @@ export interface SeriesPoint {
   readonly cpu: number
   readonly rssBytes: number
   readonly lagMs: number
+  /** 0: not measured. */
+  readonly stallMs: number
   readonly metric: number
 }
 

@@ -26,6 +26,7 @@ import type { Rights } from '../../session/rights.js'
 import type { InstanceEntry } from '../../session/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Feature, Platform } from '../feature.js'
+import { roleMetrics } from './role-metrics.js'
 
 /** What the other features know of the processes of a target; of all for ''. */
 export interface ProcessSources {
@@ -52,6 +53,7 @@ export function processesFeature(platform: Platform, sources: ProcessSources): F
       { definition: services.operations, handlers: operations },
       { definition: services.cluster, handlers: cluster },
     ],
+    metrics: roleMetrics(platform),
   }
 }
 

@@ -69,8 +69,8 @@ export function telemetryFeature(
       calls: { 'profile.part': captures.receive },
       frames: {
         telemetry(session, { telemetry }) {
-          for (const { cpu, rssBytes, lagUs, metrics } of telemetry?.list ?? []) {
-            const sample = { cpu, rssBytes: toSafe(rssBytes), lagUs, metrics: readReadings(metrics) }
+          for (const { cpu, rssBytes, lagUs, stallUs, metrics } of telemetry?.list ?? []) {
+            const sample = { cpu, rssBytes: toSafe(rssBytes), lagUs, stallUs, metrics: readReadings(metrics) }
             samples.take(session, sample, configsOf(session))
           }
         },

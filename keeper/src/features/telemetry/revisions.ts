@@ -9,6 +9,8 @@ interface Sum<Processes> {
   cpu: number
   rssBytes: number
   lagUs: number
+  /** The longest, not a sum. Older members have none. */
+  stallUs?: number
   /** `cluster/role/instance` of the first processes. */
   readonly processes: Processes
   readonly metrics: Record<string, MetricSum>
@@ -33,6 +35,7 @@ export class RevisionSums {
     sum.cpu += sample.cpu
     sum.rssBytes += sample.rssBytes
     sum.lagUs += sample.lagUs
+    sum.stallUs = Math.max(sum.stallUs ?? 0, sample.stallUs)
     if (sum.processes.size < limits.revisionProcessesMax) sum.processes.add(path)
     for (const [metric, reading] of Object.entries(sample.metrics)) addReading(sum.metrics, metric, reading)
     const [oldest = ''] = sums.keys()
@@ -84,6 +87,7 @@ function addList(sums: Sums, list: SumList): void {
   for (const [key, more] of list) {
     const sum = sumOf(sums, key)
     for (const field of ['samples', 'cpu', 'rssBytes', 'lagUs'] as const) sum[field] += more[field]
+    sum.stallUs = Math.max(sum.stallUs ?? 0, more.stallUs ?? 0)
     for (const path of more.processes) sum.processes.add(path)
     mergeSums(sum.metrics, more.metrics)
   }

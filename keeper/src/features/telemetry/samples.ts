@@ -18,6 +18,8 @@ interface Process {
   readonly series: Series
   /** Config → the revision that the process ran at its last sample. */
   revisions: ReadonlyMap<string, number>
+  /** The stall of the sample before the newest. A process that stalls every 11 s has samples without a stall. */
+  earlierStallUs: number
 }
 
 /** Takes the samples of the processes at this member, and answers for the processes of all members. */
@@ -51,16 +53,25 @@ export class Samples {
     const revisions = new Map(configs.map(({ name, revision }) => [name, revision]))
     const known = this.#processes.get(path)
     if (!known) {
-      this.#processes.set(path, { session, series: new Series(sample, clock.monotonic()), revisions })
+      this.#processes.set(path, {
+        session,
+        series: new Series(sample, clock.monotonic()),
+        revisions,
+        earlierStallUs: 0,
+      })
       return
     }
     const before = known.revisions
     known.revisions = revisions
-    known.series.add(sample, clock.monotonic())
     // Starting costs CPU whatever the configs say. The session may have opened by the clock of another member.
-    if (Math.abs(clock.wall() - session.openedWallMs) < limits.warmUpMs) return
+    const wasStarting = (agoMs: number): boolean =>
+      Math.abs(clock.wall() - agoMs - session.openedWallMs) < limits.warmUpMs
+    known.earlierStallUs = wasStarting(clock.monotonic() - known.series.at) ? 0 : known.series.newest.stallUs
+    known.series.add(sample, clock.monotonic())
+    if (wasStarting(0)) return
     const { cluster, role, instance, version } = session.identity
-    this.slow.note({ namespace: session.namespace, role: `${cluster}/${role}`, instance, lagUs: sample.lagUs })
+    const { lagUs, stallUs } = sample
+    this.slow.note({ namespace: session.namespace, role: `${cluster}/${role}`, instance, lagUs, stallUs })
     // A sample that spans two revisions would charge each with the cost of the other.
     for (const [name, revision] of revisions)
       if (revision > 0 && before.get(name) === revision) this.#sums.add(name, String(revision), path, sample)
@@ -106,8 +117,9 @@ export class Samples {
       target === ''
         ? [...this.#processes.values()]
         : selectLive(member.store, target).flatMap(({ path }) => this.#processes.get(path) ?? [])
-    return found.map(({ session: { identity }, series }) => {
+    return found.map(({ session: { identity }, series, earlierStallUs }) => {
       const { cpu, rssBytes, lagUs, metrics } = series.newest
+      const stallUs = Math.max(series.newest.stallUs, earlierStallUs)
       return {
         role: `${identity.cluster}/${identity.role}`,
         name: identity.instance,
@@ -115,9 +127,10 @@ export class Samples {
         cpu,
         rssBytes,
         lagUs,
+        stallUs,
         ageMs: Math.round(clock.monotonic() - series.at),
         metricsJson: JSON.stringify(shownReadings(metrics)),
-        slow: isSlow(lagUs),
+        slow: isSlow({ lagUs, stallUs }),
       }
     })
   }
@@ -126,11 +139,12 @@ export class Samples {
     const { clock } = this.#platform
     const series = this.#processes.get(path)?.series
     const wallOffset = clock.wall() - clock.monotonic()
-    const points = (series?.all() ?? []).map(({ at, cpu, rssBytes, lagUs, metric }) => ({
+    const points = (series?.all() ?? []).map(({ at, cpu, rssBytes, lagUs, stallUs, metric }) => ({
       wallMs: Math.round(at + wallOffset),
       cpu: Math.round(cpu),
       rssBytes: Math.round(rssBytes),
       lagUs: Math.round(lagUs),
+      stallUs,
       metric,
     }))
     return { points, metric: series?.metric ?? '' }
@@ -145,6 +159,7 @@ const viewsOf = (by: 'revision' | 'version', lists: readonly SumList[]): Revisio
     cpu: Math.round(sum.cpu / sum.samples),
     rssBytes: Math.round(sum.rssBytes / sum.samples),
     lagUs: Math.round(sum.lagUs / sum.samples),
+    stallUs: sum.stallUs ?? 0,
     metricsJson: JSON.stringify(shownMetrics(sum.metrics)),
     histograms: Object.entries(sum.metrics).flatMap(([name, one]) => (isHistogram(one) ? [name] : [])),
   }))

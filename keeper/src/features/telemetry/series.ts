@@ -6,7 +6,7 @@ const RECENT = 30
 const MINUTES = 55
 const PER_MINUTE = 6
 
-const fields = ['at', 'cpu', 'rssBytes', 'lagUs', 'metric'] as const
+const fields = ['at', 'cpu', 'rssBytes', 'lagUs', 'stallUs', 'metric'] as const
 
 /** A sample, or the mean of a minute. `at` is by the monotonic clock. */
 export type Point = Readonly<Record<(typeof fields)[number], number>>
@@ -22,7 +22,14 @@ export class Series {
   /** The name of the process' first metric. Only this metric has a history. */
   metric: string | undefined
   /** Oldest first: the minutes, then the recent samples. */
-  readonly #columns: Record<keyof Point, number[]> = { at: [], cpu: [], rssBytes: [], lagUs: [], metric: [] }
+  readonly #columns: Record<keyof Point, number[]> = {
+    at: [],
+    cpu: [],
+    rssBytes: [],
+    lagUs: [],
+    stallUs: [],
+    metric: [],
+  }
   #minutes = 0
 
   constructor(sample: Sample, now: number) {
@@ -48,11 +55,12 @@ export class Series {
     )
   }
 
-  /** Replaces the oldest minute of samples by its mean. */
+  /** Replaces the oldest minute of samples by its mean, and by its longest stall. */
   #foldMinute(): void {
-    for (const column of Object.values(this.#columns)) {
-      const sum = column.slice(this.#minutes, this.#minutes + PER_MINUTE).reduce((all, value) => all + value)
-      column.splice(this.#minutes, PER_MINUTE, sum / PER_MINUTE)
+    for (const [field, column] of Object.entries(this.#columns)) {
+      const minute = column.slice(this.#minutes, this.#minutes + PER_MINUTE)
+      const folded = field === 'stallUs' ? Math.max(...minute) : minute.reduce((all, value) => all + value) / PER_MINUTE
+      column.splice(this.#minutes, PER_MINUTE, folded)
       if (this.#minutes === MINUTES) column.shift()
     }
     this.#minutes = Math.min(MINUTES, this.#minutes + 1)

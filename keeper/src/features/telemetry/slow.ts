@@ -4,16 +4,19 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import type { TimelineEntry } from '../../model/records.js'
 import { TimelineNotes } from '../../runtime/notes.js'
+import type { Sample } from './types.js'
 
-/** A sample covers ten seconds: its lag is the p99 of that time. */
-export const isSlow = (lagUs: number): boolean => lagUs > limits.slowLagMs * 1_000
+type Delays = Pick<Sample, 'lagUs' | 'stallUs'>
 
-interface SlowProcess {
+/** A sample covers ten seconds: its lag is the p99 of that time, which leaves out a single long stall. */
+export const isSlow = ({ lagUs, stallUs }: Delays): boolean =>
+  lagUs > limits.slowLagMs * 1_000 || stallUs > limits.slowStallMs * 1_000
+
+interface SlowProcess extends Delays {
   readonly namespace: string
   /** `cluster/role` */
   readonly role: string
   readonly instance: string
-  readonly lagUs: number
 }
 
 /** Writes processes that become slow into the timeline: those of one second together, each at most once in ten minutes. */
@@ -33,7 +36,7 @@ export class SlowNotes {
   }
 
   note(process: SlowProcess): void {
-    if (!isSlow(process.lagUs)) return
+    if (!isSlow(process)) return
     const now = this.#clock.monotonic()
     // The map is in the order of time.
     for (const [path, at] of this.#toldAt) {
@@ -49,10 +52,12 @@ export class SlowNotes {
 
 function entryOf(role: string, all: readonly SlowProcess[]): TimelineEntry {
   const names = all.map(({ instance }) => instance)
-  const lagMs = Math.round(Math.max(...all.map(({ lagUs }) => lagUs)) / 1_000)
+  const worstMs = (field: keyof Delays): number => Math.round(Math.max(...all.map((one) => one[field])) / 1_000)
+  const [lagMs, stallMs] = [worstMs('lagUs'), worstMs('stallUs')]
+  const how = stallMs > limits.slowStallMs ? `stalls for up to ${stallMs} ms` : `is up to ${lagMs} ms late`
   return {
     kind: 'slow',
-    text: `${few(names)} of ${role} slow: the event loop is up to ${lagMs} ms late`,
+    text: `${few(names)} of ${role} slow: the event loop ${how}`,
     names,
     about: role,
   }

@@ -9,7 +9,7 @@ import { mergeRevisions, RevisionSums } from './revisions.js'
 import { Series } from './series.js'
 import { SlowNotes } from './slow.js'
 
-const sample = (cpu, metrics = {}) => ({ cpu, rssBytes: cpu * 1_000, lagUs: cpu * 2, metrics })
+const sample = (cpu, metrics = {}) => ({ cpu, rssBytes: cpu * 1_000, lagUs: cpu * 2, stallUs: cpu * 3, metrics })
 
 test('an hour of a process is kept: five minutes as it came, the rest by minutes', () => {
   const series = new Series(sample(0), 0)
@@ -18,7 +18,7 @@ test('an hour of a process is kept: five minutes as it came, the rest by minutes
   expect(all.slice(-30).map(({ cpu }) => cpu)).toEqual(Array.from({ length: 30 }, (_, at) => 330 + at))
   const minutes = all.slice(0, -30)
   expect(minutes).toHaveLength(55)
-  expect(minutes[0]).toMatchObject({ cpu: 2.5, at: 25_000 })
+  expect(minutes[0]).toMatchObject({ cpu: 2.5, stallUs: 15, at: 25_000 })
   expect(minutes.at(-1)).toMatchObject({ cpu: 326.5 })
   for (let at = 360; at < 720; at++) series.add(sample(at), at * 10_000)
   expect(series.all().map(({ cpu }) => cpu)).toEqual(all.map(({ cpu }) => cpu + 360))
@@ -38,7 +38,12 @@ test('sums of a revision are those of all members, with the p99 of their buckets
   one.add('push/room', '12', 'push/room/room-1', sample(100, { open: { value: 4 }, ...buckets(99, 0) }))
   other.add('push/room', '12', 'push/room/room-2', sample(300, { open: { value: 8 }, ...buckets(0, 2) }))
   const [[, merged]] = mergeRevisions([one.of('push/room'), JSON.parse(JSON.stringify(other.of('push/room')))])
-  expect(merged).toMatchObject({ samples: 2, cpu: 400, processes: ['push/room/room-1', 'push/room/room-2'] })
+  expect(merged).toMatchObject({
+    samples: 2,
+    cpu: 400,
+    stallUs: 900,
+    processes: ['push/room/room-1', 'push/room/room-2'],
+  })
   expect(shownMetrics(merged.metrics)).toEqual({ open: 6, seconds: 1 })
 })
 
@@ -76,8 +81,8 @@ test('the timeline tells processes that become slow together, and none twice', a
     eventsAfter(member.store, 'default', 0).flatMap(({ record }) =>
       record.entries.map(({ kind, text }) => [kind, text]),
     )
-  const note = (instance, lagMs) =>
-    notes.note({ namespace: 'default', role: 'push/room', instance, lagUs: lagMs * 1_000 })
+  const note = (instance, lagMs, stallMs = lagMs) =>
+    notes.note({ namespace: 'default', role: 'push/room', instance, lagUs: lagMs * 1_000, stallUs: stallMs * 1_000 })
   note('room-1', 250)
   note('room-2', 200)
   note('room-3', 900)
@@ -85,8 +90,9 @@ test('the timeline tells processes that become slow together, and none twice', a
   const line = ['slow', 'room-1, room-3 of push/room slow: the event loop is up to 900 ms late']
   await expect.poll(told, { timeout: 5_000 }).toEqual([line])
   note('room-3', 900)
-  note('room-4', 201)
+  note('room-4', 17, 2_000)
+  note('room-5', 17, 1_000)
   await expect.poll(told, { timeout: 5_000 }).toHaveLength(2)
-  expect(told()[1]).toEqual(['slow', 'room-4 of push/room slow: the event loop is up to 201 ms late'])
+  expect(told()[1]).toEqual(['slow', 'room-4 of push/room slow: the event loop stalls for up to 2000 ms'])
   await stop()
 })

@@ -11,6 +11,9 @@ export interface Sample {
   /** In thousandths of a core. */
   readonly cpu: number
   readonly rssBytes: number
+  /** The p99 of the event loop's delays. */
   readonly lagUs: number
+  /** The longest of them; 0 from a process that does not measure it. */
+  readonly stallUs: number
   readonly metrics: Readings
 }

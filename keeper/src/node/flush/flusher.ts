@@ -1,4 +1,5 @@
 import type { Clock, MonotonicMs } from '../../base/clock.js'
+import { type Durations, timed } from '../../base/durations.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
@@ -66,6 +67,7 @@ export interface FlusherParts {
   readonly clock: Clock
   readonly logger: Logger
   readonly policy: FlushPolicy
+  readonly durations?: Durations | undefined
   /** As of the applied index. */
   readonly confState: () => ConfState
   /** This member's place among those that flush: 0 ≤ share < 1. */
@@ -196,7 +198,7 @@ export class Flusher {
   async #complete(flush: StateFlush, confState: ConfState): Promise<void> {
     const { disk, log, policy, logger, store } = this.#parts
     const index = flush.appliedIndex
-    await disk.flush(flush, confState)
+    await timed(this.#parts.durations, disk.flush(flush, confState))
     store.flushed()
     if (index <= this.#flushedIndex) return
     this.#flushedIndex = index

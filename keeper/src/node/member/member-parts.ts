@@ -1,3 +1,4 @@
+import { type Durations, timed } from '../../base/durations.js'
 import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
@@ -99,6 +100,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     {
       ...ground,
       policy: settings.flush,
+      durations: options.timings?.flush,
       confState: () => state.confState,
       share: () => shareOf(memberId, state.confState),
       done: wake,
@@ -239,6 +241,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     raw,
     loopHost({
       disk,
+      fsync: options.timings?.fsync,
       log,
       flusher,
       state,
@@ -286,6 +289,7 @@ const revocation = (keyspace: Keyspace, id: bigint, term: number): Command['body
 
 interface LoopParts extends Pick<ReadyHost, 'feed' | 'standingChanged' | 'fault' | 'nextTurn'> {
   readonly disk: MemberDisk
+  readonly fsync: Durations | undefined
   readonly log: MemoryStorage
   readonly flusher: Flusher
   readonly state: StatePort
@@ -301,7 +305,7 @@ function loopHost(parts: LoopParts): ReadyHost {
     persist: (entries, hardState, sync) => {
       if (!sync && !hardState) return undefined
       const durable = disk.append({ entries, ...(hardState && { hardState }) })
-      if (sync) return durable
+      if (sync) return timed(parts.fsync, durable)
       // a commit index alone rides with the next entries
       durable.catch(parts.fault)
       return undefined

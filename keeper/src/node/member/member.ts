@@ -1,4 +1,5 @@
 import type { CancelTimer } from '../../base/clock.js'
+import { timed } from '../../base/durations.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { Listeners } from '../../base/listeners.js'
 import type { Logger } from '../../base/logger.js'
@@ -81,11 +82,11 @@ class RunningMember implements StartedMember {
   }
 
   propose(command: Command, options: { signal?: AbortSignal } = {}): Promise<CommandResult> {
-    return this.#parts.traffic.propose(command, options.signal)
+    return timed(this.#options.timings?.commit, this.#parts.traffic.propose(command, options.signal))
   }
 
   proposeTogether(commands: readonly Command[]): Promise<readonly (CommandResult | KeeperError)[]> {
-    return this.#parts.traffic.proposeTogether(commands)
+    return timed(this.#options.timings?.commit, this.#parts.traffic.proposeTogether(commands), commands.length)
   }
 
   flushed(): Promise<void> {

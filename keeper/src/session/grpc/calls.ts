@@ -12,6 +12,7 @@ import {
   type ServiceError,
 } from '@grpc/grpc-js'
 import { toBigInt, toSafe } from '@keeper/proto'
+import { type Timings, timed } from '../../base/durations.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
@@ -56,9 +57,16 @@ export class Calls {
   readonly #streamsMax: number
   readonly #rightsOf: (call: string) => Rights | undefined
   readonly #methods = new WeakMap<object, unknown>()
+  readonly #timings: Timings | undefined
   #streams = 0
 
-  constructor(logger: Logger, rightsOf: (call: string) => Rights | undefined, streamsMax: number = limits.watchersMax) {
+  constructor(
+    logger: Logger,
+    rightsOf: (call: string) => Rights | undefined,
+    streamsMax: number = limits.watchersMax,
+    timings?: Timings,
+  ) {
+    this.#timings = timings
     this.#rightsOf = rightsOf
     this.#logger = logger
     this.#streamsMax = streamsMax
@@ -75,12 +83,11 @@ export class Calls {
     const handler: handleUnaryCall<Request, Response> = (call, respond) => {
       const gone = goneController(call)
       const run = async () => answer(call.request, this.#callerOf(call, gone.signal))
-      run()
-        .then(
-          (response) => respond(null, response),
-          (thrown) => respond(this.#serviceError(thrown)),
-        )
-        .finally(() => gone.abort())
+      const answered = run().then(
+        (response) => respond(null, response),
+        (thrown) => respond(this.#serviceError(thrown)),
+      )
+      timed(this.#timings?.request(operationOf(call.getPath())), answered).finally(() => gone.abort())
     }
     this.#methods.set(handler, method)
     return handler

@@ -2,6 +2,7 @@ import { Server, type UntypedServiceImplementation } from '@grpc/grpc-js'
 import { services } from '@keeper/proto'
 import type { HostPort } from '../../base/address.js'
 import type { Clock } from '../../base/clock.js'
+import type { Timings } from '../../base/durations.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import type { SessionHub } from '../hub/hub.js'
@@ -27,6 +28,8 @@ export interface ApiOptions {
   readonly ready: () => boolean
   /** Default: open to all. */
   readonly access?: Gate
+  /** Gets the time of each unary call. */
+  readonly timings?: Timings
   /** Gets the handlers, too. */
   readonly localCalls?: LocalCalls
   /** Those of base/limits.ts when absent. */
@@ -54,7 +57,7 @@ export interface Api {
 export async function startApi(options: ApiOptions): Promise<Api> {
   const { hub, clock, logger, address, tls, insecure = false } = options
   const health = new Health(options.ready)
-  const calls = new Calls(logger, (call) => listener.rightsOf(call), options.watchersMax)
+  const calls = new Calls(logger, (call) => listener.rightsOf(call), options.watchersMax, options.timings)
   const server = makeServer(options, calls, health)
   const listener: GrpcListener = new GrpcListener({
     address,

@@ -12,6 +12,7 @@ export interface ProcessUsage {
   'ageMs'?: (number);
   'metricsJson'?: (string);
   'slow'?: (boolean);
+  'stallUs'?: (number);
 }
 
 export interface ProcessUsage__Output {
@@ -24,4 +25,5 @@ export interface ProcessUsage__Output {
   'ageMs': (number);
   'metricsJson': (string);
   'slow': (boolean);
+  'stallUs': (number);
 }

@@ -12,6 +12,7 @@ export interface RevisionUsage {
   'lagUs'?: (number);
   'metricsJson'?: (string);
   'histograms'?: (string)[];
+  'stallUs'?: (number);
 }
 
 export interface RevisionUsage__Output {
@@ -24,4 +25,5 @@ export interface RevisionUsage__Output {
   'lagUs': (number);
   'metricsJson': (string);
   'histograms': (string)[];
+  'stallUs': (number);
 }

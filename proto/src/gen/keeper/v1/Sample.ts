@@ -7,6 +7,7 @@ export interface Sample {
   'rssBytes'?: (number | string | Long);
   'lagUs'?: (number);
   'metrics'?: (Buffer | Uint8Array | string);
+  'stallUs'?: (number);
 }
 
 export interface Sample__Output {
@@ -14,4 +15,5 @@ export interface Sample__Output {
   'rssBytes': (string);
   'lagUs': (number);
   'metrics': (Buffer);
+  'stallUs': (number);
 }

@@ -8,6 +8,7 @@ export interface SeriesPoint {
   'rssBytes'?: (number | string | Long);
   'lagUs'?: (number);
   'metric'?: (number | string);
+  'stallUs'?: (number);
 }
 
 export interface SeriesPoint__Output {
@@ -16,4 +17,5 @@ export interface SeriesPoint__Output {
   'rssBytes': (string);
   'lagUs': (number);
   'metric': (number);
+  'stallUs': (number);
 }

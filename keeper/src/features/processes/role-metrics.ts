@@ -1,0 +1,48 @@
+import type { LabelledReading } from '../../http/metrics.js'
+import { healthStates, readRoleHealth } from '../../model/health.js'
+import { roleOf } from '../../model/process.js'
+import { readPaths } from '../../model/read.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { readRole, readRoleNames } from '../../model/role.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Platform } from '../feature.js'
+
+/** What `/metrics` says of each role. */
+export function roleMetrics({ member: { store }, quorum }: Platform): LabelledReading[] {
+  return [
+    {
+      name: 'keeper_role_processes',
+      help: 'Processes of a role by health; the same at every keeper that has a quorum.',
+      labels: ['role', 'health'],
+      *readAll() {
+        const moment = quorum.moment()
+        for (const role of rolesOf(store)) {
+          const all = readRoleHealth(store, role, moment)
+          for (const health of healthStates)
+            yield { labels: { role, health }, value: all.filter((one) => one.health.state === health).length }
+        }
+      },
+    },
+    {
+      name: 'keeper_role_wanted',
+      help: 'Processes that a role shall have: deploy.count, or else its slots; the same at every keeper.',
+      labels: ['role'],
+      readAll: () => wantedCounts(store).map(([role, value]) => ({ labels: { role }, value })),
+    },
+  ]
+}
+
+const wantedCounts = (store: StoreReader): (readonly [role: string, count: number])[] =>
+  readRoleNames(store).flatMap((role) => {
+    const { deploy, slots } = readRole(store, role)
+    const count = deploy?.count ?? slots
+    return count === undefined ? [] : [[role, count] as const]
+  })
+
+/** The roles that shall have processes, or have some. */
+function rolesOf(store: StoreReader): string[] {
+  const found = (['placement', 'instance'] as const).flatMap((kind) => readPaths(store, DEFAULT_NAMESPACE, kind))
+  const roles = new Set([...wantedCounts(store).map(([role]) => role), ...found.map(roleOf)])
+  return [...roles].filter((role) => role !== AGENT_ROLE)
+}
