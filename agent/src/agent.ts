@@ -10,7 +10,18 @@ import { type LocalProcess, type LocalRequest, serveLocally } from './local.js'
 import { type Machine, thisMachine } from './machine.js'
 import { requireLinux } from './platform.js'
 import { readMarkers } from './proc.js'
-import type { Artefact, Fetched, Inventory, Message, Question, Report, Reports, Used } from './protocol.js'
+import type {
+  Artefact,
+  Fetched,
+  Following,
+  Inventory,
+  Message,
+  Order,
+  Question,
+  Report,
+  Reports,
+  Used,
+} from './protocol.js'
 import { folderOf, newState, type Saved } from './state-file.js'
 import { Supervisor } from './supervisor.js'
 
@@ -70,8 +81,9 @@ export class Agent {
       if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
       this.#tellInformed()
     })
-    const onStream = (): void => {
+    const onStream = (): Following => {
       this.#reported = new WeakSet()
+      return { follows: this.#followed() }
     }
     return this.#link.follow(onStream, (message) => this.#take(message))
   }
@@ -130,8 +142,7 @@ export class Agent {
   }
 
   #take({ order, inventory, ask }: Message): void {
-    const { machine } = this.#host
-    if (order) (this.#supervisors.get(order.path) ?? this.#supervise(newState(order, machine.wallMs()))).follow(order)
+    if (order) this.#takeOrder(order)
     if (inventory) this.#takeInventory(inventory)
     if (ask)
       this.answer(ask.question)
@@ -141,6 +152,15 @@ export class Agent {
         )
         .then((reply) => this.#link.ask('agent.answer', { id: ask.id, ...reply }))
         .catch(() => {})
+  }
+
+  #takeOrder(order: Order): void {
+    const supervisor =
+      this.#supervisors.get(order.path) ?? this.#supervise(newState(order, this.#host.machine.wallMs()))
+    const { saved } = supervisor
+    // Restored keepers name a session from their snapshot. It has not taken the name from the process that runs.
+    if (saved.session && order.storeEpoch !== saved.order.storeEpoch) saved.session = ''
+    supervisor.follow(order)
   }
 
   #takeInventory(inventory: Inventory): void {
@@ -164,6 +184,17 @@ export class Agent {
     if (!this.#inventory?.fetch.some((one) => isSame(one, artefact))) return
     this.#fetched = [...this.#fetched.filter((one) => !isSame(one.artefact, artefact)), { artefact, ...outcome }]
     await this.#report()
+  }
+
+  /** The orders that its processes were started from, and those that it is about to start. */
+  #followed(): Order[] {
+    let bytes = 0
+    return [...this.#supervisors.values()].flatMap(({ saved: { order, started }, isDismissed }) => {
+      if (!started && (isDismissed || order.want !== 'run')) return []
+      const { holder: _, ...followed } = { ...order, ...started?.launch.order, storeEpoch: order.storeEpoch ?? 1 }
+      bytes += Buffer.byteLength(JSON.stringify(followed))
+      return bytes > limits.followedBytesMax ? [] : [followed]
+    })
   }
 
   #reports(): Report[] {

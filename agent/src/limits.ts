@@ -28,6 +28,8 @@ export const limits = {
   retryMs: 500,
   tidyMs: 60_000,
   reportsPerCall: 100,
+  /** The orders that an agent names when it connects. */
+  followedBytesMax: 900 * 1024,
   exitsKept: 5,
   reasonChars: 500,
   logBytes: 64 * MiB,

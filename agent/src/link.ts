@@ -3,7 +3,7 @@ import { codeOf, reasonOf } from './errors.js'
 import type { AgentOptions } from './host.js'
 import { limits } from './limits.js'
 import { type Machine, type Session, sleep } from './machine.js'
-import type { Message } from './protocol.js'
+import type { Following, Message } from './protocol.js'
 
 /** Refusals that another attempt does not change. */
 const final: ReadonlySet<string> = new Set([
@@ -31,10 +31,10 @@ export class Link {
   }
 
   /**
-   * Joins and follows the keepers for ever. `onStream` is called for each new stream, on which all is said again. Rejects when
+   * Joins and follows the keepers for ever. `onStream` opens each new stream, on which all is said again. Rejects when
    * the keepers refuse the agent, and when another agent takes its name.
    */
-  async follow(onStream: () => void, onMessage: (message: Message) => void): Promise<never> {
+  async follow(onStream: () => Following, onMessage: (message: Message) => void): Promise<never> {
     const { tell } = this.#options
     const keeper = await this.#join()
     this.#keeper = keeper
@@ -46,13 +46,11 @@ export class Link {
       else if (state !== 'live') this.#cancelAway = this.#machine.setTimer(limits.awayMs, () => this.#reach.abort())
       else if (this.#reach.signal.aborted) this.#reached()
     })
-    const body = (): object => {
-      onStream()
-      return {}
-    }
     const onPart = (part: Buffer): void => onMessage(JSON.parse(part.toString()))
     for (let told = ''; ; await sleep(this.#machine, limits.retryMs)) {
-      const reason = await keeper.call('agent.follow', body, { onPart, signal: fenced.signal }).then(() => '', reasonOf)
+      const reason = await keeper
+        .call('agent.follow', onStream, { onPart, signal: fenced.signal })
+        .then(() => '', reasonOf)
       fenced.signal.throwIfAborted()
       if (reason !== told && keeper.status.state === 'live') tell(`no orders: ${reason}`)
       told = reason

@@ -57,6 +57,13 @@ export interface Order {
   /** The cause of a stop or of the new generation, for people. */
   readonly why: string
   readonly holder?: Holder
+  /** Of the keepers that gave it, if they were restored from a snapshot. */
+  readonly storeEpoch?: number
+}
+
+/** The body of `agent.follow`. Restored keepers learn from it what runs. */
+export interface Following {
+  readonly follows: readonly Order[]
 }
 
 export type RunState =

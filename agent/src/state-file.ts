@@ -17,7 +17,7 @@ export interface Saved {
   token: string
   readonly lastGoodKey: string
   started?: Started | undefined
-  /** The newest session of a process that this agent started. */
+  /** The newest session of a process that this agent started. Empty: it had one before a restore. */
   session?: string | undefined
   /** The last command whose process joined by itself, as JSON. */
   sdkCommand?: string

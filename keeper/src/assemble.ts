@@ -104,6 +104,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     configs: config.forRollouts,
     configsOf,
     errorsOf: control.errorsOf,
+    provenAt: control.provenAt,
     deployments: deploy.deployments,
   })
   const telemetry = telemetryFeature(platform, {

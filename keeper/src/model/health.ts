@@ -3,10 +3,10 @@
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import type { Process } from './process.js'
-import { currentRun, isUnmanaged, readProcess, roleOf } from './process.js'
-import { readPaths, readRecord } from './read.js'
+import { currentRun, instanceOf, isUnmanaged, readProcess, roleOf } from './process.js'
+import { readPaths, readRecord, readRecords } from './read.js'
 import type { HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
-import { isSilent } from './records/deploy.js'
+import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent } from './records/deploy.js'
 import type { FinalStateRecord, InstanceRecord } from './records/process.js'
 import { DEFAULT_NAMESPACE } from './records.js'
 import type { RoleSpec } from './role.js'
@@ -35,6 +35,8 @@ export interface Moment {
   readonly nowMs: number
   /** Unix time since which the cluster has had a leader without an outage; infinite during one. */
   readonly ledSinceMs: number
+  /** The epoch of the store, which each restore raises. Without it every placement counts. */
+  readonly storeEpoch?: number
 }
 
 /** What the store says beside the records of the name. */
@@ -57,7 +59,9 @@ export function healthOf(process: Process, around: Surroundings): Health {
   if (stopped && !stopped.byAgent)
     return health('stopped', `stopped by ${stopped.author}${stopped.reason && `: ${stopped.reason}`}`, stopped.wallMs)
   if (around.ledSinceMs > around.nowMs) return health('unknown', 'the keepers have no quorum', 0)
-  if (live && (!placement || isUnmanaged(process))) return ofSession(process, live, around)
+  // A process that an agent started on the name's earlier host is about to be stopped.
+  const isByHand = isUnmanaged(process) && live?.identity.labels[DEPLOYED_LABEL] === undefined
+  if (live && (!placement || isByHand)) return ofSession(process, live, around)
   return placement ? ofPlaced(process, placement, around) : health('starting', 'it is not placed yet', 0)
 }
 
@@ -84,8 +88,10 @@ function ofPlaced(process: Process, placement: PlacementRecord, around: Surround
     return nowMs - placement.wallMs > role.startMs
       ? unhealthy('unplaced', 'no host takes it', placement.wallMs)
       : health('starting', 'it waits for a host', placement.wallMs)
-  if (host.state !== 'up') {
+  const isUnclaimed = around.storeEpoch !== undefined && isFromBeforeRestore(placement, around.storeEpoch)
+  if (host.state !== 'up' || isUnclaimed) {
     if (live) return ofSession(process, live, around)
+    if (host.state === 'up') return health('unknown', 'its agent has not reported it since the restore', 0)
     const why = isSilent(host) ? `host ${placement.host} is silent` : `the agent of ${placement.host} is not there`
     return health('unknown', why, host.sinceWallMs)
   }
@@ -118,9 +124,10 @@ function ofExits(run: RunRecord, { nowMs, role }: Surroundings): Health | undefi
 
 function ofLaunching(process: Process, run: RunRecord, around: Surroundings): Health {
   const { role, nowMs } = around
-  const { live } = process
+  const { live, life } = process
   const own = live && run.state === 'launching' ? ofSession(process, live, around) : undefined
-  if (own?.cause) return own
+  // A standby whose first start failed is not started again while others hold the slots.
+  if (own?.cause || (own && life?.reason !== undefined)) return own
   const starting = health('starting', run.reason || 'it is starting', run.sinceWallMs)
   // The SDK limits `start` itself, and one that makes progress may take any time. The agent limits the wait for a port.
   const hasOwnLimit = (live && run.pid > 0) || run.reason.startsWith('waits for port ')
@@ -130,7 +137,12 @@ function ofLaunching(process: Process, run: RunRecord, around: Surroundings): He
   return unhealthy('late', `not up within ${role.startMs / 1_000} s: ${starting.reason}`, run.sinceWallMs)
 }
 
-function ofRunning(process: Process, { program }: PlacementRecord, run: RunRecord, around: Surroundings): Health {
+function ofRunning(
+  process: Process,
+  { program, stray }: PlacementRecord,
+  run: RunRecord,
+  around: Surroundings,
+): Health {
   const { live, life } = process
   const isProxied = (program.up ?? program.render ?? program.pprof) !== undefined
   const unchecked = health('healthy', NOT_CHECKED, run.sinceWallMs)
@@ -142,9 +154,12 @@ function ofRunning(process: Process, { program }: PlacementRecord, run: RunRecor
     if (isProxied && !program.up && life?.state === 'active') return unchecked
     return { ...own, sinceMs: Math.max(own.sinceMs, run.sinceWallMs) }
   }
+  if (stray) return health('unknown', 'the restored keepers do not know it', run.sinceWallMs)
   if (isProxied) return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
   if (!run.hasJoined) return unchecked
-  const endedMs = Math.max(around.ended?.endedWallMs ?? 0, run.sinceWallMs)
+  const endedMs = around.ended?.endedWallMs ?? 0
+  // The final state is written a moment after the session has ended.
+  if (endedMs < run.sinceWallMs) return health('unknown', 'its session has ended', 0)
   // If the whole host is gone, the session of its agent ends within one heartbeat of this one.
   if (around.nowMs - endedMs <= limits.hungAfterMs || mayBeReturning(around))
     return health('unknown', 'its session has ended', endedMs)
@@ -153,7 +168,7 @@ function ofRunning(process: Process, { program }: PlacementRecord, run: RunRecor
 
 /** After an outage of the keepers or of its host, a process needs time to connect again. */
 const mayBeReturning = ({ nowMs, ledSinceMs, host }: Surroundings): boolean =>
-  nowMs - Math.max(ledSinceMs, host?.sinceWallMs ?? 0) <= limits.sessionTtlMs
+  nowMs - Math.max(ledSinceMs, host?.sinceWallMs ?? 0) <= limits.sessionTtlMs + limits.hungAfterMs
 
 /** Does the process run the program of the newest role file, with no restart due? True for one that no agent runs. */
 export function runsWantedProgram(process: Process, { deploy }: Pick<RoleSpec, 'deploy'>): boolean {
@@ -182,4 +197,21 @@ export function readRoleHealth(store: StoreReader, name: string, moment: Moment)
     const process = readProcess(store, path)
     return { ...process, health: readHealth(store, process, moment, role) }
   })
+}
+
+/** The unhealthy processes of a role, by instance. Of a large role without agents it reads only the reports. */
+export function readUnhealthy(store: StoreReader, name: string, moment: Moment): Map<string, Health> {
+  const role = readRole(store, name)
+  const troubled = readRecords(store, DEFAULT_NAMESPACE, 'life', name).filter(
+    ({ record }) => (record.probeFault ?? record.reason ?? record.lastReason) !== undefined,
+  )
+  const paths = new Set([
+    ...readPaths(store, DEFAULT_NAMESPACE, 'placement', name),
+    ...troubled.map(({ path }) => path),
+  ])
+  const all = Array.from(
+    paths,
+    (path) => [instanceOf(path), readHealth(store, readProcess(store, path), moment, role)] as const,
+  )
+  return new Map(all.filter(([, { state }]) => state === 'unhealthy'))
 }

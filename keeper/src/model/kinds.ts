@@ -43,14 +43,14 @@ const LEASE = 'It ends with its lease.'
 /** A replaced holder may work for a whole lease after its session has ended. */
 const LONGEST_HOLD_MS = 2 * limits.sessionTtlMsMax
 
-/** A rollout tells by a final state whether one of its processes left or is lost. */
+/** A final state tells a rollout whether a process left or is lost, and tells since when a deployed one hangs. */
 function finalStates(
   isShown: (record: FinalStateRecord, nowMs: number) => boolean,
 ): Required<Sweep<FinalStateRecord>>['unused'] {
   return (store, nowMs) => {
     const running = readRollouts(store, DEFAULT_NAMESPACE).flatMap(({ record }) => (record.ended ? [] : record.roles))
     const awaited = new Set(running.flatMap(({ role, turns }) => turns.flat().map((name) => `${role}/${name}`)))
-    return (record, path) => !awaited.has(path) && !isShown(record, nowMs)
+    return (record, path) => !awaited.has(path) && !hasRecord(store, 'placement', path) && !isShown(record, nowMs)
   }
 }
 
@@ -184,7 +184,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     ],
   },
   task: { whenFull: 'allow', retention: 'At most `eventsWaitingMax` for a role; it goes with its `handling`.' },
-  paused: { whenFull: 'allow', retention: 'Two at most.' },
+  paused: { whenFull: 'allow', retention: 'Three at most.' },
   profiling: { whenFull: 'allow', retention: 'One at most.' },
 }
 

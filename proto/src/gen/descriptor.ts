@@ -3044,6 +3044,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "WaitingChangeSet",
          "id": 24
+        },
+        "blockedMs": {
+         "type": "uint32",
+         "id": 25
         }
        }
       },

@@ -23,5 +23,12 @@ export const deployLimits = {
   hungAfterMs: 6_000,
   /** A standby whose `start` failed is healthy again after so long without another failure. */
   failedStartMs: 45_000,
+  /** From so many exits on, an agent's backoff is long. A change of the role's configs then ends it. */
+  longBackoffExits: 4,
+  /** The newest change sets among which such a change is looked for. */
+  curingChangesMax: 20,
+  /** After a restore, a name that its host does not run starts there only when other hosts have had this time to claim it. */
+  claimMs: 15_000,
+  claimsPerTxn: 20,
   brakeWindowMs: 60_000,
 } as const

@@ -10,4 +10,8 @@ export const rolloutLimits = {
   rolloutLookPerProcessMs: 0.3,
   /** Processes read their error rate once a second, each at its own time. A shorter difference means nothing. */
   rolloutErrorsMs: 3_000,
+  /** Each process is probed at its own time. Unchanged ones that fail alike are seen at most so much later. */
+  rolloutAlikeMs: 7_000,
+  /** After unchanged processes have failed alike, those with the change have this time to recover: the longest backoff, and more. */
+  rolloutRecoveryMs: 75_000,
 } as const

@@ -27,6 +27,8 @@ const SERVES = 1 | 4
 export interface ControlFeature extends Feature {
   /** The newest figure of `keeper.errors`, 0 to 1, of a process with a stream here. */
   errorsOf(session: Session): number | undefined
+  /** When a process with a stream here proved last that it works, by the monotonic clock. */
+  provenAt(session: Session): number | undefined
   /** What the processes of a target do for their roles; all for ''. */
   processes(target: string): Promise<{ processes: ProcessView[]; unreachableMembers: string[] }>
 }
@@ -35,7 +37,7 @@ export interface ControlFeature extends Feature {
 export function controlFeature(platform: Platform, onResume?: OperationsContext['onResume']): ControlFeature {
   const { member, clock } = platform
   const lives = new Lives(platform)
-  const presence = new PresenceFeed(member, lives)
+  const presence = new PresenceFeed(platform, lives)
   const ends = new SessionEnds(platform)
   const locks = new Locks(platform, ends)
   const { delivery, ...commands } = connectCommands(platform, lives)
@@ -56,6 +58,7 @@ export function controlFeature(platform: Platform, onResume?: OperationsContext[
   }
   return {
     errorsOf: (session) => lives.errorsOf(session),
+    provenAt: (session) => lives.provenAt(session),
     processes: (target) => processViews(context, target),
     controllers: [
       ...[ends, lives, presence, serving, ...commands.controllers],

@@ -185,7 +185,7 @@ export class Lives implements Controller {
     const resized =
       slot !== undefined &&
       role.slots !== undefined &&
-      (number >= role.slots || isResized(slot, role.slots)) &&
+      (number >= role.slots || isResized(slot, role.slots) || slot.handOver === true) &&
       !isControlPaused(store)
     return {
       stopped: stopped !== undefined || resized,

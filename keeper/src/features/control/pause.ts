@@ -12,8 +12,8 @@ export function setPaused(
   tx: Tx,
   { paused, author, reason }: { readonly paused: boolean; readonly author: string; readonly reason: string },
 ): true {
-  // Resuming also releases the brake that stops deployments.
-  const before = (paused ? ['control'] : ['control', 'brake']).filter((path) => tx.get('paused', path))
+  // Resuming also releases the brake that stops deployments, and the processes that a restore keeps.
+  const before = (paused ? ['control'] : ['control', 'brake', 'restore']).filter((path) => tx.get('paused', path))
   const wasPaused = before.length > 0
   if (paused === wasPaused) return true
   if (paused) tx.set('paused', 'control', { v: 1, author, reason, wallMs: tx.wallMs })

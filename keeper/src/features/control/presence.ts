@@ -1,17 +1,18 @@
 import type { Discover__Output, Peer as PeerView } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { readHealth } from '../../model/health.js'
 import type { LiveProcess } from '../../model/process.js'
 import { heldSlotOf, instanceOf, lifeStateOf, readLive, readProcess, roleOf } from '../../model/process.js'
 import type { LifeStateName } from '../../model/records/control.js'
 import { roleOfFile } from '../../model/role.js'
-import type { Member } from '../../node/types.js'
 import type { Controller, Reconciler } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Session } from '../../session/stream/session.js'
 import type { EncodedFrame } from '../../session/types.js'
 import { encodeFrame } from '../../session/wire/frames.js'
 import type { StoreReader } from '../../store/types.js'
+import type { Platform } from '../feature.js'
 import type { Lives } from './lives.js'
 import { wireStateOf } from './lives.js'
 import { slotsInForce } from './slots.js'
@@ -22,6 +23,7 @@ export interface Presence {
   readonly labels: Readonly<Record<string, string>>
   readonly addresses: Readonly<Record<string, string>>
   readonly state: LifeStateName
+  /** It seems bad: its connection is lost, or it is unhealthy. Clients leave it out, unless most of the role seems so. */
   readonly away: boolean
   /** 1 + steps of 5 %; 0: it does not say. */
   readonly load: number
@@ -59,14 +61,16 @@ type Loads = Readonly<Record<string, number>>
 export class PresenceFeed implements Controller {
   readonly name = 'discovery'
   readonly runsOn = 'every-member'
-  readonly watches = ['instance', 'life', 'config', 'paused'] as const
+  readonly watches = ['instance', 'life', 'run', 'config', 'paused'] as const
   readonly #store: StoreReader
   readonly #lives: Lives
   readonly #loads: MemberCall<string, Loads>
   readonly #roles = new Map<string, Role>()
+  readonly #quorum: Platform['quorum']
   #numbers = 0
 
-  constructor(member: Member, lives: Lives) {
+  constructor({ member, quorum }: Pick<Platform, 'member' | 'quorum'>, lives: Lives) {
+    this.#quorum = quorum
     this.#store = member.store
     this.#lives = lives
     this.#loads = new MemberCall(member, 'control.loads', (role) => this.#ownLoads(role), { isText: true })
@@ -77,11 +81,14 @@ export class PresenceFeed implements Controller {
     this.#lookAtAll()
     return {
       changed: ({ kind, path }) => {
-        if (kind === 'instance' || kind === 'life') this.#look(path)
+        if (kind === 'instance' || kind === 'life' || kind === 'run') this.#look(path)
         else if (kind === 'paused' || roleOfFile(path) !== undefined) this.#lookAtAll()
         return false
       },
       reconcile: async () => {
+        // A process that crashed again and again becomes healthy by time alone.
+        for (const { name, rows } of this.#roles.values())
+          for (const { presence } of rows.values()) if (presence.away) this.#look(`${name}/${presence.name}`)
         const wanted = [...this.#roles.values()].filter(({ watchers }) =>
           [...watchers.values()].some((one) => one.withLoad),
         )
@@ -93,7 +100,7 @@ export class PresenceFeed implements Controller {
 
   /** Everybody alive in a role; without load. */
   list(role: string): Presence[] {
-    return readLive(this.#store, role).map((process) => presenceOf(process, 0))
+    return readLive(this.#store, role).map((process) => this.#presenceOf(process, 0))
   }
 
   slotsOf(role: string): number {
@@ -121,6 +128,18 @@ export class PresenceFeed implements Controller {
 
   ended(session: Session): void {
     for (const role of [...this.#roles.values()]) this.#leave(role, session)
+  }
+
+  #presenceOf(process: LiveProcess, load: number): Presence {
+    const { live, life, run } = process
+    const { instance: name, labels, addresses } = live.identity
+    const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
+    // Nobody else serves the keys of a slot's holder, so it stays listed. What is known counts also without a quorum.
+    const isInDoubt = epoch === 0 && (life?.probeFault !== undefined || (run?.restarts ?? 0) > 1)
+    const isUnhealthy =
+      isInDoubt && readHealth(this.#store, process, { ...this.#quorum.moment(), ledSinceMs: 0 }).state === 'unhealthy'
+    const away = life?.away === true || isUnhealthy
+    return { name, labels, addresses, state: lifeStateOf(process), away, load, slot, epoch }
   }
 
   #count(session: Session): number {
@@ -160,7 +179,7 @@ export class PresenceFeed implements Controller {
     const name = instanceOf(path)
     const row = role.rows.get(name)
     const { live, ...process } = readProcess(this.#store, path)
-    const presence = live && presenceOf({ ...process, live }, row?.presence.load ?? 0)
+    const presence = live && this.#presenceOf({ ...process, live }, row?.presence.load ?? 0)
     if (!presence) {
       if (row) this.#tellPeer(role, { number: row.number, fields: Fields.gone })
       role.rows.delete(name)
@@ -233,12 +252,6 @@ export class PresenceFeed implements Controller {
     }
     if (peers.length > 0) this.#tell(role, encodeFrame({ presence: { role: role.name, peers } }), true)
   }
-}
-
-function presenceOf(process: LiveProcess, load: number): Presence {
-  const { instance: name, labels, addresses } = process.live.identity
-  const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
-  return { name, labels, addresses, state: lifeStateOf(process), away: process.life?.away === true, load, slot, epoch }
 }
 
 const stateFields = ({ state, away, slot, epoch }: Presence): PeerView => ({

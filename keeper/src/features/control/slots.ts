@@ -105,8 +105,19 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   const isResizing = store.clusterVersion() >= holdersSince && taken.some(({ record }) => isResized(record, slots))
   const numbers = new Set(taken.map(({ number }) => number))
   const free = Array.from({ length: slots }, (_, number) => number).filter((number) => !numbers.has(number))
-  const isGiving = free.length > 0 && !isResizing && !tx.get('paused', 'control')
-  const next = isGiving ? candidatesOf(store, role, taken).slice(0, Math.min(free.length, limits.holdersPerTxnMax)) : []
+  const unhealthy = taken.filter(({ life }) => life?.probeFault !== undefined)
+  const isGiving = free.length + unhealthy.length > 0 && !isResizing && !tx.get('paused', 'control')
+  const candidates = isGiving ? candidatesOf(store, role, taken) : []
+  const next = candidates.slice(0, Math.min(free.length, limits.holdersPerTxnMax))
+  // An unhealthy holder is better than none, so it stops only for a standby whose last start did not fail.
+  const standbys = candidates.filter(({ life }) => life.reason === undefined).length
+  const spare = standbys - free.length - taken.filter(({ record }) => record.handOver).length
+  const handingOver = new Set(
+    unhealthy
+      .filter(({ record }) => !record.handOver)
+      .slice(0, Math.max(0, spare))
+      .map(({ number }) => number),
+  )
   const earlier = [...all.map(({ record }) => record.epoch), ...next.map(({ life }) => life.epoch ?? 0)]
   const epoch = nextEpoch(store, tx, tx.wallMs, earlier)
   for (const [at, { path, live, life }] of next.entries()) {
@@ -126,9 +137,10 @@ function planSlots(tx: Tx, role: string, ends: SessionEnds): number {
   for (const { path, number, record, life, waitMs } of all) {
     // The next leader has not seen how the holder ended, so the record keeps the proof.
     const session = waitMs === 0 ? '' : (life?.session ?? record.session)
-    const isCurrent = session === record.session && record.of !== undefined
+    const handOver = handingOver.has(number)
+    const isCurrent = session === record.session && record.of !== undefined && !handOver
     if (!given.has(number) && !isCurrent && tx.puts.length < limits.holdersPerTxnMax)
-      tx.set('slot', path, { ...record, session, of: record.of ?? slots })
+      tx.set('slot', path, { ...record, session, of: record.of ?? slots, ...(handOver && { handOver }) })
   }
   return Math.min(...taken.map(({ waitMs }) => waitMs))
 }

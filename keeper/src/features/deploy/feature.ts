@@ -4,6 +4,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { AGENT_ROLE, agentsSince, isSilent } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { Leading } from '../../runtime/controller.js'
 import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Feature, Platform } from '../feature.js'
@@ -12,7 +13,7 @@ import { readHosts } from './fleet.js'
 import { sendOrders } from './orders.js'
 import { Questions } from './questions.js'
 import { drain, takeReports } from './reports.js'
-import { scheduler } from './scheduler.js'
+import { Scheduler } from './scheduler.js'
 import { addUsage, deployService, placementViews } from './service.js'
 import { deployments } from './views.js'
 
@@ -26,6 +27,7 @@ export interface DeployFeature extends Feature {
 export function deployFeature(platform: Platform): DeployFeature {
   const { member } = platform
   const questions = new Questions(platform)
+  const scheduler = new Leading('scheduler', Scheduler.watches, (scope) => new Scheduler(platform, scope))
   /** The hello of a session has proven that it may be the agent of this host. */
   const hostOf = ({ identity, namespace }: Session): string => {
     if (`${identity.cluster}/${identity.role}` !== AGENT_ROLE || namespace !== DEFAULT_NAMESPACE)
@@ -35,7 +37,7 @@ export function deployFeature(platform: Platform): DeployFeature {
     return identity.instance
   }
   return {
-    deployments: deployments(platform),
+    deployments: deployments(platform, (path) => scheduler.current?.waits.get(path)),
     async placements(target, rights, withUsage) {
       const views = placementViews(platform, target, rights)
       if (withUsage) await addUsage(questions, views)
@@ -52,18 +54,18 @@ export function deployFeature(platform: Platform): DeployFeature {
     ],
     sessions: {
       calls: {
-        'agent.follow'(session, _body, stream) {
+        'agent.follow'(session, { follows }, stream) {
           const [host, hosts] = [hostOf(session), readHosts(member.store)]
           if (!hosts.has(host) && hosts.size >= limits.hostsMax)
             throw new KeeperError('E_TOO_MANY', `there are ${limits.hostsMax} hosts already: keeper host forget`)
           questions.attach(host, stream)
-          return sendOrders(platform, host, stream)
+          return sendOrders(platform, { host, labels: session.identity.labels }, follows, stream)
         },
         'agent.report': (session, body) => takeReports(platform, hostOf(session), session, body),
         'agent.drain': (session, body, { signal }) => drain(platform, hostOf(session), body, signal),
         'agent.answer': (session, body) => questions.answered(hostOf(session), body),
       },
     },
-    controllers: [scheduler(platform)],
+    controllers: [scheduler],
   }
 }

@@ -2,14 +2,15 @@
 
 import type { Holder } from '@keeper/agent'
 import { groupBy } from '../../base/lists.js'
+import { type Health, healthOf, type Moment } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
-import { currentRun, instanceOf, isUnmanaged, readProcess, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'
 import type { LifeRecord, PausedRecord, StoppedRecord } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
-import type { ProcessIdentity } from '../../model/records/process.js'
+import type { FinalStateRecord, ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import { deployedPaths, roleOfFile } from '../../model/role.js'
+import { deployedPaths, roleDefaults, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Role, readDeployedRoles } from './roles.js'
@@ -19,10 +20,11 @@ export interface Name extends Process {
   readonly holder?: Holder | undefined
   /** By an operator. */
   readonly stopped?: StoppedRecord | undefined
+  /** How its last session ended, while it has none. */
+  readonly ended?: FinalStateRecord | undefined
 }
 
-export interface Fleet {
-  readonly nowMs: number
+export interface Fleet extends Moment {
   readonly hosts: ReadonlyMap<string, HostRecord>
   /** The live agents, by host. */
   readonly agents: ReadonlyMap<string, ProcessIdentity>
@@ -32,6 +34,8 @@ export interface Fleet {
   readonly brake: PausedRecord | undefined
   /** By `keeper control pause`. */
   readonly isPaused: boolean
+  /** Set from a restore that found other programs running, until `keeper control resume`. */
+  readonly restore: PausedRecord | undefined
 }
 
 export const readHosts = (store: StoreReader): Map<string, HostRecord> =>
@@ -40,7 +44,7 @@ export const readHosts = (store: StoreReader): Map<string, HostRecord> =>
 export const readBrake = (store: StoreReader): PausedRecord | undefined =>
   readRecord(store, namespace, 'paused', 'brake')?.record
 
-export const readFleet = (store: StoreReader, nowMs: number): Fleet => new FleetCache(store).read(nowMs)
+export const readFleet = (store: StoreReader, moment: Moment): Fleet => new FleetCache(store).read(moment)
 
 /** Reads again only what has changed. Without calls of `changed` it is good for one reading. */
 export class FleetCache {
@@ -76,7 +80,7 @@ export class FleetCache {
     return 'all'
   }
 
-  read(nowMs: number): Fleet {
+  read(moment: Moment): Fleet {
     const store = this.#store
     this.#roles ??= readDeployedRoles(store)
     this.#placed ??= groupBy(readPaths(store, namespace, 'placement'), roleOf)
@@ -89,13 +93,14 @@ export class FleetCache {
     )
     const roles = new Set([...this.#roles.keys(), ...this.#placed.keys()])
     return {
-      nowMs,
+      ...moment,
       hosts: this.#hosts,
       agents: this.#agents,
       roles: this.#roles,
       names: new Map(Array.from(roles, (role) => [role, this.#namesOf(role)])),
       brake: readBrake(store),
       isPaused: isControlPaused(store),
+      restore: readRecord(store, namespace, 'paused', 'restore')?.record,
     }
   }
 
@@ -126,6 +131,7 @@ export function readName(store: StoreReader, path: string, role: Role | undefine
       state: holderState(life, role?.hasSlots === true),
     },
     stopped: stopped?.byAgent ? undefined : stopped,
+    ended: live ? undefined : readRecord(store, namespace, 'lastword', path)?.record,
   }
 }
 
@@ -135,13 +141,15 @@ function holderState(life: LifeRecord | undefined, hasSlots: boolean): Holder['s
   return life.state === 'active' || standsBy ? 'ready' : 'busy'
 }
 
-/** Does a process do the work of this name? Every other name counts against `away`. */
-export function isUp(name: Name, hosts: Fleet['hosts']): boolean {
-  const { placement, holder, life, stopped } = name
-  if (!placement || placement.leaving || stopped || life?.away || holder?.state === 'busy') return false
-  if (isUnmanaged(name)) return true
-  const run = currentRun(name)
-  return (
-    run?.state === 'running' && (holder !== undefined || (!run.hasJoined && hosts.get(placement.host)?.state === 'up'))
-  )
+/** What the health of a name depends on, beside its own records. */
+export type Surroundings = Pick<Fleet, keyof Moment | 'hosts' | 'roles'>
+
+export function healthIn({ nowMs, ledSinceMs, storeEpoch = 1, hosts, roles }: Surroundings, name: Name): Health {
+  const role = roles.get(roleOf(name.path)) ?? { ...roleDefaults, slots: undefined }
+  const host = hosts.get(name.placement?.host ?? '')
+  return healthOf(name, { nowMs, ledSinceMs, storeEpoch, role, host, ended: name.ended })
 }
+
+/** Does a process do the work of this name? Every other name counts against `away`. */
+export const isUp = (name: Name, health: Health): boolean =>
+  health.state === 'healthy' && currentRun(name) !== undefined && !name.placement?.leaving

@@ -2,6 +2,7 @@
 
 import type { Inventory, Message, Order } from '@keeper/agent'
 import { encodeText } from '../../base/codec.js'
+import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
@@ -13,16 +14,25 @@ import type { Actor } from '../../runtime/transact.js'
 import type { CallStream } from '../../session/stream/calls.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Name, readName } from './fleet.js'
+import { adopt, type Claimant, confirm, unclaimed } from './restore.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
 
 const watched = ['placement', 'instance', 'life', 'stopped', 'config', 'rollout', 'host'] as const
 
 /** Sends until the stream ends. Only the newest order of a name counts, so a slow agent needs no queue. */
-export async function sendOrders(actor: Actor, host: string, stream: CallStream): Promise<void> {
+export async function sendOrders(
+  actor: Actor,
+  claimant: Claimant,
+  follows: unknown,
+  stream: CallStream,
+): Promise<void> {
   const { store } = actor.member
+  const { host } = claimant
   const { signal } = stream
   // A member that lags behind must not take an agent back to older orders.
   await actor.member.linearizableRead({ signal })
+  await adopt(actor, claimant, follows)
+  const claimsEndMs = actor.clock.monotonic() + limits.claimMs
   /** The names that are placed here; undefined until they are read. */
   let paths: Set<string> | undefined
   const concerns = ({ kind, path, kv }: RecordChange): boolean => {
@@ -34,22 +44,32 @@ export async function sendOrders(actor: Actor, host: string, stream: CallStream)
     return isForAll || wasHere || paths?.has(path) || path === host
   }
   let sent = new Set<string>()
-  for await (const _ of onEachChange(actor, { kinds: watched, concerns, signal })) {
+  for await (const againIn of onEachChange(actor, { kinds: watched, concerns, signal })) {
     paths ??= new Set(
       readRecords(store, namespace, 'placement').flatMap(({ path, record }) => (record.host === host ? [path] : [])),
     )
-    const texts = messagesFor(store, host, [...paths]).map((message) => JSON.stringify(message))
+    // Such a name may have moved since the snapshot. Its new host must have time to say so.
+    const doubtful = unclaimed(actor, paths)
+    const leftMs = claimsEndMs - actor.clock.monotonic()
+    if (doubtful.length > 0 && leftMs > 0) againIn(leftMs)
+    else if (doubtful.length > 0) await confirm(actor, host, doubtful)
+    const texts = messagesFor(store, host, [...paths], new Set(doubtful)).map((message) => JSON.stringify(message))
     for (const text of texts) if (!sent.has(text) && !stream.send(encodeText(text))) await stream.writable()
     sent = new Set(texts)
   }
 }
 
-function messagesFor(store: StoreReader, name: string, paths: readonly string[]): Message[] {
+function messagesFor(
+  store: StoreReader,
+  name: string,
+  paths: readonly string[],
+  doubtful: ReadonlySet<string>,
+): Message[] {
   const roles = readDeployedRoles(store)
   const host = readRecord(store, namespace, 'host', name)?.record
   const orders = paths.flatMap((path) => {
     const role = roles.get(roleOf(path))
-    return orderOf(readName(store, path, role), role) ?? []
+    return doubtful.has(path) ? [] : (orderOf(readName(store, path, role), role) ?? [])
   })
   const here = new Set(paths.map(roleOf))
   const fetch = [...roles.values()]
@@ -61,7 +81,7 @@ function messagesFor(store: StoreReader, name: string, paths: readonly string[])
 
 function orderOf({ path, placement, holder, stopped }: Name, role: Role | undefined): Order | undefined {
   if (!placement) return undefined
-  const { generation, program, revision, job } = placement
+  const { generation, program, revision, job, storeEpoch } = placement
   const { startMs, stopMs } = role ?? roleDefaults
   const settings = { isJob: job !== undefined, hasSlots: role?.hasSlots === true, startMs, stopMs }
   return {
@@ -70,6 +90,7 @@ function orderOf({ path, placement, holder, stopped }: Name, role: Role | undefi
     program,
     revision,
     ...settings,
+    ...(storeEpoch && { storeEpoch }),
     ...wishOf(placement, stopped, role),
     ...(holder && { holder }),
   }

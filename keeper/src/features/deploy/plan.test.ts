@@ -1,10 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { isUp } from './fleet.js'
+import { deployedPaths } from '../../model/role.js'
+import { healthIn, isUp } from './fleet.js'
 import { brakeOf, changedHosts } from './hosts.js'
 import { plan } from './plan.js'
-import { pathsOf } from './roles.js'
 
 const MINUTE = 60_000
+const live = { identity: { labels: {} }, startedWallMs: 0 }
+
+/** Its program runs, and has not answered its probe since `sinceWallMs`. */
+const hang = (name, sinceWallMs = 0) =>
+  Object.assign(name, { live, life: { state: 'active', probeFault: 'http/ does not answer', sinceWallMs } })
 
 /** One role on hosts h0, h1, … with these zones. All its processes run. */
 function world(zones, settings) {
@@ -16,10 +21,12 @@ function world(zones, settings) {
     hosts: {},
     apart: ['zone', 'host'],
     hostLostMs: 10 * MINUTE,
+    startMs: MINUTE,
     meantFor: () => release,
+    isChangedSince: () => false,
     ...settings,
   }
-  const names = pathsOf(role).map((path) => ({ path }))
+  const names = deployedPaths(role.name, role.count).map((path) => ({ path }))
   const hosts = new Map(
     [...zones].map((zone, at) => [
       `h${at}`,
@@ -28,6 +35,7 @@ function world(zones, settings) {
   )
   const fleet = {
     nowMs: 60 * MINUTE,
+    ledSinceMs: 0,
     hosts,
     agents: new Map(),
     roles: new Map([[role.name, role]]),
@@ -42,7 +50,8 @@ function world(zones, settings) {
     })
   const obey = (name) => {
     const { generation, leaving, host } = name.placement
-    if (host) name.run = { generation, state: leaving ? 'stopped' : 'running' }
+    if (host)
+      name.run = { generation, state: leaving ? 'stopped' : 'running', sinceWallMs: 0, reason: '', exits: [], pid: 7 }
   }
   const settle = () => {
     do names.filter(({ placement }) => placement).forEach(obey)
@@ -99,20 +108,20 @@ describe('placing', () => {
     const { fleet, hosts, step } = world('a', { count: 1 })
     hosts.get('h0').drained = {}
     expect(step()).toEqual([])
-    expect(plan(fleet).waits.get('push/room/room-0')).toContain('cannot leave h0')
+    expect(plan(fleet).waits.get('push/room/room-0').why).toContain('cannot leave h0')
   })
 })
 
 describe('the budget', () => {
   test.each([1, 7, 11, 29])('a drained host and a new program never take more than away (stride %i)', (stride) => {
-    const { names, hosts, step, obey, update, places } = world('aabb', { count: 30, away: 3 })
+    const { fleet, names, hosts, step, obey, update, places } = world('aabb', { count: 30, away: 3 })
     update()
     hosts.get('h3').drained = {}
     expect(step().map((at) => places()[at])).toEqual(['h3', 'h3', 'h3'])
     for (let turn = 0; turn < 600; turn++) {
       obey(names[(turn * stride) % 30])
       step()
-      expect(names.filter((name) => !isUp(name, hosts)).length).toBeLessThanOrEqual(3)
+      expect(names.filter((name) => !isUp(name, healthIn(fleet, name))).length).toBeLessThanOrEqual(3)
     }
     expect(places()).not.toContain('h3')
     expect(names.map(({ placement }) => placement.revision)).toEqual(Array(30).fill(2))
@@ -121,10 +130,64 @@ describe('the budget', () => {
   test('unhealthy processes restart beyond it, and those that only reconnect do not', () => {
     const { names, step, update } = world('a', { count: 5 })
     for (const at of [1, 2]) names[at].run.state = 'backoff'
-    for (const at of [3, 4])
-      Object.assign(names[at], { holder: { state: 'ready' }, life: { state: 'active', away: true } })
+    for (const at of [3, 4]) Object.assign(names[at], { live, life: { state: 'active', away: true } })
     update()
     expect(step()).toEqual([1, 2])
+  })
+
+  test('unhealthy processes that still run go first, and only away at a time', () => {
+    const { fleet, names, step, obey, update } = world('a', { count: 5, away: 1 })
+    for (const at of [2, 4]) hang(names[at])
+    const cure = (at) => obey(Object.assign(names[at], { live: undefined, life: undefined }))
+    update()
+    expect([step(), step()]).toEqual([[2], []])
+    expect(plan(fleet).waits.get('push/room/room-4')).toMatchObject({ isBlocked: false })
+    cure(2)
+    expect(step()).toEqual([4])
+    cure(4)
+    expect(step()).toEqual([0])
+  })
+
+  test('a wait names the process that will not come back by itself', () => {
+    const { fleet, names, update } = world('a', { count: 3 })
+    names[2].stopped = { author: 'ops', reason: 'it leaks' }
+    update()
+    expect(plan(fleet).waits.get('push/room/room-0')).toMatchObject({
+      cause: 'waits for room-2 to be up (away: 1); room-2 is stopped by ops: it leaks · keeper start room-2',
+      isBlocked: true,
+    })
+  })
+
+  test('changed files restart processes within away, and none while their rollout is paused', () => {
+    const { role, names, step } = world('a', { count: 5, away: 2, isRolloutPaused: true })
+    for (const { run } of names) run.restartFor = 'r9 changes app.json'
+    expect(step()).toEqual([])
+    role.isRolloutPaused = false
+    expect([step(), step()]).toEqual([[0, 1], []])
+  })
+
+  test('a changed config ends a long backoff', () => {
+    const { role, names, step } = world('a', { count: 2 })
+    Object.assign(names[1].run, {
+      state: 'backoff',
+      restarts: 7,
+      exits: [1, 2].map((wallMs) => ({ wallMs, reason: '' })),
+    })
+    expect(step()).toEqual([])
+    role.isChangedSince = () => true
+    expect([step(), step()]).toEqual([[1], []])
+  })
+
+  test.each([
+    ['is off by default', undefined, 5, [1], []],
+    ['waits for its time', 61 * MINUTE, 5, [1], []],
+    ['restarts away at a time', MINUTE, 5, [1, 3], [1]],
+    ['restarts none while most are unhealthy', MINUTE, 5, [0, 1, 3], []],
+    ['restarts one of two that are both unhealthy', MINUTE, 2, [0, 1], [0]],
+  ])('restartAfter %s', (_, restartAfterMs, count, hung, restarted) => {
+    const { names, step } = world('a', { count, restartAfterMs })
+    for (const at of hung) hang(names[at])
+    expect([step(), step()]).toEqual([restarted, []])
   })
 
   test('a holder of a slot restarts only when a restarted standby can take the slot', () => {

@@ -2,11 +2,13 @@
 
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
-import { currentRun, instanceOf, isUnmanaged } from '../../model/process.js'
+import type { Health } from '../../model/health.js'
+import { currentRun, instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
-import { isSilent } from '../../model/records/deploy.js'
+import { isFromBeforeRestore, isKept, isSilent } from '../../model/records/deploy.js'
 import { programOf, roleDefaults } from '../../model/role.js'
-import { type Fleet, isUp, type Name } from './fleet.js'
+import { type Disruption, spend, type Wait } from './budget.js'
+import { type Fleet, healthIn, type Name } from './fleet.js'
 import { fits, type Role } from './roles.js'
 import { Spread } from './spread.js'
 
@@ -14,22 +16,18 @@ export interface Plan {
   /** Path → its next placement; undefined removes it. Any part of them may be written without the rest. */
   readonly steps: Map<string, PlacementRecord | undefined>
   /** Path → why its next step waits. */
-  readonly waits: Map<string, string>
+  readonly waits: Map<string, Wait>
+  /** Roles whose next step may come by time alone, though no name waits. */
+  readonly watched: Set<string>
   /** Hosts that lose processes for their silence. */
   readonly lost: Set<string>
 }
 
 type Placed = Name & { readonly placement: PlacementRecord }
 
-/** A step that takes a process away. */
-interface Disruption {
-  readonly name: Placed
-  readonly next: PlacementRecord
-}
-
 /** Plans all roles, or `only` some. `listeningMs` is how long this leader has led: a silent host has had so long to reach it. */
 export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
-  const result: Plan = { steps: new Map(), waits: new Map(), lost: new Set() }
+  const result: Plan = { steps: new Map(), waits: new Map(), watched: new Set(), lost: new Set() }
   const load = new Map<string, number>()
   for (const { placement } of [...fleet.names.values()].flat())
     if (placement) load.set(placement.host, (load.get(placement.host) ?? 0) + 1)
@@ -40,7 +38,7 @@ export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY, only?
     else for (const name of names) if (isPlaced(name)) planAbandoned(fleet, name, result)
   }
   if (!fleet.isPaused) return result
-  for (const path of result.steps.keys()) result.waits.set(path, 'control is paused: keeper control resume')
+  for (const path of result.steps.keys()) result.waits.set(path, { why: 'control is paused: keeper control resume' })
   return { ...result, steps: new Map(), lost: new Set() }
 }
 
@@ -63,10 +61,9 @@ function planAbandoned({ hosts, nowMs }: Fleet, name: Placed, { steps, waits }: 
   const isLost = !host || (isSilent(host) && nowMs - host.sinceWallMs >= roleDefaults.hostLostMs)
   if (isLost || hasEnded(name)) steps.set(name.path, undefined)
   else
-    waits.set(
-      name.path,
-      `its role has no deploy: it runs until it exits, or until keeper stop ${instanceOf(name.path)}`,
-    )
+    waits.set(name.path, {
+      why: `${name.placement.stray ? 'the restored snapshot does not deploy its role' : 'its role has no deploy'}: it runs until it exits, or until keeper stop ${instanceOf(name.path)}`,
+    })
 }
 
 class RolePlanner {
@@ -76,6 +73,10 @@ class RolePlanner {
   readonly #plan: Plan
   readonly #listeningMs: number
   readonly #disruptions: Disruption[] = []
+  /** Of the names that the role shall have. */
+  readonly #healths = new Map<Name, Health>()
+  /** Restarts cure nothing then: the cause lies outside, as a database that is down. */
+  #areMostUnhealthy = false
 
   constructor(fleet: Fleet, role: Role, spread: Spread, result: Plan, listeningMs: number) {
     this.#fleet = fleet
@@ -87,13 +88,32 @@ class RolePlanner {
 
   plan(names: readonly Name[]): void {
     const wanted = names.slice(0, this.#role.count)
+    for (const name of wanted) this.#healths.set(name, healthIn(this.#fleet, name))
+    const unhealthy = [...this.#healths.values()].filter(({ state }) => state === 'unhealthy').length
+    this.#areMostUnhealthy = wanted.length >= 3 && unhealthy > wanted.length / 2
     for (const name of names.slice(this.#role.count)) if (isPlaced(name)) this.#remove(name)
     for (const name of wanted) {
       if (isPlaced(name) && this.#fleet.hosts.has(name.placement.host)) this.#keep(name)
       // Each choice looks at every host, and must not hold up the leader: the next round goes on.
       else if (this.#plan.steps.size < limits.placementsPerTxn) this.#place(name)
     }
-    this.#disrupt(wanted)
+    for (const [{ name, next }, wait] of spend(this.#role, this.#healths, this.#disruptions))
+      if (wait) this.#plan.waits.set(name.path, { ...wait, cause: wait.why, why: `${next.why}: ${wait.why}` })
+      else this.#plan.steps.set(name.path, next)
+  }
+
+  #wait({ path }: Name, why: string, isBlocked = false): void {
+    this.#plan.waits.set(path, { why, isBlocked })
+  }
+
+  /** After a restore a name stays as it is: until its agent has said what runs, and then until an operator lets it go. */
+  #isHeld(name: Placed, what: string): boolean {
+    const { storeEpoch = 1, restore } = this.#fleet
+    const isKnown = !isFromBeforeRestore(name.placement, storeEpoch)
+    const isHeld = !isKnown || (restore !== undefined && isKept(name.placement) && !hasEnded(name))
+    if (isHeld)
+      this.#wait(name, isKnown ? `${what} keeper control resume` : 'waits for its agent after the restore', isKnown)
+    return isHeld
   }
 
   #next({ placement }: Placed, why: string): PlacementRecord {
@@ -104,12 +124,16 @@ class RolePlanner {
     const { path, placement } = name
     if (!this.#fleet.hosts.has(placement.host) || (placement.leaving && hasEnded(name)) || this.#isLost(name))
       this.#plan.steps.set(path, undefined)
-    else if (!placement.leaving)
+    else if (
+      !placement.leaving &&
+      !this.#isHeld(name, `the restored snapshot does not know it: keeper stop ${instanceOf(path)}, or`)
+    )
       this.#plan.steps.set(path, { ...this.#next(name, 'the count is smaller'), leaving: true })
   }
 
-  #place({ path, placement, holder }: Name): void {
-    const { nowMs } = this.#fleet
+  #place(name: Name): void {
+    const { path, placement, holder } = name
+    const { nowMs, storeEpoch = 1 } = this.#fleet
     const isRecent = (wallMs: number, times = 1): boolean => Math.abs(nowMs - wallMs) < times * limits.hostSettleMs
     const { candidates } = this.#spread
     // One host that comes and goes must not delay placing for ever.
@@ -117,16 +141,26 @@ class RolePlanner {
       candidates.some(([, host]) => isRecent(host.sinceWallMs)) &&
       candidates.every(([, host]) => isRecent(host.sinceWallMs, 5))
     const host = isSettling ? '' : this.#spread.take(holder?.machine)
-    if (host === '') this.#plan.waits.set(path, isSettling ? 'waits a moment for more agents' : this.#spread.lack)
+    if (host === '') this.#wait(name, isSettling ? 'waits a moment for more agents' : this.#spread.lack)
     if (host === placement?.host) return
     const job = this.#role.schedule && (placement?.job ?? { isDue: false, afterWallMs: nowMs })
     const generation = Math.max((placement?.generation ?? 0) + 1, nowMs)
     const release = this.#role.meantFor(instanceOf(path))
-    this.#plan.steps.set(path, { v: 1, host, generation, wallMs: nowMs, why: 'it was placed anew', ...release, job })
+    this.#plan.steps.set(path, {
+      v: 1,
+      host,
+      generation,
+      wallMs: nowMs,
+      why: 'it was placed anew',
+      ...release,
+      job,
+      ...(storeEpoch > 1 && { storeEpoch }),
+    })
   }
 
   /** Has the name's host been silent for `hostLost`? Says why not, for a silent one. */
-  #isLost({ path, placement }: Placed): boolean {
+  #isLost(name: Placed): boolean {
+    const { placement } = name
     const { hosts, nowMs, brake } = this.#fleet
     const host = hosts.get(placement.host)
     if (!host || !isSilent(host)) return false
@@ -135,7 +169,7 @@ class RolePlanner {
     // To drain a silent host is to say that it will not be back.
     const leftMs = host.drained ? 0 : Math.max(host.sinceWallMs + hostLostMs - nowMs, graceMs)
     const wait = (why: string): false => {
-      this.#plan.waits.set(path, `host ${placement.host} is silent: ${why}`)
+      this.#wait(name, `host ${placement.host} is silent: ${why}`)
       return false
     }
     if (brake && !host.drained) return wait('the brake is on, so nothing is replaced')
@@ -147,40 +181,75 @@ class RolePlanner {
 
   #keep(name: Placed): void {
     const { path, placement } = name
-    const { steps, waits } = this.#plan
+    const { steps } = this.#plan
     const host = this.#fleet.hosts.get(placement.host)
     const isAtHome = host !== undefined && fits(this.#role, placement.host, host)
     const isIdleJobAstray = placement.job?.isDue === false && (host?.state !== 'up' || !isAtHome)
     if (isIdleJobAstray || (placement.leaving && hasEnded(name)) || this.#isLost(name))
       steps.set(path, { ...placement, host: '', leaving: undefined })
-    else if (host?.state === 'no agent') waits.set(path, `the agent of ${placement.host} is not there`)
+    else if (host?.state === 'no agent') this.#wait(name, `the agent of ${placement.host} is not there`)
     else if (host?.state !== 'up' || placement.leaving) return
+    else if (!this.#hasWantedProgram(name) && this.#isHeld(name, 'it keeps the program that the restore found:')) return
     else if (this.#role.schedule && placement.job) this.#keepJob(name, this.#role.schedule, placement.job)
     else if (!isAtHome && this.#spread.candidates.length > 0) {
       const why = host.drained ? `host ${placement.host} is drained` : `host ${placement.host} no longer fits its role`
       this.#disruptions.push({ name, next: { ...this.#next(name, why), leaving: true } })
     } else {
-      if (!isAtHome) waits.set(path, `it cannot leave ${placement.host}: ${this.#spread.lack}`)
+      if (!isAtHome) this.#wait(name, `it cannot leave ${placement.host}: ${this.#spread.lack}`)
       this.#update(name)
     }
+  }
+
+  #hasWantedProgram({ path, placement }: Placed): boolean {
+    const { program } = this.#role.meantFor(instanceOf(path))
+    const isKnown = !isFromBeforeRestore(placement, this.#fleet.storeEpoch ?? 1)
+    return isKnown && programOf(program) === programOf(placement.program) && !this.#role.schedule === !placement.job
   }
 
   #update(name: Placed): void {
     const { path, placement } = name
     const { schedule, isRolloutPaused } = this.#role
     const release = this.#role.meantFor(instanceOf(path))
-    const isOther = programOf(release.program) !== programOf(placement.program) || !schedule !== !placement.job
+    const isOther = !this.#hasWantedProgram(name)
     const job = schedule && { isDue: false, afterWallMs: this.#fleet.nowMs }
-    if (isOther && !isRolloutPaused)
-      this.#disruptions.push({
-        name,
-        next: { ...this.#next(name, `r${release.revision} has another program`), ...release, job },
-      })
-    else if (!isOther && release.revision !== placement.revision)
-      this.#plan.steps.set(path, { ...placement, ...release })
-    else if (placement.restart !== undefined)
-      this.#disruptions.push({ name, next: this.#next(name, placement.restart) })
-    else if (isOther) this.#plan.waits.set(path, 'the rollout of its new program is paused')
+    const restartFor = currentRun(name)?.restartFor
+    if (isOther && !isRolloutPaused) {
+      // The process that ends keeps its configs to the last.
+      const keptRevision = placement.keptRevision === release.revision ? undefined : placement.keptRevision
+      const next = this.#next(name, `r${release.revision} has another program`)
+      this.#disruptions.push({ name, next: { ...next, ...release, job, keptRevision, stray: undefined } })
+    } else if (!isOther && (release.revision !== placement.revision || isKept(placement)))
+      this.#plan.steps.set(path, { ...placement, ...release, keptRevision: undefined, stray: undefined })
+    else {
+      const why = placement.restart ?? (isRolloutPaused ? undefined : restartFor) ?? this.#reasonToCure(name)
+      if (why !== undefined) this.#disruptions.push({ name, next: this.#next(name, why) })
+      else if (isOther) this.#wait(name, 'the rollout of its new program is paused')
+      else if (restartFor) this.#wait(name, `${restartFor}: the rollout is paused`)
+    }
+  }
+
+  /** Why an unhealthy process is started anew: a change may have cured it, or `restartAfter` has passed. */
+  #reasonToCure(name: Placed): string | undefined {
+    const { nowMs } = this.#fleet
+    const { restartAfterMs } = this.#role
+    const [health, run] = [this.#healths.get(name), currentRun(name)]
+    if (!health || !run || health.state === 'healthy' || health.state === 'stopped') return undefined
+    if (run.state === 'failed' || (run.state === 'backoff' && run.restarts >= limits.longBackoffExits)) {
+      this.#plan.watched.add(this.#role.name)
+      const triedMs = run.state === 'failed' ? 0 : run.sinceWallMs - (run.exits.at(-1)?.ageMs ?? 0)
+      const isChanged = this.#role.isChangedSince(instanceOf(name.path), Math.max(triedMs, name.placement.wallMs))
+      return isChanged ? 'its configs have changed' : undefined
+    }
+    if (restartAfterMs === undefined) return undefined
+    this.#plan.watched.add(this.#role.name)
+    // The agent itself starts a process again that exits.
+    if (health.state !== 'unhealthy' || health.cause === 'crashing' || run.pid === 0) return undefined
+    const beganMs = Math.max(health.sinceMs + (health.cause === 'late' ? this.#role.startMs : 0), run.sinceWallMs)
+    const leftMs = beganMs + restartAfterMs - nowMs
+    if (this.#areMostUnhealthy) this.#wait(name, 'most of the role is unhealthy, so restartAfter restarts none')
+    else if (leftMs > 0) this.#wait(name, `restarts in ${Math.ceil(leftMs / 1_000)} s`)
+    else return `unhealthy for ${restartAfterMs / 1_000} s: ${health.reason}`
+    return undefined
   }
 
   /** A job is never interrupted. The firings during a run are skipped, and so are those while it is stopped. */
@@ -190,7 +259,7 @@ class RolePlanner {
     job: NonNullable<PlacementRecord['job']>,
   ): void {
     const { path, placement, stopped } = name
-    const { steps, waits } = this.#plan
+    const { steps } = this.#plan
     const afterWallMs = this.#fleet.nowMs
     const release = this.#role.meantFor(instanceOf(path))
     const rest = (): unknown =>
@@ -198,8 +267,14 @@ class RolePlanner {
     const firing = nextFiring(cron, timeZone, job.afterWallMs)
     const isTime = !job.isDue && typeof firing === 'number' && firing <= afterWallMs
     // A new schedule counts from now, or it would fire for a time that has passed.
-    if (release.revision !== placement.revision)
-      steps.set(path, { ...placement, ...release, job: { ...job, afterWallMs } })
+    if (release.revision !== placement.revision || isKept(placement))
+      steps.set(path, {
+        ...placement,
+        ...release,
+        keptRevision: undefined,
+        stray: undefined,
+        job: { ...job, afterWallMs },
+      })
     else if ((isTime || placement.restart !== undefined) && !stopped)
       steps.set(path, {
         ...this.#next(name, placement.restart ?? 'its time has come'),
@@ -207,43 +282,7 @@ class RolePlanner {
       })
     else if (isTime || (job.isDue && hasEnded(name))) rest()
     else if (!job.isDue)
-      waits.set(path, typeof firing === 'number' ? `runs at ${new Date(firing).toISOString()}` : firing)
-  }
-
-  /** A process that only reconnects is missing, but may still serve: all of a host do so when it returns. */
-  #isUnhealthy(name: Placed): boolean {
-    const { placement, holder, life, stopped } = name
-    const hostUpMs = this.#fleet.nowMs - (this.#fleet.hosts.get(placement.host)?.sinceWallMs ?? 0)
-    if (stopped || currentRun(name)?.state !== 'running' || life?.reason !== undefined) return true
-    return !holder && hostUpMs > limits.sessionTtlMs
-  }
-
-  /** One budget for moves, new programs and restarts. Moves go first; standbys go before the holders of slots. */
-  #disrupt(names: readonly Name[]): void {
-    const { away, hasSlots } = this.#role
-    const missing = new Set(names.filter((name) => !isUp(name, this.#fleet.hosts)))
-    const holds = ({ life }: Name): boolean =>
-      hasSlots && life !== undefined && life.state !== 'standby' && life.epoch !== undefined
-    const rank = ({ name, next }: Disruption): number => (next.leaving ? 0 : 2) + Number(holds(name))
-    const due = new Set<Name>(this.#disruptions.map(({ name }) => name))
-    const standbys = names.filter((name) => !holds(name) && !missing.has(name) && !due.has(name))
-    let spare = standbys.length - [...missing].filter(holds).length
-    for (const { name, next } of this.#disruptions.sort((a, b) => rank(a) - rank(b))) {
-      const isFree = isUnmanaged(name) || (missing.has(name) && (missing.size <= away || this.#isUnhealthy(name)))
-      const lacksSuccessor = holds(name) && spare <= 0 && missing.size > 0
-      if (!isFree && (missing.size >= away || lacksSuccessor)) {
-        const [first] = missing
-        const others = missing.size > 1 ? ` and ${missing.size - 1} more` : ''
-        this.#plan.waits.set(
-          name.path,
-          `${next.why}: waits for ${instanceOf(first?.path ?? '')}${others} to be up (away: ${away})`,
-        )
-        continue
-      }
-      if (!isFree && holds(name)) spare--
-      missing.add(name)
-      this.#plan.steps.set(name.path, next)
-    }
+      this.#wait(name, typeof firing === 'number' ? `runs at ${new Date(firing).toISOString()}` : firing)
   }
 }
 

@@ -6,7 +6,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import type { RunRecord } from '../../model/records/deploy.js'
+import type { PlacementRecord, RunRecord } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
@@ -40,6 +40,19 @@ export async function takeReports(
   return true
 }
 
+/** Undefined removes the name. */
+export function writePlacement(tx: Tx, path: string, next: PlacementRecord | undefined): void {
+  const before = tx.get('placement', path)
+  const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
+  tx.set('placement', path, next)
+  if (next?.host !== before?.host) {
+    // The report and the credential belong to the host that the name leaves.
+    tx.set('run', path, undefined)
+    if (credential) tx.set('credential', credential, undefined)
+  } else if (credential && before?.stray && !next?.stray && !tx.get('credential', credential))
+    tx.set('credential', credential, { v: 1, process: path })
+}
+
 function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): void {
   const { store, wallMs } = tx
   const before = readRecord(store, namespace, 'run', path)?.record
@@ -48,12 +61,12 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     before?.state === report.state && before.pid === report.pid && before.generation === report.generation
   const sinceWallMs = isSameState ? before.sinceWallMs : wallMs
   const run: RunRecord = { ...report, v: 1, sinceWallMs, ...failingSince(report, before, wallMs) }
-  tx.dependOn('placement', path)
+  const { stray } = tx.get('placement', path) ?? {}
   if (!isDeepStrictEqual(run, before)) tx.set('run', path, run)
   if (run.credential !== before?.credential) {
     if (run.credential && readRecord(store, namespace, 'credential', run.credential)) throw invalid()
     if (before?.credential) tx.set('credential', before.credential, undefined)
-    if (run.credential) tx.set('credential', run.credential, { v: 1, process: path })
+    if (run.credential && !stray) tx.set('credential', run.credential, { v: 1, process: path })
   }
   const instance = readRecord(store, namespace, 'instance', path)?.record
   const exit = run.exits.at(-1)

@@ -1,12 +1,16 @@
 /** Roles with `deploy`, as the scheduler sees them during and between rollouts. */
 
 import type { Artefact, Program } from '@keeper/agent'
-import type { Stored } from '../../model/read.js'
+import { limits } from '../../base/limits.js'
+import { within } from '../../model/audience.js'
+import { everything, readRecord, type Stored } from '../../model/read.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import type { HostRecord } from '../../model/records/deploy.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordRange } from '../../model/records.js'
 import type { DeploySpec, RoleSpec } from '../../model/role.js'
 import { decodeRole, readRoleNames } from '../../model/role.js'
-import { readRoleFiles } from '../../model/rollout/record.js'
+import { readRoleFiles, readRunningRollout } from '../../model/rollout/record.js'
+import { labelsOfPath } from '../../model/selector.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** A program, and the revision of the role file that has it. */
@@ -15,16 +19,19 @@ export interface Release {
   readonly revision: number
 }
 
-export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'startMs' | 'stopMs'> {
+export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'startMs' | 'stopMs'> {
   /** `cluster/role` */
   readonly name: string
   readonly hasSlots: boolean
+  /** An operator paused its rollout: no further process stops for it. */
   readonly isRolloutPaused: boolean
   /** During a rollout: the artefact that comes, and the one that may come back. */
   readonly coming: Artefact | undefined
   readonly going: Artefact | undefined
   /** What the rollout wants an instance to run. */
   meantFor(instance: string): Release
+  /** Has a change of the role's configs reached an instance after this time? */
+  isChangedSince(instance: string, wallMs: number): boolean
 }
 
 /** Undefined for a role without `deploy`. */
@@ -37,18 +44,37 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
   const newest = { program: deploy.program, revision: files.newest.modRevision }
   const earlier = specOf(files.before).deploy
   const before = earlier && files.before && { program: earlier.program, revision: files.before.modRevision }
+  const running = readRunningRollout(store, name)
   return {
     ...deploy,
     name,
     away,
+    slots,
     hasSlots: slots !== undefined,
     startMs,
     stopMs,
-    isRolloutPaused: files.paused,
+    isRolloutPaused: running?.part.paused !== undefined,
     coming: before && newest.program.artefact,
     going: before?.program.artefact,
     meantFor: (instance) => (before && files.meantFor(instance)?.modRevision === before.revision ? before : newest),
+    isChangedSince: (instance, wallMs) =>
+      running
+        ? running.rollout.hasTurn(name, instance) && (running.part.stepWallMs ?? 0) > wallMs
+        : isPublishedSince(store, name, wallMs),
   }
+}
+
+/** Has one of the newest change sets changed a config that the role may get? */
+function isPublishedSince(store: StoreReader, role: string, wallMs: number): boolean {
+  const range = { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'changeset'), limit: limits.curingChangesMax }
+  const isForRole = (name: string): boolean => {
+    const config = readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.record
+    return config !== undefined && !within(config.audience, labelsOfPath(role)).nobody
+  }
+  return store
+    .range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' })
+    .kvs.map(({ value }) => decodeRecord('changeset', value))
+    .some((set) => set.wallMs > wallMs && set.names.some(isForRole))
 }
 
 /** The roles with `deploy`, by name. */
@@ -57,9 +83,9 @@ export function readDeployedRoles(store: StoreReader): Map<string, Role> {
   return new Map(names.flatMap((name) => readDeployedRole(store, name) ?? []).map((role) => [role.name, role]))
 }
 
-export const labelOf = (name: string, host: HostRecord, label: string): string | undefined =>
+export const labelOf = (name: string, host: Pick<HostRecord, 'labels'>, label: string): string | undefined =>
   label === 'host' ? name : host.labels[label]
 
 /** May processes of the role be on this host? */
-export const fits = (role: Role, name: string, host: HostRecord): boolean =>
+export const fits = (role: Role, name: string, host: Pick<HostRecord, 'labels' | 'drained'>): boolean =>
   !host.drained && Object.entries(role.hosts).every(([label, value]) => labelOf(name, host, label) === String(value))

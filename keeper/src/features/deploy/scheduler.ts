@@ -1,57 +1,70 @@
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { processKinds, roleOf } from '../../model/process.js'
-import { readRecord } from '../../model/read.js'
-import { agentsSince, type HostRecord } from '../../model/records/deploy.js'
-import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import type { Controller } from '../../runtime/controller.js'
-import type { Actor, Tx } from '../../runtime/transact.js'
+import { agentsSince, type HostRecord, isKept } from '../../model/records/deploy.js'
+import type { Reconciler, Scope } from '../../runtime/controller.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import type { Tx } from '../../runtime/transact.js'
+import type { Platform } from '../feature.js'
 import type { Fleet } from './fleet.js'
 import { FleetCache } from './fleet.js'
 import { brakeOf, changedHosts } from './hosts.js'
 import { type Plan, plan } from './plan.js'
+import { writePlacement } from './reports.js'
 
 /** Plans the roles that changed, and those that wait for a time. Its cache holds only what the store says. */
-export const scheduler = ({ member: { store }, clock }: Actor): Controller => ({
-  name: 'scheduler',
-  runsOn: 'leader',
-  watches: [...processKinds, 'config', 'rollout', 'host', 'paused'],
-  open({ transact, signal }) {
-    const electedMs = clock.monotonic()
-    const cache = new FleetCache(store)
-    /** Undefined: all roles. */
-    let due: Set<string> | undefined
-    /** Hosts, then the brake, then placements: each is decided from what the one before has committed. */
-    const decide = (tx: Tx): void => {
-      const fleet = cache.read(tx.wallMs)
-      for (const [name, host] of changedHosts(fleet)) writeHost(tx, fleet, name, host)
-      if (tx.isEmpty) writeBrake(tx, fleet)
-      if (!tx.isEmpty) return
-      const next = plan(fleet, clock.monotonic() - electedMs, due)
-      writePlan(tx, fleet, next)
-      // A write may fail, and may hold only a part of the steps.
-      if (tx.isEmpty) due = new Set(Array.from(next.waits.keys(), roleOf))
-    }
-    return {
-      changed(change) {
-        const concerned = cache.changed(change)
-        if (concerned === 'all') due = undefined
-        else if (concerned) due?.add(concerned.role)
-        return concerned !== undefined
-      },
-      async reconcile() {
-        if (store.clusterVersion() < agentsSince) return limits.scheduleEveryMs
-        const beganMs = clock.monotonic()
-        const written = transact(decide)
-        // Planning takes at most a tenth of the leader's time.
-        const pauseMs = Math.max(limits.schedulePauseMs, 9 * (clock.monotonic() - beganMs))
-        await written
-        await delay(clock, Math.min(limits.scheduleEveryMs, pauseMs), signal)
-        return due?.size === 0 ? undefined : limits.scheduleEveryMs
-      },
-    }
-  },
-})
+export class Scheduler implements Reconciler {
+  static readonly watches = [...processKinds, 'lastword', 'config', 'rollout', 'host', 'paused'] as const
+  /** Why names wait, as of the newest plan. */
+  waits: Plan['waits'] = new Map()
+  readonly #platform: Pick<Platform, 'member' | 'clock' | 'quorum'>
+  readonly #scope: Scope
+  readonly #electedMs: number
+  readonly #cache: FleetCache
+  /** Undefined: all roles. */
+  #due: Set<string> | undefined
+
+  constructor(platform: Pick<Platform, 'member' | 'clock' | 'quorum'>, scope: Scope) {
+    this.#platform = platform
+    this.#scope = scope
+    this.#electedMs = platform.clock.monotonic()
+    this.#cache = new FleetCache(platform.member.store)
+  }
+
+  changed(change: RecordChange): boolean {
+    const concerned = this.#cache.changed(change)
+    if (concerned === 'all') this.#due = undefined
+    else if (concerned) this.#due?.add(concerned.role)
+    return concerned !== undefined
+  }
+
+  async reconcile(): Promise<number | undefined> {
+    const { member, clock } = this.#platform
+    if (member.store.clusterVersion() < agentsSince) return limits.scheduleEveryMs
+    const beganMs = clock.monotonic()
+    const written = this.#scope.transact((tx) => this.#decide(tx))
+    // Planning takes at most a tenth of the leader's time.
+    const pauseMs = Math.max(limits.schedulePauseMs, 9 * (clock.monotonic() - beganMs))
+    await written
+    await delay(clock, Math.min(limits.scheduleEveryMs, pauseMs), this.#scope.signal)
+    return this.#due?.size === 0 ? undefined : limits.scheduleEveryMs
+  }
+
+  /** Hosts, then the brake, then placements: each is decided from what the one before has committed. */
+  #decide(tx: Tx): void {
+    const { clock, quorum } = this.#platform
+    const fleet = this.#cache.read(quorum.moment())
+    for (const [name, host] of changedHosts(fleet)) writeHost(tx, fleet, name, host)
+    if (tx.isEmpty) writeBrake(tx, fleet)
+    if (!tx.isEmpty) return
+    const next = plan(fleet, clock.monotonic() - this.#electedMs, this.#due)
+    this.waits = next.waits
+    writePlan(tx, fleet, next)
+    writeRestore(tx, fleet)
+    // A write may fail, and may hold only a part of the steps.
+    if (tx.isEmpty) this.#due = new Set([...Array.from(next.waits.keys(), roleOf), ...next.watched])
+  }
+}
 
 const hostNews: Readonly<Record<HostRecord['state'], string>> = {
   up: 'is up',
@@ -84,12 +97,13 @@ function writeBrake(tx: Tx, fleet: Fleet): void {
 function writePlan(tx: Tx, fleet: Fleet, { steps, lost }: Plan): void {
   for (const [name, host] of fleet.hosts)
     if (lost.has(name) && host.state !== 'lost') writeHost(tx, fleet, name, { ...host, state: 'lost' })
-  for (const [path, next] of [...steps].slice(0, limits.placementsPerTxn)) {
-    tx.set('placement', path, next)
-    if (next?.host === readRecord(tx.store, namespace, 'placement', path)?.record.host) continue
-    // The report and the credential belong to the host that the name leaves.
-    tx.set('run', path, undefined)
-    const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
-    if (credential) tx.set('credential', credential, undefined)
-  }
+  for (const [path, next] of [...steps].slice(0, limits.placementsPerTxn)) writePlacement(tx, path, next)
+}
+
+/** The hold after a restore ends by itself when no process is left that it keeps. */
+function writeRestore(tx: Tx, { restore, names }: Fleet): void {
+  const isNeeded = (): boolean => [...names.values()].flat().some(({ placement }) => placement && isKept(placement))
+  if (!restore || !tx.isEmpty || isNeeded()) return
+  tx.list('placement')
+  tx.set('paused', 'restore', undefined)
 }

@@ -34,7 +34,7 @@ interface Context extends Platform {
 /** keeper.v1.Deploy. */
 export function deployService(context: Context, all: Calls): DeployHandlers {
   const calls = all.inDefaultNamespace()
-  const { member, clock } = context
+  const { member, quorum } = context
   const reading = <Request, Response>(
     read: (context: Context, request: Request, caller: Caller) => Response | Promise<Response>,
   ) =>
@@ -43,7 +43,7 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
       return read(context, request, caller)
     })
   return {
-    Hosts: reading(() => hostsView(readFleet(member.store, clock.wall()))),
+    Hosts: reading(() => hostsView(readFleet(member.store, quorum.moment()))),
     Placements: reading(placements),
     Logs: reading(logs),
     ChangeHost: calls.unary((request, caller) => once(context, changeHost, request, caller)),
@@ -63,15 +63,15 @@ function once<Request extends { author: string; reason: string }, Answer>(
 }
 
 /** The deployed names that a target means and the client may read, in the order of their paths; all for ''. */
-export function placementViews({ member, clock }: Actor, target: string, rights: Rights): PlacementView[] {
-  const fleet = readFleet(member.store, clock.wall())
+export function placementViews({ member, quorum }: Platform, target: string, rights: Rights): PlacementView[] {
+  const fleet = readFleet(member.store, quorum.moment())
   const { waits } = plan(fleet)
   const named = new Set(target === '' ? [] : selectPlaced(member.store, target))
   return [...fleet.names.values()]
     .flat()
     .filter(({ path }) => rights.may('read', path) && (target === '' || target === roleOf(path) || named.has(path)))
     .sort((a, b) => (a.path < b.path ? -1 : 1))
-    .map((name) => placementView(name, fleet, waits.get(name.path)))
+    .map((name) => placementView(name, fleet, waits.get(name.path)?.why))
 }
 
 async function placements(

@@ -1,24 +1,25 @@
 /** The fleet as the command line and rollouts see it. */
 
 import type { HostsResponse, PlacementView } from '@keeper/proto'
-import { limits } from '../../base/limits.js'
 import { currentRun, instanceOf, isUnmanaged, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
-import { isSilent } from '../../model/records/deploy.js'
+import { isKept, isSilent } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { deployedPaths } from '../../model/role.js'
 import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
-import { type Fleet, isUp, type Name, readBrake, readHosts, readName } from './fleet.js'
+import type { Wait } from './budget.js'
+import { type Fleet, healthIn, isUp, type Name, readBrake, readHosts, readName, type Surroundings } from './fleet.js'
 import { type Role, readDeployedRole } from './roles.js'
 
-export function hostsView({ hosts, names, brake }: Fleet): HostsResponse {
+export function hostsView(fleet: Fleet): HostsResponse {
+  const { hosts, names, brake } = fleet
   const counts = new Map([...hosts.keys()].map((name) => [name, { processes: 0, up: 0 }]))
   for (const name of [...names.values()].flat()) {
     const count = counts.get(name.placement?.host ?? '')
     if (!count || name.placement?.job?.isDue === false) continue
     count.processes++
-    count.up += Number(isUp(name, hosts))
+    count.up += Number(isUp(name, healthIn(fleet, name)))
   }
   return {
     hosts: [...hosts].map(([name, { state, sinceWallMs, labels, drained }]) => ({
@@ -34,7 +35,8 @@ export function hostsView({ hosts, names, brake }: Fleet): HostsResponse {
 }
 
 /** `wait` says why the scheduler does not take the next step. */
-export function placementView(name: Name, { hosts, nowMs }: Fleet, wait: string | undefined): PlacementView {
+export function placementView(name: Name, fleet: Fleet, wait: string | undefined): PlacementView {
+  const { hosts, nowMs } = fleet
   const { path, placement, run } = name
   const host = hosts.get(placement?.host ?? '')
   const state = stateOf(name, hosts)
@@ -46,7 +48,7 @@ export function placementView(name: Name, { hosts, nowMs }: Fleet, wait: string 
     state,
     sinceMs: (isReported ? run.sinceWallMs : state === 'unknown' ? host?.sinceWallMs : placement?.wallMs) ?? nowMs,
     reason: [isReported && run.reason, wait].filter(Boolean).join(' · '),
-    up: isUp(name, hosts),
+    up: isUp(name, healthIn(fleet, name)),
     restartDue: placement?.restart !== undefined || placement?.leaving === true || !currentRun(name),
     labels: host && placement ? { ...host.labels, host: placement.host } : {},
     ...(run && {
@@ -67,13 +69,15 @@ function stateOf({ placement, run, holder, stopped }: Name, hosts: Fleet['hosts'
   return run?.state ?? 'placed'
 }
 
-export function deployments({ member, clock }: Platform): Deployments {
+export function deployments({ member, quorum }: Platform, waitOf: (path: string) => Wait | undefined): Deployments {
   const namesOf = (role: Role | undefined): Name[] =>
     role ? deployedPaths(role.name, role.count).map((path) => readName(member.store, path, role)) : []
   return {
     processes(roleName) {
-      const [role, hosts] = [readDeployedRole(member.store, roleName), readHosts(member.store)]
-      return role && !role.schedule ? namesOf(role).map((name) => deployed(name, role, hosts, clock.wall())) : []
+      const role = readDeployedRole(member.store, roleName)
+      if (!role || role.schedule) return []
+      const around = { ...quorum.moment(), hosts: readHosts(member.store), roles: new Map([[roleName, role]]) }
+      return namesOf(role).map((name) => deployed(name, around, waitOf(name.path)))
     },
     fetching(roleName) {
       const role = readDeployedRole(member.store, roleName)
@@ -94,27 +98,21 @@ export function deployments({ member, clock }: Platform): Deployments {
   }
 }
 
-function deployed(name: Name, role: Role, hosts: Fleet['hosts'], nowMs: number): DeployedProcess {
-  const { path, placement, life, stopped } = name
-  const run = currentRun(name)
+function deployed(name: Name, around: Surroundings, wait: Wait | undefined): DeployedProcess {
+  const { path, placement } = name
+  const [run, health] = [currentRun(name), healthIn(around, name)]
   const lastExit = run?.restarts ? run.exits.at(-1)?.reason : undefined
-  // The SDK tries a failed `start` again, and one that makes progress may take any time.
-  const isLate =
-    run?.state === 'launching' &&
-    (!name.holder || life?.reason !== undefined) &&
-    run.pid > 0 &&
-    nowMs - run.sinceWallMs > Math.max(role.startMs, limits.launchMsMin)
-  const fault = isLate
-    ? `not up within ${role.startMs / 1_000} s: ${life?.reason ?? run.reason}`
-    : run?.state === 'failed' && run.reason
+  const host = placement?.host ?? ''
   return {
     instance: instanceOf(path),
-    reachable:
-      hosts.get(placement?.host ?? '')?.state === 'up' && !stopped && !isUnmanaged(name) && run?.state !== 'stopped',
-    revision: (run && placement?.revision) ?? 0,
-    up: isUp(name, hosts),
+    host,
+    reachable: around.hosts.get(host)?.state === 'up' && health.state !== 'stopped' && !isUnmanaged(name),
+    revision: placement && !isKept(placement) ? placement.revision : 0,
+    health,
+    up: isUp(name, health),
     exits: run?.restarts ?? 0,
+    awaitsRestart: run?.restartFor !== undefined,
     ...(lastExit && { lastExit }),
-    ...(fault && { fault }),
+    ...(wait && { wait }),
   }
 }

@@ -1,21 +1,24 @@
 import { limits } from '../../base/limits.js'
+import { readUnhealthy } from '../../model/health.js'
 import { roleOf } from '../../model/process.js'
 import { isControlPaused, readRecord, readRecords } from '../../model/read.js'
 import type { Guard } from '../../model/records/config.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { isAtLastStep, type RoleRollout, type Rollout, readRollout, readRollouts } from '../../model/rollout/record.js'
 import { writeEnd, writeRollout } from '../../model/rollout/writes.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { allSettled } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
-import type { Actor, Tx } from '../../runtime/transact.js'
+import type { Tx } from '../../runtime/transact.js'
 import type { Compare } from '../../store/types.js'
 import type { RolloutConfigs } from '../config/types.js'
+import type { Platform } from '../feature.js'
 import type { Reported, Reports } from './reports.js'
 import { type Judgement, type Progress, RoleWatch } from './role-watch.js'
 import type { Deployments } from './types.js'
 
-export interface ControllerOptions extends Actor {
+export interface ControllerOptions extends Pick<Platform, 'member' | 'clock' | 'quorum'> {
   readonly configs: RolloutConfigs
   readonly reports: Pick<Reports, 'gather'>
   readonly deployments: Deployments
@@ -30,14 +33,22 @@ interface Watched {
 const namespace = DEFAULT_NAMESPACE
 
 /** A role whose step is over. A step that nobody ran has proved nothing, so a stand-in gets a step of its own. */
-function afterStep(part: RoleRollout, { standIn, progress: { silent, processes } }: Judgement): RoleRollout {
+function afterStep(part: RoleRollout, { standIn, unhealthy, progress: { silent, processes } }: Judgement): RoleRollout {
   const turns = part.turns.flatMap((turn, at) => {
     if (at < part.step || standIn === undefined) return [turn]
     const others = turn.filter((name) => name !== standIn)
     return at === part.step ? [[standIn], others] : [others]
   })
   const passedOver = Math.min(part.passedOver ?? 0, silent)
-  return { ...part, turns, silent, passedOver, processes: isAtLastStep(part) ? processes : turns.flat().length }
+  const all = isAtLastStep(part) ? processes : turns.flat().length
+  return { ...part, turns, silent, passedOver, unhealthy: isAtLastStep(part) ? [] : unhealthy, processes: all }
+}
+
+/** A role in which unhealthy processes have changed places with healthy ones of the current step. */
+function afterSwaps(part: RoleRollout, { swaps }: Judgement): RoleRollout {
+  const other = new Map(swaps.flatMap(([out, into]) => [[out, into] as const, [into, out] as const]))
+  const turns = part.turns.map((turn) => turn.map((name) => other.get(name) ?? name))
+  return { ...part, turns, unhealthy: [...new Set([...(part.unhealthy ?? []), ...swaps.map(([, into]) => into)])] }
 }
 
 /**
@@ -69,7 +80,7 @@ export class RolloutSteps implements Reconciler {
     const { instance, incarnation } = decodeRecord('instance', kv.value).identity
     for (const [id, roles] of this.#watched)
       if (readRollout(this.#options.member.store, namespace, id)?.hasTurn(roleOf(path), instance))
-        roles.get(roleOf(path))?.watch.saw(instance, incarnation)
+        roles.get(roleOf(path))?.watch.standings.saw(instance, incarnation)
     return false
   }
 
@@ -81,9 +92,10 @@ export class RolloutSteps implements Reconciler {
 
   /** Gives the time until the next look. */
   async #look(rollout: Rollout): Promise<number> {
-    const { member, reports, configs } = this.#options
+    const { member, clock, reports, configs } = this.#options
+    const askedMs = clock.monotonic()
     const reported = await reports.gather(rollout)
-    const judged = rollout.record.roles.map((part) => ({ part, ...this.#judge(rollout, part, reported) }))
+    const judged = rollout.record.roles.map((part) => ({ part, ...this.#judge(rollout, part, reported, askedMs) }))
     const lookMs = Math.max(limits.rolloutLookMs, reported.reports.length * limits.rolloutLookPerProcessMs)
     const pauseMs = Math.min(lookMs, limits.rolloutLookMaxMs)
     if (isControlPaused(member.store)) return pauseMs
@@ -96,19 +108,25 @@ export class RolloutSteps implements Reconciler {
     const over = judged
       .filter(({ part, isStepOver }) => isStepOver && !part.paused)
       .map(({ part, ...judgement }) => afterStep(part, judgement))
-    await this.#scope.transact((tx) => advance(tx, rollout, over))
+    const swapped = judged
+      .filter(({ part, swaps }) => swaps.length > 0 && !part.paused)
+      .map(({ part, ...judgement }) => afterSwaps(part, judgement))
+    await this.#scope.transact((tx) => advance(tx, rollout, over, swapped))
     return pauseMs
   }
 
-  #judge(rollout: Rollout, part: RoleRollout, { reports, isComplete }: Reported): Judgement {
-    const { member, clock, deployments } = this.#options
+  #judge(rollout: Rollout, part: RoleRollout, { reports, isComplete }: Reported, askedMs: number): Judgement {
+    const { member, clock, quorum, deployments } = this.#options
     const { role } = part
     const watched = this.#watchedOf(rollout, part)
     const deployed = deployments.processes(role)
     const judgement = watched.watch.judge(rollout, part, {
       nowMs: clock.monotonic(),
       reports: reports.filter((report) => report.role === role),
+      askedMs,
+      agents: new Map(reports.filter((one) => one.role === AGENT_ROLE).map((one) => [one.instance, one])),
       deployed: deployed ?? [],
+      unhealthy: readUnhealthy(member.store, role, quorum.moment()),
       isComplete: isComplete && deployed !== undefined,
       fetching: part.restarts ? deployments.fetching(role) : { missing: [] },
       brake: deployments.brake(),
@@ -128,21 +146,32 @@ export class RolloutSteps implements Reconciler {
     this.#watched.set(rollout.record.id, roles.set(role, watched))
     for (const instance of turns.slice(watched.step, step).flat()) {
       const live = readRecord(this.#options.member.store, namespace, 'instance', role, instance)
-      if (live) watched.watch.saw(instance, live.record.identity.incarnation)
+      if (live) watched.watch.standings.saw(instance, live.record.identity.incarnation)
     }
     watched.step = step
     return watched
   }
 }
 
-/** Begins the next step of one role whose step is `over`, or ends the rollout. */
-function advance(tx: Tx, rollout: Rollout, over: readonly RoleRollout[]): void {
+/** Writes the `swapped` roles, or begins the next step of one role whose step is `over`, or ends the rollout. */
+function advance(tx: Tx, rollout: Rollout, over: readonly RoleRollout[], swapped: readonly RoleRollout[]): void {
   if (readRollout(tx.store, namespace, rollout.record.id)?.modRevision !== rollout.modRevision) return
   const by = { author: 'keeper', reason: '', wallMs: tx.wallMs }
   const next = over.find((part) => !isAtLastStep(part))
-  if (next) {
+  if (swapped.length > 0) {
+    // A process that has begun to restart meanwhile must keep its turn.
+    for (const { role } of swapped) tx.list('placement', role)
+    const parts = swapped.map((part) => ({ ...part, stepWallMs: tx.wallMs }))
+    writeRollout(tx, rollout, parts, 'goes to unhealthy processes first', by)
+  } else if (next) {
     const step = next.step + 1
-    writeRollout(tx, rollout, [{ ...next, step }], `begins step ${step} of ${next.turns.length}`, by)
+    writeRollout(
+      tx,
+      rollout,
+      [{ ...next, step, stepWallMs: tx.wallMs }],
+      `begins step ${step} of ${next.turns.length}`,
+      by,
+    )
   } else if (over.length === rollout.record.roles.length) writeEnd(tx, rollout, { ...by, as: 'done' }, over)
 }
 

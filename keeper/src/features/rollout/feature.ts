@@ -4,15 +4,14 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
 import { Leading } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
-import type { Actor } from '../../runtime/transact.js'
 import type { RolloutConfigs } from '../config/types.js'
-import type { Feature } from '../feature.js'
+import type { Feature, Platform } from '../feature.js'
 import { RolloutSteps, waitingChanges } from './controller.js'
 import { Reports, type ReportsOptions } from './reports.js'
 import { liftBrakes, rolloutsService, type ServiceContext } from './service.js'
 import type { Deployments } from './types.js'
 
-export interface RolloutOptions extends Pick<ReportsOptions, 'configsOf' | 'errorsOf'> {
+export interface RolloutOptions extends Pick<ReportsOptions, 'configsOf' | 'errorsOf' | 'provenAt'> {
   readonly configs: RolloutConfigs
   readonly deployments: Deployments
 }
@@ -23,7 +22,7 @@ export interface RolloutFeature extends Feature {
 }
 
 /** Change sets that reach a role step by step, and go back by themselves when they hurt. */
-export function rolloutFeature(platform: Actor, options: RolloutOptions): RolloutFeature {
+export function rolloutFeature(platform: Platform, options: RolloutOptions): RolloutFeature {
   const { member } = platform
   const reports = new Reports({ ...platform, ...options })
   const parts = { ...platform, ...options, reports }

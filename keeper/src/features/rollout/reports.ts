@@ -1,6 +1,7 @@
 /** Where each process stands with a rollout. Each member knows it of its own processes, and the leader asks them all. */
 
 import { limits } from '../../base/limits.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Rollout, readRollout } from '../../model/rollout/record.js'
 import type { Placed } from '../../runtime/cluster-rows.js'
@@ -22,6 +23,10 @@ export interface Report extends Placed {
   readonly refusal?: string
   /** Of `due`: how long it has been silent. Absent for a program that reads by HTTP, which is never late. */
   readonly silentMs?: number
+  /** How long ago its last good probe was, or its last heartbeat if it is not probed. Absent for a reader, and from an older member. */
+  readonly provenAgoMs?: number
+  /** It reads no value that the change set changes. */
+  readonly isUnchanged?: true
   /** What `keeper.errors` gave last. */
   readonly errors?: number | undefined
 }
@@ -36,6 +41,7 @@ export interface ReportsOptions extends Pick<Platform, 'member' | 'clock'> {
   readonly configs: Pick<RolloutConfigs, 'readerRows'>
   configsOf(session: Session): readonly LedgerEntry[]
   errorsOf(session: Session): number | undefined
+  provenAt(session: Session): number | undefined
 }
 
 export class Reports implements SessionFeature {
@@ -81,15 +87,15 @@ export class Reports implements SessionFeature {
     // One row stands for each other member. It stays if that member does not answer, or is behind.
     const asked = { role: '', state: 'old', connected: false, since: rollout.modRevision } as const
     const others = otherMembers(member).filter(({ active }) => active)
-    // A role without steps matters only when it refuses.
+    // A role without steps matters only when it refuses. The heartbeat of an agent proves that its reports still hold.
     const own = [...this.#ofReaders(rollout), ...this.#ofSessions(rollout)].filter(
-      ({ role, state }) => state === 'refused' || rollout.part(role),
+      ({ role, state }) => state === 'refused' || role === AGENT_ROLE || rollout.part(role),
     )
     return [...own, ...others.map((other) => ({ ...asked, member: other.id, instance: String(other.id) }))]
   }
 
   #ofSessions(rollout: Rollout): Report[] {
-    const { clock, configsOf, errorsOf } = this.#options
+    const { clock, configsOf, errorsOf, provenAt } = this.#options
     const names = new Set(rollout.record.names)
     const now = clock.monotonic()
     return Array.from(this.#sessions, (session): Report => {
@@ -102,6 +108,10 @@ export class Reports implements SessionFeature {
         member,
         connected,
         errors: errorsOf(session),
+        provenAgoMs: Math.min(
+          Number.MAX_SAFE_INTEGER,
+          Math.ceil(now - (provenAt(session) ?? Number.NEGATIVE_INFINITY)),
+        ),
         ...standing,
         ...(standing.state === 'due' && { silentMs: Math.ceil(now - heardAt) }),
       }
@@ -127,7 +137,7 @@ export class Reports implements SessionFeature {
 function standingOf(
   { revision }: Rollout,
   rows: readonly LedgerEntry[] | undefined,
-): Pick<Report, 'state' | 'refusal'> {
+): Pick<Report, 'state' | 'refusal' | 'isUnchanged'> {
   if (!rows) return { state: 'old' }
   // A value that the change set left as it was says nothing about the change.
   const changed = rows.filter((row) => row.wantedRevision >= revision)
@@ -141,7 +151,7 @@ function standingOf(
   const open = changed.find(
     (row) => !isSent(row) || (!row.reader && (row.state === 'sent' || row.state === 'received')),
   )
-  if (!open) return { state: 'has' }
+  if (!open) return { state: 'has', ...(changed.length === 0 && { isUnchanged: true }) }
   return { state: open.dueUnixMs ? 'spread' : 'due' }
 }
 

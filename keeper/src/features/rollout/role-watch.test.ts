@@ -17,6 +17,8 @@ function standInFor(turns, live) {
     nowMs: 0,
     reports,
     deployed: [],
+    agents: new Map(),
+    unhealthy: new Map(),
     isComplete: true,
     fetching: { missing: [] },
     fateOf: () => 'left',

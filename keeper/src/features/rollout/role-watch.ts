@@ -3,24 +3,7 @@
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import type { RoleRollout, Rollout } from '../../model/rollout/record.js'
-import type { Report } from './reports.js'
-import type { DeployedProcess, Fetching } from './types.js'
-
-/** What the leader sees of a role at one moment. */
-export interface Observed {
-  /** Monotonic. */
-  readonly nowMs: number
-  readonly reports: readonly Report[]
-  /** Empty for a role without agents. */
-  readonly deployed: readonly DeployedProcess[]
-  /** False while keepers or agents that should report have not. */
-  readonly isComplete: boolean
-  readonly fetching: Fetching
-  /** Why the brake of the agents is on. */
-  readonly brake: string | undefined
-  /** What the log says of a process without a stream: its session lives, it said goodbye, or neither. */
-  fateOf(instance: string): 'alive' | 'left' | 'lost'
-}
+import { type Observed, type Standing, Standings } from './standings.js'
 
 /** The fields of `RolloutView` that only the leader knows. */
 export interface Progress {
@@ -31,6 +14,7 @@ export interface Progress {
   readonly silent: number
   readonly goodMs: number
   readonly waitsFor: string
+  readonly blockedMs: number
   readonly braked: boolean
   readonly exits: number
   readonly errors: number
@@ -41,67 +25,74 @@ export interface Judgement {
   /** Why the rollout must go back. */
   readonly fault: string | undefined
   readonly isStepOver: boolean
-  /** Set if all that had a turn are absent: the process of the next step that goes first in their place. */
+  /** Set if none that had a turn runs the change well: the process of the next step that goes first in their place. */
   readonly standIn: string | undefined
+  /** The instances that are unhealthy without the change, or are as unhealthy with it as before. */
+  readonly unhealthy: readonly string[]
+  /** Pairs of a process of this step that cannot restart, and an unhealthy one that takes its place. */
+  readonly swaps: readonly (readonly [string, string])[]
   readonly progress: Progress
 }
 
-interface Process {
-  readonly instance: string
-  /** `old`: before its turn. `due`: the step waits for it. `absent`: it is passed over. */
-  readonly state: 'old' | 'due' | 'has' | 'absent'
-  readonly isSilent: boolean
-  readonly exits: number
-  readonly fault: string | undefined
-  readonly errors: number | undefined
+/** What keeps a step from ending, other than its watch. */
+interface Hindrance {
+  readonly why: string
+  /** Time alone does not end it. */
+  readonly isBlocked?: boolean | undefined
 }
 
-const EXITS_MAX = 1
 const ERRORS_FACTOR = 2
 const ERRORS_MARGIN = 0.005
 const BRAKE_SHARE = 1 / 5
 const BRAKE_SILENT_MIN = 3
+/** In a role without a healthy process, a change that has cured none of so many goes back. */
+const UNCURED_MAX = 2
 
 /** Lives on the leader only. A new leader watches the step from its beginning, because it has not seen the exits. */
 export class RoleWatch {
   #step = 0
   #goodSinceMs: number | undefined
   #worseSinceMs: number | undefined
+  #blockedSinceMs: number | undefined
+  #excusedUntilMs = Number.NEGATIVE_INFINITY
   /** The instances of the turns that were seen with the change. */
   readonly #reached = new Set<string>()
-  readonly #dueSinceMs = new Map<string, number>()
-  /** By instance: the incarnations that had the change. */
-  readonly #incarnations = new Map<string, Set<string>>()
-  /** By instance: the exits that its agent had counted when its turn came. */
-  readonly #exitsBefore = new Map<string, number>()
-
-  /** Notes a process that lives after the turn of its name came. Each further one means that the one before exited. */
-  saw(instance: string, incarnation: string): void {
-    this.#incarnations.set(instance, (this.#incarnations.get(instance) ?? new Set<string>()).add(incarnation))
-  }
+  /** By instance: since when it has been healthy with the change, without a break. */
+  #wellSinceMs = new Map<string, number>()
+  readonly standings = new Standings()
 
   judge(rollout: Rollout, part: RoleRollout, observed: Observed): Judgement {
     const { nowMs } = observed
-    const all = this.#processes(rollout, part, observed)
+    const all = this.standings.of(rollout, part, observed)
     const named = all.slice(0, part.processes)
-    const among = (state: Process['state']) => all.filter((process) => process.state === state)
-    const [have, due, others] = [among('has'), among('due'), among('old')]
+    const [have, others] = [among(all, 'has'), among(all, 'old')]
     const [errors, errorsOfOthers] = [meanErrors(have), meanErrors(others)]
     const isWorse = errorsOfOthers >= 0 && errors > ERRORS_FACTOR * errorsOfOthers + ERRORS_MARGIN
     this.#worseSinceMs = isWorse ? (this.#worseSinceMs ?? nowMs) : undefined
     const worse = `errors are ${percent(errors)} with the change, ${percent(errorsOfOthers)} without it`
-    const brake = observed.brake ?? (observed.deployed.length > 0 ? undefined : brakeOf(part, all))
-    const awaited = awaitedOf(part, observed, due)
-    const goodMs = this.#goodMs(part, named, awaited === undefined, nowMs)
-    const waitsFor =
-      (brake && `${brake}; \`keeper control resume\` goes on without them`) ?? awaited ?? (isWorse ? worse : '')
+    const brake = observed.brake ?? brakeOf(part, all, observed.deployed.length > 0)
+    const alike = failingAlike(rollout, part, all)
+    if (alike) this.#excusedUntilMs = nowMs + limits.rolloutRecoveryMs
+    const isExcused = nowMs < this.#excusedUntilMs
+    if (isExcused) this.standings.excuse(all)
+    const awaited = alike ?? awaitedOf(part, observed, all)
+    const { goodMs, unproven } = this.#watch(part, named, have, awaited === undefined, nowMs)
+    const hindrance: Hindrance | undefined =
+      brake === undefined
+        ? (awaited ?? (isWorse ? { why: worse } : unproven))
+        : { why: `${brake}; \`keeper control resume\` goes on without them`, isBlocked: true }
+    this.#blockedSinceMs = hindrance?.isBlocked ? (this.#blockedSinceMs ?? nowMs) : undefined
     return {
       fault:
         observed.fetching.fault ??
-        all.find(({ fault }) => fault)?.fault ??
+        (isExcused ? undefined : (all.find(({ fault }) => fault)?.fault ?? curesNothing(all))) ??
         (nowMs - (this.#worseSinceMs ?? nowMs) >= limits.rolloutErrorsMs ? worse : undefined),
-      isStepOver: waitsFor === '' && (part.step === 0 || goodMs >= part.watchMs),
+      isStepOver: !hindrance && (part.step === 0 || goodMs >= part.watchMs),
       standIn: part.step > 0 && have.length === 0 ? standInOf(part, others) : undefined,
+      unhealthy: all.flatMap((one) =>
+        one.unhealthy && (one.isUnchanged || one.state === 'uncured') ? one.instance : [],
+      ),
+      swaps: alike ? [] : swapsOf(all),
       progress: {
         step: part.step,
         have: named.filter(({ state }) => state === 'has').length,
@@ -110,89 +101,116 @@ export class RoleWatch {
         exits: all.reduce((sum, { exits }) => sum + exits, 0),
         braked: brake !== undefined,
         goodMs,
-        waitsFor,
+        waitsFor: hindrance?.why ?? '',
+        blockedMs: Math.floor(nowMs - (this.#blockedSinceMs ?? nowMs)),
         errors,
         errorsOfOthers,
       },
     }
   }
 
-  /** The watch begins again when a process that was passed over gets the change, because nobody has watched it yet. */
-  #goodMs({ step, watchMs }: RoleRollout, named: readonly Process[], mayBegin: boolean, nowMs: number): number {
+  /**
+   * For how long the step has been good, and the processes that have not proved so since its watch ended. The watch begins
+   * again when a process that was passed over gets the change, because nobody has watched it yet.
+   */
+  #watch(
+    { step, watchMs }: RoleRollout,
+    named: readonly Standing[],
+    have: readonly Standing[],
+    mayBegin: boolean,
+    nowMs: number,
+  ): { goodMs: number; unproven?: Hindrance } {
     const before = this.#reached.size
     for (const { instance, state } of named) if (state === 'has') this.#reached.add(instance)
     if (step !== this.#step || this.#reached.size > before) this.#goodSinceMs = undefined
     this.#step = step
     if (mayBegin) this.#goodSinceMs ??= nowMs
-    return Math.min(watchMs, Math.floor(nowMs - (this.#goodSinceMs ?? nowMs)))
+    this.#wellSinceMs = new Map(have.map(({ instance }) => [instance, this.#wellSinceMs.get(instance) ?? nowMs]))
+    // Some process must have run the change for the whole watch.
+    const longestMs = [...this.#wellSinceMs.values()].reduce((first, ms) => Math.min(first, ms), nowMs)
+    const sinceMs = Math.max(this.#goodSinceMs ?? nowMs, have.length > 0 ? longestMs : Number.NEGATIVE_INFINITY)
+    const goodMs = Math.min(watchMs, Math.floor(nowMs - sinceMs))
+    const late = watchMs > 0 && goodMs >= watchMs ? have.filter(({ provenMs }) => provenMs < sinceMs + watchMs) : []
+    if (late.length === 0) return { goodMs }
+    return { goodMs, unproven: { why: `waits for a probe or heartbeat of ${namesOf(late)}` } }
   }
+}
 
-  /** The processes that the turns name come first. */
-  #processes(rollout: Rollout, part: RoleRollout, observed: Observed): Process[] {
-    const reports = new Map(observed.reports.filter((one) => one.connected).map((one) => [one.instance, one]))
-    const deployed = new Map(observed.deployed.map((one) => [one.instance, one]))
-    const names = new Set([...part.turns.flat(), ...reports.keys(), ...(part.restarts ? deployed.keys() : [])])
-    return Array.from(names, (instance): Process => {
-      const [report, run] = [reports.get(instance), deployed.get(instance)]
-      const program = part.restarts && run
-      const fate = report || program ? undefined : observed.fateOf(instance)
-      const isAbsent = program ? !program.reachable : fate === 'left' || fate === 'lost'
-      const isSilent = program ? isAbsent : fate === 'alive' || fate === 'lost'
-      const errors = report?.errors
-      const hasTurn = rollout.hasTurn(part.role, instance)
-      if (!hasTurn || (program && !rollout.isNewProgram(part.role, program.revision))) {
-        const state = isAbsent ? 'absent' : hasTurn ? 'due' : 'old'
-        return { instance, state, isSilent, errors, exits: 0, fault: undefined }
-      }
-      const has = program ? program.up && (report?.state ?? 'has') === 'has' : report?.state === 'has'
-      const exits = program ? program.exits : this.#exitsOf(instance, run)
-      const exited =
-        exits > EXITS_MAX
-          ? `exited ${exits === 2 ? 'twice' : `${exits} times`}${run?.lastExit ? `: ${run.lastExit}` : ''}`
-          : undefined
-      const fault = exited ?? program?.fault ?? this.#lateness(instance, report, part, observed.nowMs)
-      const isComingBack = run?.reachable === true && !run.up && exits > 0
-      const state = isAbsent && !isComingBack ? 'absent' : has ? 'has' : 'due'
-      return { instance, state, isSilent, errors, exits, fault: fault && `${instance}: ${fault}` }
-    })
-  }
+const among = (all: readonly Standing[], state: Standing['state']): Standing[] =>
+  all.filter((one) => one.state === state)
 
-  #exitsOf(instance: string, run: DeployedProcess | undefined): number {
-    if (!run) return (this.#incarnations.get(instance)?.size ?? 1) - 1
-    if (!run.reachable) return 0
-    const before = Math.min(run.exits, this.#exitsBefore.get(instance) ?? run.exits)
-    this.#exitsBefore.set(instance, before)
-    return run.exits - before
-  }
+const namesOf = (some: readonly Standing[]): string => few(some.map(({ instance }) => instance))
 
-  /** Silence is no fault, so a process is late only if it was heard after its time was over. */
-  #lateness(instance: string, report: Report | undefined, { startMs }: RoleRollout, nowMs: number): string | undefined {
-    if (report?.silentMs === undefined) {
-      this.#dueSinceMs.delete(instance)
-      return undefined
-    }
-    const heardMs = nowMs - report.silentMs
-    // The time counts from the first sign of life, because a process that was cut off has not seen the change yet.
-    const wasSilent = report.silentMs > 1.5 * limits.heartbeatIntervalMs
-    const sinceMs = wasSilent ? nowMs : (this.#dueSinceMs.get(instance) ?? nowMs)
-    this.#dueSinceMs.set(instance, sinceMs)
-    return heardMs - sinceMs > startMs ? `did not apply the change within ${startMs / 1_000} s` : undefined
+/** It was up once, so it may still serve. */
+const stillRuns = ({ unhealthy }: Standing): boolean => unhealthy?.cause === 'probe' || unhealthy?.cause === 'hung'
+
+/** Set while half of the unchanged processes have failed since the rollout began, as when their database is down. */
+function failingAlike({ record }: Rollout, { step }: RoleRollout, all: readonly Standing[]): Hindrance | undefined {
+  const isRecent = ({ unhealthy }: Standing): boolean => (unhealthy?.sinceMs ?? 0) > record.wallMs
+  const unchanged = all.filter((one) => one.isUnchanged && (!one.unhealthy || isRecent(one)))
+  const failing = unchanged.filter(({ unhealthy }) => unhealthy)
+  const isAlike = all.some(
+    ({ isUnchanged, state, unhealthy, fault }) => !isUnchanged && state !== 'absent' && (unhealthy || fault),
+  )
+  if (step === 0 || !isAlike || failing.length === 0 || failing.length < unchanged.length / 2) return undefined
+  return {
+    why: `${namesOf(failing)} without the change ${failing.length > 1 ? 'fail' : 'fails'}, too: ${failing[0]?.unhealthy?.reason}`,
+    isBlocked: true,
   }
+}
+
+/** Says so if nothing of the role runs, with the change or without. To go back makes way for the next attempt. */
+function curesNothing(all: readonly Standing[]): string | undefined {
+  const present = all.filter(({ state }) => state !== 'absent')
+  const uncured = among(all, 'uncured').filter(({ unhealthy }) => unhealthy?.cause !== 'start-failed')
+  const isHopeless = present.every((one) => one.unhealthy && !stillRuns(one))
+  const [first] = uncured
+  if (!first || !isHopeless || uncured.length < Math.min(UNCURED_MAX, present.length)) return undefined
+  return `${first.instance} is as unhealthy as before: ${first.unhealthy?.reason}`
 }
 
 /** What keeps the watch of the step from beginning. */
 function awaitedOf(
-  { step }: RoleRollout,
+  part: RoleRollout,
   { isComplete, fetching }: Observed,
-  due: readonly Process[],
-): string | undefined {
-  if (!isComplete) return 'waits for the reports of keepers and agents'
-  if (step === 0 && fetching.missing.length > 0) return `waits for the artefact on ${few(fetching.missing)}`
-  return due.length > 0 ? `waits for ${few(due.map(({ instance }) => instance))}` : undefined
+  all: readonly Standing[],
+): Hindrance | undefined {
+  if (!isComplete) return { why: 'waits for the reports of keepers and agents' }
+  if (part.step === 0 && fetching.missing.length > 0)
+    return { why: `waits for the artefact on ${few(fetching.missing)}` }
+  const [due, uncured] = [among(all, 'due'), among(all, 'uncured')]
+  const asBefore =
+    uncured[0] && `${namesOf(uncured)} as unhealthy with the change as before: ${uncured[0].unhealthy?.reason}`
+  const cause = due.map(causeOf).sort((a, b) => Number(b?.isBlocked ?? -1) - Number(a?.isBlocked ?? -1))[0]
+  if (cause?.isBlocked) return { why: [cause.why, asBefore].filter(Boolean).join(' · '), isBlocked: true }
+  if (due.length > 0) return { why: `waits for ${namesOf(due)}${cause ? ` · ${cause.why}` : ''}` }
+  // The next process would be one that may still serve, or there is none.
+  const next = among(all, 'old')
+  const mayGoOn = among(all, 'has').length > 0 || next.some((one) => !stillRuns(one))
+  return asBefore && !mayGoOn ? { why: asBefore, isBlocked: true } : undefined
+}
+
+/** Why a process whose turn has come does not have the change, if more is known than that. */
+function causeOf({ instance, run, unhealthy, isUnchanged }: Standing): Hindrance | undefined {
+  if (isUnchanged && run?.wait)
+    return { why: `${instance}: ${run.wait.cause ?? run.wait.why}`, isBlocked: run.wait.isBlocked === true }
+  const health = unhealthy ?? run?.health
+  if (health?.state !== 'unhealthy' && health?.state !== 'unknown') return undefined
+  return { why: `${instance} is ${health.state}: ${health.reason}`, isBlocked: true }
+}
+
+/** An unhealthy process that uses up `away` gets the change first, in place of one that waits for it. */
+function swapsOf(all: readonly Standing[]): [string, string][] {
+  const waiting = among(all, 'due').filter(({ isUnchanged, run }) => isUnchanged && run?.up && run.wait?.isBlocked)
+  const unhealthy = among(all, 'old').filter(({ unhealthy, run }) => unhealthy && run)
+  return unhealthy.flatMap(({ instance }, at) => {
+    const other = waiting.at(-1 - at)
+    return other ? [[other.instance, instance] as [string, string]] : []
+  })
 }
 
 /** The names of the next step may all be gone, as pods are. Then any process that waits stands in. */
-function standInOf({ turns, step }: RoleRollout, waiting: readonly Process[]): string | undefined {
+function standInOf({ turns, step }: RoleRollout, waiting: readonly Standing[]): string | undefined {
   const next = new Set(turns[step])
   const named = waiting.find(({ instance }) => next.has(instance))
   // The last step is also for all processes that no step names.
@@ -200,18 +218,23 @@ function standInOf({ turns, step }: RoleRollout, waiting: readonly Process[]): s
   return isAlone ? undefined : (named ?? waiting[0])?.instance
 }
 
-/** The brake of a role without agents. */
-function brakeOf({ passedOver = 0 }: RoleRollout, all: readonly Process[]): string | undefined {
+/** The brake of one role. The agents have a brake of their own, so a deployed role brakes only if nobody is left. */
+function brakeOf(
+  { passedOver = 0 }: RoleRollout,
+  everybody: readonly Standing[],
+  isDeployed: boolean,
+): string | undefined {
+  const all = isDeployed ? everybody.filter(({ state, isSilent }) => state !== 'absent' || isSilent) : everybody
   const silent = all.filter(({ isSilent }) => isSilent).map(({ instance }) => instance)
   const counted = silent.length - passedOver
-  const areMany = counted >= BRAKE_SILENT_MIN && counted > all.length * BRAKE_SHARE
+  const areMany = !isDeployed && counted >= BRAKE_SILENT_MIN && counted > all.length * BRAKE_SHARE
   // A change that has killed both processes of a role must not count as done.
-  if (!areMany && counted < all.length) return undefined
-  return `${silent.length} of ${all.length} processes are silent (${few(silent)})`
+  if (!areMany && (counted < all.length || counted === 0)) return undefined
+  return `${silent.length} of ${all.length} processes are silent${isDeployed ? ' or stopped' : ''} (${few(silent)})`
 }
 
 /** -1 if no process reports its errors. */
-function meanErrors(processes: readonly Process[]): number {
+function meanErrors(processes: readonly Standing[]): number {
   const rates = processes.map(({ errors }) => errors).filter((rate) => rate !== undefined)
   return rates.length === 0 ? -1 : rates.reduce((sum, rate) => sum + rate, 0) / rates.length
 }

@@ -105,7 +105,8 @@ function viewOf(
   const ofStep = progress?.step === step ? progress : undefined
   const waitsFor = isHalted ? 'waits for `keeper control resume`' : (ofStep?.waitsFor ?? 'waits for reports')
   const goodMs = Math.min(ofStep?.goodMs ?? 0, watchMs)
-  return { ...view, ...progress, step, goodMs, waitsFor, waiting }
+  const blockedMs = isHalted || paused ? 0 : Math.min(ofStep?.blockedMs ?? 0, 2 ** 31)
+  return { ...view, ...progress, step, goodMs, waitsFor, blockedMs, waiting }
 }
 
 /** Lets every braked rollout go on without its silent processes. Rejects E_UNAVAILABLE if the leader does not name them. */

@@ -1,19 +1,26 @@
 /** What rollouts need to know of the processes that agents run. Other features may import this file. */
 
+import type { Health } from '../../model/health.js'
+
 /** One name of a role with `deploy`. */
 export interface DeployedProcess {
   readonly instance: string
+  /** Empty while no host takes it. */
+  readonly host: string
   /** False while its host is silent, it has no host, or an operator stopped it. A rollout passes it over. */
   readonly reachable: boolean
-  /** Revision of the role file whose program its agent runs or tries to start; 0 if none. */
+  /** Revision of the role file whose program its agent is told to run; 0 if none. */
   readonly revision: number
+  readonly health: Health
   readonly up: boolean
   /** Exits that nobody asked for, since it got this program. */
   readonly exits: number
   /** How it exited last, as `exit code 1`. */
   readonly lastExit?: string
-  /** Why this program failed at once: it was not up in time, or cannot be started. */
-  readonly fault?: string
+  /** It takes a changed file only by a restart, which has not begun. */
+  readonly awaitsRestart: boolean
+  /** Why the scheduler does not take its next step, and whether that needs more than time. */
+  readonly wait?: { readonly why: string; readonly cause?: string; readonly isBlocked?: boolean }
 }
 
 /** How far the hosts of a role are with the artefact of its newest role file. Silent hosts do not count. */

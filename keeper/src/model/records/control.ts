@@ -37,6 +37,8 @@ export interface SlotRecord {
   readonly sinceWallMs: number
   /** The number of slots that the role had at this epoch. Absent in records from before cluster version 7. */
   readonly of?: number
+  /** The holder is unhealthy and a standby is there: it stops and gives the slot back. */
+  readonly handOver?: true
 }
 
 /** `/<ns>/stopped/<cluster>/<role>` or `…/<instance>`: an operator stopped it, until it is started again. */
@@ -171,7 +173,10 @@ export interface TaskRecord {
   readonly notBeforeWallMs?: number
 }
 
-/** `/<ns>/paused/control`: an operator stopped all automation. */
+/**
+ * `/<ns>/paused/control`: an operator stopped all automation. `…/brake`: too many hosts are silent. `…/restore`: processes
+ * keep the programs that a restore found running.
+ */
 export interface PausedRecord {
   readonly v: 1
   readonly author: string

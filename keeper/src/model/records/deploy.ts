@@ -14,6 +14,9 @@ export const agentsSince = 5
 /** The role as which agents join; the instance is the name of the host. */
 export const AGENT_ROLE = '_keeper/agent'
 
+/** An agent gives each process this label: the revision of the role file that it starts the process from. */
+export const DEPLOYED_LABEL = 'deployed'
+
 /** `/default/host/<name>`: a host whose agent has joined. It stays while names are placed on it. */
 export interface HostRecord {
   readonly v: 1
@@ -50,6 +53,28 @@ export interface PlacementRecord {
   readonly restart?: string | undefined
   /** `isDue` holds from a firing to exit code 0. The next firing is the first after `afterWallMs`. */
   readonly job?: { readonly isDue: boolean; readonly afterWallMs: number } | undefined
+  /** The epoch of the store that wrote it. Default: 1. */
+  readonly storeEpoch?: number
+  /** The label `deployed` of a process that ran something else than a restored snapshot wants. That process keeps its configs. */
+  readonly keptRevision?: number | undefined
+  /** The snapshot does not have this role on this host, so the agent's word gives the process no credential. */
+  readonly stray?: true | undefined
+}
+
+/** A placement from a snapshot says nothing about what runs, until its agent has. */
+export const isFromBeforeRestore = (placement: PlacementRecord, storeEpoch: number): boolean =>
+  (placement.storeEpoch ?? 1) !== storeEpoch
+
+/** The name still has the program that a restore found running. */
+export const isKept = ({ keptRevision, revision }: PlacementRecord): boolean => keptRevision === revision
+
+/** Does a process run a program from after the snapshot that was restored? The snapshot's configs are not made for it. */
+export function keepsConfigs(store: StoreReader, storeEpoch: number, path: string, labels: Labels): boolean {
+  const deployed = Number(labels[DEPLOYED_LABEL])
+  if (storeEpoch === 1 || !deployed) return false
+  const placement = readRecord(store, DEFAULT_NAMESPACE, 'placement', path)?.record
+  if (placement && !isFromBeforeRestore(placement, storeEpoch)) return placement.keptRevision === deployed
+  return placement?.revision !== deployed
 }
 
 /** `/default/run/<cluster>/<role>/<instance>`: the newest report of the agent on the name's host. */

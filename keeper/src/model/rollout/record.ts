@@ -5,6 +5,7 @@ import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { KeyValue, StoreReader } from '../../store/types.js'
 import { everything, readRecord, type Stored } from '../read.js'
 import type { ConfigRecord, Verdict } from '../records/config.js'
+import { DEPLOYED_LABEL } from '../records/deploy.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../records.js'
 import { roleFileName } from '../role.js'
 
@@ -12,9 +13,6 @@ type Labels = Readonly<Record<string, string>>
 
 /** Older members would send a change to everybody at once. */
 export const rolloutsSince = 5
-
-/** An agent gives each process this label: the revision of the role file that it starts the process from. */
-export const DEPLOYED_LABEL = 'deployed'
 
 /** The way of a change set through one role. */
 export interface RoleRollout {
@@ -30,6 +28,10 @@ export interface RoleRollout {
   readonly silent?: number
   /** How many steps have begun. */
   readonly step: number
+  /** When the newest step began. */
+  readonly stepWallMs?: number
+  /** The instances that were unhealthy before their turn. If they stay so, the change is not to blame. */
+  readonly unhealthy?: readonly string[]
   readonly watchMs: number
   /** A process that takes longer to apply its configs is late. */
   readonly startMs: number
@@ -40,6 +42,8 @@ export interface RoleRollout {
     readonly drainMs: number
     /** Earlier revisions of the role file with the same program. A process that still runs one does not restart. */
     readonly sameAs: readonly number[]
+    /** Labels of processes that are older than a restore. They look like revisions that are still to come. */
+    readonly restored?: readonly number[]
   }
   readonly paused?: Verdict
   /** So many silent processes do not count for the brake, because an operator said so. */
@@ -106,7 +110,9 @@ export class Rollout implements Stored<RolloutRecord> {
 
   /** Has this revision of the role file the program that the role has after the rollout? */
   isNewProgram(role: string, revision: number): boolean {
-    return revision >= this.revision || (this.part(role)?.restarts?.sameAs.includes(revision) ?? true)
+    const { restarts } = this.part(role) ?? {}
+    if (!restarts || revision === this.revision) return true
+    return revision > this.revision ? !restarts.restored?.includes(revision) : restarts.sameAs.includes(revision)
   }
 }
 
@@ -140,6 +146,16 @@ export const readRollouts = (store: StoreReader, namespace: string): Rollout[] =
     .kvs.map((kv) => rolloutOf(store, kv))
     .sort((a, b) => b.revision - a.revision)
 
+/** The rollout that is under way in a role, and the role's part of it. */
+export function readRunningRollout(
+  store: StoreReader,
+  role: string,
+): { rollout: Rollout; part: RoleRollout } | undefined {
+  const rollout = readRollouts(store, DEFAULT_NAMESPACE).find((one) => !one.record.ended && one.part(role))
+  const part = rollout?.part(role)
+  return rollout && part && { rollout, part }
+}
+
 /** The rollout that brings a config, and the config before it; `before` is undefined for a new config. */
 export interface Staged {
   readonly rollout: Rollout
@@ -171,8 +187,6 @@ export interface RoleFiles {
   readonly newest: Stored<ConfigRecord> | undefined
   /** The revision that comes back if the rollout fails; undefined without a rollout under way. */
   readonly before: Stored<ConfigRecord> | undefined
-  /** An operator paused the rollout: no further process stops for the new program. */
-  readonly paused: boolean
   /** The revision whose program an instance is meant to run. */
   meantFor(instance: string): Stored<ConfigRecord> | undefined
 }
@@ -182,8 +196,7 @@ export function readRoleFiles(store: StoreReader, role: string): RoleFiles {
   const staged = stagedOf(store, DEFAULT_NAMESPACE, newest?.record)
   const part = staged?.rollout.part(role)
   if (!staged || !part?.restarts || staged.rollout.record.ended)
-    return { newest, before: undefined, paused: false, meantFor: () => newest }
+    return { newest, before: undefined, meantFor: () => newest }
   const { rollout, before } = staged
-  const paused = part.paused !== undefined
-  return { newest, before, paused, meantFor: (instance) => (rollout.hasTurn(role, instance) ? newest : before) }
+  return { newest, before, meantFor: (instance) => (rollout.hasTurn(role, instance) ? newest : before) }
 }

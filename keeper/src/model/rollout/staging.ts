@@ -5,7 +5,7 @@ import { few } from '../../base/few.js'
 import { hashFor, within } from '../audience.js'
 import type { Stored } from '../read.js'
 import type { ConfigRecord, Guard, HistoryRecord, Verdict } from '../records/config.js'
-import type { Placed } from '../records/deploy.js'
+import { DEPLOYED_LABEL, type Placed } from '../records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import type { RoleSpec } from '../role.js'
 import { decodeRole, programOf, roleFileName } from '../role.js'
@@ -38,6 +38,8 @@ export interface StagingView {
   /** The names of the configs that role files became. */
   roleFiles(): readonly string[]
   slotHolders(role: string): ReadonlySet<string>
+  /** The instances that are unhealthy. */
+  unhealthy(role: string): ReadonlySet<string>
   placed(role: string): readonly Placed[]
 }
 
@@ -148,14 +150,13 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
   const own = labelsOfPath(role)
   const hosts = new Map(view.placed(role).map(({ instance, labels }) => [instance, labels]))
   const restarting = new Set(Array.from({ length: count }, (_, at) => `${own.role}-${at}`))
+  const unhealthy = view.unhealthy(role)
+  // These may have no session, and get the change all the same.
+  const deployed = [...restarting, ...[...unhealthy].filter((name) => hosts.has(name) && !after.deploy?.schedule)]
   const readable = new Set(drafts.flatMap(({ record }) => (record.removed ? [] : record.name)))
   const readers = view.readers.filter(({ name }) => readable.has(name)).map(({ labels }) => labels)
   const known = new Map(
-    [
-      ...Array.from(restarting, (instance) => ({ ...hosts.get(instance), ...own, instance }) as Labels),
-      ...readers,
-      ...live,
-    ]
+    [...deployed.map((instance) => ({ ...hosts.get(instance), ...own, instance }) as Labels), ...readers, ...live]
       .filter((labels) => labels.cluster === own.cluster && labels.role === own.role)
       .map((labels): [string, Labels] => [labels.instance ?? '', labels]),
   )
@@ -165,16 +166,25 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
     drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels))
   const processes = [...known.values()].filter(notices)
   if (processes.length === 0) return undefined
+  const restored = [...new Set(processes.map((labels) => Number(labels[DEPLOYED_LABEL])))].filter(
+    (one) => one > view.revision,
+  )
   return {
     role,
     names: drafts.map(({ record }) => record.name),
-    turns: turnsOf(after.steps, processes, view.slotHolders(role)),
+    turns: turnsOf(after.steps, processes, view.slotHolders(role), unhealthy),
     processes: processes.length,
     step: 0,
     watchMs: after.watchMs,
     startMs: after.startMs,
     ...(count > 0 && {
-      restarts: { count, atOnce: after.away, drainMs: after.stated.drainMs, sameAs: revisionsOfProgram(view, change) },
+      restarts: {
+        count,
+        atOnce: after.away,
+        drainMs: after.stated.drainMs,
+        sameAs: revisionsOfProgram(view, change),
+        ...(restored.length > 0 && { restored }),
+      },
     }),
   }
 }

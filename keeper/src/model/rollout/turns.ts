@@ -12,16 +12,19 @@ const byName = new Intl.Collator('en', { numeric: true })
 
 /**
  * The instances of each step, and last those that no step names. Numbers and shares count in total. A step that adds
- * nobody is left out. `holders` of slots come last, so that each slot moves once.
+ * nobody is left out. The `unhealthy` come first, because the change may cure them. `holders` of slots come last, so that each
+ * slot moves once.
  */
 export function turnsOf(
   steps: readonly RolloutStep[],
   processes: readonly Labels[],
   holders: ReadonlySet<string>,
+  unhealthy: ReadonlySet<string> = new Set(),
 ): string[][] {
+  const rankOf = (name: string): number => (unhealthy.has(name) ? 0 : 1 + Number(holders.has(name)))
   let rest = processes
     .map((labels) => ({ labels, name: labels.instance ?? '' }))
-    .sort((a, b) => Number(holders.has(a.name)) - Number(holders.has(b.name)) || byName.compare(a.name, b.name))
+    .sort((a, b) => rankOf(a.name) - rankOf(b.name) || byName.compare(a.name, b.name))
   const turns: string[][] = []
   for (const step of [...steps, '100%'].map(String)) {
     const selector = step.includes('=') ? parseLabels('rollout.steps', step) : undefined

@@ -85,7 +85,12 @@ export function writeLastStep(writes: Writes, view: StagingView, id: string, by:
     const how = rollout?.record.ended?.as === 'reverted' ? 'went back' : 'is done'
     throw new KeeperError('E_NOT_FOUND', `the rollout ${id} ${how}: there is nothing to approve`)
   }
-  const roles = rollout.record.roles.map(({ paused: _, ...part }) => ({ ...part, step: part.turns.length, watchMs: 0 }))
+  const roles = rollout.record.roles.map(({ paused: _, ...part }) => ({
+    ...part,
+    step: part.turns.length,
+    stepWallMs: by.wallMs,
+    watchMs: 0,
+  }))
   writeRollout(writes, rollout, roles, `goes to all, approved by ${by.author}`, by)
   return rollout
 }

@@ -42,8 +42,9 @@ export class QuorumWatch {
   /** The time for a judgement of health. An election is no outage; a start or a standstill of this member is one. */
   moment(): Moment {
     const nowMs = this.#clock.wall()
-    if (this.lostSince > 0) return { nowMs, ledSinceMs: Number.POSITIVE_INFINITY }
-    return { nowMs, ledSinceMs: this.#stoodStill() ? nowMs : Math.min(nowMs, this.#ledSinceMs) }
+    const { storeEpoch } = this.#member.status().identity
+    if (this.lostSince > 0) return { nowMs, storeEpoch, ledSinceMs: Number.POSITIVE_INFINITY }
+    return { nowMs, storeEpoch, ledSinceMs: this.#stoodStill() ? nowMs : Math.min(nowMs, this.#ledSinceMs) }
   }
 
   /** The voters that this member does not hear. */

@@ -117,7 +117,8 @@ export class ChangeSetWriter {
   }
 
   async #planAndWrite(step: Step): Promise<PublishResult | undefined> {
-    const view = viewOf(this.#options.member.store, step.namespace, this.#labelsOf(step.namespace))
+    const { member, clock } = this.#options
+    const view = viewOf(member.store, step.namespace, this.#labelsOf(step.namespace), clock.wall())
     const first = await step.plan(view)
     const readers = first.wantsReaders ? await this.#options.readers() : []
     const plan = readers.length > 0 ? await step.plan({ ...view, readers }) : first

@@ -95,9 +95,11 @@ export class ConfigPush implements SessionFeature {
     const takes = (feature: bigint) => (hello.features & feature) !== 0n
     const outbox = new Outbox(session, { takesDeltas: takes(TAKES_DELTAS), takesBrief: takes(TAKES_BRIEF) })
     this.#outboxes.set(session, outbox)
+    this.#changes.noteProgram(outbox)
     const { clusterId } = this.#parts.member.status().identity
     // Revisions of another cluster's history say nothing here, not even where the bytes are the same.
-    const held = hello.clusterId === '' || hello.clusterId === clusterId ? hello.held : new Map<string, never>()
+    const isKnown = hello.clusterId === '' || hello.clusterId === clusterId || outbox.keepsConfigs
+    const held = isKnown ? hello.held : new Map<string, never>()
     const subscribed = subscribe(this.#parts, outbox, hello.subscriptions, held)
     this.#parts.ledger.changedAll()
     return subscribed
@@ -122,6 +124,8 @@ export class ConfigPush implements SessionFeature {
       unsubscribe(index, subscription)
       ledger.changed(subscription.interest.name)
     }
+    const outbox = this.#outboxes.get(session)
+    if (outbox) this.#changes.ended(outbox)
     this.#outboxes.delete(session)
   }
 

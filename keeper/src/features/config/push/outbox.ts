@@ -32,6 +32,8 @@ export class Outbox {
   waitsSince = 0 as MonotonicMs
   /** Some chunks of a large push went out, and the next are for another turn of the event loop. */
   paused = false
+  /** After a restore: the values that it has stay as they are. */
+  keepsConfigs = false
   readonly #support: DeltaSupport
   /** The rest of a chunked push; no other push may start before it is through. */
   #chunks: { readonly frames: Frames; next: number } | undefined
@@ -45,6 +47,11 @@ export class Outbox {
   find(name: string): Subscription | undefined {
     const found = this.subscriptions[this.#place(name)]
     return found?.interest.name === name ? found : undefined
+  }
+
+  /** Is a value to be sent? */
+  isDue({ hash, group }: Subscription): boolean {
+    return lacks(hash, group.target) && !(this.keepsConfigs && hash !== '')
   }
 
   insert(subscription: Subscription): void {
@@ -83,9 +90,9 @@ export class Outbox {
   #deliveryTime(): number {
     const { attachedAt } = this.session
     let first = Number.POSITIVE_INFINITY
-    for (const { hash, group, interest } of this.subscriptions) {
-      if (!lacks(hash, group.target)) continue
-
+    for (const subscription of this.subscriptions) {
+      if (!this.isDue(subscription)) continue
+      const { hash, interest } = subscription
       const { window } = interest
       // A process that has nothing yet, or came after the change, gets the live value at once.
       if (!window || hash === '' || attachedAt >= window.startedAt) return 0
@@ -104,8 +111,9 @@ export class Outbox {
     const { takesDeltas, takesBrief } = this.#support
     const isPatient = this.waitsSince === 0 || now - this.waitsSince < limits.deltaPatienceMs
     let node: PushNode | undefined = cache.root
-    for (const { hash, revision, group, state, runHash } of this.subscriptions) {
-      if (!lacks(hash, group.target)) continue
+    for (const subscription of this.subscriptions) {
+      if (!this.isDue(subscription)) continue
+      const { hash, revision, group, state, runHash } = subscription
       const target = dueTarget(group.target, revision)
       // Only from the value that the process itself reported: one under way may still be refused.
       const hasBase = takesDeltas && isPatient && state === State.applied && runHash === hash
@@ -120,7 +128,7 @@ export class Outbox {
   #markSent(pushRevision: number, nowUnixMs: number): void {
     const push = ++this.#pushes
     for (const subscription of this.subscriptions) {
-      if (!lacks(subscription.hash, subscription.group.target)) continue
+      if (!this.isDue(subscription)) continue
       const target = dueTarget(subscription.group.target, subscription.revision)
       subscription.hash = target.hash
       subscription.revision = target.revision

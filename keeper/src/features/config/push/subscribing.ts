@@ -9,7 +9,6 @@ import type { SessionLimits } from '../../../session/wire/options.js'
 import type { InterestIndex } from './interest.js'
 import type { Outbox } from './outbox.js'
 import { Subscription } from './subscription.js'
-import { lacks } from './target.js'
 
 export interface SubscribingOptions {
   readonly index: InterestIndex<Subscription>
@@ -41,12 +40,13 @@ export function subscribe(
   return outcome
 }
 
-function sort(outcome: Subscribed, { interest, group, hash }: Subscription): void {
+function sort(outcome: Subscribed, subscription: Subscription): void {
+  const { interest, group, hash, outbox } = subscription
   const { refusal } = group.target
   // The process stays subscribed, and gets the value as soon as there is one.
   if (refusal) outcome.refused.push({ name: interest.name, status: statusOf(refusal) })
-  else if (lacks(hash, group.target)) outcome.pending++
-  else if (group.target.kind === 'value') outcome.current.push(interest.name)
+  else if (outbox.isDue(subscription)) outcome.pending++
+  else if (group.target.kind === 'value' || hash !== '') outcome.current.push(interest.name)
   else outcome.absent.push(interest.name)
 }
 

@@ -1,6 +1,8 @@
 /** What the log does to values: records of configs and secrets become pushes. */
 
 import type { CancelTimer } from '../../../base/clock.js'
+import { pathOf } from '../../../model/process.js'
+import { keepsConfigs } from '../../../model/records/deploy.js'
 import { recordPath } from '../../../model/records.js'
 import type { AppliedEntry, Event } from '../../../store/types.js'
 import type { Interest } from './interest.js'
@@ -22,6 +24,8 @@ export class ValueChanges {
   readonly #waiting = new Set<Outbox>()
   /** Processes whose push goes on in the next turn of the event loop. */
   #paused = new Set<Outbox>()
+  /** The processes that keep their configs, by path. */
+  readonly #kept = new Map<string, Outbox>()
   #cancelPause: CancelTimer = () => {}
 
   /** `outboxes`: those of all sessions. */
@@ -43,6 +47,21 @@ export class ValueChanges {
     for (const stop of this.#stops) stop()
     this.#staggered.close()
     this.#cancelPause()
+  }
+
+  /** Notes whether a restore found the process with another program than the snapshot has. */
+  noteProgram(outbox: Outbox): void {
+    const { member, storeEpoch } = this.#parts
+    const { identity, labels } = outbox.session
+    const path = pathOf(identity)
+    outbox.keepsConfigs = keepsConfigs(member.store, storeEpoch, path, labels)
+    if (outbox.keepsConfigs) this.#kept.set(path, outbox)
+    else this.#kept.delete(path)
+  }
+
+  ended(outbox: Outbox): void {
+    const path = pathOf(outbox.session.identity)
+    if (this.#kept.get(path) === outbox) this.#kept.delete(path)
   }
 
   /** Sends a process what it lacks. A failure ends its own stream and no other. */
@@ -84,6 +103,7 @@ export class ValueChanges {
     const { index, cache, ledger } = this.#parts
     cache.clear()
     for (const interest of index.all()) interest.refresh()
+    for (const outbox of [...this.#kept.values()]) this.noteProgram(outbox)
     for (const outbox of this.#outboxes()) this.pump(outbox)
     ledger.changedAll()
   }
@@ -107,6 +127,10 @@ export class ValueChanges {
         const isNamed = interest.namespace === namespace && interest.secrets.has(path)
         if (isNamed && !changed.has(interest)) changed.set(interest, 'secret')
       }
+    } else if (kind === 'placement') {
+      const outbox = this.#kept.get(path)
+      if (outbox) this.noteProgram(outbox)
+      if (outbox) this.pump(outbox)
     } else if (kind === 'session') ledger.changedAll()
   }
 

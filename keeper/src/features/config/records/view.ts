@@ -1,6 +1,7 @@
 import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import { readDoomed } from '../../../model/doomed.js'
+import { readUnhealthy } from '../../../model/health.js'
 import { everything, readConfigs, readRecord, readRecords, type Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, HistoryRecord } from '../../../model/records/config.js'
 import { readPlaced } from '../../../model/records/deploy.js'
@@ -53,8 +54,13 @@ function surplusChangeSets(store: StoreReader, namespace: string): number[] {
   return kvs.map((kv) => Number(recordPath(kv.key).path))
 }
 
-/** The part of a store that a plan reads. */
-export function viewOf(store: StoreReader, namespace: string, labels = new ProcessLabels()): PublishView {
+/** The part of a store that a plan reads. Without `nowMs` it knows no unhealthy process. */
+export function viewOf(
+  store: StoreReader,
+  namespace: string,
+  labels = new ProcessLabels(),
+  nowMs?: number,
+): PublishView {
   return {
     namespace,
     revision: store.revision('system'),
@@ -89,6 +95,8 @@ export function viewOf(store: StoreReader, namespace: string, labels = new Proce
       new Set(
         readRecords(store, namespace, 'slot', role).flatMap(({ record }) => (record.session ? [record.instance] : [])),
       ),
+    unhealthy: (role) =>
+      new Set(nowMs === undefined ? [] : readUnhealthy(store, role, { nowMs, ledSinceMs: 0 }).keys()),
     placed: (role) => readPlaced(store, role),
   }
 }

@@ -47,7 +47,7 @@ export async function plan(
     wallMs: context.clock.wall(),
   }
   const labels = new ProcessLabels()
-  const view = { ...viewOf(context.member.store, namespace, labels), readers }
+  const view = { ...viewOf(context.member.store, namespace, labels, options.wallMs), readers }
   const review = reviewPublish(view, output, options, processes, {
     planned: request.planned,
     againstLive: header.againstLive,

@@ -28,6 +28,7 @@ export interface RolloutView {
   'silent'?: (number);
   'names'?: (string)[];
   'waiting'?: (_keeper_v1_WaitingChangeSet)[];
+  'blockedMs'?: (number);
 }
 
 export interface RolloutView__Output {
@@ -55,4 +56,5 @@ export interface RolloutView__Output {
   'silent': (number);
   'names': (string)[];
   'waiting': (_keeper_v1_WaitingChangeSet__Output)[];
+  'blockedMs': (number);
 }

@@ -1,0 +1,95 @@
+/** After a restore the store is older than what runs. Agents say which orders they follow, and those become the placements. */
+
+import type { Order } from '@keeper/agent'
+import { limits } from '../../base/limits.js'
+import { batchesOf } from '../../base/lists.js'
+import { instanceOf, roleOf } from '../../model/process.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import { type HostRecord, isFromBeforeRestore, type PlacementRecord } from '../../model/records/deploy.js'
+import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { deployedPaths, programOf } from '../../model/role.js'
+import type { Actor, Tx } from '../../runtime/transact.js'
+import { bySystem, transact } from '../../runtime/transact.js'
+import { writePlacement } from './reports.js'
+import { fits, type Role, readDeployedRoles } from './roles.js'
+
+/** An agent, as its session says. */
+export interface Claimant extends Pick<HostRecord, 'labels'> {
+  readonly host: string
+}
+
+const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0
+
+const isOrder = (order: Order): boolean =>
+  /^[^/_][^/]*\/[^/]+\/[^/]+$/.test(order?.path) &&
+  [order.generation, order.revision].every(isCount) &&
+  Array.isArray(order.program?.command) &&
+  JSON.stringify(order).length <= 2 * limits.programBytesMax
+
+/** Takes the orders of another epoch that an agent follows. A name that has been placed since the restore stays as it is. */
+export async function adopt(actor: Actor, claimant: Claimant, follows: unknown): Promise<void> {
+  const { store } = actor.member
+  const { storeEpoch } = actor.member.status().identity
+  if (storeEpoch === 1 || !Array.isArray(follows)) return
+  const orders = follows.filter((order: Order) => isOrder(order) && order.storeEpoch !== storeEpoch) as Order[]
+  if (orders.length === 0) return
+  const isUnknown = ({ record }: { record: PlacementRecord }): boolean =>
+    record.host === claimant.host && record.keptRevision !== undefined
+  const room = limits.reportsPerCallMax - readRecords(store, namespace, 'placement').filter(isUnknown).length
+  const distinct = [...new Map(orders.map((order) => [order.path, order])).values()].slice(0, Math.max(0, room))
+  for (const batch of batchesOf(distinct, limits.claimsPerTxn))
+    await transact(actor, bySystem, (tx) => {
+      const roles = readDeployedRoles(store)
+      const kept = batch.filter((order) => {
+        const before = tx.get('placement', order.path)
+        if (before && !isFromBeforeRestore(before, storeEpoch)) return false
+        const isSame = before?.host === claimant.host && before.generation === order.generation
+        const next = isSame ? before : placementOf(tx, claimant, order, roles.get(roleOf(order.path)))
+        writePlacement(tx, order.path, { ...next, storeEpoch })
+        return !isSame && next.keptRevision !== undefined
+      })
+      if (kept.length > 0) hold(tx)
+    })
+}
+
+function placementOf(tx: Tx, { host, labels }: Claimant, order: Order, role: Role | undefined): PlacementRecord {
+  const { path, generation, program, revision, isJob, want } = order
+  const job = isJob ? { isDue: want === 'run', afterWallMs: tx.wallMs } : undefined
+  const found = { v: 1, host, generation, wallMs: tx.wallMs, why: 'it ran before the restore', job } as const
+  if (!role || !fits(role, host, { labels }))
+    return { ...found, program, revision, keptRevision: revision, stray: true }
+  const wanted = role.meantFor(instanceOf(path))
+  const isWanted =
+    deployedPaths(role.name, role.count).includes(path) && programOf(program) === programOf(wanted.program)
+  return { ...found, ...(isWanted ? wanted : { program, revision, keptRevision: revision }) }
+}
+
+function hold(tx: Tx): void {
+  if (tx.get('paused', 'restore')) return
+  const reason = 'processes run other programs than the restored snapshot wants: `keeper ps` names them'
+  tx.set('paused', 'restore', { v: 1, author: 'keeper', reason, wallMs: tx.wallMs })
+}
+
+/** Makes the snapshot's placements count that no agent has claimed. A job skips the firings since the snapshot. */
+export async function confirm(actor: Actor, host: string, paths: readonly string[]): Promise<void> {
+  const { storeEpoch } = actor.member.status().identity
+  for (const batch of batchesOf(paths, limits.claimsPerTxn))
+    await transact(actor, bySystem, (tx) => {
+      for (const path of batch) {
+        const before = tx.get('placement', path)
+        if (before?.host !== host || !isFromBeforeRestore(before, storeEpoch)) continue
+        const job = before.job && { isDue: false, afterWallMs: tx.wallMs }
+        writePlacement(tx, path, { ...before, job, storeEpoch })
+      }
+    })
+}
+
+/** Those of the paths whose placement no agent has claimed since the restore. */
+export function unclaimed({ member }: Actor, paths: Iterable<string>): string[] {
+  const { storeEpoch } = member.status().identity
+  if (storeEpoch === 1) return []
+  return [...paths].filter((path) => {
+    const placement = readRecord(member.store, namespace, 'placement', path)?.record
+    return placement !== undefined && isFromBeforeRestore(placement, storeEpoch)
+  })
+}

@@ -1,0 +1,188 @@
+/** Where each process of a role stands with a rollout, and whether the change hurts it. It does no I/O and reads no clock. */
+
+import { limits } from '../../base/limits.js'
+import { type Health, NOT_CHECKED } from '../../model/health.js'
+import type { RoleRollout, Rollout } from '../../model/rollout/record.js'
+import type { Report } from './reports.js'
+import type { DeployedProcess, Fetching } from './types.js'
+
+/** What the leader sees of a role at one moment. */
+export interface Observed {
+  /** Monotonic. */
+  readonly nowMs: number
+  /** When the leader asked for the reports. */
+  readonly askedMs: number
+  readonly reports: readonly Report[]
+  /** The reports of the agents, by host. */
+  readonly agents: ReadonlyMap<string, Report>
+  /** Empty for a role without agents. */
+  readonly deployed: readonly DeployedProcess[]
+  /** By instance. */
+  readonly unhealthy: ReadonlyMap<string, Health>
+  /** False while keepers or agents that should report have not. */
+  readonly isComplete: boolean
+  readonly fetching: Fetching
+  /** Why the brake of the agents is on. */
+  readonly brake: string | undefined
+  /** What the log says of a process without a stream: its session lives, it said goodbye, or neither. */
+  fateOf(instance: string): 'alive' | 'left' | 'lost'
+}
+
+export interface Standing {
+  readonly instance: string
+  /**
+   * `old`: before its turn. `due`: the step waits for it. `has`: it is healthy with the change. `uncured`: it is as unhealthy
+   * with the change as before. `absent`: it is passed over.
+   */
+  readonly state: 'old' | 'due' | 'has' | 'uncured' | 'absent'
+  /** It runs without the change, whether its turn has come or not. */
+  readonly isUnchanged: boolean
+  readonly isSilent: boolean
+  readonly unhealthy: Health | undefined
+  readonly run: DeployedProcess | undefined
+  /** When it proved last that it works, by the leader's monotonic clock. */
+  readonly provenMs: number
+  readonly exits: number
+  /** How the change hurts it. */
+  readonly fault: string | undefined
+  readonly errors: number | undefined
+}
+
+const EXITS_MAX = 1
+
+/** Remembers what a leader has seen of each process. */
+export class Standings {
+  readonly #dueSinceMs = new Map<string, number>()
+  readonly #unhealthySinceMs = new Map<string, number>()
+  /** By instance: the incarnations that had the change. */
+  readonly #incarnations = new Map<string, Set<string>>()
+  /** By instance: the exits that its agent had counted when its turn came. */
+  readonly #exitsBefore = new Map<string, number>()
+  /** The instances that were sent a changed value. */
+  readonly #concerned = new Set<string>()
+
+  /** Notes a process that lives after the turn of its name came. Each further one means that the one before exited. */
+  saw(instance: string, incarnation: string): void {
+    this.#incarnations.set(instance, (this.#incarnations.get(instance) ?? new Set<string>()).add(incarnation))
+  }
+
+  /** What has gone wrong so far is not the change's doing. */
+  excuse(all: readonly Standing[]): void {
+    this.#incarnations.clear()
+    for (const { instance, run } of all) if (run) this.#exitsBefore.set(instance, run.exits)
+  }
+
+  /** The processes that the turns name come first. */
+  of(rollout: Rollout, part: RoleRollout, observed: Observed): Standing[] {
+    const reports = new Map(observed.reports.filter((one) => one.connected).map((one) => [one.instance, one]))
+    const deployed = new Map(observed.deployed.map((one) => [one.instance, one]))
+    const [named, wereUnhealthy] = [new Set(part.turns.flat()), new Set(part.unhealthy)]
+    return Array.from(new Set([...named, ...reports.keys(), ...deployed.keys()]), (instance): Standing => {
+      const [report, run] = [reports.get(instance), deployed.get(instance)]
+      const unhealthy = observed.unhealthy.get(instance)
+      if (report && report.state !== 'old' && !report.isUnchanged) this.#concerned.add(instance)
+      const isProgram = part.restarts !== undefined && run !== undefined
+      const isConcerned = isProgram || named.has(instance) || this.#concerned.has(instance)
+      const { isAbsent, isSilent } = presenceOf(isProgram ? undefined : report, run, () => observed.fateOf(instance))
+      const agentMs = provenMsOf(observed.agents.get(run?.host ?? ''), observed)
+      const provenMs = report ? provenMsOf(report, observed) : agentMs
+      const base = { instance, isSilent: isSilent && isConcerned, unhealthy, run, provenMs, errors: report?.errors }
+      const hasTurn = rollout.hasTurn(part.role, instance)
+      const lacksProgram = isProgram && !rollout.isNewProgram(part.role, run.revision)
+      if (!hasTurn || lacksProgram || !isConcerned) {
+        const state = isAbsent || (hasTurn && !isConcerned) ? 'absent' : hasTurn ? 'due' : 'old'
+        return { ...base, state, isUnchanged: !isAbsent, exits: 0, fault: undefined }
+      }
+      const exits = this.#exitsOf(instance, run, isProgram)
+      const isUnchanged = run?.awaitsRestart === true
+      const wasUnhealthy = wereUnhealthy.has(instance)
+      const fault =
+        (wasUnhealthy || isUnchanged ? undefined : exitFault(exits, run)) ??
+        this.#healthFault(
+          instance,
+          wasUnhealthy || isUnchanged || isAbsent ? undefined : unhealthy,
+          part,
+          observed.nowMs,
+          run && agentMs,
+        ) ??
+        this.#lateness(instance, isUnchanged ? undefined : report, part, observed.nowMs)
+      const isApplied = report ? report.state === 'has' : run?.health.reason === NOT_CHECKED
+      const isWell = isApplied && !unhealthy && !isUnchanged && (!run?.reachable || run.up)
+      const state = isAbsent ? 'absent' : isWell ? 'has' : wasUnhealthy && unhealthy && !isUnchanged ? 'uncured' : 'due'
+      return { ...base, state, isUnchanged, exits, fault: fault && `${instance}: ${fault}` }
+    })
+  }
+
+  /** A new program is a new generation, whose exits the agent counts from 0. */
+  #exitsOf(instance: string, run: DeployedProcess | undefined, isProgram: boolean): number {
+    if (!run) return (this.#incarnations.get(instance)?.size ?? 1) - 1
+    if (!run.reachable) return 0
+    const before = Math.min(run.exits, this.#exitsBefore.get(instance) ?? (isProgram ? 0 : run.exits))
+    this.#exitsBefore.set(instance, before)
+    return run.exits - before
+  }
+
+  /** `agentMs`: when its agent was heard last. The report of an agent that has died since proves nothing. */
+  #healthFault(
+    instance: string,
+    health: Health | undefined,
+    { startMs }: RoleRollout,
+    nowMs: number,
+    agentMs = Number.POSITIVE_INFINITY,
+  ): string | undefined {
+    if (!health) {
+      this.#unhealthySinceMs.delete(instance)
+      return undefined
+    }
+    const { cause, reason } = health
+    const sinceMs = this.#unhealthySinceMs.get(instance) ?? nowMs
+    this.#unhealthySinceMs.set(instance, sinceMs)
+    if (cause === 'cannot-start') return reason
+    if (cause === 'late') return agentMs >= sinceMs ? reason : undefined
+    // The SDK tries a failed `start` again.
+    if (cause === 'start-failed')
+      return nowMs - sinceMs > Math.max(startMs, limits.launchMsMin)
+        ? `not up within ${startMs / 1_000} s: ${reason}`
+        : undefined
+    const isLasting = nowMs - sinceMs >= limits.rolloutAlikeMs && agentMs >= sinceMs
+    // The exits are counted by themselves, and a process that is alive again may have been cured.
+    return isLasting && cause !== 'crashing' ? reason : undefined
+  }
+
+  /** Silence is no fault, so a process is late only if it was heard after its time was over. */
+  #lateness(instance: string, report: Report | undefined, { startMs }: RoleRollout, nowMs: number): string | undefined {
+    if (report?.silentMs === undefined) {
+      this.#dueSinceMs.delete(instance)
+      return undefined
+    }
+    const heardMs = nowMs - report.silentMs
+    // The time counts from the first sign of life, because a process that was cut off has not seen the change yet.
+    const wasSilent = report.silentMs > 1.5 * limits.heartbeatIntervalMs
+    const sinceMs = wasSilent ? nowMs : (this.#dueSinceMs.get(instance) ?? nowMs)
+    this.#dueSinceMs.set(instance, sinceMs)
+    return heardMs - sinceMs > startMs ? `did not apply the change within ${startMs / 1_000} s` : undefined
+  }
+}
+
+/** A name without a host has no process that could be silent. */
+function presenceOf(
+  report: Report | undefined,
+  run: DeployedProcess | undefined,
+  fateOf: () => ReturnType<Observed['fateOf']>,
+): { isAbsent: boolean; isSilent: boolean } {
+  if (run?.reachable || report) return { isAbsent: false, isSilent: false }
+  if (run) return { isAbsent: true, isSilent: run.host !== '' }
+  const fate = fateOf()
+  return { isAbsent: fate !== 'alive', isSilent: fate !== 'left' }
+}
+
+/** A reader has no heartbeat, and an older member names none. */
+function provenMsOf(report: Report | undefined, { askedMs }: Observed): number {
+  if (!report) return Number.NEGATIVE_INFINITY
+  return report.provenAgoMs === undefined ? Number.POSITIVE_INFINITY : askedMs - report.provenAgoMs
+}
+
+function exitFault(exits: number, run: DeployedProcess | undefined): string | undefined {
+  if (exits <= EXITS_MAX) return undefined
+  return `exited ${exits === 2 ? 'twice' : `${exits} times`}${run?.lastExit ? `: ${run.lastExit}` : ''}`
+}
