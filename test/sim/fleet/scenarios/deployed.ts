@@ -1,9 +1,10 @@
 /** What the scenarios with agents share. */
 
 import { tokenHash } from '../../../../keeper/src/model/records/access.js'
-import { AgentHost } from '../agent-host.js'
+import { AgentHost, type Invocation } from '../agent-host.js'
 import { DeployedRoom } from '../deployed-room.js'
 import { version } from '../room.js'
+import type { Service } from '../service.js'
 import { openScene } from './scene.js'
 
 export const roleFile = (program: string, count = 3, more = '') =>
@@ -12,12 +13,12 @@ export const roleFile = (program: string, count = 3, more = '') =>
 /** Rooms under real agents. `onStart` is called for each of their processes. */
 export async function open(
   firstRoleFile = roleFile('v1'),
-  { hosts: hostCount = 3, count = 3, onStart = (_room) => {} } = {},
+  { hosts: hostCount = 3, count = 3, onStart = (_room: DeployedRoom) => {} } = {},
 ) {
   const fleet = await openScene(version(1, firstRoleFile))
   await fleet.ask('access', 'CreateToken', { name: 'ops', hash: tokenHash('ops') })
   const all: DeployedRoom[] = []
-  const program = (service, invocation) => {
+  const program = (service: Service, invocation: Invocation) => {
     const room = new DeployedRoom(service, invocation)
     all.push(room)
     onStart(room)
@@ -28,7 +29,7 @@ export async function open(
   const active = () => all.filter(({ service, isActive }) => service.isAlive && isActive)
   const room = (at: number) => active().find(({ name }) => name === `room-${at}`)
   /** The program and the version of the config of each room. */
-  const state = () => [0, 1, 2].map((at) => `${room(at)?.program}:${room(at)?.value.own}`).join(' ')
+  const state = () => [0, 1, 2].map((at) => `${room(at)?.program}:${room(at)?.value?.own}`).join(' ')
   await fleet.until('all rooms', () => active().length === count)
   await fleet.pass(500)
   return {
@@ -37,10 +38,10 @@ export async function open(
     all,
     room,
     state,
-    hostOf: (at: number) => room(at).service.computer,
+    hostOf: (at: number) => room(at)?.service.computer,
     reach: (wanted: string) => fleet.until(wanted, () => state() === wanted),
     /** Each program with each version of the config that it ever had. */
     pairs: () => [...new Set(all.flatMap(({ program, seen }) => seen.map((n) => `${program}:${n}`)))].sort(),
-    step: () => fleet.rollouts[0].record.roles[0].step,
+    step: () => fleet.rollouts[0]?.record.roles[0]?.step,
   }
 }
