@@ -11,6 +11,7 @@ import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import type { ProgramLog } from './machine.js'
 import { type PortNumbers, portNamed } from './ports.js'
+import type { ProbeTarget } from './probe.js'
 import type { Order, Program } from './protocol.js'
 
 /** All that was chosen for one start of a process. */
@@ -47,6 +48,14 @@ export function identityOf(host: Host, { order, ports }: Launch): Identity {
   const [cluster = '', role = '', instance = ''] = order.path.split('/')
   const labels = { ...host.labels, host: host.name, deployed: String(order.revision) }
   return { cluster, role, instance, version: versionOf(order.program), labels, addresses: addressesOf(host, ports) }
+}
+
+/** Throws when `up` names no port. */
+export function upTargetOf({ order, ports }: Pick<Launch, 'order' | 'ports'>): ProbeTarget | undefined {
+  const { up } = order.program
+  if (!up) return undefined
+  const [port = '', path] = up.split(/(\/.*)/s)
+  return { name: up, host: '127.0.0.1', port: portNamed('up', port, ports), path }
 }
 
 /** Fills in `{instance}` and `{ports.NAME}`. */

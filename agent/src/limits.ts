@@ -14,7 +14,11 @@ export const limits = {
   quickLooks: 20,
   usageMs: 5_000,
   memoryMs: 1_000,
+  /** The timeout of a probe lies within its rhythm, so a program that hangs is unhealthy after at most 17 s. */
   probeMs: 2_000,
+  probeEveryMs: 5_000,
+  /** So many failures in a row make a program unhealthy. */
+  probeFailures: 3,
   /** Linux keeps a port for up to 61 s after its process ended. */
   portWaitMs: 65_000,
   /** A starting agent waits so long for orders before it follows those that it saved. */

@@ -3,10 +3,10 @@ import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { allowedUser } from './allow-list.js'
 import type { Host } from './host.js'
-import type { Launch } from './launch.js'
+import { type Launch, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { sleep } from './machine.js'
-import { isFree, type PortNumbers, type Ports, portNamed } from './ports.js'
+import { isFree, type PortNumbers, type Ports } from './ports.js'
 import type { Order, RunState } from './protocol.js'
 import type { Saved } from './state-file.js'
 
@@ -29,8 +29,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   const user = allowedUser(host.allowed, order.program.user)
   const cwd = await workingFolder(preparation)
   saved.ports = await freePorts(preparation)
-  const { up } = order.program
-  if (up) portNamed('up', up.split('/')[0] ?? '', saved.ports)
+  upTargetOf({ order, ports: saved.ports })
   // A crashed process gets the credential that it had, so that its restart waits for no keeper.
   if (saved.token === '') {
     saved.token = host.newToken()

@@ -7,9 +7,10 @@ import { type Config, Keeper, type Life, silentLogger, type Task } from '@keeper
 import { openBelow, pathOf, type User } from './allow-list.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
-import { expand, identityOf, type Launch } from './launch.js'
+import { expand, identityOf, type Launch, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { portNamed } from './ports.js'
+import { Prober } from './probe.js'
 import type { Program } from './protocol.js'
 import type { Running } from './running.js'
 
@@ -38,6 +39,7 @@ export class ProxySession {
   readonly #texts = new Map<string, string>()
   readonly #opened: Promise<void>
   #keeper: Keeper | undefined
+  #prober: Prober | undefined
   #isUp = false
   #starting: { resolve(): void; reject(error: Error): void } | undefined
 
@@ -49,14 +51,38 @@ export class ProxySession {
     })
   }
 
-  /** The program is up: others may find it. */
-  up(): void {
+  /** Why the program is unhealthy; empty if it is not. */
+  get probeFault(): string {
+    return this.#prober?.fault ?? ''
+  }
+
+  /** The program has come up: others may find it. With `up` they do so after a probe, unless one `hasAnswered` just now. */
+  up(hasAnswered = false): void {
+    const keeper = this.#keeper
+    if (!keeper || this.#prober) return
+    const target = upTargetOf(this.#options.launch)
+    if (!target) {
+      this.#becomeUp()
+      return
+    }
+    const report = (fault: string): void => {
+      keeper.probed(fault)
+      if (fault === '') this.#becomeUp()
+      this.#options.changed()
+    }
+    this.#prober = new Prober(target, report)
+    if (hasAnswered) report('')
+    else void this.#prober.ask()
+  }
+
+  #becomeUp(): void {
     this.#isUp = true
     this.#starting?.resolve()
   }
 
   async close(reason: string): Promise<void> {
     this.#closed.abort()
+    this.#prober?.stop()
     this.#starting?.reject(new Error(reason))
     await this.#opened
     await this.#keeper?.leave(reason)
@@ -92,8 +118,11 @@ export class ProxySession {
     await this.#keepFiles(keeper)
     this.#become('standby')
     const life: Life<Task> = {
-      start: ({ signal }) =>
-        new Promise<void>((resolve, reject) => {
+      start: ({ signal, progress }) => {
+        // Progress lifts the SDK's time limit. The supervisor has its own, and none for a program that it adopted.
+        let ticks = 1
+        const timer = setInterval(() => progress(1 - 1 / ticks++), limits.lookMs)
+        return new Promise<void>((resolve, reject) => {
           this.#closed.signal.throwIfAborted()
           this.#starting = { resolve, reject }
           if (this.#isUp) resolve()
@@ -104,7 +133,8 @@ export class ProxySession {
             resolve()
           })
           this.#become('wanted')
-        }),
+        }).finally(() => clearInterval(timer))
+      },
       drain: () => running() && sleep(limits.lastRequestsMs),
       stop: ({ signal }) => this.#awaitEnd(signal),
     }

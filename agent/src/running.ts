@@ -89,6 +89,8 @@ export class Running {
   /** SIGTERM goes to the process alone, because many programs end at once on a second one from their parent. */
   async terminate(graceMs: number): Promise<void> {
     this.signal('SIGTERM')
+    // A paused process takes the signal only when it continues.
+    this.signal('SIGCONT')
     const cancel = this.#machine.setTimer(graceMs, () => this.kill(`ignoring SIGTERM for ${graceMs / 1_000} s`))
     await this.gone
     cancel()

@@ -229,7 +229,7 @@ export class Supervisor {
     if (!this.#proxy && !hasOwnSession) this.#openProxy(started.launch)
     if (this.saved.report.state !== 'running') return
     this.#proxy?.up()
-    if (this.#proxy?.state === 'wanted') this.#say('running')
+    if (this.#proxy?.state === 'wanted') this.#say('running', this.#proxy.probeFault)
   }
 
   /** Notes the session of the name if it is that of this process. */
@@ -254,7 +254,7 @@ export class Supervisor {
     // may be dead already, because a keeper can commit a hello long after it was sent.
     if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
     const isOver = this.#proxy?.state === 'over'
-    if (program.up && report.state === 'launching' && (isOver || ageMs > startMs))
+    if (program.up && report.state === 'launching' && ageMs > startMs)
       return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }
     // The slot of a program without the SDK ends with the agent that held it.
     if (isOver || (order.hasSlots && needsProxy(program) && !this.#proxy)) return { why: 'it is no longer active' }
@@ -265,7 +265,7 @@ export class Supervisor {
     const reason = await whyNotUp(running, this.saved)
     if (running.exit) return
     this.#say(reason === undefined ? 'running' : 'launching', reason)
-    if (reason === undefined) this.#proxy?.up()
+    if (reason === undefined) this.#proxy?.up(true)
   }
 
   /** Drain, SIGTERM, SIGKILL. */

@@ -181,6 +181,11 @@ export class Keeper {
     commands.begin()
   }
 
+  /** For a process that probes a `program`: one probe succeeded, or with `fault`, the program is unhealthy until one does. */
+  probed(fault = ''): void {
+    this.#parts.client.control.probed(String(fault))
+  }
+
   /** How full this process is, 0 to 1. `share` is read once a second; `pick` prefers instances with less. */
   load(share: () => number): void {
     checkFunction('share', share)

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ClientFrame, ServerFrame__Output } from '@keeper/proto/wire'
 import { checkedJson, checkObject, waitOf, wrong } from '../arguments.js'
 import { type CallParts, type Calls, Serves } from '../core/calls.js'
-import type { KeeperClientError } from '../errors.js'
+import { cutReason, type KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
 import type { Runtime } from '../runtime.js'
@@ -60,6 +60,8 @@ export class Control {
   #live = false
   #telling = false
   #toldCommands = ''
+  #probes = 0
+  #probeFault = ''
 
   constructor(deps: ControlDeps) {
     this.#deps = deps
@@ -111,7 +113,11 @@ export class Control {
     this.lifecycle = new Lifecycle({
       runtime,
       log,
-      report: () => this.#tellLife(),
+      report: ({ state }) => {
+        // No program runs, so none is probed.
+        if (state === 'standby') [this.#probes, this.#probeFault] = [0, '']
+        this.#tellLife()
+      },
       hidden: () => this.#hidden(),
       lease,
       rememberedPolicy,
@@ -123,6 +129,13 @@ export class Control {
   /** Does this process hold, or wait for, what it must give up when no keeper confirms it in time? */
   get isHolding(): boolean {
     return this.locks.areUsed || this.lifecycle.takesSlots
+  }
+
+  /** As `Keeper.probed`. */
+  probed(fault: string): void {
+    if (fault === '') this.#probes++
+    this.#probeFault = cutReason(fault)
+    this.#tellLife()
   }
 
   /** A heartbeat goes out. */
@@ -250,6 +263,8 @@ export class Control {
         reason,
         load: this.shares.stepOf('load'),
         errors: this.shares.stepOf('errors'),
+        ...(this.#probes > 0 && { probes: this.#probes }),
+        ...(this.#probeFault !== '' && { probeFault: this.#probeFault }),
         ...(sameCommands ? { sameCommands } : { commands: served }),
       },
     })

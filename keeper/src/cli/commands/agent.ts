@@ -141,7 +141,7 @@ async function ps({ output }: Context, _args: [], options: Options): Promise<num
   const rows = processes.map(
     ({ path, state, sinceWallMs, pid, restarts, cores, rssBytes, descriptors, version, reason }) => [
       path,
-      state,
+      state === 'running' && pid === 0 ? 'standby' : state,
       ago(sinceWallMs, Date.now()),
       String(pid || '-'),
       String(restarts),

@@ -9,6 +9,7 @@ import { takePart } from '../exec/life.js'
 import { ProgramUsage } from '../exec/program-usage.js'
 import { Supervisor } from '../exec/supervisor.js'
 import { checkTargets, parseTargets, type Target } from '../exec/targets.js'
+import { parseUp } from '../exec/up.js'
 import { parseDuration, parseEndpoints } from '../input/arguments.js'
 import { processIdentity, typedError } from '../input/as-process.js'
 
@@ -16,6 +17,7 @@ interface Options extends GlobalOptions {
   render: string[]
   as?: string
   signal?: string
+  up?: string
   mode: string
   settle: string
   killAfter: string
@@ -43,6 +45,10 @@ export function execCommand(): Command {
       'the command’s identity: cluster=push,role=room[,instance=room-7][,zone=bj]; else KEEPER_* variables',
     )
     .option('--signal <name>', 'what to send when a file has changed: HUP, USR1, USR2, or none', 'none')
+    .option(
+      '--up <port[/path]>',
+      'the command is up while this port on loopback takes connections, or the path answers with 2xx; asked every 5 s',
+    )
     .option('--mode <octal>', 'mode of files that are not there yet; 600 where they hold secrets', '644')
     .option(
       '--settle <duration>',
@@ -54,7 +60,7 @@ export function execCommand(): Command {
     .option('--timeout <duration>', 'how long to wait for the configs before giving up', '30s')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper exec --as cluster=push,role=gate --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are there. Its exit code is the exit code, 128 + n after signal n; signals reach it once.\nWith every keeper down it starts from the last good values, unless its role has slots. The instance is the machine’s name if nothing else says it, with a number where several run there.\nOthers find it while the command runs. `keeper stop` ends the command, and `keeper exec` with it.',
+      '\nExamples:\n  keeper exec --as cluster=push,role=gate --up 8080/healthz --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are there. Its exit code is the exit code, 128 + n after signal n; signals reach it once.\nWith every keeper down it starts from the last good values, unless its role has slots. The instance is the machine’s name if nothing else says it, with a number where several run there.\nOthers find it while the command runs. `keeper stop` ends the command, and `keeper exec` with it.',
     )
     .action(
       withContext<Options, [string[]]>((context, [command], options) => exec(context, command, options), {
@@ -77,6 +83,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     isSecret: (name) => secret.get(name)?.() ?? false,
     targets,
     command,
+    up: options.up === undefined ? undefined : parseUp(options.up),
     mode: parseMode(options.mode),
     settleMs: parseDuration('--settle', options.settle),
     signal: parseSignal(options.signal ?? 'none'),

@@ -87,6 +87,8 @@ export class Child {
   /** Sends the signal, then SIGKILL when the child does not end in time. */
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<number> {
     this.signal(signal)
+    // A paused process takes the signal only when it continues.
+    if (platform.hasSignals) this.signal('SIGCONT')
     this.#escalateAfter(signal)
     return this.ended
   }

@@ -31,6 +31,7 @@ export function takePart(
         if (isFirst) begin()
         resolve()
         await Promise.all([activated, supervisor.started])
+        await supervisor.awaitUp(task.signal, (fault) => keeper.probed(fault))
       },
       async stop({ signal: overdue, progress }) {
         // Progress keeps the slot until the command has ended. --kill-after bounds that time.

@@ -1,12 +1,15 @@
+import { Prober, type ProbeTarget } from '@keeper/agent/programs'
 import type { ChangeSet } from '@keeper/sdk'
 import { Child, type ChildOptions } from './child.js'
 import { type Rendering, rendered, type Target, writeAll } from './targets.js'
+import { untilUp } from './up.js'
 
 export interface SupervisorOptions {
   readonly targets: readonly Target[]
   readonly command: readonly string[]
   /** Sent after a change; undefined when the command watches its files. */
   readonly signal: NodeJS.Signals | undefined
+  readonly up: ProbeTarget | undefined
   /** Mode of new files. */
   readonly mode: number
   /** The change is reported as failed when the command ends within this time. */
@@ -26,6 +29,7 @@ export class Supervisor {
   #tellStarted: (child: Child) => void = () => {}
   #tellFailed: (error: unknown) => void = () => {}
   #child: Child | undefined
+  #prober: Prober | undefined
   #stopping = false
   #hasSlot = false
   /** Set while the command is stopped only to start again. */
@@ -49,14 +53,37 @@ export class Supervisor {
   /** Starts the command again after `stop(true)`. Before the first `update` it only notes whether there is a slot. */
   async activate(hasSlot: boolean): Promise<void> {
     this.#hasSlot = hasSlot
-    if (this.#suspension) await this.#start().finally(this.#suspension.end)
+    const suspension = this.#suspension
+    if (!suspension) return
+    await this.#child?.ended
+    if (this.#suspension !== suspension) return
     this.#suspension = undefined
+    await this.#start().finally(suspension.end)
+  }
+
+  /**
+   * Resolves when the command answers `up`, and probes it from then on. When `signal` aborts first it resolves too, unless
+   * the start time is over: then it stops the command for another start, and rejects.
+   */
+  async awaitUp(signal: AbortSignal, report: (fault: string) => void): Promise<void> {
+    const { up, child } = this.#options
+    if (!up) return
+    const reason = await untilUp(up, signal)
+    if (signal.reason?.code === 'E_TIMEOUT') {
+      child.tell(`the command is not up in time, and starts again: ${reason}`)
+      await this.stop(true)
+      throw signal.reason
+    }
+    if (signal.aborted) return
+    report('')
+    this.#prober = new Prober(up, report)
   }
 
   /** Stops the command, and kills it when `overdue` aborts. With `again`, `ended` waits for `activate`. */
-  async stop(again: boolean, overdue: AbortSignal): Promise<void> {
+  async stop(again: boolean, overdue?: AbortSignal): Promise<void> {
+    this.#prober?.stop()
     await this.started
-    if (again && !this.#stopping) {
+    if (again && !this.#stopping && !this.#suspension) {
       let end = (): void => {}
       const over = new Promise<void>((resolve) => {
         end = resolve
@@ -64,10 +91,10 @@ export class Supervisor {
       this.#suspension = { over, end }
     }
     const kill = (): void => {
-      if (this.#child?.signal('SIGKILL')) this.#options.child.tell(`killing the command: ${overdue.reason.message}`)
+      if (this.#child?.signal('SIGKILL')) this.#options.child.tell(`killing the command: ${overdue?.reason.message}`)
     }
-    if (overdue.aborted) kill()
-    overdue.addEventListener('abort', kill)
+    if (overdue?.aborted) kill()
+    overdue?.addEventListener('abort', kill)
     await this.#child?.stop()
   }
 

@@ -1,0 +1,65 @@
+/** Asks a program whether it is up. Agents and `keeper exec` share it. */
+
+import { get } from 'node:http'
+import { connect } from 'node:net'
+import { reasonOf } from './errors.js'
+import { limits } from './limits.js'
+
+export interface ProbeTarget {
+  /** As the user wrote it. */
+  readonly name: string
+  readonly host: string
+  readonly port: number
+  /** Absent: the probe only connects. */
+  readonly path?: string | undefined
+}
+
+/** Resolves within `limits.probeMs` with the reason why the program is not up, or undefined. It reads no body. */
+export function probe({ name, host, port, path }: ProbeTarget): Promise<string | undefined> {
+  const signal = AbortSignal.timeout(limits.probeMs)
+  return new Promise<string | undefined>((resolve, reject) => {
+    const answered = (status = 200): void => {
+      asking.destroy()
+      resolve(status >= 200 && status < 300 ? undefined : `${name} answers ${status}`)
+    }
+    const asking = path
+      ? get({ host, port, signal, path, agent: false }, ({ statusCode }) => answered(statusCode))
+      : connect({ host, port, signal }, answered)
+    asking.on('error', reject)
+    asking.on('close', () => reject(new Error('it closed the connection')))
+  }).catch(
+    (error: unknown) =>
+      `${name} does not answer${signal.aborted ? ` within ${limits.probeMs / 1_000} s` : `: ${reasonOf(error)}`}`,
+  )
+}
+
+/** Asks a program at a fixed rhythm. It reports each success, and the failure that makes the program unhealthy. */
+export class Prober {
+  /** Why the last probes failed; empty while the program is healthy. */
+  fault = ''
+  readonly #target: ProbeTarget
+  readonly #report: (fault: string) => void
+  readonly #timer: NodeJS.Timeout
+  #failures = 0
+  #isStopped = false
+
+  constructor(target: ProbeTarget, report: (fault: string) => void) {
+    this.#target = target
+    this.#report = report
+    this.#timer = setInterval(() => void this.ask(), limits.probeEveryMs).unref()
+  }
+
+  async ask(): Promise<void> {
+    const reason = await probe(this.#target)
+    if (this.#isStopped) return
+    this.#failures = reason === undefined ? 0 : this.#failures + 1
+    if (reason !== undefined && this.#failures !== limits.probeFailures) return
+    this.fault = reason ?? ''
+    this.#report(this.fault)
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    clearInterval(this.#timer)
+  }
+}

@@ -1,0 +1,29 @@
+import { once } from 'node:events'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type ProbeTarget, probe, programLimits } from '@keeper/agent/programs'
+import { KeeperError } from '../../base/errors.js'
+
+/** `8080`, `8080/healthz` or `http://127.0.0.1:8080/healthz`. Throws E_INVALID_ARGUMENT. */
+export function parseUp(name: string): ProbeTarget {
+  const [, scheme, host = '127.0.0.1', digits, path] =
+    /^(http:\/\/)?(?:(127(?:\.\d{1,3}){3}|localhost|\[::1\]):)?(\d{1,5})(\/[!-~]*)?$/.exec(name) ?? []
+  const port = Number(digits)
+  if (!(port >= 1 && port <= 65_535))
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      `--up: expected a port on loopback, as 8080, 8080/healthz or http://127.0.0.1:8080/healthz, got "${name}"`,
+    )
+  return { name, host: host.replace(/[[\]]/g, ''), port, path: path ?? (scheme && '/') }
+}
+
+/** Asks a starting program until it answers. When `signal` aborts first, it resolves at once with the reason why not. */
+export async function untilUp(target: ProbeTarget, signal: AbortSignal): Promise<string | undefined> {
+  const aborted = once(signal, 'abort')
+  let reason: string | undefined = `${target.name} does not answer`
+  while (!signal.aborted) {
+    reason = await Promise.race([probe(target), aborted.then(() => reason)])
+    if (reason === undefined) break
+    await Promise.race([sleep(programLimits.lookMs), aborted])
+  }
+  return reason
+}

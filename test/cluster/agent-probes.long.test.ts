@@ -1,0 +1,132 @@
+/** `up` under an agent and under `keeper exec`, with a real keeper. */
+
+import { readFileSync } from 'node:fs'
+import { rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { ProcessList__Output } from '@keeper/proto'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
+import { Deployment } from '../harness/deployment.js'
+import { until } from '../harness/keeper-process.js'
+import { RunningCommand } from '../harness/running-command.js'
+import { writeTree } from '../harness/tree.js'
+
+// It hangs while its file exists.
+const web = `const [port, file] = process.argv.slice(2)
+  console.log('pid', process.pid)
+  require('http').createServer((_, answer) => require('fs').existsSync(file) || answer.end()).listen(port, '127.0.0.1')`
+const timeout = 90_000
+const commands: RunningCommand[] = []
+let site: Deployment
+
+const hangs = (name) => join(site.folder, `${name}.hangs`)
+const role = async (host, more = {}) => ({
+  ...more,
+  deploy: {
+    command: ['node', 'web.cjs', '{ports.http}', hangs('{instance}')],
+    ports: { http: await freePort() },
+    up: 'http/healthz',
+    place: { hosts: { host } },
+  },
+})
+
+beforeAll(async () => {
+  site = await Deployment.begin(1)
+  await writeTree(site.folder, { 'srv/web.cjs': web })
+  await Promise.all([site.startAgent('h1'), site.startAgent('h2')])
+  const { code, stderr } = await site.apply({
+    web: await role('h1'),
+    adopted: await role('h2', { start: '8s' }),
+    holder: await role('h1', { slots: 1 }),
+    pair: { slots: 1, deploy: { count: 2, command: ['sleep', '600'], render: {}, place: { hosts: { host: 'h1' } } } },
+    late: { start: '1s' },
+  })
+  expect(code, stderr).toBe(0)
+}, timeout)
+afterAll(async () => {
+  await Promise.all(commands.map((command) => command.kill()))
+  await site.end()
+}, timeout)
+
+async function healthOf(name) {
+  const { processes } = await site.client.call<ProcessList__Output>('operations', 'List', { target: name })
+  return processes[0]?.health
+}
+const becomes = (name, state, withinMs = 40_000) =>
+  until(`${name} is ${state}`, async () => (await healthOf(name).catch(() => {}))?.state === state, withinMs)
+const localPs = async (host) => (await site.keeper('agent', 'ps', '--data-dir', join(site.folder, host))).stdout
+
+async function exec(name) {
+  const port = String(await freePort())
+  const options = ['--as', `cluster=shop,role=${name},instance=${name}-0`, '--up', `${port}/healthz`]
+  const program = [process.execPath, join(site.folder, 'srv/web.cjs'), port, hangs(`${name}-0`)]
+  const command = new RunningCommand(['exec', ...options, '--', ...program], {
+    ...site.env,
+    KEEPER_STATE_DIR: join(site.folder, 'state'),
+  })
+  commands.push(command)
+  return command
+}
+
+describe.concurrent('up', { timeout }, () => {
+  test('a program that stops answering is unhealthy within 20 s, runs on, and is cured by one answer', async () => {
+    await becomes('web-0', 'healthy')
+    const pids = site.pids('web-0')
+    await writeFile(hangs('web-0'), '')
+    await becomes('web-0', 'unhealthy', 20_000)
+    expect(await healthOf('web-0')).toMatchObject({ cause: 'probe', reason: 'http/healthz does not answer within 2 s' })
+    expect(await localPs('h1')).toMatch(/web-0 .*http\/healthz does not answer/)
+    await rm(hangs('web-0'))
+    await becomes('web-0', 'healthy', 10_000)
+    expect(site.pids('web-0')).toEqual(pids)
+  })
+
+  test('an adopted program is probed, and is not restarted for hanging', async () => {
+    await becomes('adopted-0', 'healthy')
+    const pids = site.pids('adopted-0')
+    await site.killAgent('h2')
+    await writeFile(hangs('adopted-0'), '')
+    await site.startAgent('h2')
+    await becomes('adopted-0', 'unhealthy')
+    await rm(hangs('adopted-0'))
+    await becomes('adopted-0', 'healthy')
+    expect(site.pids('adopted-0')).toEqual(pids)
+  })
+
+  test('a paused holder that loses its slot is ended, and its fault with it', async () => {
+    await until('the holder', async () => /holder-0 .*active/.test((await site.keeper('ps')).stdout), 40_000)
+    const [pid = Number.NaN] = site.pids('holder-0')
+    process.kill(pid, 'SIGSTOP')
+    await becomes('holder-0', 'unhealthy')
+    const file = JSON.parse(readFileSync(join(site.folder, 'config/_keeper/roles/shop/holder.json'), 'utf8'))
+    // The keepers stop a holder as `resized`.
+    expect((await site.apply({ holder: { ...file, slots: 2 } })).code).toBe(0)
+    await until('its end', () => !site.pids('holder-0').includes(pid), 20_000)
+    await becomes('holder-0', 'healthy')
+  })
+
+  test('a standby without a process is not shown as running', async () => {
+    await until('the standby', async () => /pair-\d +standby +.* - /.test(await localPs('h1')), 40_000)
+  })
+
+  test('keeper exec is starting until the probe answers, and unhealthy when it stops', async () => {
+    await writeFile(hangs('own-0'), '')
+    await (await exec('own')).says('pid')
+    await becomes('own-0', 'starting')
+    await rm(hangs('own-0'))
+    await becomes('own-0', 'healthy')
+    await writeFile(hangs('own-0'), '')
+    await becomes('own-0', 'unhealthy', 20_000)
+    await rm(hangs('own-0'))
+    await becomes('own-0', 'healthy', 10_000)
+  })
+
+  test('keeper exec starts a program again that is not up in time', async () => {
+    await writeFile(hangs('late-0'), '')
+    const command = await exec('late')
+    await until('a second start', () => (command.stdout.match(/pid/g)?.length ?? 0) > 1, 30_000)
+    expect(command.stderr).toContain('not up in time')
+    await rm(hangs('late-0'))
+    await becomes('late-0', 'healthy')
+  })
+})
