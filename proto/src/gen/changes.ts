@@ -138,6 +138,7 @@ import type { Sample as _keeper_v1_Sample, Sample__Output as _keeper_v1_Sample__
 import type { SaveSnapshotRequest as _keeper_v1_SaveSnapshotRequest, SaveSnapshotRequest__Output as _keeper_v1_SaveSnapshotRequest__Output } from './keeper/v1/SaveSnapshotRequest.js';
 import type { ServerFrame as _keeper_v1_ServerFrame, ServerFrame__Output as _keeper_v1_ServerFrame__Output } from './keeper/v1/ServerFrame.js';
 import type { SessionsClient as _keeper_v1_SessionsClient, SessionsDefinition as _keeper_v1_SessionsDefinition } from './keeper/v1/Sessions.js';
+import type { Settling as _keeper_v1_Settling, Settling__Output as _keeper_v1_Settling__Output } from './keeper/v1/Settling.js';
 import type { SnapshotPiece as _keeper_v1_SnapshotPiece, SnapshotPiece__Output as _keeper_v1_SnapshotPiece__Output } from './keeper/v1/SnapshotPiece.js';
 import type { SnapshotsClient as _keeper_v1_SnapshotsClient, SnapshotsDefinition as _keeper_v1_SnapshotsDefinition } from './keeper/v1/Snapshots.js';
 import type { SourcePrefix as _keeper_v1_SourcePrefix, SourcePrefix__Output as _keeper_v1_SourcePrefix__Output } from './keeper/v1/SourcePrefix.js';
@@ -154,6 +155,7 @@ import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
 import type { TypeChange as _keeper_v1_TypeChange, TypeChange__Output as _keeper_v1_TypeChange__Output } from './keeper/v1/TypeChange.js';
 import type { UndoRequest as _keeper_v1_UndoRequest, UndoRequest__Output as _keeper_v1_UndoRequest__Output } from './keeper/v1/UndoRequest.js';
+import type { UnsettledProcess as _keeper_v1_UnsettledProcess, UnsettledProcess__Output as _keeper_v1_UnsettledProcess__Output } from './keeper/v1/UnsettledProcess.js';
 import type { VerdictRequest as _keeper_v1_VerdictRequest, VerdictRequest__Output as _keeper_v1_VerdictRequest__Output } from './keeper/v1/VerdictRequest.js';
 import type { WaitingChangeSet as _keeper_v1_WaitingChangeSet, WaitingChangeSet__Output as _keeper_v1_WaitingChangeSet__Output } from './keeper/v1/WaitingChangeSet.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
@@ -305,6 +307,7 @@ export interface ProtoGrpcType {
       SaveSnapshotRequest: MessageTypeDefinition<_keeper_v1_SaveSnapshotRequest, _keeper_v1_SaveSnapshotRequest__Output>
       ServerFrame: MessageTypeDefinition<_keeper_v1_ServerFrame, _keeper_v1_ServerFrame__Output>
       Sessions: SubtypeConstructor<typeof grpc.Client, _keeper_v1_SessionsClient> & { service: _keeper_v1_SessionsDefinition }
+      Settling: MessageTypeDefinition<_keeper_v1_Settling, _keeper_v1_Settling__Output>
       SnapshotPiece: MessageTypeDefinition<_keeper_v1_SnapshotPiece, _keeper_v1_SnapshotPiece__Output>
       Snapshots: SubtypeConstructor<typeof grpc.Client, _keeper_v1_SnapshotsClient> & { service: _keeper_v1_SnapshotsDefinition }
       SourcePrefix: MessageTypeDefinition<_keeper_v1_SourcePrefix, _keeper_v1_SourcePrefix__Output>
@@ -321,6 +324,7 @@ export interface ProtoGrpcType {
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>
       TypeChange: MessageTypeDefinition<_keeper_v1_TypeChange, _keeper_v1_TypeChange__Output>
       UndoRequest: MessageTypeDefinition<_keeper_v1_UndoRequest, _keeper_v1_UndoRequest__Output>
+      UnsettledProcess: MessageTypeDefinition<_keeper_v1_UnsettledProcess, _keeper_v1_UnsettledProcess__Output>
       VerdictRequest: MessageTypeDefinition<_keeper_v1_VerdictRequest, _keeper_v1_VerdictRequest__Output>
       WaitingChangeSet: MessageTypeDefinition<_keeper_v1_WaitingChangeSet, _keeper_v1_WaitingChangeSet__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>

@@ -3584,6 +3584,10 @@ export const descriptor: object = {
         "timeoutMs": {
          "type": "uint32",
          "id": 7
+        },
+        "settled": {
+         "type": "bool",
+         "id": 8
         }
        }
       },
@@ -3642,6 +3646,61 @@ export const descriptor: object = {
         "revision": {
          "type": "uint64",
          "id": 13
+        },
+        "settling": {
+         "type": "Settling",
+         "id": 20
+        }
+       }
+      },
+      "Settling": {
+       "fields": {
+        "unhealthy": {
+         "type": "uint32",
+         "id": 1
+        },
+        "deploying": {
+         "type": "uint32",
+         "id": 2
+        },
+        "unsettled": {
+         "rule": "repeated",
+         "type": "UnsettledProcess",
+         "id": 3
+        },
+        "skipped": {
+         "rule": "repeated",
+         "type": "UnsettledProcess",
+         "id": 4
+        },
+        "skippedCount": {
+         "type": "uint32",
+         "id": 5
+        },
+        "unknownRoles": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 6
+        }
+       }
+      },
+      "UnsettledProcess": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "instance": {
+         "type": "string",
+         "id": 2
+        },
+        "state": {
+         "type": "string",
+         "id": 3
+        },
+        "reason": {
+         "type": "string",
+         "id": 4
         }
        }
       },

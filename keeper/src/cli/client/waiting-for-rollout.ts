@@ -1,7 +1,8 @@
 /** `--wait` for a change set that goes by steps. */
 
 import type { PublishResult__Output, RolloutList__Output, RolloutView__Output } from '@keeper/proto'
-import { ExitCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import type { SourceTree } from '../../features/config/compile/types.js'
 import type { Output } from '../output/output.js'
 import { printRollouts, rolloutLine } from '../output/rollout-view.js'
 import type { Context } from './context.js'
@@ -20,6 +21,23 @@ export function waitForPublished(
   return (rollouts.length > 0 ? waitForRollout : waitForProcesses)(context, changed, wait)
 }
 
+/**
+ * Waits for the roles of a folder that changed nothing. A pipeline that runs again after a failed deployment
+ * would pass otherwise.
+ */
+export async function waitForUnchanged(context: Context, { files }: SourceTree, wait: Wait): Promise<number> {
+  const names = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
+  if (names.length === 0) return ExitCode.done
+  try {
+    return await waitForProcesses(context, { names: [...new Set(names)], revision: 0, isTold: true }, wait)
+  } catch (thrown) {
+    // A folder may hold the role files of others.
+    if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
+    context.output.error(`note · --wait does not see whether programs run: ${asKeeperError(thrown).message}`)
+    return ExitCode.done
+  }
+}
+
 /** `--wait 100%` ends with the rollout, a smaller goal when it is reached. Gives exit code 5 if the rollout went back. */
 export async function waitForRollout(context: Context, changed: Changed, wait: Wait): Promise<number> {
   const { output, namespace } = context
@@ -30,7 +48,7 @@ export async function waitForRollout(context: Context, changed: Changed, wait: W
   for await (const { rollouts: views } of lists) {
     const state = views[0]?.state
     if (state === undefined) throw new KeeperError('E_NOT_FOUND', `the rollout r${changed.revision} is no longer known`)
-    const isEnough = sum(views, 'have') !== sum(before, 'have') && (await isReached(context, changed, wait, views))
+    const isEnough = sum(views, 'have') > 0 && (await isReached(context, changed, wait, views))
     if (state === 'reverted' || state === 'done' || isEnough || Date.now() >= deadline) {
       printRollouts(output, views)
       if (state === 'reverted') return ExitCode.rejected
@@ -49,8 +67,8 @@ async function afterDone(context: Context, changed: Changed, wait: Wait, views: 
     context.output.error(`no process of ${unreached.role} is known to have the change: all were passed over`)
     return ExitCode.timedOut
   }
-  // Roles without steps, and processes that were passed over, may still lack their configs.
-  return changed.names.every(isRoleFile) ? ExitCode.done : await waitForProcesses(context, changed, wait)
+  // Roles without steps, and processes that were passed over, may still be unsettled.
+  return await waitForProcesses(context, { ...changed, isTold: changed.names.every(isRoleFile) }, wait)
 }
 
 const isRoleFile = (name: string): boolean => name.startsWith('_keeper/')
@@ -59,10 +77,13 @@ const sum = (views: Views, field: 'have' | 'processes'): number => views.reduce(
 
 /** Is a goal reached that is less than all processes? */
 async function isReached(context: Context, changed: Changed, wait: Wait, views: Views): Promise<boolean> {
-  if (Object.keys(wait.selector).length === 0)
-    return wait.share < 1 && sum(views, 'have') >= neededOf({ processes: sum(views, 'processes') }, wait)
-  // The ledger knows the labels, but nothing of programs.
-  return !changed.names.some(isRoleFile) && (await firstView(context, changed, wait))?.enough === true
+  const isForAll = Object.keys(wait.selector).length === 0
+  if (isForAll && (wait.share === 1 || sum(views, 'have') < neededOf({ processes: sum(views, 'processes') }, wait)))
+    return false
+  const view = await firstView(context, changed, wait)
+  if (view?.settling) return view.enough
+  // The ledger of an older keeper knows the labels, but nothing of programs.
+  return isForAll || (!changed.names.some(isRoleFile) && view?.enough === true)
 }
 
 /** A terminal gets one line that changes, a log one line for each step. */

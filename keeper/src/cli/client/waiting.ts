@@ -1,8 +1,10 @@
-/** Waits until processes have applied a change, shows the progress, and lists the processes that have not applied it. */
+/** Waits until processes are settled after a change, shows the progress, and lists the processes that are not. */
 
-import type { FollowRequest, FollowView__Output } from '@keeper/proto'
+import type { FollowRequest, FollowView__Output, UnsettledProcess__Output } from '@keeper/proto'
 import type { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
+import { oneLine } from '../../base/one-line.js'
+import { roleOfFile } from '../../model/role.js'
 import { parseDuration, parseLabelOption } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
@@ -28,13 +30,16 @@ export const waitingOptions = (command: Command): Command =>
   command
     .option(
       '--wait <share|n>',
-      'wait until this share (100%), or so many (20), of the processes concerned have applied it',
+      'wait until this share (100%), or so many (20), of the processes concerned have applied it and are healthy',
     )
     .option(
       '--selector <labels>',
       'wait only for processes with these labels (zone=bj,role=room); the change is for all',
     )
-    .option('--timeout <duration>', 'how long to wait (default: 30s, and the spread; for a rollout, to its end)')
+    .option(
+      '--timeout <duration>',
+      'how long to wait (default: 30s, and the spread; for a rollout or a deployment, to its end)',
+    )
 
 /** What to wait for; undefined: nothing. Throws E_INVALID_ARGUMENT. */
 export interface Wait {
@@ -78,6 +83,8 @@ export function parseHowMany(text: string): { share: number; count: number } {
 export interface Changed {
   readonly names: readonly string[]
   readonly revision: string | number
+  /** The command has said its result already, so a success adds nothing to the standard output. */
+  readonly isTold?: boolean
 }
 
 /** Follows a change set until `wait` is satisfied, and says how that went; returns the exit code. */
@@ -86,16 +93,46 @@ export async function waitForProcesses(context: Context, changed: Changed, wait:
   const isSome = Object.keys(wait.selector).length > 0
   // The selector picks whom to wait for. Everyone gets the change.
   const all = isSome ? await firstView(context, changed, { share: 1, count: 0, selector: {}, timeoutMs: 1 }) : undefined
-  const deadline = Date.now() + wait.timeoutMs
   let view: FollowView__Output | undefined
-  for await (const next of viewsOf(context, changed, wait, deadline)) {
+  let shown = ''
+  for await (const next of viewsToTheEnd(context, changed, wait)) {
     if (!view && all && !output.json)
       output.line(`${counted(all.processes)} get it · waiting for ${neededOf(next, wait)} of them`)
     view = next
-    output.progress(`${bar(view)} ${summary(view)}`)
-    if (view.ended) break
+    const first = view.settling?.unsettled[0]
+    const why = first ? ` · ${first.instance} ${first.state}: ${oneLine(first.reason)}` : ''
+    output.progress(`${bar(view)} ${summary(view)}${why}`)
+    // A log gets a line each time that a deployment outlasts the default timeout.
+    if (!output.terminal && !output.json && view.ended && goesOn(view, wait) && why !== shown) {
+      output.error(`${summary(view)}${why}`)
+      shown = why
+    }
   }
-  return view ? verdict(output, view, all) : ExitCode.failed
+  if (!view) return ExitCode.failed
+  if (!view.settling && changed.names.some(roleOfFile))
+    output.error('note · this keeper is too old to report health: --wait does not see whether programs run')
+  if (!output.json) for (const line of skippedLines(view)) output.error(line)
+  return changed.isTold && view.enough ? ExitCode.done : verdict(output, view, all)
+}
+
+/** Without `--timeout`, the time does not run out while agents bring processes up. */
+function goesOn(view: FollowView__Output, wait: Wait): boolean {
+  const { processes, enough, rejected, failed, settling } = view
+  if (!wait.isPatient || enough || !settling || settling.deploying === 0) return false
+  return processes - rejected - failed - settling.unhealthy >= neededOf(view, wait)
+}
+
+async function* viewsToTheEnd(context: Context, changed: Changed, wait: Wait): AsyncGenerator<FollowView__Output> {
+  let isDeploying = false
+  while (!context.signal.aborted) {
+    const deadline = Date.now() + wait.timeoutMs
+    for await (const view of viewsOf(context, changed, wait, deadline, () => isDeploying || Date.now() < deadline)) {
+      isDeploying = goesOn(view, wait)
+      yield view
+      if (view.ended && !goesOn(view, wait)) return
+      if (view.ended) break
+    }
+  }
 }
 
 const counted = (processes: number): string => (processes === 1 ? '1 process' : `${processes} processes`)
@@ -109,6 +146,7 @@ function viewsOf(
   { names, revision }: Changed,
   { share, count, selector }: Wait,
   deadline: number,
+  mayWait: () => boolean = () => Date.now() < deadline,
 ): AsyncGenerator<FollowView__Output> {
   const request = (): FollowRequest => ({
     namespace: context.namespace,
@@ -116,10 +154,11 @@ function viewsOf(
     revision,
     share,
     count,
+    settled: true,
     selector: { ...selector },
     timeoutMs: Math.max(1, deadline - Date.now()),
   })
-  return following(context, 'changes', 'Follow', request, () => Date.now() < deadline)
+  return following(context, 'changes', 'Follow', request, mayWait)
 }
 
 export async function firstView(
@@ -135,10 +174,11 @@ const PATIENCE_MS = 15_000
 
 const BAR_CELLS = 24
 
-function bar({ applied, processes, rejected, failed }: FollowView__Output): string {
+function bar({ applied, processes, rejected, failed, settling }: FollowView__Output): string {
   if (processes === 0) return ''
+  const wrong = rejected + failed + (settling?.unhealthy ?? 0)
   const done = Math.floor((applied / processes) * BAR_CELLS)
-  const bad = rejected + failed > 0 ? Math.max(1, Math.round(((rejected + failed) / processes) * BAR_CELLS)) : 0
+  const bad = wrong > 0 ? Math.max(1, Math.round((wrong / processes) * BAR_CELLS)) : 0
   return `[${'█'.repeat(done)}${'×'.repeat(Math.min(bad, BAR_CELLS - done))}${'░'.repeat(Math.max(0, BAR_CELLS - done - bad))}]`
 }
 
@@ -148,10 +188,12 @@ export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableM
   const rest = [
     [view.rejected, 'rejected'],
     [view.failed, 'failed'],
+    [view.settling?.unhealthy ?? 0, 'unhealthy'],
     [view.away, 'away'],
     [view.unknown, 'unknown'],
     [view.waiting, 'waiting for their turn'],
     [notYet, 'not yet'],
+    [view.settling?.skippedCount ?? 0, 'skipped'],
   ] as const
   const words = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
   return `${view.applied}/${view.processes} applied${words.join('')}`
@@ -163,10 +205,37 @@ const missingShown = 50
 function verdict(output: Output, view: FollowView__Output, all: FollowView__Output | undefined): number {
   const missing = view.enough ? [] : view.missing
   if (output.json) output.value(plain({ ...view, missing, ...(all && { allProcesses: all.processes }) }))
-  else output.line(view.processes === 0 ? 'no process concerned' : summary(view))
+  else output.line(view.processes === 0 && !view.settling?.skippedCount ? 'no process concerned' : summary(view))
   if (view.enough) return ExitCode.done
-  if (!output.json) for (const line of missingLines(output, view)) output.error(line)
-  return view.rejected + view.failed > 0 ? ExitCode.rejected : ExitCode.timedOut
+  if (!output.json)
+    for (const line of [...unsettledLines(output, view), ...missingLines(output, view)]) output.error(line)
+  return view.rejected + view.failed + (view.settling?.unhealthy ?? 0) > 0 ? ExitCode.rejected : ExitCode.timedOut
+}
+
+/** One line for each process, up to a screenful. */
+function linesOf(
+  all: readonly UnsettledProcess__Output[],
+  count: number,
+  stateOf: (state: string) => string,
+): string[] {
+  const lines = all
+    .slice(0, missingShown)
+    .map(({ instance, role, state, reason }) => `  ${instance}  ${role}  ${stateOf(state)}: ${oneLine(reason)}`)
+  return count > lines.length ? [...lines, `  and ${count - lines.length} more: keeper ps`] : lines
+}
+
+const skippedLines = ({ settling }: FollowView__Output): string[] =>
+  settling ? linesOf(settling.skipped, settling.skippedCount, (state) => `skipped, ${state}`) : []
+
+function unsettledLines(output: Output, { settling }: FollowView__Output): string[] {
+  if (!settling) return []
+  const { unsettled, unknownRoles } = settling
+  const broken = unsettled.find(({ state }) => state === 'unhealthy')
+  return [
+    ...linesOf(unsettled, unsettled.length, (state) => paint(output, state === 'unhealthy' ? 'red' : 'yellow', state)),
+    ...(broken ? [`  keeper logs ${broken.instance} · keeper ps ${broken.role}`] : []),
+    ...unknownRoles.map((role) => `  no process of ${role} is known to have the change: keeper ps ${role}`),
+  ]
 }
 
 function missingLines(output: Output, { missing, unreachableMembers }: FollowView__Output): string[] {

@@ -9,7 +9,7 @@ import type { SourceTree } from '../../features/config/compile/types.js'
 import { type Context, withContext } from '../client/context.js'
 import { sendTree } from '../client/send-tree.js'
 import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
-import { waitForPublished } from '../client/waiting-for-rollout.js'
+import { waitForPublished, waitForUnchanged } from '../client/waiting-for-rollout.js'
 import { readPlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
 import { authorOf, commitOf } from '../input/author.js'
@@ -56,7 +56,8 @@ export function applyCommand(): Command {
         const { header, tree } = await whatToSend(path, options, context)
         const result = await publish(context, header, tree, path)
         const code = printPublished(context.output, result, header.asPlanned ? '' : path)
-        if (!wait || !result.changed) return code
+        if (!wait || options.dryRun) return code
+        if (!result.changed) return code || (await waitForUnchanged(context, tree, wait))
         // A hold keeps its config out; all others were published.
         return (await waitForPublished(context, result, wait)) || code
       }),

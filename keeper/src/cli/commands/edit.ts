@@ -6,7 +6,8 @@ import { type Context, withContext } from '../client/context.js'
 import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
 import { newRequestId, untilAnswered } from '../client/repeating.js'
 import { pieces, telling } from '../client/send-tree.js'
-import { parseSpread, parseWait, type WaitOptions, waitForProcesses, waitOptions } from '../client/waiting.js'
+import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
+import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { Draft } from '../files/editor.js'
 import { authorOf } from '../input/author.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
@@ -52,8 +53,7 @@ export function editCommand(): Command {
             `held: ${name}; \`keeper pull ${name} -o FILE\` takes it into the source, \`keeper release ${name}\` lets go`,
           )
         if (code !== ExitCode.done || !wait || !result.changed) return code
-        const names = result.deltas.map((delta) => delta.name)
-        return waitForProcesses(context, { names, revision: result.revision }, wait)
+        return waitForPublished(context, result, wait)
       }),
     )
 }

@@ -9,7 +9,8 @@ import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { few } from '../../base/few.js'
 import { type Context, withContext } from '../client/context.js'
-import { parseSpread, parseWait, type WaitOptions, waitForProcesses, waitOptions } from '../client/waiting.js'
+import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
+import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { parseRevision } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
@@ -141,7 +142,7 @@ function rollbackCommand(): Command {
         const result = await goBack(context, name, options)
         const code = printPublished(context.output, result)
         if (code !== 0 || !wait || !result.changed) return code
-        return waitForProcesses(context, { names: [name], revision: result.revision }, wait)
+        return waitForPublished(context, result, wait)
       }),
     )
 }

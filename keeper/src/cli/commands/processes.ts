@@ -1,9 +1,8 @@
-import type { PlacementView__Output, ProcessesResponse__Output, SetStoppedResponse__Output } from '@keeper/proto'
+import type { ProcessesResponse__Output, SetStoppedResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
-import { placementsOf, untilFinished } from '../client/placements.js'
+import { untilRestarted } from '../client/restarting.js'
 import { parseDuration, parseLabelOption } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
@@ -105,24 +104,7 @@ async function restart(context: Context, [target]: [string], options: RestartOpt
   if (output.json) output.value({ target, processes })
   else output.line(`${target} restarts · ${processes.length} ${processes.length === 1 ? 'process' : 'processes'}`)
   if (!options.wait) return ExitCode.done
-  const asked = new Set(processes)
-  let broken: PlacementView__Output | undefined
-  const unfinished = async (): Promise<PlacementView__Output[]> => {
-    const left = (await placementsOf(context, target)).filter(
-      ({ role, name, restartDue, up, state }) =>
-        asked.has(`${role}/${name}`) && (restartDue || !(up || state === 'scheduled')),
-    )
-    broken = left.find(({ restartDue, state, restarts }) => !restartDue && (state === 'failed' || restarts >= 2))
-    return broken ? [] : left
-  }
-  const code = await untilFinished(context, unfinished, timeoutMs)
-  if (broken) {
-    const reason = broken.state === 'failed' ? broken.reason : broken.exits.at(-1)?.reason
-    output.error(
-      oneLine(`${broken.name} does not come up, and its agent tries on: ${reason} · keeper logs ${broken.name}`),
-    )
-    return ExitCode.failed
-  }
+  const code = await untilRestarted(context, target, new Set(processes), timeoutMs)
   if (code === ExitCode.done && !output.json) output.line(`${target} has restarted`)
   return code
 }

@@ -9,7 +9,8 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
-import { parseSpread, parseWait, type WaitOptions, waitForProcesses, waitOptions } from '../client/waiting.js'
+import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
+import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
@@ -49,7 +50,7 @@ export function undoCommand(): Command {
         if (code === ExitCode.done && result.changed && !output.json)
           output.line(`held: ${names.join(', ')}; \`keeper release NAME\` lets the source change a name again`)
         if (code !== ExitCode.done || !wait || !result.changed) return code
-        return waitForProcesses(context, { names, revision: result.revision }, wait)
+        return waitForPublished(context, result, wait)
       }),
     )
 }

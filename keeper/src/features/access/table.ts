@@ -124,6 +124,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Changes.Follow': {
     needs: ['read', 'publish', 'deploy', 'undo'],
     check: ({ names }: Wire.FollowRequest__Output, asker) => requireKnown(names.length > 0 ? names : [''], asker),
+    show: views.followed,
   },
   'Changes.FindChangeSet': { needs: ['undo', 'read'] },
   'Changes.Undo': { needs: ['undo'] },

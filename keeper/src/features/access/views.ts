@@ -3,6 +3,7 @@
 import type * as Wire from '@keeper/proto'
 import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { roleFileName } from '../../model/role.js'
 import type { Asker } from './rules.js'
 
 const readable = (asker: Asker, names: readonly string[] = []): string[] =>
@@ -24,6 +25,19 @@ export function ledger(view: Wire.LedgerView, asker: Asker): Wire.LedgerView {
     rejected: rows.filter(({ state }) => state === 'ACK_STATE_REJECTED').length,
     failed: rows.filter(({ state }) => state === 'ACK_STATE_FAILED').length,
   }
+}
+
+/** The reason of a process may quote its output. It is for those who may read the role, or change its file. */
+export function followed({ settling }: Wire.FollowView, asker: Asker): Wire.FollowView {
+  if (!settling) return {}
+  const shown = (all: readonly Wire.UnsettledProcess[] = []): Wire.UnsettledProcess[] =>
+    all.map((one) => {
+      const file = roleFileName(one.role ?? '')
+      const mayKnow =
+        asker.may('read', `${one.role}/${one.instance}`) || asker.may('publish', file) || asker.may('undo', file)
+      return mayKnow ? one : { ...one, reason: `the reason needs the permission read on ${one.role}` }
+    })
+  return { settling: { ...settling, unsettled: shown(settling.unsettled), skipped: shown(settling.skipped) } }
 }
 
 export function status(view: Wire.StatusResponse, asker: Asker): Wire.StatusResponse {

@@ -1,9 +1,10 @@
 /** Changes.Follow: reports the progress of a change set until enough processes applied it or cannot. */
 
-import type { FollowRequest__Output, FollowView, LedgerRow } from '@keeper/proto'
+import type { FollowRequest__Output, FollowView, LedgerRow, Settling, UnsettledProcess } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { inAudience, matches, variantFor } from '../../../model/audience.js'
+import { instanceOf, pathOf, roleOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
@@ -13,6 +14,7 @@ import type { LedgerEntry } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { ledgerChanges, ledgerEntries, rowOf } from './ledger-view.js'
+import { type Judged, type Readers, SettlingProcesses } from './settling.js'
 import { type Standing, standingOf, worse } from './standing.js'
 
 type Labels = Readonly<Record<string, string>>
@@ -41,15 +43,26 @@ export async function followChange(
   signal.addEventListener('abort', () => ended.abort(), { once: true })
   const changes = ledgerChanges(context, wanted.names, ended.signal)
   const labels = new ProcessLabels()
+  // Only the default namespace has roles.
+  const isJudged = request.settled && wanted.namespace === DEFAULT_NAMESPACE
+  const settling = isJudged ? new SettlingProcesses(context, wanted) : undefined
+  const lookAt = (ledger: Ledger, isFinal: boolean): Look =>
+    look(context, wanted, ledger, settling?.read(ledger.readers, isFinal))
   try {
     for (;;) {
-      const view = await look(context, wanted, labels)
-      const over = ended.signal.aborted || view.enough || view.hopeless
-      sink.send(wireView(context, view, over))
+      const ledger = await readLedger(context, wanted, labels)
+      const isOver = ({ enough, hopeless }: Look): boolean => ended.signal.aborted || enough || hopeless
+      const first = lookAt(ledger, false)
+      const view = isOver(first) && settling?.isStale ? lookAt(ledger, true) : first
+      const over = isOver(view)
+      sink.send({ ...wireView(context, view, over), ...(request.settled && { settling: wireSettling(view, over) }) })
       if (over) return
       await sink.writable()
+      // Health changes with time, too.
+      const cancelPause = settling && context.clock.setTimer(settling.pauseMs, () => changes.note())
       // After the timeout one last view shows the missing processes.
       await changes.wait().catch(() => {})
+      cancelPause?.()
       if (signal.aborted) return
     }
   } finally {
@@ -84,22 +97,33 @@ interface Row {
   readonly standing: Standing
 }
 
-interface Look {
-  /** One for each process. */
-  readonly processes: readonly Standing[]
+/** What the ledger says. */
+interface Ledger {
+  /** By process. */
+  readonly worst: ReadonlyMap<string, Standing>
+  readonly readers: Readers
   readonly missing: readonly Row[]
   readonly unreachable: readonly number[]
+}
+
+interface Look extends Pick<Ledger, 'missing' | 'unreachable'> {
+  /** One for each process that is not skipped. */
+  readonly processes: readonly (Standing | 'unhealthy')[]
+  /** The processes whose health keeps them from being applied, or that are skipped. */
+  readonly unsettled: readonly (readonly [path: string, Judged])[]
+  readonly unknownRoles: readonly string[]
   readonly enough: boolean
   /** So many processes refused it that the goal is out of reach. */
   readonly hopeless: boolean
 }
 
-async function look(context: ConfigContext, wanted: Wanted, known: ProcessLabels): Promise<Look> {
+async function readLedger(context: ConfigContext, wanted: Wanted, known: ProcessLabels): Promise<Ledger> {
   const { rows, unreachable } = await ledgerEntries(context, wanted.namespace, wanted.names)
   const silent = new Set(unreachable)
   const labels = byProcess(known.read(context.member.store, wanted.namespace))
   const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
   const worst = new Map<string, Standing>()
+  const readers = new Map<string, number>()
   const missing: Row[] = []
   for (const entry of rows) {
     const key = processKey(entry)
@@ -108,20 +132,60 @@ async function look(context: ConfigContext, wanted: Wanted, known: ProcessLabels
     const standing = standingNow(entry, silent, records.get(entry.name)?.(own ?? ownLabels(entry)), own)
     worst.set(key, worse(standing, worst.get(key) ?? standing))
     if (standing !== 'applied') missing.push({ entry, standing })
+    const tookMs = standing === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
+    if (own) readers.set(key, Math.max(tookMs, readers.get(key) ?? 0))
   }
-  const processes = [...worst.values()]
+  return { worst, readers, missing, unreachable }
+}
+
+/** `judged`: the health of the processes, if the request asks for it. */
+function look(
+  context: ConfigContext,
+  wanted: Wanted,
+  ledger: Ledger,
+  judged: ReadonlyMap<string, Judged> = new Map(),
+): Look {
+  const all = new Map<string, Look['processes'][number]>(ledger.worst)
+  const unsettled: [string, Judged][] = []
+  for (const [path, one] of judged) {
+    const standing = all.get(path) ?? 'applied'
+    // A refusal has its own reason.
+    if (one.is === 'settled' || (one.is !== 'skipped' && isRefusal(standing))) {
+      all.set(path, standing)
+      continue
+    }
+    unsettled.push([path, one])
+    if (one.is === 'skipped') all.delete(path)
+    else all.set(path, one.is === 'broken' ? 'unhealthy' : worse('not yet', standing as Standing))
+  }
+  const processes = [...all.values()]
+  const missing = ledger.missing.filter(({ entry }) => (all.get(processKey(entry)) ?? 'unhealthy') !== 'unhealthy')
+  const unknownRoles = rolesUnknown(unsettled, all)
+  const seen = { processes, missing, unreachable: ledger.unreachable, unsettled, unknownRoles }
   // After a rollout went back every process has what is live, but not the change.
   const rollout = readRollouts(context.member.store, wanted.namespace).find(
     ({ revision }) => revision === wanted.revision,
   )
-  if (rollout?.record.ended?.as === 'reverted')
-    return { processes, missing, unreachable, enough: false, hopeless: true }
-  return { processes, missing, unreachable, ...verdict(wanted, processes) }
+  if (rollout?.record.ended?.as === 'reverted') return { ...seen, enough: false, hopeless: true }
+  const { enough, hopeless } = verdict(wanted, processes)
+  // The other roles are waited for first.
+  return unknownRoles.length > 0
+    ? { ...seen, enough: false, hopeless: enough || hopeless }
+    : { ...seen, enough, hopeless }
 }
 
-function verdict({ share, count }: Wanted, processes: readonly Standing[]): Pick<Look, 'enough' | 'hopeless'> {
+/** The roles with an unknown process, and none that counts. */
+function rolesUnknown(unsettled: Look['unsettled'], counted: ReadonlyMap<string, unknown>): string[] {
+  const roles = new Set(unsettled.flatMap(([path, { state }]) => (state === 'unknown' ? [roleOf(path)] : [])))
+  if (roles.size > 0) for (const path of counted.keys()) roles.delete(roleOf(path))
+  return [...roles]
+}
+
+const isRefusal = (standing: string): boolean => standing === 'rejected' || standing === 'failed'
+
+function verdict({ share, count }: Wanted, processes: Look['processes']): Pick<Look, 'enough' | 'hopeless'> {
   const applied = processes.filter((standing) => standing === 'applied').length
-  const refused = processes.filter((standing) => standing === 'rejected' || standing === 'failed').length
+  const refused = processes.filter((standing) => isRefusal(standing) || standing === 'unhealthy').length
   // Rounds 7.000000000000001, which is 0.07 × 100 in floating point, to 7.
   const needed = count > 0 ? count : Math.ceil(processes.length * share - 1e-9)
   return { enough: applied >= needed, hopeless: refused > 0 && processes.length - refused < needed }
@@ -161,7 +225,8 @@ function standingNow(
   return isWanted ? standingOf(entry, silent) : standingOf({ ...entry, lacking: true }, silent, false)
 }
 
-const processKey = ({ cluster, role, instance }: Labels | LedgerEntry): string => [cluster, role, instance].join('\0')
+const processKey = ({ cluster = '', role = '', instance = '' }: Labels | LedgerEntry): string =>
+  pathOf({ cluster, role, instance })
 
 const byProcess = (all: readonly Labels[]): Map<string, Labels> => new Map(all.map((one) => [processKey(one), one]))
 
@@ -188,6 +253,23 @@ function wireView(
     missing: ended ? missing.slice(0, limits.followMissingMax).map((row) => wireRow(context, row)) : [],
     unreachableMembers: unreachable.map((member) => context.hub.nameOf(member)),
     revision: context.member.store.revision('system'),
+  }
+}
+
+function wireSettling({ unsettled, unknownRoles }: Look, ended: boolean): Settling {
+  const those = (is: Judged['is']): Look['unsettled'] => unsettled.filter(([, one]) => one.is === is)
+  const [broken, coming, skipped] = [those('broken'), those('coming'), those('skipped')]
+  const wire = (some: Look['unsettled'], max: number): UnsettledProcess[] =>
+    some
+      .slice(0, max)
+      .map(([path, { state, reason }]) => ({ role: roleOf(path), instance: instanceOf(path), state, reason }))
+  return {
+    unhealthy: broken.length,
+    deploying: coming.filter(([, { isDeployed }]) => isDeployed).length,
+    unsettled: wire([...broken, ...coming], ended ? limits.followMissingMax : 1),
+    skipped: wire(skipped, ended ? limits.followMissingMax : 0),
+    skippedCount: skipped.length,
+    unknownRoles: [...unknownRoles],
   }
 }
 

@@ -10,6 +10,7 @@ export interface FollowRequest {
   'count'?: (number);
   'selector'?: ({[key: string]: string});
   'timeoutMs'?: (number);
+  'settled'?: (boolean);
 }
 
 export interface FollowRequest__Output {
@@ -20,4 +21,5 @@ export interface FollowRequest__Output {
   'count': (number);
   'selector': ({[key: string]: string});
   'timeoutMs': (number);
+  'settled': (boolean);
 }

@@ -1,6 +1,7 @@
 // Original file: proto/keeper/v1/changes.proto
 
 import type { LedgerRow as _keeper_v1_LedgerRow, LedgerRow__Output as _keeper_v1_LedgerRow__Output } from '../../keeper/v1/LedgerRow.js';
+import type { Settling as _keeper_v1_Settling, Settling__Output as _keeper_v1_Settling__Output } from '../../keeper/v1/Settling.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface FollowView {
@@ -17,6 +18,7 @@ export interface FollowView {
   'missing'?: (_keeper_v1_LedgerRow)[];
   'unreachableMembers'?: (string)[];
   'revision'?: (number | string | Long);
+  'settling'?: (_keeper_v1_Settling | null);
 }
 
 export interface FollowView__Output {
@@ -33,4 +35,5 @@ export interface FollowView__Output {
   'missing': (_keeper_v1_LedgerRow__Output)[];
   'unreachableMembers': (string)[];
   'revision': (string);
+  'settling': (_keeper_v1_Settling__Output | null);
 }

@@ -1,0 +1,172 @@
+/** The health of the processes that a change concerns, for `Changes.Follow`. */
+
+import { limits } from '../../../base/limits.js'
+import { inAudience, matches } from '../../../model/audience.js'
+import { type Moment, readHealth, runsWantedProgram } from '../../../model/health.js'
+import { currentRun, readProcess, roleOf } from '../../../model/process.js'
+import { readPaths, readRecord } from '../../../model/read.js'
+import { readPlaced } from '../../../model/records/deploy.js'
+import { labelsOf } from '../../../model/records/process.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { deployedPaths, type RoleSpec, readRole, readRoleNames, roleFileName, roleOfFile } from '../../../model/role.js'
+import { readRollouts } from '../../../model/rollout/record.js'
+import { labelsOfPath } from '../../../model/selector.js'
+import { type Settling, settlingOf } from '../../../model/settled.js'
+import { revisionSuffix } from '../../../store/keys/key-range.js'
+import type { StoreReader } from '../../../store/types.js'
+import type { Platform } from '../../feature.js'
+
+type Labels = Readonly<Record<string, string>>
+
+export interface Followed {
+  readonly names: readonly string[]
+  /** 0: nothing has changed. */
+  readonly revision: number
+  readonly selector: Labels
+}
+
+export interface Judged extends Settling {
+  /** An agent runs it. */
+  readonly isDeployed: boolean
+}
+
+/** By path, the processes with a session and a row in the ledger: when each took the change; infinite if it has not. */
+export type Readers = ReadonlyMap<string, number>
+
+/** Remembers whom a change concerns, because a process that exits loses its rows in the ledger. */
+export class SettlingProcesses {
+  readonly #platform: Platform
+  readonly #followed: Followed
+  readonly #counted = new Set<string>()
+  #last: { readonly judged: ReadonlyMap<string, Judged>; readonly at: number; readonly revision: number } | undefined
+
+  constructor(platform: Platform, followed: Followed) {
+    this.#platform = platform
+    this.#followed = followed
+  }
+
+  /** Time between two readings of the store. One of 10,000 processes takes about 100 ms. */
+  get pauseMs(): number {
+    return Math.max(limits.waitHealthMs, this.#counted.size / 10)
+  }
+
+  /** Has the store changed since the last reading? */
+  get isStale(): boolean {
+    return this.#last?.revision !== this.#platform.member.store.revision('system')
+  }
+
+  /** By path. The ledger changes with each ack, so a recent reading serves unless `isFinal` and the store has changed. */
+  read(readers: Readers, isFinal: boolean): ReadonlyMap<string, Judged> {
+    const { member, clock } = this.#platform
+    const at = clock.monotonic()
+    if (this.#last && at - this.#last.at < this.pauseMs && !(isFinal && this.isStale)) return this.#last.judged
+    this.#last = { judged: this.#judgeAll(readers), at, revision: member.store.revision('system') }
+    return this.#last.judged
+  }
+
+  #judgeAll(readers: Readers): Map<string, Judged> {
+    const { store } = this.#platform.member
+    const judge = judgeOf(store, this.#followed, this.#platform.quorum.moment())
+    const judged = new Map<string, Judged>()
+    for (const path of readers.keys()) this.#counted.add(path)
+    const roles = new Set(Array.from(this.#counted, roleOf))
+    for (const { path, isWanted } of namesConcerned(store, this.#followed, roles)) {
+      // A healthy process that does not read the config is not concerned.
+      if (isWanted || (!this.#counted.has(path) && judge(path, 0)?.is !== 'settled')) this.#counted.add(path)
+    }
+    for (const path of this.#counted) {
+      const one = judge(path, readers.get(path) ?? 0)
+      if (one) judged.set(path, one)
+    }
+    return judged
+  }
+}
+
+/** The names of the roles whose file has changed (`isWanted`), and the deployed names of roles that read a changed config. */
+function namesConcerned(
+  store: StoreReader,
+  { names, selector }: Followed,
+  readingRoles: ReadonlySet<string>,
+): { path: string; isWanted: boolean }[] {
+  const configs = names.flatMap((name) => readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.record ?? [])
+  return readRoleNames(store).flatMap((role) => {
+    const { deploy } = readRole(store, role)
+    const isWanted = names.includes(roleFileName(role))
+    const deployed = deployedPaths(role, deploy?.count ?? 0)
+    const rendered = Object.keys(deploy?.program.render ?? {}).map((key) => key.split('#')[0])
+    const reads = (): boolean =>
+      readingRoles.has(role) ||
+      names.some((name) => name === role || rendered.includes(name)) ||
+      deployed.some((path) => hasRead(store, path, names))
+    if (!isWanted && (!deploy || !reads())) return []
+    const placed = new Map(readPlaced(store, role).map(({ path, labels }) => [path, labels]))
+    const paths = deploy ? deployed : readPaths(store, DEFAULT_NAMESPACE, 'instance', role)
+    return paths.flatMap((path) => {
+      const live = readRecord(store, DEFAULT_NAMESPACE, 'instance', path)?.record
+      const labels = { ...labelsOfPath(path), ...placed.get(path), ...(live && labelsOf(live.identity)) }
+      const getsIt = isWanted || configs.some(({ audience, removed }) => removed || inAudience(audience, labels))
+      return getsIt && matches(selector, labels) ? [{ path, isWanted }] : []
+    })
+  })
+}
+
+/** Did the last process of this name that has ended read one of the configs? */
+function hasRead(store: StoreReader, path: string, names: readonly string[]): boolean {
+  const applied = readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record.applied ?? {}
+  return names.some((name) => Object.hasOwn(applied, name))
+}
+
+/** The judge gives nothing for a process that has left, or that its role no longer wants. */
+function judgeOf(
+  store: StoreReader,
+  { names, revision }: Followed,
+  moment: Moment,
+): (path: string, tookMs: number) => Judged | undefined {
+  const changedMs = reachOf(store, revision)
+  const roles = new Map<string, RoleSpec>()
+  // A program that a later change set brings is not waited for.
+  const deployedNow = new Set(
+    names.flatMap((name) => {
+      const newest = readRecord(store, DEFAULT_NAMESPACE, 'config', name)?.modRevision ?? 0
+      return revision === 0 || newest <= revision ? (roleOfFile(name) ?? []) : []
+    }),
+  )
+  return (path, tookMs) => {
+    const name = roleOf(path)
+    const role = roles.get(name) ?? readRole(store, name)
+    roles.set(name, role)
+    const process = readProcess(store, path)
+    const { placement, live } = process
+    const isDeployed = placement !== undefined || (!live && isDeployedName(path, role))
+    if (!live && !isDeployed) return ofEnded(store, path)
+    const settling = settlingOf(process, readHealth(store, process, moment, role), {
+      ...moment,
+      // A process that an agent has started got the change at its start.
+      reachedMs: placement && placement.wallMs >= changedMs ? changedMs : reachedAt(live, changedMs, tookMs),
+      isOutdated: deployedNow.has(name) ? !runsWantedProgram(process, role) : Boolean(currentRun(process)?.restartFor),
+      isHostAway:
+        placement !== undefined && readRecord(store, DEFAULT_NAMESPACE, 'host', placement.host)?.record.state !== 'up',
+    })
+    return { ...settling, isDeployed }
+  }
+}
+
+/** A process that joined after the change has had it from its join on. */
+const reachedAt = (live: { startedWallMs: number } | undefined, changedMs: number, tookMs: number): number =>
+  live && live.startedWallMs >= changedMs ? changedMs : Math.max(changedMs, tookMs)
+
+const isDeployedName = (path: string, { deploy }: RoleSpec): boolean =>
+  Number(/-(\d+)$/.exec(path)?.[1]) < (deploy?.count ?? 0)
+
+/** Of a process that no agent runs, whose session ended during the wait. */
+function ofEnded(store: StoreReader, path: string): Judged | undefined {
+  if (readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record.why === 'left') return undefined
+  return { is: 'skipped', state: 'unknown', reason: 'its session ran out', isDeployed: false }
+}
+
+/** When a change set could reach every process. A rollout judges its own steps, so this is its end. */
+function reachOf(store: StoreReader, revision: number): number {
+  const rollout = readRollouts(store, DEFAULT_NAMESPACE).find((one) => one.revision === revision)
+  if (rollout) return rollout.record.ended?.wallMs ?? Number.POSITIVE_INFINITY
+  return readRecord(store, DEFAULT_NAMESPACE, 'changeset', revisionSuffix(revision))?.record.wallMs ?? 0
+}

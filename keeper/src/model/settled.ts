@@ -1,0 +1,58 @@
+/** Has a process settled after a change? This adds the time of the change to its health. `--wait` asks here. */
+
+import { limits } from '../base/limits.js'
+import type { Health, Moment } from './health.js'
+import { currentRun, type Process } from './process.js'
+
+export interface Settling {
+  /** `broken`: unhealthy with the change. `skipped`: nobody waits for it. `coming`: it may still settle. */
+  readonly is: 'settled' | 'coming' | 'broken' | 'skipped'
+  /** For people: its health, or `scheduled`, or `outdated` while it runs the old program. */
+  readonly state: string
+  readonly reason: string
+}
+
+export interface SinceChange extends Moment {
+  /** Unix time at which the change could reach the process; infinite while it cannot. */
+  readonly reachedMs: number
+  /** The process has not been restarted for the change yet. */
+  readonly isOutdated: boolean
+  /** Its host has no agent that reports. */
+  readonly isHostAway: boolean
+}
+
+export function settlingOf(process: Process, health: Health, change: SinceChange): Settling {
+  const { placement } = process
+  const as = (is: Settling['is']): Settling => ({ is, state: health.state, reason: health.reason })
+  if (placement?.job && !process.stopped) return { is: 'skipped', state: 'scheduled', reason: 'it is a job' }
+  if (health.state === 'stopped') return as('skipped')
+  if (health.state === 'unknown') return as(staysUnknown(health, change) ? 'skipped' : 'coming')
+  if (health.state === 'unhealthy') return as(failsWithChange(process, health, change) ? 'broken' : 'coming')
+  if (health.state === 'starting') return as('coming')
+  if (change.isOutdated) return { is: 'coming', state: 'outdated', reason: 'it waits for its restart' }
+  // A program with the SDK is healthy from its join on, and may exit at its first config.
+  const isNew = change.nowMs - (currentRun(process)?.sinceWallMs ?? 0) < limits.waitSteadyMs
+  return isNew ? { is: 'coming', state: 'starting', reason: 'it has just come up' } : as('settled')
+}
+
+/** With an agent that reports, `unknown` lasts only until the process is back or counts as hung. */
+function staysUnknown({ sinceMs }: Health, { nowMs, ledSinceMs, isHostAway }: SinceChange): boolean {
+  if (isHostAway) return nowMs >= ledSinceMs
+  return nowMs - Math.max(sinceMs, ledSinceMs) > limits.sessionTtlMs + limits.hungAfterMs
+}
+
+/** The change may be the cure, so only evidence from after it counts. All times are by a keeper's clock. */
+function failsWithChange(process: Process, { cause }: Health, change: SinceChange): boolean {
+  const { nowMs, reachedMs, isOutdated } = change
+  const { placement, live } = process
+  if (cause === 'unplaced') return nowMs >= reachedMs
+  if (isOutdated) return false
+  if (placement && placement.wallMs >= reachedMs) return true
+  const run = currentRun(process)
+  const exit = run?.restarts ? run.exits.at(-1) : undefined
+  if (run && exit && (cause === 'crashing' || cause === 'late')) {
+    const beganMs = run.sinceWallMs - (exit.ageMs ?? limits.waitCureMs)
+    return run.state === 'backoff' && (beganMs >= reachedMs || nowMs - reachedMs > limits.crashLoopMs)
+  }
+  return (live !== undefined && live.startedWallMs >= reachedMs) || nowMs - reachedMs > limits.waitCureMs
+}

@@ -1,0 +1,16 @@
+// Original file: proto/keeper/v1/changes.proto
+
+
+export interface UnsettledProcess {
+  'role'?: (string);
+  'instance'?: (string);
+  'state'?: (string);
+  'reason'?: (string);
+}
+
+export interface UnsettledProcess__Output {
+  'role': (string);
+  'instance': (string);
+  'state': (string);
+  'reason': (string);
+}
