@@ -100,7 +100,7 @@ function ofPlaced(process: Process, placement: PlacementRecord, around: Surround
   if (run.state === 'stopped' || run.state === 'done') return health('stopped', run.reason, run.sinceWallMs)
   if (run.state === 'failed') return unhealthy('cannot-start', run.reason, run.sinceWallMs)
   return (
-    ofExits(run, around) ??
+    ofExits(placement, run, around) ??
     (run.state === 'running' ? ofRunning(process, placement, run, around) : ofLaunching(process, run, around))
   )
 }
@@ -109,14 +109,17 @@ function ofPlaced(process: Process, placement: PlacementRecord, around: Surround
 const wasLate = (reason: string | undefined): reason is string => reason?.startsWith('not up within ') === true
 
 /** A process that fails again and again is unhealthy between its exits, too. */
-function ofExits(run: RunRecord, { nowMs, role }: Surroundings): Health | undefined {
+function ofExits({ wasCrashing }: PlacementRecord, run: RunRecord, { nowMs, role }: Surroundings): Health | undefined {
   const { state, restarts, reason, sinceWallMs, failingSinceWallMs = sinceWallMs } = run
   if (state === 'stopping' && wasLate(reason)) return unhealthy('late', reason, failingSinceWallMs)
   const last = restarts > 0 ? run.exits.at(-1) : undefined
-  if (!last) return undefined
+  if (!last) {
+    const isOnTrial = wasCrashing && state === 'running' && nowMs - sinceWallMs <= limits.curedMs
+    return isOnTrial ? health('starting', 'it has crashed before, and has not stayed up yet', sinceWallMs) : undefined
+  }
   if (wasLate(last.reason))
     return state === 'running' ? undefined : unhealthy('late', last.reason, failingSinceWallMs - role.startMs)
-  const isLoop = restarts > 1 && last.wallMs - (run.exits.at(-2)?.wallMs ?? 0) <= limits.crashLoopMs
+  const isLoop = (restarts > 1 || wasCrashing) && last.wallMs - (run.exits.at(-2)?.wallMs ?? 0) <= limits.crashLoopMs
   // It is cured when it has clearly outlived its last run.
   const isCured = state === 'running' && nowMs - sinceWallMs > Math.max(limits.curedMs, 1.5 * (last.ageMs ?? 0))
   return isLoop && !isCured ? unhealthy('crashing', last.reason, failingSinceWallMs) : undefined

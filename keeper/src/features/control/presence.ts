@@ -135,7 +135,7 @@ export class PresenceFeed implements Controller {
     const { instance: name, labels, addresses } = live.identity
     const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
     // Nobody else serves the keys of a slot's holder, so it stays listed. What is known counts also without a quorum.
-    const isInDoubt = epoch === 0 && (life?.probeFault !== undefined || (run?.restarts ?? 0) > 1)
+    const isInDoubt = epoch === 0 && (life?.probeFault !== undefined || (run?.restarts ?? 0) > 0)
     const isUnhealthy =
       isInDoubt && readHealth(this.#store, process, { ...this.#quorum.moment(), ledSinceMs: 0 }).state === 'unhealthy'
     const away = life?.away === true || isUnhealthy

@@ -116,8 +116,9 @@ class RolePlanner {
     return isHeld
   }
 
-  #next({ placement }: Placed, why: string): PlacementRecord {
-    return nextGeneration(placement, this.#fleet.nowMs, why)
+  #next(name: Placed, why: string): PlacementRecord {
+    const wasCrashing = this.#healths.get(name)?.cause === 'crashing' || undefined
+    return { ...nextGeneration(name.placement, this.#fleet.nowMs, why), wasCrashing }
   }
 
   #remove(name: Placed): void {

@@ -59,7 +59,8 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     meantFor: (instance) => (before && files.meantFor(instance)?.modRevision === before.revision ? before : newest),
     isChangedSince: (instance, wallMs) =>
       running
-        ? running.rollout.hasTurn(name, instance) && (running.part.stepWallMs ?? 0) > wallMs
+        ? running.part.turns[running.part.step - 1]?.includes(instance) === true &&
+          (running.part.stepWallMs ?? 0) > wallMs
         : isPublishedSince(store, name, wallMs),
   }
 }

@@ -27,7 +27,7 @@ export interface Judgement {
   readonly isStepOver: boolean
   /** Set if none that had a turn runs the change well: the process of the next step that goes first in their place. */
   readonly standIn: string | undefined
-  /** The instances that are unhealthy without the change, or are as unhealthy with it as before. */
+  /** The instances that are unhealthy before their turn, or were when it came. */
   readonly unhealthy: readonly string[]
   /** Pairs of a process of this step that cannot restart, and an unhealthy one that takes its place. */
   readonly swaps: readonly (readonly [string, string])[]
@@ -89,9 +89,10 @@ export class RoleWatch {
         (nowMs - (this.#worseSinceMs ?? nowMs) >= limits.rolloutErrorsMs ? worse : undefined),
       isStepOver: !hindrance && (part.step === 0 || goodMs >= part.watchMs),
       standIn: part.step > 0 && have.length === 0 ? standInOf(part, others) : undefined,
-      unhealthy: all.flatMap((one) =>
-        one.unhealthy && (one.isUnchanged || one.state === 'uncured') ? one.instance : [],
-      ),
+      unhealthy: [
+        ...(part.unhealthy ?? []).filter((name) => rollout.hasTurn(part.role, name)),
+        ...others.flatMap((one) => (one.unhealthy ? one.instance : [])),
+      ],
       swaps: alike ? [] : swapsOf(all),
       progress: {
         step: part.step,

@@ -113,11 +113,12 @@ export class Standings {
     })
   }
 
-  /** A new program is a new generation, whose exits the agent counts from 0. */
+  /** The agent counts the exits of a new program from 0. If it is well after many, an earlier leader has excused them. */
   #exitsOf(instance: string, run: DeployedProcess | undefined, isProgram: boolean): number {
     if (!run) return (this.#incarnations.get(instance)?.size ?? 1) - 1
     if (!run.reachable) return 0
-    const before = Math.min(run.exits, this.#exitsBefore.get(instance) ?? (isProgram ? 0 : run.exits))
+    const atFirst = isProgram && !(run.up && run.exits > EXITS_MAX) ? 0 : run.exits
+    const before = Math.min(run.exits, this.#exitsBefore.get(instance) ?? atFirst)
     this.#exitsBefore.set(instance, before)
     return run.exits - before
   }

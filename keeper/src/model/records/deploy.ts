@@ -53,6 +53,8 @@ export interface PlacementRecord {
   readonly restart?: string | undefined
   /** `isDue` holds from a firing to exit code 0. The next firing is the first after `afterWallMs`. */
   readonly job?: { readonly isDue: boolean; readonly afterWallMs: number } | undefined
+  /** The generation before ended in a crash loop. */
+  readonly wasCrashing?: true | undefined
   /** The epoch of the store that wrote it. Default: 1. */
   readonly storeEpoch?: number
   /** The label `deployed` of a process that ran something else than a restored snapshot wants. That process keeps its configs. */
@@ -96,12 +98,20 @@ export interface Placed {
   readonly instance: string
   /** Those of its host, and `host`, `cluster`, `role` and `instance`. */
   readonly labels: Labels
+  /** What it runs, if a restore found it so. */
+  readonly kept?: Pick<PlacementRecord, 'program' | 'revision'>
 }
 
 /** The deployed names of a role, or of all roles, running or not. */
 export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[] =>
-  readRecords(store, DEFAULT_NAMESPACE, 'placement', ...role).map(({ path, record: { host } }) => {
+  readRecords(store, DEFAULT_NAMESPACE, 'placement', ...role).map(({ path, record }) => {
+    const { host } = record
     const [cluster = '', role = '', instance = ''] = path.split('/')
     const ofHost = readRecord(store, DEFAULT_NAMESPACE, 'host', host)?.record.labels
-    return { path, instance, labels: { ...ofHost, host, cluster, role, instance } }
+    return {
+      path,
+      instance,
+      labels: { ...ofHost, host, cluster, role, instance },
+      ...(isKept(record) && { kept: record }),
+    }
   })

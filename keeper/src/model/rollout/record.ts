@@ -111,8 +111,8 @@ export class Rollout implements Stored<RolloutRecord> {
   /** Has this revision of the role file the program that the role has after the rollout? */
   isNewProgram(role: string, revision: number): boolean {
     const { restarts } = this.part(role) ?? {}
-    if (!restarts || revision === this.revision) return true
-    return revision > this.revision ? !restarts.restored?.includes(revision) : restarts.sameAs.includes(revision)
+    if (!restarts || revision === this.revision || restarts.sameAs.includes(revision)) return true
+    return revision > this.revision && !restarts.restored?.includes(revision)
   }
 }
 

@@ -1,5 +1,6 @@
 /** Which roles get a change set step by step, and what it must wait for. Without side effects. */
 
+import type { Program } from '@keeper/agent'
 import { KeeperError } from '../../base/errors.js'
 import { few } from '../../base/few.js'
 import { hashFor, within } from '../audience.js'
@@ -112,13 +113,16 @@ function roleChanges(view: StagingView, { drafts, blobs }: Pick<Change, 'drafts'
   })
 }
 
-/** The earlier revisions of the role file that have the new program. */
+/** The earlier revisions of the role file that have the new program, also those that a restore has lost. */
 function revisionsOfProgram(view: StagingView, { role, after }: RoleChange): number[] {
   const name = roleFileName(role)
-  return view.historyRevisions(name).filter((revision) => {
+  const isNew = (program: Program | undefined): boolean => programOf(program) === programOf(after.deploy?.program)
+  const kept = view.placed(role).flatMap(({ kept }) => (kept && isNew(kept.program) ? [kept.revision] : []))
+  const known = view.historyRevisions(name).filter((revision) => {
     const { deploy } = decodeRole(view.historyAt(name, revision)?.config, view.blob)
-    return programOf(deploy?.program) === programOf(after.deploy?.program)
+    return isNew(deploy?.program)
   })
+  return [...new Set([...known, ...kept])]
 }
 
 /** Tells whether a draft is the file of the role, or a config that the role's processes may get. */
