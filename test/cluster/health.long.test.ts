@@ -25,7 +25,7 @@ const role = (at, count, { deploy, V = 'one', ...more } = {}) => ({
   deploy: {
     count,
     command: ['node', 'web.cjs'],
-    ports: { http: `${21_500 + 20 * at}-${21_519 + 20 * at}` },
+    ports: { http: `${20_500 + 20 * at}-${20_519 + 20 * at}` },
     up: 'http/',
     env: { V },
     ...deploy,
