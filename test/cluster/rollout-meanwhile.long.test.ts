@@ -128,10 +128,11 @@ test('processes that wait for the first publish of their role get it at once', a
 }, 120_000)
 
 test('no wait succeeds for a program that no process runs', async () => {
-  const roleFile = (program: string, watch: string) => `rollout: { watch: ${watch} }\ndeploy: { command: [${program}] }`
+  const roleFile = (program: string, watch: string) =>
+    `start: 1s\nrollout: { watch: ${watch} }\ndeploy: { command: [${program}] }`
   await apply('idle', files('idle', 1, roleFile('v1', '1ms')))
   const dir = await write('idle', 1, roleFile('v2', '1ms'))
-  expect(await keeper('apply', dir, '--source', 'idle', '--wait', '100%')).toMatch(/^[1-9].*all were passed over/s)
+  expect(await keeper('apply', dir, '--source', 'idle', '--wait', '100%')).toMatch(/^5 .*room-0 .*no host takes it/s)
   const waited = apply('idle', files('idle', 1, roleFile('v3', '1h')), { waitShare: 1, waitTimeoutMs: 1_000 })
   await expect(waited).rejects.toThrow('still on its way')
 }, 120_000)

@@ -10,7 +10,7 @@ import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent } from './records/deploy.
 import type { FinalStateRecord, InstanceRecord } from './records/process.js'
 import { DEFAULT_NAMESPACE } from './records.js'
 import type { RoleSpec } from './role.js'
-import { deployedPaths, programOf, readRole } from './role.js'
+import { deployedPaths, isProxied, programOf, readRole } from './role.js'
 
 export const healthStates = ['healthy', 'starting', 'unhealthy', 'unknown', 'stopped'] as const
 export type HealthState = (typeof healthStates)[number]
@@ -147,18 +147,17 @@ function ofRunning(
   around: Surroundings,
 ): Health {
   const { live, life } = process
-  const isProxied = (program.up ?? program.render ?? program.pprof) !== undefined
   const unchecked = health('healthy', NOT_CHECKED, run.sinceWallMs)
   if (live) {
     const own = ofSession(process, live, around)
     // A holder that gives its slot back.
     if (own.state === 'stopped') return { ...own, state: 'starting' }
     if (own.state !== 'healthy') return own
-    if (isProxied && !program.up && life?.state === 'active') return unchecked
+    if (isProxied(program) && !program.up && life?.state === 'active') return unchecked
     return { ...own, sinceMs: Math.max(own.sinceMs, run.sinceWallMs) }
   }
   if (stray) return health('unknown', 'the restored keepers do not know it', run.sinceWallMs)
-  if (isProxied) return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
+  if (isProxied(program)) return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
   if (!run.hasJoined) return unchecked
   const endedMs = around.ended?.endedWallMs ?? 0
   // The final state is written a moment after the session has ended.

@@ -142,6 +142,10 @@ export const deployedPaths = (role: string, count: number): string[] =>
 export const readRoleNames = (store: StoreReader): string[] =>
   readPaths(store, DEFAULT_NAMESPACE, 'config', '_keeper', 'roles').flatMap((config) => roleOfFile(config) ?? [])
 
+/** These keys say that a program has no SDK, so its agent joins for it. */
+export const isProxied = (program: Program | undefined): boolean =>
+  (program?.up ?? program?.render ?? program?.pprof) !== undefined
+
 const restartingKeys: ReadonlySet<string> = new Set(['command', 'artefact', 'env', 'ports', 'user', 'limits'])
 
 /** The part of a program whose change restarts processes, as text. */

@@ -12,6 +12,6 @@ export const rolloutLimits = {
   rolloutErrorsMs: 3_000,
   /** Each process is probed at its own time. Unchanged ones that fail alike are seen at most so much later. */
   rolloutAlikeMs: 7_000,
-  /** After unchanged processes have failed alike, those with the change have this time to recover: the longest backoff, and more. */
+  /** After an outage of the keepers, or of unchanged processes, those with the change have this time to recover. It covers a backoff. */
   rolloutRecoveryMs: 75_000,
 } as const

@@ -41,14 +41,14 @@ function afterStep(part: RoleRollout, { standIn, unhealthy, progress: { silent, 
   })
   const passedOver = Math.min(part.passedOver ?? 0, silent)
   const all = isAtLastStep(part) ? processes : turns.flat().length
-  return { ...part, turns, silent, passedOver, unhealthy: isAtLastStep(part) ? [] : unhealthy, processes: all }
+  return { ...part, turns, silent, passedOver, unhealthy: isAtLastStep(part) ? {} : unhealthy, processes: all }
 }
 
 /** A role in which unhealthy processes have changed places with healthy ones of the current step. */
-function afterSwaps(part: RoleRollout, { swaps }: Judgement): RoleRollout {
+function afterSwaps(part: RoleRollout, { swaps, unhealthy }: Judgement): RoleRollout {
   const other = new Map(swaps.flatMap(([out, into]) => [[out, into] as const, [into, out] as const]))
   const turns = part.turns.map((turn) => turn.map((name) => other.get(name) ?? name))
-  return { ...part, turns, unhealthy: [...new Set([...(part.unhealthy ?? []), ...swaps.map(([, into]) => into)])] }
+  return { ...part, turns, unhealthy }
 }
 
 /**
@@ -119,14 +119,15 @@ export class RolloutSteps implements Reconciler {
     const { member, clock, quorum, deployments } = this.#options
     const { role } = part
     const watched = this.#watchedOf(rollout, part)
-    const deployed = deployments.processes(role)
+    const [deployed, moment] = [deployments.processes(role), quorum.moment()]
     const judgement = watched.watch.judge(rollout, part, {
       nowMs: clock.monotonic(),
       reports: reports.filter((report) => report.role === role),
+      moment,
       askedMs,
       agents: new Map(reports.filter((one) => one.role === AGENT_ROLE).map((one) => [one.instance, one])),
       deployed: deployed ?? [],
-      unhealthy: readUnhealthy(member.store, role, quorum.moment()),
+      unhealthy: readUnhealthy(member.store, role, moment),
       isComplete: isComplete && deployed !== undefined,
       fetching: part.restarts ? deployments.fetching(role) : { missing: [] },
       brake: deployments.brake(),

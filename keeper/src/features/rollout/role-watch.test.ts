@@ -16,6 +16,7 @@ function standInFor(turns, live) {
   const observed = {
     nowMs: 0,
     reports,
+    moment: { nowMs: 0, ledSinceMs: 0 },
     deployed: [],
     agents: new Map(),
     unhealthy: new Map(),

@@ -3,7 +3,7 @@
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import type { RoleRollout, Rollout } from '../../model/rollout/record.js'
-import { type Observed, type Standing, Standings } from './standings.js'
+import { type Observed, type Standing, Standings, stillRuns } from './standings.js'
 
 /** The fields of `RolloutView` that only the leader knows. */
 export interface Progress {
@@ -28,7 +28,7 @@ export interface Judgement {
   /** Set if none that had a turn runs the change well: the process of the next step that goes first in their place. */
   readonly standIn: string | undefined
   /** The instances that are unhealthy before their turn, or were when it came. */
-  readonly unhealthy: readonly string[]
+  readonly unhealthy: NonNullable<RoleRollout['unhealthy']>
   /** Pairs of a process of this step that cannot restart, and an unhealthy one that takes its place. */
   readonly swaps: readonly (readonly [string, string])[]
   readonly progress: Progress
@@ -73,7 +73,11 @@ export class RoleWatch {
     const brake = observed.brake ?? brakeOf(part, all, observed.deployed.length > 0)
     const alike = failingAlike(rollout, part, all)
     if (alike) this.#excusedUntilMs = nowMs + limits.rolloutRecoveryMs
-    const isExcused = nowMs < this.#excusedUntilMs
+    // A program may exit or be late because it could not get its configs.
+    const { ledSinceMs } = observed.moment
+    const isAfterOutage =
+      ledSinceMs > rollout.record.wallMs && observed.moment.nowMs - ledSinceMs < limits.rolloutRecoveryMs
+    const isExcused = nowMs < this.#excusedUntilMs || (isAfterOutage && observed.deployed.length > 0)
     if (isExcused) this.standings.excuse(all)
     const awaited = alike ?? awaitedOf(part, observed, all)
     const { goodMs, unproven } = this.#watch(part, named, have, awaited === undefined, nowMs)
@@ -89,10 +93,10 @@ export class RoleWatch {
         (nowMs - (this.#worseSinceMs ?? nowMs) >= limits.rolloutErrorsMs ? worse : undefined),
       isStepOver: !hindrance && (part.step === 0 || goodMs >= part.watchMs),
       standIn: part.step > 0 && have.length === 0 ? standInOf(part, others) : undefined,
-      unhealthy: [
-        ...(part.unhealthy ?? []).filter((name) => rollout.hasTurn(part.role, name)),
-        ...others.flatMap((one) => (one.unhealthy ? one.instance : [])),
-      ],
+      unhealthy: Object.fromEntries([
+        ...Object.entries(part.unhealthy ?? {}).filter(([name]) => rollout.hasTurn(part.role, name)),
+        ...others.flatMap(({ instance, unhealthy }) => (unhealthy ? [[instance, unhealthy.cause]] : [])),
+      ]),
       swaps: alike ? [] : swapsOf(all),
       progress: {
         step: part.step,
@@ -142,9 +146,6 @@ const among = (all: readonly Standing[], state: Standing['state']): Standing[] =
 
 const namesOf = (some: readonly Standing[]): string => few(some.map(({ instance }) => instance))
 
-/** It was up once, so it may still serve. */
-const stillRuns = ({ unhealthy }: Standing): boolean => unhealthy?.cause === 'probe' || unhealthy?.cause === 'hung'
-
 /** Set while half of the unchanged processes have failed since the rollout began, as when their database is down. */
 function failingAlike({ record }: Rollout, { step }: RoleRollout, all: readonly Standing[]): Hindrance | undefined {
   const isRecent = ({ unhealthy }: Standing): boolean => (unhealthy?.sinceMs ?? 0) > record.wallMs
@@ -164,7 +165,7 @@ function failingAlike({ record }: Rollout, { step }: RoleRollout, all: readonly 
 function curesNothing(all: readonly Standing[]): string | undefined {
   const present = all.filter(({ state }) => state !== 'absent')
   const uncured = among(all, 'uncured').filter(({ unhealthy }) => unhealthy?.cause !== 'start-failed')
-  const isHopeless = present.every((one) => one.unhealthy && !stillRuns(one))
+  const isHopeless = present.every((one) => one.unhealthy && !stillRuns(one.unhealthy?.cause))
   const [first] = uncured
   if (!first || !isHopeless || uncured.length < Math.min(UNCURED_MAX, present.length)) return undefined
   return `${first.instance} is as unhealthy as before: ${first.unhealthy?.reason}`
@@ -187,7 +188,7 @@ function awaitedOf(
   if (due.length > 0) return { why: `waits for ${namesOf(due)}${cause ? ` · ${cause.why}` : ''}` }
   // The next process would be one that may still serve, or there is none.
   const next = among(all, 'old')
-  const mayGoOn = among(all, 'has').length > 0 || next.some((one) => !stillRuns(one))
+  const mayGoOn = among(all, 'has').length > 0 || next.some((one) => !stillRuns(one.unhealthy?.cause))
   return asBefore && !mayGoOn ? { why: asBefore, isBlocked: true } : undefined
 }
 

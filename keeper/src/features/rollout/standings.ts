@@ -1,7 +1,7 @@
 /** Where each process of a role stands with a rollout, and whether the change hurts it. It does no I/O and reads no clock. */
 
 import { limits } from '../../base/limits.js'
-import { type Health, NOT_CHECKED } from '../../model/health.js'
+import { type Cause, type Health, type Moment, NOT_CHECKED } from '../../model/health.js'
 import type { RoleRollout, Rollout } from '../../model/rollout/record.js'
 import type { Report } from './reports.js'
 import type { DeployedProcess, Fetching } from './types.js'
@@ -10,6 +10,7 @@ import type { DeployedProcess, Fetching } from './types.js'
 export interface Observed {
   /** Monotonic. */
   readonly nowMs: number
+  readonly moment: Moment
   /** When the leader asked for the reports. */
   readonly askedMs: number
   readonly reports: readonly Report[]
@@ -50,6 +51,9 @@ export interface Standing {
 
 const EXITS_MAX = 1
 
+/** A process that is unhealthy so was up once, and may still serve. */
+export const stillRuns = (cause: Cause | undefined): boolean => cause === 'probe' || cause === 'hung'
+
 /** Remembers what a leader has seen of each process. */
 export class Standings {
   readonly #dueSinceMs = new Map<string, number>()
@@ -76,7 +80,7 @@ export class Standings {
   of(rollout: Rollout, part: RoleRollout, observed: Observed): Standing[] {
     const reports = new Map(observed.reports.filter((one) => one.connected).map((one) => [one.instance, one]))
     const deployed = new Map(observed.deployed.map((one) => [one.instance, one]))
-    const [named, wereUnhealthy] = [new Set(part.turns.flat()), new Set(part.unhealthy)]
+    const [named, causes] = [new Set(part.turns.flat()), new Map(Object.entries(part.unhealthy ?? {}))]
     return Array.from(new Set([...named, ...reports.keys(), ...deployed.keys()]), (instance): Standing => {
       const [report, run] = [reports.get(instance), deployed.get(instance)]
       const unhealthy = observed.unhealthy.get(instance)
@@ -95,7 +99,9 @@ export class Standings {
       }
       const exits = this.#exitsOf(instance, run, isProgram)
       const isUnchanged = run?.awaitsRestart === true
-      const wasUnhealthy = wereUnhealthy.has(instance)
+      // To hang is new for a process that only crashed before.
+      const wasUnhealthy = causes.has(instance) && (stillRuns(causes.get(instance)) || !stillRuns(unhealthy?.cause))
+      const isUnjoined = part.mustJoin === true && run?.health.reason === NOT_CHECKED
       const fault =
         (wasUnhealthy || isUnchanged ? undefined : exitFault(exits, run)) ??
         this.#healthFault(
@@ -105,9 +111,10 @@ export class Standings {
           observed.nowMs,
           run && agentMs,
         ) ??
+        (isUnjoined ? joinFault(run, part, observed) : undefined) ??
         this.#lateness(instance, isUnchanged ? undefined : report, part, observed.nowMs)
       const isApplied = report ? report.state === 'has' : run?.health.reason === NOT_CHECKED
-      const isWell = isApplied && !unhealthy && !isUnchanged && (!run?.reachable || run.up)
+      const isWell = isApplied && !isUnjoined && !unhealthy && !isUnchanged && (!run?.reachable || run.up)
       const state = isAbsent ? 'absent' : isWell ? 'has' : wasUnhealthy && unhealthy && !isUnchanged ? 'uncured' : 'due'
       return { ...base, state, isUnchanged, exits, fault: fault && `${instance}: ${fault}` }
     })
@@ -145,9 +152,7 @@ export class Standings {
       return nowMs - sinceMs > Math.max(startMs, limits.launchMsMin)
         ? `not up within ${startMs / 1_000} s: ${reason}`
         : undefined
-    const isLasting = nowMs - sinceMs >= limits.rolloutAlikeMs && agentMs >= sinceMs
-    // The exits are counted by themselves, and a process that is alive again may have been cured.
-    return isLasting && cause !== 'crashing' ? reason : undefined
+    return nowMs - sinceMs >= limits.rolloutAlikeMs && agentMs >= sinceMs ? reason : undefined
   }
 
   /** Silence is no fault, so a process is late only if it was heard after its time was over. */
@@ -186,4 +191,9 @@ function provenMsOf(report: Report | undefined, { askedMs }: Observed): number {
 function exitFault(exits: number, run: DeployedProcess | undefined): string | undefined {
   if (exits <= EXITS_MAX) return undefined
   return `exited ${exits === 2 ? 'twice' : `${exits} times`}${run?.lastExit ? `: ${run.lastExit}` : ''}`
+}
+
+function joinFault({ health }: DeployedProcess, { startMs }: RoleRollout, { moment }: Observed): string | undefined {
+  if (moment.nowMs - health.sinceMs <= startMs) return undefined
+  return `it has not joined within ${startMs / 1_000} s, as the program before did. A program without the SDK needs deploy.up.`
 }

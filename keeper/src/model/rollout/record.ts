@@ -3,6 +3,7 @@
 import { decodeText } from '../../base/codec.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { KeyValue, StoreReader } from '../../store/types.js'
+import type { Cause } from '../health.js'
 import { everything, readRecord, type Stored } from '../read.js'
 import type { ConfigRecord, Verdict } from '../records/config.js'
 import { DEPLOYED_LABEL } from '../records/deploy.js'
@@ -30,8 +31,10 @@ export interface RoleRollout {
   readonly step: number
   /** When the newest step began. */
   readonly stepWallMs?: number
-  /** The instances that were unhealthy before their turn. If they stay so, the change is not to blame. */
-  readonly unhealthy?: readonly string[]
+  /** The instances that were unhealthy before their turn, and why. If they stay so, the change is not to blame. */
+  readonly unhealthy?: Readonly<Record<string, Cause | undefined>>
+  /** The processes of the old program joined by themselves. One of the new program that does not, hangs before it joins. */
+  readonly mustJoin?: true
   readonly watchMs: number
   /** A process that takes longer to apply its configs is late. */
   readonly startMs: number

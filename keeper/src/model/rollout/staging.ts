@@ -9,7 +9,7 @@ import type { ConfigRecord, Guard, HistoryRecord, Verdict } from '../records/con
 import { DEPLOYED_LABEL, type Placed } from '../records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import type { RoleSpec } from '../role.js'
-import { decodeRole, programOf, roleFileName } from '../role.js'
+import { decodeRole, isProxied, programOf, roleFileName } from '../role.js'
 import { labelsOfPath } from '../selector.js'
 import type { RoleRollout, Rollout } from './record.js'
 import { rolloutsSince } from './record.js'
@@ -148,7 +148,7 @@ const isFirstOfRole = ({ role, drafts }: RoleChange): boolean =>
 
 /** Undefined if the role gets the change at once, or no process of it would notice. */
 function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[]): RoleRollout | undefined {
-  const { role, drafts, after } = change
+  const { role, drafts, before, after } = change
   const count = restartsOf(change)
   if ((!after.hasRollout && count === 0) || isFirstOfRole(change)) return undefined
   const own = labelsOfPath(role)
@@ -170,6 +170,7 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
     drafts.some(({ record, before }) => hashFor(before?.record, labels) !== hashFor(record, labels))
   const processes = [...known.values()].filter(notices)
   if (processes.length === 0) return undefined
+  const hasJoined = processes.some((labels) => labels[DEPLOYED_LABEL] !== undefined)
   const restored = [...new Set(processes.map((labels) => Number(labels[DEPLOYED_LABEL])))].filter(
     (one) => one > view.revision,
   )
@@ -179,6 +180,10 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
     turns: turnsOf(after.steps, processes, view.slotHolders(role), unhealthy),
     processes: processes.length,
     step: 0,
+    ...(count > 0 &&
+      hasJoined &&
+      !isProxied(before.deploy?.program) &&
+      !isProxied(after.deploy?.program) && { mustJoin: true }),
     watchMs: after.watchMs,
     startMs: after.startMs,
     ...(count > 0 && {

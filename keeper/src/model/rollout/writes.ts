@@ -85,7 +85,7 @@ export function writeLastStep(writes: Writes, view: StagingView, id: string, by:
     const how = rollout?.record.ended?.as === 'reverted' ? 'went back' : 'is done'
     throw new KeeperError('E_NOT_FOUND', `the rollout ${id} ${how}: there is nothing to approve`)
   }
-  const roles = rollout.record.roles.map(({ paused: _, ...part }) => ({
+  const roles = rollout.record.roles.map(({ paused: _, mustJoin: _joins, ...part }) => ({
     ...part,
     step: part.turns.length,
     stepWallMs: by.wallMs,

@@ -30,6 +30,40 @@ describe('a rollout', () => {
     await reach('v1:1 v1:1 v1:1')
   })
 
+  test('of another command that hangs before it joins goes back, though it lives', async () => {
+    const { fleet, all } = await open(file('v1'), { onStart: (room) => room.program === 'v2' && hang(room.service) })
+    await release(fleet, file('v2'))
+    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-0: it has not joined within 60 s/)
+    expect(reached(all, 'v2')).toEqual(['room-0'])
+  })
+
+  test('of a version that hangs goes back, though its first process crashed before', async () => {
+    let isBroken = false
+    const onStart = (room) => isBroken && (room.program === 'v1' ? later(room, 300, crash) : later(room, 12_000, hang))
+    const { fleet, room } = await open(file('v1'), { onStart })
+    isBroken = true
+    crash(room(2).service)
+    await fleet.pass(20_000)
+    await release(fleet, file('v2'))
+    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2: pid/)
+  })
+
+  test('does not go back for the exits of a program that found no keeper', async () => {
+    const { fleet, all } = await open(`start: 15s\n${file('v1')}`)
+    await release(fleet, `start: 15s\n${file('v2')}`)
+    await fleet.until('the new program', () => reached(all, 'v2').length > 0)
+    const { computer } = all.at(-1).service
+    for (const process of fleet.keepers.processes) process.pause(60_000)
+    for (const _ of [1, 2, 3]) {
+      await fleet.pass(15_000)
+      for (const { service, program } of all) if (program === 'v2' && service.computer === computer) crash(service)
+    }
+    expect([await fleet.rolloutsEnded(200_000), all.filter(({ name }) => name === 'room-0').length > 3]).toEqual([
+      'done',
+      true,
+    ])
+  })
+
   test('of a config that hangs a process goes back, and the process is restarted only by restartAfter', async () => {
     const text = file('v1', 3, { more: ', restartAfter: 30s' })
     const { fleet, room, reach } = await open(text)
