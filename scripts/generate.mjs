@@ -18,6 +18,7 @@ const files = [
   'keeper/v1/control.proto',
   'keeper/v1/deploy.proto',
   'keeper/v1/operations.proto',
+  'keeper/v1/problems.proto',
   'keeper/v1/telemetry.proto',
   'keeper/v1/zookeeper.proto',
   'grpc/health/v1/health.proto',

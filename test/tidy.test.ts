@@ -90,7 +90,8 @@ function isAllowed(from: string, to: string): boolean {
   if (['main.ts', 'assemble.ts', 'types.ts'].includes(module) || module === target) return true
   if (target === 'main.ts') return module === 'cli'
   if (module === 'cli') return true
-  if (module === 'web') return to === 'features/console/types.ts'
+  if (module === 'web')
+    return ['features/console/types.ts', 'model/problems/words.ts', 'base/safe-text.ts'].includes(to)
   if (module.startsWith('features/'))
     return target in platform || to === 'features/feature.ts' || /^features\/[^/]+\/types\.ts$/.test(to)
   return platform[module]?.includes(target) ?? false

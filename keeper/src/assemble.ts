@@ -10,12 +10,14 @@ import type { TreeCompiler } from './features/config/compile/types.js'
 import { type ConfigFeature, configFeature } from './features/config/feature.js'
 import { consoleFeature } from './features/console/feature.js'
 import { controlFeature } from './features/control/feature.js'
+import { vacantSlotsOf } from './features/control/slots.js'
 import { deployFeature } from './features/deploy/feature.js'
 import type { Feature, Platform } from './features/feature.js'
 import { kvFeature } from './features/kv/feature.js'
 import { createRequestExecutor } from './features/kv/requests.js'
 import { Agreement } from './features/members/agreement.js'
 import { type MembersFeatureOptions, membersFeature } from './features/members/feature.js'
+import { problemsFeature } from './features/problems/feature.js'
 import { processesFeature } from './features/processes/feature.js'
 import { rolloutFeature } from './features/rollout/feature.js'
 import { secretsFeature } from './features/secrets/feature.js'
@@ -118,13 +120,27 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     placements: deploy.placements,
     usage: telemetry.usage,
   })
+  const warnings = (): string[] => [...[tls, peerTls].flatMap((one) => one?.ending() ?? []), ...access.warnings()]
   const members = membersFeature(platform, {
     hub,
     agreement,
     place,
     clients,
     configStatus: config.status,
-    warnings: () => [...[tls, peerTls].flatMap((one) => one?.ending() ?? []), ...access.warnings()],
+    warnings,
+  })
+  const problems = problemsFeature(platform, {
+    ...config.forProblems,
+    configsOf,
+    errorsOf: control.errorsOf,
+    slow: telemetry.slowHere,
+    rollouts: rollout.progress,
+    vacantSlots: (role) => vacantSlotsOf(member.store, role),
+    keeperState: () => ({
+      disagreements: agreement.disagreements().map(({ code, text }) => ({ code, message: text })),
+      warnings: warnings(),
+      sources: config.watched(),
+    }),
   })
   const streams = (): number => hub.stats().streams
   const zooKeeper = zooKeeperFeature(platform, options.zookeeper && { ...options.zookeeper, tls, streams, borrow })
@@ -143,6 +159,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     rollout,
     telemetry,
     processes,
+    problems,
   ]
   for (const feature of features) {
     parts.onClose(() => feature.close?.())

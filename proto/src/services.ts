@@ -29,6 +29,7 @@ export const services = {
   kv: service('keeper.v1.Kv'),
   telemetry: service('keeper.v1.Telemetry'),
   operations: service('keeper.v1.Operations'),
+  problems: service('keeper.v1.Problems'),
   zookeeper: service('keeper.v1.ZooKeeper'),
   health: service('grpc.health.v1.Health'),
 } as const

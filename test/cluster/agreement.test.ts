@@ -47,7 +47,7 @@ async function restart(options: readonly string[]): Promise<void> {
 test('a keeper with another key and other labels is named by all, told what to do, and kept from doing harm', async () => {
   await writeTree(folder, { password: 'hunter2', 'config/push/room.yaml': 'max: 1\n' })
   expect(await put('n1', 'password')).toMatchObject({ code: 0 })
-  expect(await status('n1')).not.toContain('not started alike')
+  expect(await status('n1')).not.toContain('different options')
 
   await restart(['--label', 'env=staging', '--secret-key-file', file('other.key')])
   const differs = await until('the difference', async () => {
@@ -55,7 +55,7 @@ test('a keeper with another key and other labels is named by all, told what to d
     return text.includes('labels (--label)') && text
   })
   expect(differs).toMatch(
-    /not started alike · sealing keys differ: n1, n2 would seal .* which n3 cannot open \(E_SECRET_KEY\)/,
+    /different options.*\n {2}sealing keys differ: n1, n2 would seal .* which n3 cannot open.* \(E_SECRET_KEY\)/,
   )
   expect(differs).toMatch(/labels \(--label\): env=prod at n1, n2; env=staging at n3 \(E_SETTINGS_DIFFER\)/)
   expect(differs).toContain('Start every keeper with the same --secret-key-file FILE')
@@ -75,7 +75,7 @@ test('a keeper with another key and other labels is named by all, told what to d
   expect(await at('n1', 'apply', file('config'))).toMatchObject({ code: 0 })
 
   await restart(common())
-  await until('agreement', async () => !(await status('n2')).includes('not started alike'))
+  await until('agreement', async () => !(await status('n2')).includes('different options'))
   expect(await ready('n3')).toBe('200 ok\n')
   expect(await put('n3', 'password')).toMatchObject({ code: 0 })
 })

@@ -61,7 +61,7 @@ test('`status` names a handler that fails, and that control is paused', { timeou
   const status = async () => (await run('status')).stdout
   await expect
     .poll(status, eventually)
-    .toMatch(/handler _keeper\/strategies: instance\.left room-3 failed .*cannot do it/)
+    .toMatch(/handler: .* _keeper\/strategies .*\n {2}instance\.left room-3 failed .*cannot do it/)
   expect((await run('control', 'pause', '--reason', 'network works')).code).toBe(0)
   expect(await status()).toMatch(/^control +paused .* by ops: network works +keeper control resume/m)
   expect((await run('control', 'resume')).code).toBe(0)

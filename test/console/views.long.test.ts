@@ -167,7 +167,7 @@ describe.skipIf(!chromiumPath)('the console of three keepers', { timeout: 90_000
     const { rows } = await get('processes?q=keeper=n2+zone=sh')
     await scene.cluster.kill('n2', 'SIGKILL')
     await tab.shows(/Keeper n2 does not answer.*at n2 are unknown.*If one more fails.*s ago/, 'article')
-    await page.getByText('at n2 are unknown').click()
+    await page.getByText('which processes are unknown').click()
     await tab.shows(new RegExp(`19 processes.* ${rows.length} unknown`), 'h1')
   })
 

@@ -185,6 +185,10 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   },
   task: { whenFull: 'allow', retention: 'At most `eventsWaitingMax` for a role; it goes with its `handling`.' },
   paused: { whenFull: 'allow', retention: 'Three at most.' },
+  problem: {
+    whenFull: 'allow',
+    retention: 'At most `problemsMax` are open; each goes `problemRelapseMs` after its end.',
+  },
   profiling: { whenFull: 'allow', retention: 'One at most.' },
 }
 

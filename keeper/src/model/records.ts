@@ -32,6 +32,7 @@ import type {
   TaskRecord,
 } from './records/control.js'
 import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
+import type { ProblemRecord } from './records/problem.js'
 import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
 import type { SecretRecord } from './records/secret.js'
@@ -39,13 +40,14 @@ import type { RolloutRecord } from './rollout/record.js'
 
 export const DEFAULT_NAMESPACE = 'default'
 
-/** What a timeline tells of: change sets, names and sources, secrets, processes, keepers; a gap in it. */
+/** What a timeline tells of: change sets, names and sources, secrets, processes, keepers, problems; a gap in it. */
 export const timelineKinds = [
   ...(['published', 'refused', 'parked', 'rejected', 'superseded', 'expired', 'rollout'] as const),
   ...(['held', 'released', 'takeover', 'source', 'secret', 'token'] as const),
   ...(['joined', 'left', 'process-rejected', 'process-failed'] as const),
   ...(['host', 'member', 'leader', 'gap'] as const),
   ...(['active', 'draining', 'lost', 'slot', 'stopped', 'started', 'slow'] as const),
+  ...(['problem', 'resolved'] as const),
 ]
 export type TimelineKind = (typeof timelineKinds)[number]
 
@@ -131,6 +133,7 @@ export interface RecordTypes {
   handling: HandlingRecord
   task: TaskRecord
   paused: PausedRecord
+  problem: ProblemRecord
 }
 export type RecordKind = keyof RecordTypes
 

@@ -104,7 +104,7 @@ export class Controllers {
 
   constructor(options: ControllersOptions) {
     this.#options = options
-    this.#call = new MemberCall(options.member, 'controllers.failing', () => [...this.#failing.values()])
+    this.#call = new MemberCall(options.member, 'controllers.failing', () => this.failingHere())
   }
 
   /** Runs a controller until the result is called, which resolves when the round in flight has ended. */
@@ -132,6 +132,11 @@ export class Controllers {
       reopen(false, 0)
       await running
     }
+  }
+
+  /** A line for each controller that keeps failing on this member. */
+  failingHere(): string[] {
+    return [...this.#failing.values()]
   }
 
   /** A line for each controller that keeps failing, here or at the leader. */

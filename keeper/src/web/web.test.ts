@@ -1,9 +1,12 @@
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { isPosix } from '../../../test/harness/system.js'
+import { shellWord, visible } from '../base/safe-text.js'
+import { problemOf } from '../model/problems/list.js'
+import { wordingOf } from '../model/problems/words.js'
+import { problemKinds } from '../model/records/problem.js'
 import { callTreeOf } from './call-tree.js'
 import chinese from './chinese.json' with { type: 'json' }
-import { shellWord, visible } from './safe-text.js'
 
 test.runIf(isPosix)(
   'a shell reads each quoted word as the text that it was, and no word has a control character',
@@ -20,6 +23,14 @@ test('a translation uses no value that its English phrase lacks, and leaves none
   const slots = (text) => new Set(text.match(/\{\d\}/g))
   for (const [english, translated] of Object.entries(chinese))
     expect(slots(translated), english).toEqual(slots(english))
+})
+
+test('each sentence of each kind of problem has a translation', () => {
+  const variants = [{}, { subject: 'n1', count: 2, keeper: { spare: 1, peer: '' }, config: { runs: 1 }, reason: 'why' }]
+  const phrases = problemKinds
+    .flatMap((kind) => variants.map((more) => wordingOf(problemOf(kind, '', more))))
+    .flatMap(({ title, detail, advice }) => [title, ...detail, ...advice].map(([phrase]) => phrase))
+  expect(phrases.filter((phrase) => !(phrase in chinese))).toEqual([])
 })
 
 test('a call tree counts recursion once, and compares profiles of different lengths by their shares', () => {

@@ -1,6 +1,7 @@
 /** Sentences and numbers in the reader's language. */
 
 import type { ComponentChildren } from 'preact'
+import { filled } from '../model/problems/words.js'
 import chinese from './chinese.json' with { type: 'json' }
 import { settings } from './settings.js'
 
@@ -9,9 +10,8 @@ export type Phrase = keyof typeof chinese
 
 /** A phrase with `{0}`, `{1}` filled in. Of "one|many", the first value chooses. */
 export function sentence(phrase: Phrase, ...values: ComponentChildren[]): ComponentChildren[] {
-  const [one = '', many = one] = (settings.lang === 'zh' ? (chinese[phrase] ?? phrase) : phrase).split('|')
   const shown = values.map((value) => (typeof value === 'number' ? count(value) : value))
-  return (values[0] === 1 ? one : many).split(/\{(\d)\}/).map((part, at) => (at % 2 ? shown[Number(part)] : part))
+  return filled(settings.lang === 'zh' ? (chinese[phrase] ?? phrase) : phrase, values[0] === 1, shown)
 }
 
 /** As `sentence`, for plain text. */

@@ -5868,6 +5868,182 @@ export const descriptor: object = {
         }
        }
       },
+      "Problems": {
+       "methods": {
+        "List": {
+         "requestType": "ProblemsRequest",
+         "responseType": "ProblemList"
+        }
+       }
+      },
+      "ProblemsRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
+      "ProblemList": {
+       "fields": {
+        "problems": {
+         "rule": "repeated",
+         "type": "ProblemView",
+         "id": 1
+        }
+       }
+      },
+      "ProblemView": {
+       "fields": {
+        "kind": {
+         "type": "string",
+         "id": 1
+        },
+        "subject": {
+         "type": "string",
+         "id": 2
+        },
+        "role": {
+         "type": "string",
+         "id": 3
+        },
+        "sinceMs": {
+         "type": "uint64",
+         "id": 4
+        },
+        "reason": {
+         "type": "string",
+         "id": 5
+        },
+        "processes": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 6
+        },
+        "count": {
+         "type": "uint32",
+         "id": 7
+        },
+        "suspects": {
+         "rule": "repeated",
+         "type": "ProblemSuspect",
+         "id": 8
+        },
+        "undo": {
+         "type": "string",
+         "id": 9
+        },
+        "title": {
+         "type": "string",
+         "id": 10
+        },
+        "detail": {
+         "type": "string",
+         "id": 11
+        },
+        "advice": {
+         "type": "string",
+         "id": 12
+        },
+        "command": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 13
+        },
+        "config": {
+         "type": "ProblemConfig",
+         "id": 14
+        },
+        "keeper": {
+         "type": "ProblemKeeper",
+         "id": 15
+        },
+        "wanted": {
+         "type": "uint32",
+         "id": 16
+        },
+        "rollout": {
+         "type": "uint64",
+         "id": 17
+        },
+        "lagMs": {
+         "type": "double",
+         "id": 18
+        },
+        "stallMs": {
+         "type": "double",
+         "id": 19
+        },
+        "errors": {
+         "type": "double",
+         "id": 20
+        }
+       }
+      },
+      "ProblemSuspect": {
+       "fields": {
+        "revision": {
+         "type": "uint64",
+         "id": 1
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 2
+        },
+        "action": {
+         "type": "string",
+         "id": 3
+        },
+        "author": {
+         "type": "string",
+         "id": 4
+        },
+        "reason": {
+         "type": "string",
+         "id": 5
+        },
+        "name": {
+         "type": "string",
+         "id": 6
+        },
+        "others": {
+         "type": "uint32",
+         "id": 7
+        },
+        "reachedMs": {
+         "type": "uint64",
+         "id": 8
+        }
+       }
+      },
+      "ProblemConfig": {
+       "fields": {
+        "wanted": {
+         "type": "uint64",
+         "id": 1
+        },
+        "runs": {
+         "type": "uint64",
+         "id": 2
+        },
+        "of": {
+         "type": "uint32",
+         "id": 3
+        }
+       }
+      },
+      "ProblemKeeper": {
+       "fields": {
+        "peer": {
+         "type": "string",
+         "id": 1
+        },
+        "spare": {
+         "type": "sint32",
+         "id": 2
+        }
+       }
+      },
       "ZooKeeper": {
        "methods": {
         "PrepareImport": {

@@ -13,7 +13,7 @@ import type { Ask, Event, Firing, Instance, Strategy } from './types.js'
 const kinds = [
   ...['instance.active', 'instance.draining', 'instance.left', 'instance.lost'],
   ...['slot.taken', 'slot.free', 'config.published', 'config.refused'],
-  ...['rollout.done', 'rollout.reverted', 'host.lost'],
+  ...['rollout.done', 'rollout.reverted', 'host.lost', 'problem.opened', 'problem.closed'],
 ]
 
 /** An event as it comes: those of a schedule have no more than a time. */

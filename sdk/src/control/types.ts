@@ -141,6 +141,22 @@ export interface Event {
   readonly revision?: number
   /** Of `host.*`. */
   readonly host?: string
+  /** Of `problem.*`. */
+  readonly problem?: {
+    /** As in `keeper status`, e.g. `crashing`. */
+    readonly kind: string
+    /** The config, role, keeper, host or source that it is about. */
+    readonly subject: string
+    /** One English sentence. */
+    readonly title: string
+    /** Unix milliseconds. */
+    readonly sinceMs: number
+    /** Of `problem.closed`. */
+    readonly endedMs?: number
+    /** The first processes concerned, as `cluster/role/instance`. */
+    readonly processes: readonly string[]
+    readonly count: number
+  }
   readonly labels: Labels
   readonly slot?: { readonly number: number; readonly epoch: number }
 }

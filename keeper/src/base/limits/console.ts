@@ -10,10 +10,6 @@ export const consoleLimits = {
   consoleSquaresMax: 600, // processes that the map draws one by one; with more, it draws bars
   consoleProblemsMax: 50, // problems that Now lists; it counts all
   consoleValueChars: 1_000, // one value of a config on the page
-  consoleBeforeMs: 3_600_000, // longest time from a change to a problem for "what changed just before"
-  consoleLostMs: 900_000, // time for which Now lists a process that fell silent and did not return
-  consoleCrashingMs: 60_000, // time after its last exit for which a process that exited repeatedly is a problem
-  consoleBehindMs: 30_000, // time after which a process that has not applied a revision is a problem
   consoleRowsPerSecond: 1_000, // processes, configs and rows of the ledger that a keeper reads for all its pages
   /** After a quiet time, the rows of this much time may be read at once. */
   consoleBurstMs: 20_000,
@@ -26,7 +22,7 @@ export const consoleLimits = {
   consoleUnusedMs: 5_000,
   consoleReadingsMax: 64, // different pairs of namespace and read permission among open pages
   consoleReadMs: 6_000,
-  /** Records of the timeline, and change sets, in which Now looks for beginnings and changes. */
-  consoleRecentEvents: 300,
+  /** Records of the timeline, and change sets, that a reading has. */
+  consoleRecentEvents: 10,
   consoleRecentChanges: 50,
 } as const

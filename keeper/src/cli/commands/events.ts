@@ -74,7 +74,7 @@ function count(option: string, text: string): number {
   throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a whole number from 0 on, got "${text}"`)
 }
 
-const red = new Set(['refused', 'process-rejected', 'process-failed', 'gap'])
+const red = new Set(['problem', 'refused', 'process-rejected', 'process-failed', 'gap'])
 const yellow = new Set(['held', 'parked', 'takeover', 'rejected', 'expired', 'left'])
 
 /** Of what there is already the last so many that are asked for, and then all of them. */

@@ -98,22 +98,10 @@ async function list({ client, namespace, output }: Context): Promise<number> {
   return ExitCode.done
 }
 
-/** For `keeper status`: the brake, hosts and roles in trouble, drained hosts. Empty where the keeper does not say. */
-export async function deployTroubles(context: Pick<Context, 'client' | 'namespace'>): Promise<string[]> {
-  const asked = context.client.call<HostsResponse__Output>('deploy', 'Hosts', { namespace: context.namespace })
-  const [answer, placements] = await Promise.all([asked, placementsOf(context, '')]).catch(() => [])
-  if (!answer || !placements) return []
-  const down = placements.filter(({ state }) => ['unplaced', 'failed', 'backoff'].includes(state))
-  const roles = [...new Set(down.map(({ role }) => role))].map((role) => {
-    const [first, ...others] = down.filter((one) => one.role === role)
-    const who = others.length > 0 ? `and ${others.length} more do` : 'does'
-    return oneLine(`${first?.name} ${who} not run: ${first?.reason} · keeper ps ${role}`)
-  })
-  const hosts = answer.hosts.flatMap((host) => {
-    if (host.drainedBy) return `host ${host.name}: ${drainedText(host)} · keeper host resume ${host.name}`
-    return host.state === 'up'
-      ? []
-      : `host ${host.name}: ${host.state} for ${ago(Number(host.sinceMs), Date.now()).replace(' ago', '')} · keeper ps host=${host.name}`
-  })
-  return [...(answer.brake ? [brakeText(answer)] : []), ...roles, ...hosts]
+/** For `keeper status`: a line for each drained host. Empty where the keeper does not say. */
+export async function drainedHosts({ client, namespace }: Pick<Context, 'client' | 'namespace'>): Promise<string[]> {
+  const answer = await client.call<HostsResponse__Output>('deploy', 'Hosts', { namespace }).catch(() => undefined)
+  return (answer?.hosts ?? [])
+    .filter(({ drainedBy }) => drainedBy)
+    .map((host) => `host ${host.name}: ${drainedText(host)} · keeper host resume ${host.name}`)
 }

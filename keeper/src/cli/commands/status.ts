@@ -1,57 +1,103 @@
 import type {
   AutomationView__Output,
   ListConfigsResponse__Output,
+  ProblemList__Output,
   StatusResponse__Output,
   UsageResponse__Output,
 } from '@keeper/proto'
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { oneLine } from '../../base/one-line.js'
+import { problemsOfKeeper } from '../../model/problems/keeper.js'
+import { problemOf } from '../../model/problems/list.js'
+import { problemOfView } from '../../model/problems/wire.js'
+import { plainWords } from '../../model/problems/words.js'
+import type { ProblemKind } from '../../model/records/problem.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Context, withContext } from '../client/context.js'
 import { configTable } from '../output/config-table.js'
 import { plain } from '../output/plain.js'
+import type { WordedProblem } from '../output/problem-view.js'
 import { type Activity, noActivity, statusLines } from '../output/status-view.js'
-import { deployTroubles } from './host.js'
+import { drainedHosts } from './host.js'
 import { rolloutsUnderWay } from './rollout.js'
 
-/** `keeper status`: what a keeper is and holds, and how far its processes are. */
+interface StatusOptions {
+  readonly all?: boolean
+  readonly check?: boolean
+}
+
+/** `keeper status`: what is wrong, what a keeper is and holds, and how far its processes are. */
 export function statusCommand(): Command {
   return new Command('status')
-    .description('what this keeper is, what it holds, and how far its processes are')
-    .option('--all', 'list every config, also of many')
-    .addHelpText('after', '\nExamples:\n  keeper status\n  keeper status --output json')
-    .action(withContext<{ all?: boolean }, []>((context, _, { all = false }) => showStatus(context, all)))
+    .description('what is wrong, what this keeper is and holds, and how far its processes are')
+    .option('--all', 'list every config and every problem, also of many')
+    .option('--check', 'exit with 1 if there is a problem')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper status\n  keeper status --output json\n  keeper status --check && keeper apply config',
+    )
+    .action(withContext<StatusOptions, []>((context, _, options) => showStatus(context, options)))
 }
 
 /** Prints the keeper's own state also when it cannot list the configs, and then throws that error. */
-async function showStatus(context: Context, all: boolean): Promise<number> {
+async function showStatus(context: Context, { all = false, check = false }: StatusOptions): Promise<number> {
   const { client, output, namespace } = context
   const status = await client.call<StatusResponse__Output>('cluster', 'Status', { namespace })
   const hasLeader = status.noLeaderSinceMs === '0'
-  const [listed, activity] = await Promise.all([
+  const [listed, activity, problems] = await Promise.all([
     client
       .call<ListConfigsResponse__Output>('configs', 'List', { namespace, orOld: true })
       .catch((thrown: unknown) => asKeeperError(thrown)),
     hasLeader ? readActivity(context) : noActivity,
+    readProblems(context, status),
   ])
   const configs = listed instanceof KeeperError ? undefined : listed.configs
-  if (output.json) output.value(plain({ ...status, configs, ...activity }))
-  else {
-    for (const line of statusLines(output, status, activity)) output.line(line)
+  if (output.json) {
+    const { drained, ...rest } = activity
+    const ofAgents = problems.filter(({ kind }) => deployKinds.includes(kind))
+    const deploy = [...ofAgents.map(({ title, detail }) => oneLine(`${title}: ${detail}`)), ...drained]
+    output.value(plain({ ...status, configs, ...rest, deploy, problems }))
+  } else {
+    for (const line of statusLines(output, status, activity, problems, all)) output.line(line)
     if (configs) output.line(`\n${configTable(configs, all)}`)
   }
   if (listed instanceof KeeperError) throw listed
-  return hasLeader ? ExitCode.done : ExitCode.failed
+  const hasFailed = !hasLeader || problems.some(({ kind }) => check || kind === 'no-leader')
+  return hasFailed ? ExitCode.failed : ExitCode.done
+}
+
+/** The field `deploy` of the JSON has a line for each problem of these kinds. */
+const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing', 'host-silent']
+
+/** Without the keeper's list, what its status says of itself, and that the rest is not known. */
+async function readProblems({ client, namespace }: Context, status: StatusResponse__Output): Promise<WordedProblem[]> {
+  try {
+    const { problems } = await client.call<ProblemList__Output>('problems', 'List', { namespace })
+    return problems.map((view) => {
+      const { title, detail, advice, command } = view
+      const where = command[0] === 'keeper' && namespace !== DEFAULT_NAMESPACE ? ['--namespace', namespace] : []
+      return { ...problemOfView(view), title, detail, advice, command: [...command, ...where] }
+    })
+  } catch (thrown) {
+    const { code, message } = asKeeperError(thrown)
+    const { memberName, version } = status
+    const reason =
+      code === 'E_UNSUPPORTED' ? `keeper ${memberName} (${version}) keeps no list of problems: upgrade it.` : message
+    const problems = [...problemsOfKeeper(status), problemOf('unread', memberName, { reason })]
+    return problems.map((problem) => ({ ...problem, ...plainWords(problem) }))
+  }
 }
 
 /** Leaves out each part that fails, because an older keeper does not know these calls. */
 async function readActivity(context: Context): Promise<Activity> {
   const { client, namespace } = context
-  const [control, usage, deploy, rollouts] = await Promise.all([
+  const [control, usage, drained, rollouts] = await Promise.all([
     client.call<AutomationView__Output>('operations', 'Automation', { namespace }).catch(() => undefined),
     client.call<UsageResponse__Output>('telemetry', 'Usage', { namespace }).catch(() => undefined),
-    deployTroubles(context),
+    drainedHosts(context),
     rolloutsUnderWay(context),
   ])
   const slow = (usage?.processes ?? []).filter((one) => one.slow).map(({ role, name }) => `${role}/${name}`)
-  return { slow, deploy, rollouts, ...(control && { automation: { ...control, profilingOff: usage?.profilingOff } }) }
+  return { slow, drained, rollouts, ...(control && { automation: { ...control, profilingOff: usage?.profilingOff } }) }
 }

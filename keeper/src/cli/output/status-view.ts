@@ -5,14 +5,13 @@ import type {
   HeldName__Output,
   RolloutView__Output,
   SourceStatus__Output,
-  Status__Output,
   StatusResponse__Output,
   UsageResponse__Output,
 } from '@keeper/proto'
-import { errorKinds, isErrorCode } from '../../base/errors.js'
 import { few } from '../../base/few.js'
 import { oneLine } from '../../base/one-line.js'
 import { ago, type Output, paint, table } from './output.js'
+import { problemLines, type WordedProblem } from './problem-view.js'
 import { cut } from './published.js'
 import { rolloutLines } from './rollout-view.js'
 
@@ -20,8 +19,8 @@ import { rolloutLines } from './rollout-view.js'
 export interface Activity {
   /** Processes whose event loop is late. */
   readonly slow: readonly string[]
-  /** A line for each role and host that does not run as it should. */
-  readonly deploy: readonly string[]
+  /** A line for each drained host. */
+  readonly drained: readonly string[]
   /** Rollouts that run or are paused. */
   readonly rollouts: readonly RolloutView__Output[]
   readonly automation?: AutomationView__Output & {
@@ -29,65 +28,39 @@ export interface Activity {
   }
 }
 
-export const noActivity: Activity = { slow: [], deploy: [], rollouts: [] }
+export const noActivity: Activity = { slow: [], drained: [], rollouts: [] }
 
 /** All lines above the table of configs. */
-export const statusLines = (output: Output, status: StatusResponse__Output, activity: Activity): string[] => [
-  ...firstLines(output, status, activity),
+export const statusLines = (
+  output: Output,
+  status: StatusResponse__Output,
+  activity: Activity,
+  problems: readonly WordedProblem[],
+  all: boolean,
+): string[] => [
+  ...firstLines(output, status, activity, problems, all),
   ...keeperLines(output, status),
   ...sourceLines(output, status),
 ]
 
 /** The lines that need attention, and an empty one after them. None when all is well. */
-export function firstLines(output: Output, status: StatusResponse__Output, activity: Activity = noActivity): string[] {
+export function firstLines(
+  output: Output,
+  status: StatusResponse__Output,
+  activity: Activity = noActivity,
+  problems: readonly WordedProblem[] = [],
+  all = false,
+): string[] {
   const rollouts = (state: string) =>
     activity.rollouts.filter((view) => view.state === state).flatMap((view) => rolloutLines(output, view))
   const lines = [
-    ...keeperTroubles(output, status),
-    ...processTroubles(output, activity),
+    ...problemLines(output, problems, all),
     ...standstills(output, status, activity),
+    ...activity.drained.map((line) => paint(output, 'yellow', line)),
     ...rollouts('paused'),
     ...rollouts('running'),
   ]
   return lines.length > 0 ? [...lines, ''] : []
-}
-
-/** What is wrong with keepers and sources, the worst first. */
-function keeperTroubles(output: Output, status: StatusResponse__Output): string[] {
-  const red = (text: string) => paint(output, 'red', text)
-  const since = Number(status.noLeaderSinceMs)
-  const silent = status.waitsFor.length > 0 ? `: ${status.waitsFor.join(', ')} not heard` : ''
-  const lost = `no leader since ${new Date(since).toISOString()} (${ago(since, Date.now())})${silent}`
-  return [
-    ...(since > 0
-      ? [
-          red(lost),
-          '  nothing can be changed until most keepers run: start those that do not. What follows may be old.',
-        ]
-      : []),
-    ...status.warnings.map(red),
-    ...status.alarms.map((alarm) => red(`alarm ${alarm}: ${alarmMeaning(alarm)}`)),
-    ...status.disagreements.flatMap((one) => disagreement(output, one)),
-    ...status.sources.flatMap(({ source, lastError }) => (lastError ? [red(`${source} refused: ${lastError}`)] : [])),
-  ]
-}
-
-const processTroubles = (output: Output, { automation, slow, deploy }: Activity): string[] => [
-  ...handlerLines(output, automation),
-  ...(slow.length > 0 ? [paint(output, 'yellow', `slow: ${few(slow)} · keeper ps --sort lag`)] : []),
-  ...deploy.map((line) => paint(output, 'red', line)),
-]
-
-/** Handlers in trouble. */
-function handlerLines(output: Output, automation: AutomationView__Output | undefined): string[] {
-  const now = Date.now()
-  return (automation?.troubles ?? []).map((trouble) => {
-    const failed =
-      trouble.failures > 0 ? ` failed ${trouble.failures === 1 ? 'once' : `${trouble.failures} times`}` : ' waits'
-    const seconds = Math.ceil((Number(trouble.nextMs) - now) / 1_000)
-    const next = seconds > 0 ? ` · again in ${seconds} s` : ''
-    return `${paint(output, 'red', 'handler')} ${trouble.role}: ${trouble.event}${failed}: ${oneLine(trouble.reason)}${next}`
-  })
 }
 
 /** What people or guards stopped: name, since when and by whom, and the command that lets it go on. */
@@ -123,12 +96,6 @@ function standstills(
   return lines.map((line) => paint(output, 'yellow', line))
 }
 
-/** Options that differ between the keepers, and the way to correct them. */
-const disagreement = (output: Output, { code, message }: Status__Output): string[] => [
-  `${paint(output, 'red', 'not started alike')} · ${message} (${code})`,
-  ...(isErrorCode(code) ? [`  ${errorKinds[code].fix}`] : []),
-]
-
 /** The state of the keeper that answers. */
 const keeperLines = (output: Output, status: StatusResponse__Output): string[] => [
   `${paint(output, 'bold', `keeper ${status.memberName}`)} ${status.version} · ${status.role} of term ${status.term} · ${status.condition} · up since ${new Date(Number(status.startedUnixMs)).toISOString()}`,
@@ -160,12 +127,3 @@ function sourceLine(output: Output, source: SourceStatus__Output): string[] {
   const head = `source ${source.source} · ${source.configs} configs${owns ? ` · owns ${owns}` : ''}${commit}${watches}`
   return [head, ...notes.filter((note) => typeof note === 'string' && note !== '').map(String)]
 }
-
-const alarmMeanings: Readonly<Record<string, string>> = {
-  quota: 'the store is full: delete keys and compact',
-  'disk-low': 'the disk of this member is almost full',
-  'cluster-disk-low': 'the disk of the leader, or of too many members, is almost full',
-}
-
-/** A newer keeper may know more alarms than this command. */
-const alarmMeaning = (alarm: string): string => alarmMeanings[alarm] ?? 'writes that grow the store are refused'

@@ -163,6 +163,8 @@ export const table: Readonly<Record<string, Rule>> = {
   'Cluster.Status': { needs: ['read'], show: views.status },
   'Cluster.Instances': { needs: ['read'], show: views.instances },
   'Members.List': reader,
+  // Its handler leaves out what the client may not read.
+  'Problems.List': reader,
   'Members.Add': admin,
   'Members.Promote': admin,
   'Members.Remove': admin,

@@ -9,6 +9,7 @@ import { watchRecords } from '../../runtime/record-watch.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { CheckChange } from '../access/types.js'
 import type { Feature, Platform } from '../feature.js'
+import type { ProblemSources } from '../problems/types.js'
 import { hereLabels } from './compile/overlays/audience.js'
 import { gitCommitOf } from './compile/source/git.js'
 import { watchTree } from './compile/source/watcher.js'
@@ -16,6 +17,7 @@ import type { TreeCompiler } from './compile/types.js'
 import { CompileWorker } from './compile/worker/worker.js'
 import type { ConfigContext } from './context.js'
 import { ConfigsHttp } from './http/configs-http.js'
+import { undoCheck } from './plan/undo-check.js'
 import { Publisher } from './publish/publisher.js'
 import { ConfigPush } from './push/config-push.js'
 import type { ConfigPushOptions } from './push/parts.js'
@@ -23,8 +25,9 @@ import { changeMetrics } from './service/change-metrics.js'
 import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
 import { controlService } from './service/control-service.js'
+import { standingOf } from './service/standing.js'
 import { configStatus } from './service/status.js'
-import type { ConfigStatus, Published, RolloutConfigs, SourceOutcome } from './types.js'
+import type { ConfigStatus, Published, RolloutConfigs, SourceOutcome, SourceState } from './types.js'
 import { blobCollector } from './upkeep/blob-collector.js'
 import { Sweeper, type SweeperOptions } from './upkeep/sweeper.js'
 import { DirectorySource } from './watched-directory/directory-source.js'
@@ -50,6 +53,9 @@ export interface ConfigFeature extends Feature {
   readonly ledger: ConfigPush['ledger']
   readonly onLedgerChange: ConfigPush['onLedgerChange']
   readonly forRollouts: RolloutConfigs
+  readonly forProblems: Pick<ProblemSources, 'unapplied' | 'ledger' | 'canUndo'>
+  /** The directory that this member watches, if it has one. */
+  watched(): readonly SourceState[]
   /** Each change set published through this member. Returns how to stop it. */
   onPublished(listener: (published: Published) => void): () => void
   /** Each tree of the watched directory, and what became of it. Returns how to stop it. */
@@ -117,6 +123,12 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     onPublished: (listener) => published.add(listener),
     onOutcome: (listener) => outcomes.add(listener),
     firstOutcome,
+    watched: context.sources,
+    forProblems: {
+      unapplied: () => Array.from(push.unapplied(), (one) => ({ ...one, standing: standingOf(one.row, new Set()) })),
+      ledger: (namespace, name) => push.ledger({ namespace, name }),
+      canUndo: undoCheck(platform.member.store),
+    },
     forRollouts: {
       revert: (id, reason, guardedBy) => publisher.revert(id, reason, guardedBy),
       resume: (id, guardedBy) => publisher.resume(id, guardedBy),

@@ -1,7 +1,6 @@
-/** Finds what changed before something happened. */
+/** The change sets that the page marks in charts and compares profiles by. */
 
 import type { ChangeSetView__Output } from '@keeper/proto'
-import { limits } from '../../base/limits.js'
 import { roleFileName } from '../../model/role.js'
 import type { Facts } from './facts.js'
 import type { Change } from './types.js'
@@ -28,16 +27,4 @@ export function changesOfRole({ ledger, changeSets }: Facts, role: string): Chan
     const name = [...set.names, ...set.removed].find((one) => names.has(one))
     return name === undefined ? [] : [changeOf(set, name)]
   })
-}
-
-/** The last change of a role shortly before a time; else the last change of any secret, whose users are not known here. */
-export function changeBefore(facts: Facts, role: string, sinceMs: number): Change | undefined {
-  const end = sinceMs || facts.nowMs
-  const isJustBefore = ({ wallMs }: { readonly wallMs: number }): boolean =>
-    wallMs <= end && end - wallMs <= limits.consoleBeforeMs
-  const change = changesOfRole(facts, role).find(isJustBefore)
-  const secret = facts.events.find((event) => event.kind === 'secret' && isJustBefore(event))
-  if (change || !secret) return change
-  const { revision, wallMs, author, reason, names } = secret
-  return { revision, wallMs, author, reason, action: 'secret', name: names[0] ?? '', others: 0 }
 }

@@ -9,6 +9,7 @@ import type {
   MembersResponse__Output,
   PendingResponse__Output,
   PendingSet__Output,
+  ProblemList__Output,
   ProcessEntry__Output,
   ProcessList__Output,
   RolloutList__Output,
@@ -16,6 +17,9 @@ import type {
 } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { problemOf, worstFirst } from '../../model/problems/list.js'
+import { problemOfView } from '../../model/problems/wire.js'
+import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type Client, withNumbers } from './client.js'
 import type { Rollout, TimelineEvent } from './types.js'
@@ -36,8 +40,8 @@ export interface Facts {
   /** Newest first, as are `events`. */
   readonly changeSets: readonly ChangeSetView__Output[]
   readonly events: readonly TimelineEvent[]
-  /** The errors of questions that got no answer. */
-  readonly unread: readonly string[]
+  /** The keeper's list, and one more problem if a question got no answer. */
+  readonly problems: readonly Problem[]
 }
 
 /** Reads as much as can be read: the page matters most when a part of the cluster is down. */
@@ -56,7 +60,7 @@ export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
   const hasLeader = status.noLeaderSinceMs === '0'
   // Roles and samples exist only in the default namespace.
   const hasRoles = client.namespace === DEFAULT_NAMESPACE
-  const [members, list, ledger, events, automation, pending, changeSets, rollouts, fleet] = await Promise.all([
+  const [members, list, ledger, events, automation, pending, changeSets, rollouts, fleet, listed] = await Promise.all([
     ask<MembersResponse__Output>(true, 'members', 'List', { orOld: true }),
     ask<ProcessList__Output>(true, 'operations', 'List', { orOld: true }),
     ask<LedgerView__Output>(true, 'configs', 'Ledger', { orOld: true }),
@@ -66,7 +70,9 @@ export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
     ask<ChangeSetsResponse__Output>(hasLeader, 'control', 'ChangeSets', { limit: limits.consoleRecentChanges }),
     ask<RolloutList__Output>(hasLeader && hasRoles, 'rollouts', 'List'),
     ask<HostsResponse__Output>(hasLeader && hasRoles, 'deploy', 'Hosts'),
+    ask<ProblemList__Output>(true, 'problems', 'List'),
   ])
+  const incomplete = unread.slice(0, 1).map((reason) => problemOf('unread', status.memberName, { reason }))
   return {
     nowMs,
     status,
@@ -80,6 +86,6 @@ export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
     rollouts: rollouts?.rollouts.map((one) => ({ ...withNumbers(one), stateMs: Number(one.stateMs) })) ?? [],
     changeSets: changeSets?.sets ?? [],
     events: events ?? [],
-    unread,
+    problems: worstFirst([...(listed?.problems.map(problemOfView) ?? []), ...incomplete]),
   }
 }

@@ -5,7 +5,6 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { changeOf } from './changes.js'
 import type { Facts } from './facts.js'
-import { problemsOf, problemsOfProcess } from './problems.js'
 import { countsOf, type Process, processesOf } from './processes.js'
 import { oneOf, type Query, required, searchFor, wholeNumber } from './query.js'
 import type {
@@ -35,8 +34,22 @@ const { compare } = new Intl.Collator('en', { numeric: true })
 
 export function overviewOf(facts: Facts): Overview {
   const processes = processesOf(facts).sort((a, b) => compare(a.row.path, b.row.path))
-  return { facts, processes, rows: processes.map(({ row }) => row), problems: problemsOf(facts, processes) }
+  return { facts, processes, rows: processes.map(({ row }) => row), problems: facts.problems.map(shown) }
 }
+
+const shown = (problem: Facts['problems'][number]): Problem => ({
+  ...problem,
+  processes: problem.processes.slice(0, 3),
+  before: problem.suspects[0],
+})
+
+/** A problem names only its first processes. The others have it as their condition. */
+const problemsOfProcess = ({ problems }: Facts, { row }: Process): Problem[] =>
+  problems
+    .filter(
+      ({ kind, role, processes }) => role === row.role && (processes.includes(row.path) || kind === row.condition),
+    )
+    .map((problem) => shown({ ...problem, processes: [row.path], ...(!problem.config && { count: 1 }) }))
 
 export const summaryOf = ({ facts, problems }: Overview, principal: string, hasAccessFile: boolean): Summary => ({
   keeper: facts.status.memberName,

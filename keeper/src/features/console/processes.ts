@@ -2,12 +2,14 @@
 
 import type { LedgerRow__Output, ProcessEntry__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
+import type { HealthState } from '../../model/health.js'
+import { kindsByCause } from '../../model/problems/list.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import type { Facts } from './facts.js'
 import type { Counts, Health, ProcessRow } from './types.js'
 
 /** A program that reads by HTTP has only `ledger`; a process that has not joined yet has only `placement`. */
-interface Reports extends Partial<Pick<ProcessEntry__Output, 'session' | 'life' | 'placement' | 'usage'>> {
+interface Reports extends Partial<Pick<ProcessEntry__Output, 'session' | 'life' | 'placement' | 'usage' | 'health'>> {
   readonly ledger: LedgerRow__Output[]
 }
 
@@ -36,47 +38,42 @@ const stands =
   ({ ledger }: Reports): boolean =>
     ledger.some((row) => row.standing === standing)
 
-/** A process that exits again and again is wrong between its exits too. */
-const isCrashing = ({ placement }: Reports, nowMs: number): boolean =>
-  !!placement &&
-  placement.restarts > 1 &&
-  (placement.state === 'backoff' || nowMs - Number(placement.exits.at(-1)?.wallMs) < limits.consoleCrashingMs)
+const isIn =
+  (state: HealthState) =>
+  ({ health }: Reports): boolean =>
+    health?.state === state
 
-/** The first that applies names the process. */
-const conditions: readonly (readonly [
-  condition: string,
-  health: Health,
-  applies: (reports: Reports, nowMs: number) => unknown,
-])[] = [
-  ['crashing', 'wrong', isCrashing],
-  [
-    'not-running',
-    'wrong',
-    ({ placement, session }) => !session && (placement?.state === 'failed' || placement?.state === 'unplaced'),
-  ],
+const transitions = ['placed', 'fetching', 'launching', 'backoff', 'starting', 'draining', 'stopping']
+
+/** The first that applies names the process. Only evidence makes it fine. */
+const conditions: readonly (readonly [condition: string, health: Health, applies: (reports: Reports) => unknown])[] = [
+  ...Object.entries(kindsByCause).map(
+    ([cause, kind]) => [kind, 'wrong', ({ health }: Reports) => health?.cause === cause] as const,
+  ),
+  ['unhealthy', 'wrong', isIn('unhealthy')],
+  ['stopped', 'change', (reports) => isIn('stopped')(reports) && !transitions.includes(stateOf(reports))],
   ['away', 'wrong', ({ session }) => session && !session.connected],
   ['blocked', 'wrong', ({ session }) => Number(session?.silentMs) > 2 * limits.heartbeatIntervalMs],
-  ['start-failed', 'wrong', ({ life }) => life?.reason && !life.stoppedBy && life.state !== 'LIFE_STATE_ACTIVE'],
   ['slow', 'wrong', ({ usage }) => usage?.slow],
   ['failed', 'wrong', stands('failed')],
   ['rejected', 'wrong', stands('rejected')],
+  ['unknown', 'unknown', isIn('unknown')],
   ['unknown', 'unknown', stands('unknown')],
   ['unknown', 'unknown', ({ session, ledger }) => !session && ledger.some((row) => !row.connected)],
-  ['unknown', 'unknown', ({ placement }) => placement?.state === 'unknown'],
-  ...['placed', 'fetching', 'launching', 'backoff', 'starting', 'draining', 'stopping', 'stopped'].map(
-    (state) => [state, 'change', (reports: Reports) => stateOf(reports) === state] as const,
-  ),
-  ['stopped', 'change', ({ life }) => life?.stoppedBy],
+  ...transitions.map((state) => [state, 'change', (reports: Reports) => stateOf(reports) === state] as const),
+  ['starting', 'change', isIn('starting')],
   ['updating', 'change', ({ ledger }) => ledger.some((row) => !row.current)],
+  // Only the default namespace has a health, and a program that reads by HTTP has only its acks.
+  ['unknown', 'unknown', ({ health, session, ledger }) => !health && !session && ledger.length === 0],
 ]
 
-function rowOf(path: string, reports: Reports, { unreachable, nowMs }: Facts): ProcessRow {
+function rowOf(path: string, reports: Reports, { unreachable }: Facts): ProcessRow {
   const { session, life, placement, usage, ledger } = reports
   const member = (session ?? ledger[0])?.member ?? ''
   const state = stateOf(reports)
   const [condition, health] = unreachable.has(member)
     ? (['unknown', 'unknown'] as const)
-    : (conditions.find(([, , applies]) => applies(reports, nowMs)) ?? ([state, 'fine'] as const))
+    : (conditions.find(([, , applies]) => applies(reports)) ?? ([state, 'fine'] as const))
   const role = roleOf(path)
   const identity = life ?? session?.identity ?? placement
   const version = usage?.version || placement?.version
@@ -87,7 +84,11 @@ function rowOf(path: string, reports: Reports, { unreachable, nowMs }: Facts): P
     state,
     condition,
     health,
-    reason: (condition === 'crashing' && placement?.exits.at(-1)?.reason) || life?.reason || placement?.reason || '',
+    reason:
+      (health !== 'fine' && health !== 'change' && reports.health?.state !== 'healthy' && reports.health?.reason) ||
+      life?.reason ||
+      placement?.reason ||
+      '',
     host: placement?.host || identity?.host || '',
     labels: identity?.labels ?? {},
     member,

@@ -1,4 +1,8 @@
-/** The JSON of the console's routes. The page imports this file, so it imports nothing. Times are Unix milliseconds. */
+/** The JSON of the console's routes. The page imports this file, so it imports only what the page may. Times are Unix milliseconds. */
+
+import type { Change, Problem as Listed } from '../../model/records/problem.js'
+
+export type { Change }
 
 export type Health = 'wrong' | 'unknown' | 'change' | 'fine'
 export type Counts = Record<Health, number>
@@ -72,63 +76,10 @@ export interface TimelineEvent extends Authored {
   readonly names: readonly string[]
 }
 
-/** A change set, or a new value of a secret (action `secret`). */
-export interface Change extends Authored {
-  readonly revision: number
-  readonly action: string
-  /** The config that matters here, or else the first. */
-  readonly name: string
-  /** How many more it changed. */
-  readonly others: number
-}
-
-/** The worst first. */
-export const problemKinds = [
-  'no-leader',
-  'quota',
-  'disk-low',
-  'brake',
-  'crashing',
-  'start-failed',
-  'blocked',
-  'slow',
-  'failed',
-  'rejected',
-  'reverted',
-  'keeper-silent',
-  'host-silent',
-  'not-running',
-  'lost',
-  'away',
-  'behind',
-  'handler',
-  'source-refused',
-  'recovering',
-  'disagreement',
-  'certificate',
-  'warning',
-  'unread',
-] as const
-export type ProblemKind = (typeof problemKinds)[number]
-
-export interface Problem {
-  readonly kind: ProblemKind
-  /** The config, role, keeper, host or source that it is about. */
-  readonly subject: string
-  /** 0: not recorded. */
-  readonly sinceMs: number
-  /** The words of the process or keeper that reports it. */
-  readonly reason: string
-  /** The first processes concerned, as paths, and the number of all. */
-  readonly processes: readonly string[]
-  readonly count: number
-  /** The last change that reached these processes before it began. It need not be the cause. */
+/** It names three processes at most. */
+export interface Problem extends Listed {
+  /** The first of its suspects. */
   readonly before?: Change | undefined
-  /** Of a config: the wanted revision, the one that the first process runs, and all its processes. */
-  readonly config?: { readonly wanted: number; readonly runs: number; readonly of: number }
-  /** Of a keeper: its address, and how many more voters may fail. */
-  readonly keeper?: { readonly peer: string; readonly spare: number }
-  readonly lagMs?: number
 }
 
 /** Something that a person or a guard has halted. */

@@ -1,6 +1,7 @@
 import type { AutomationView } from '@keeper/proto'
 import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
+import { taskTitle } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Tx } from '../../runtime/transact.js'
 import type { Platform } from '../feature.js'
@@ -32,12 +33,12 @@ export function automationView({ member }: Pick<Platform, 'member'>): Automation
   const paused = readRecord(member.store, namespace, 'paused', 'control')?.record
   const troubles = readRecords(member.store, namespace, 'task')
     .filter(({ record }) => record.reason !== undefined)
-    .map(({ path, record: { event, reason = '', failures = 0, notBeforeWallMs = 0 } }) => ({
+    .map(({ path, record }) => ({
       role: roleOf(path),
-      event: event.schedule ?? [event.kind, event.instance ?? event.configs?.[0] ?? ''].join(' ').trim(),
-      reason,
-      failures,
-      nextMs: notBeforeWallMs,
+      event: taskTitle(record),
+      reason: record.reason ?? '',
+      failures: record.failures ?? 0,
+      nextMs: record.notBeforeWallMs ?? 0,
     }))
   return {
     pausedBy: paused?.author ?? '',

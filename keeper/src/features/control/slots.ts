@@ -52,15 +52,16 @@ export function slotsInForce(store: StoreReader, role: string): number {
   return newest?.record.of ?? slots
 }
 
+/** The numbers of a role's slots that nobody holds. */
+export function vacantSlotsOf(store: StoreReader, role: string): number[] {
+  const held = readSlots(store, role).filter(({ record, life }) => life && !hasGivenBack(life, record.epoch))
+  const numbers = new Set(held.map(({ number }) => number))
+  return Array.from({ length: slotsInForce(store, role) }, (_, number) => number).filter((one) => !numbers.has(one))
+}
+
 /** Slots that nobody holds, of all roles. */
 export const vacantSlots = (store: StoreReader): number =>
-  readRoleNames(store).reduce((sum, role) => {
-    const slots = slotsInForce(store, role)
-    const held = readSlots(store, role).filter(
-      ({ number, record, life }) => number < slots && life && !hasGivenBack(life, record.epoch),
-    )
-    return sum + slots - held.length
-  }, 0)
+  readRoleNames(store).reduce((sum, role) => sum + vacantSlotsOf(store, role).length, 0)
 
 export const slotController = ({ member: { store } }: Actor, ends: SessionEnds): Controller => ({
   name: 'slots',

@@ -19,6 +19,8 @@ export interface RolloutOptions extends Pick<ReportsOptions, 'configsOf' | 'erro
 export interface RolloutFeature extends Feature {
   /** For `keeper control resume`. */
   liftBrakes(author: string, reason: string): Promise<void>
+  /** By `id role`; empty on a follower. */
+  progress(): ReturnType<RolloutSteps['progress']>
 }
 
 /** Change sets that reach a role step by step, and go back by themselves when they hurt. */
@@ -33,6 +35,7 @@ export function rolloutFeature(platform: Platform, options: RolloutOptions): Rol
   return {
     liftBrakes: (author, reason) => liftBrakes({ ...platform, progress }, author, reason),
     sessions: reports,
+    progress: () => steps.current?.progress() ?? {},
     services: [
       { definition: services.rollouts, handlers: (calls) => rolloutsService({ ...platform, progress }, calls) },
     ],

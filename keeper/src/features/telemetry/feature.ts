@@ -30,7 +30,7 @@ const SERVES_TELEMETRY = 2
 export function telemetryFeature(
   platform: Platform,
   { file, profilesFolder, configsOf }: TelemetryOptions,
-): Feature & Pick<Samples, 'usage'> {
+): Feature & Pick<Samples, 'usage' | 'slowHere'> {
   const { logger } = platform
   const sums = new RevisionSums()
   const samples = new Samples(platform, sums)
@@ -54,6 +54,7 @@ export function telemetryFeature(
 
   return {
     usage: (target) => samples.usage(target),
+    slowHere: () => samples.slowHere(),
     services: [
       {
         definition: services.telemetry,

@@ -20,6 +20,8 @@ interface Process {
   revisions: ReadonlyMap<string, number>
   /** The stall of the sample before the newest. A process that stalls every 11 s has samples without a stall. */
   earlierStallUs: number
+  /** The newest sample after the warm-up in which it was slow, with its monotonic time. */
+  slow?: (Pick<Sample, 'lagUs' | 'stallUs'> & { readonly at: number }) | undefined
 }
 
 /** Takes the samples of the processes at this member, and answers for the processes of all members. */
@@ -71,6 +73,8 @@ export class Samples {
     if (wasStarting(0)) return
     const { cluster, role, instance, version } = session.identity
     const { lagUs, stallUs } = sample
+    if (isSlow(sample)) known.slow = { lagUs, stallUs, at: clock.monotonic() }
+    else if (!isSlow({ lagUs: 0, stallUs: known.earlierStallUs })) known.slow = undefined
     this.slow.note({ namespace: session.namespace, role: `${cluster}/${role}`, instance, lagUs, stallUs })
     // A sample that spans two revisions would charge each with the cost of the other.
     for (const [name, revision] of revisions)
@@ -81,6 +85,11 @@ export class Samples {
   ended(session: Session): void {
     if (this.#processes.get(pathOf(session.identity))?.session === session)
       this.#processes.delete(pathOf(session.identity))
+  }
+
+  /** The processes here that are slow, each with the sample that shows it. */
+  *slowHere(): Iterable<{ session: Session; lagUs: number; stallUs: number; at: number }> {
+    for (const { session, slow } of this.#processes.values()) if (slow) yield { session, ...slow }
   }
 
   /** The newest sample of each process of a target; of all processes when it is empty. */

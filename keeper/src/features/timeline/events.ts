@@ -92,6 +92,7 @@ async function tellEvents(
 function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   const { kind, about, names = [], author = 'a keeper' } = entry
   if (kind === 'secret' || kind === 'token') return rights.may('all', '') ? [entry] : []
+  if ((kind === 'problem' || kind === 'resolved') && about === undefined) return [entry]
   if (kind === 'member' || kind === 'leader' || kind === 'gap' || rights.may('read', about ?? '')) return [entry]
   const readable = about === undefined ? names.filter((name) => name.includes('/') && rights.may('read', name)) : []
   if (readable.length === 0) return []

@@ -1,5 +1,7 @@
 /** Records of control: what processes do for their roles, who holds a slot, and which commands run. */
 
+import type { Problem } from './problem.js'
+
 export type LifeStateName = 'joined' | 'standby' | 'starting' | 'active' | 'draining' | 'stopping'
 
 /** `/<ns>/life/<cluster>/<role>/<instance>`: what a process does for its role. It is bound to its session's lease. */
@@ -149,6 +151,10 @@ export interface HandlerEvent {
   readonly configs?: readonly string[]
   readonly revision?: number
   readonly host?: string
+  readonly problem?: Pick<Problem, 'kind' | 'subject' | 'sinceMs' | 'processes' | 'count'> & {
+    readonly title: string
+    readonly endedMs?: number
+  }
   readonly labels: Readonly<Record<string, string>>
   readonly slot?: { readonly number: number; readonly epoch: number }
   /** Of a firing. */
@@ -172,6 +178,10 @@ export interface TaskRecord {
   readonly reason?: string
   readonly notBeforeWallMs?: number
 }
+
+/** `instance.lost room-7`, or the schedule. */
+export const taskTitle = ({ event }: TaskRecord): string =>
+  event.schedule ?? [event.kind, event.instance ?? event.configs?.[0] ?? event.problem?.kind ?? ''].join(' ').trim()
 
 /**
  * `/<ns>/paused/control`: an operator stopped all automation. `…/brake`: too many hosts are silent. `…/restore`: processes

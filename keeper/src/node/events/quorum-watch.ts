@@ -5,12 +5,20 @@ import type { Moment } from '../../model/health.js'
 import type { MemberId } from '../../raft/types.js'
 import type { Member } from '../types.js'
 
+/** A time without a leader, and the voters that were not heard when it was noticed. */
+export interface Outage {
+  readonly sinceMs: WallMs
+  readonly untilMs: WallMs
+  readonly silent: readonly MemberId[]
+}
+
 /** Knows since when this member has no leader, and so no quorum. Gives old values to callers that take them. */
 export class QuorumWatch {
   readonly #member: Pick<Member, 'linearizableRead' | 'memberList' | 'status'>
   readonly #clock: Clock
   readonly #onChange: (silent: readonly MemberId[]) => void
   #lost: { readonly wallMs: WallMs; readonly at: number } | undefined
+  #outage: Outage | undefined
   #ledSinceMs: WallMs
   #lookedAt: number
   #cancel: CancelTimer = () => {}
@@ -37,6 +45,11 @@ export class QuorumWatch {
   get lostSince(): number {
     const isLost = this.#lost && this.#clock.monotonic() - this.#lost.at >= limits.quorumPatienceMs
     return isLost && this.#member.status().leader === 0 ? (this.#lost?.wallMs ?? 0) : 0
+  }
+
+  /** The newest outage that this member saw. */
+  get lastOutage(): Outage | undefined {
+    return this.#outage
   }
 
   /** The time for a judgement of health. An election is no outage; a start or a standstill of this member is one. */
@@ -76,6 +89,11 @@ export class QuorumWatch {
   #look(): void {
     if (this.lostSince > 0 || this.#stoodStill()) this.#ledSinceMs = this.#clock.wall()
     this.#lookedAt = this.#clock.monotonic()
+    if (this.#lost && this.lostSince > 0) {
+      const sinceMs = this.#lost.wallMs
+      const silent = this.#outage?.sinceMs === sinceMs ? this.#outage.silent : this.silent()
+      this.#outage = { sinceMs, untilMs: this.#clock.wall(), silent }
+    }
     if (this.#member.status().leader !== 0) this.#lost = undefined
     else this.#lost ??= { wallMs: this.#clock.wall(), at: this.#clock.monotonic() }
     if (!this.#lost) this.#onChange([])

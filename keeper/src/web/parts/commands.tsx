@@ -2,9 +2,9 @@
 
 import { type ComponentChildren, createContext, type VNode } from 'preact'
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { shellWord } from '../../base/safe-text.js'
 import type { ActionName, ActionResult } from '../../features/console/types.js'
 import { act, asApiError, type Loaded, useDetail } from '../api.js'
-import { shellWord } from '../safe-text.js'
 import { namespace } from '../settings.js'
 import { type Phrase, stateWord, t } from '../words.js'
 import { pathList } from './event-log.js'

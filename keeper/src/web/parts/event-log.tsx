@@ -5,7 +5,7 @@ import { person, t } from '../words.js'
 import { configLink, mark, processLink, revisionLink, some } from './inline.js'
 import { ago, clock } from './time.js'
 
-const wrongKinds = ['refused', 'process-rejected', 'process-failed', 'gap', 'lost', 'slow']
+const wrongKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'gap', 'lost', 'slow']
 const changeKinds = ['published', 'secret', 'stopped', 'started', 'takeover']
 const processKinds = ['joined', 'active', 'draining', 'slot', 'slow', 'process-rejected', 'process-failed']
 const configKinds = ['held', 'released', 'process-rejected', 'process-failed']

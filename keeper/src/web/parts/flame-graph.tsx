@@ -1,7 +1,7 @@
 import type { VNode } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { visible } from '../../base/safe-text.js'
 import { type Call, type CallTree, calleesOf, matches } from '../call-tree.js'
-import { visible } from '../safe-text.js'
 import { percent, t } from '../words.js'
 
 const rowPx = 24

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact'
 import type { Change, Problem } from '../../features/console/types.js'
-import { undoTargetOf, wordingOf } from '../problem-words.js'
+import { shownProblem } from '../problem-words.js'
 import { duration, person, sentence, t } from '../words.js'
 import { Action } from './commands.js'
 import { ChangedPaths } from './event-log.js'
@@ -15,16 +15,20 @@ export const changeLink = ({ revision, name, others, action }: Change): VNode =>
   </>
 )
 
-function changeBefore({ before, sinceMs, config, kind }: Problem, isRepeated: boolean, isIncomplete: boolean): VNode {
+function changeBefore(
+  { suspects: [before, ...earlier], sinceMs, config, kind }: Problem,
+  isRepeated: boolean,
+  isIncomplete: boolean,
+): VNode {
   if (kind === 'source-refused') return <p>{t('The edit itself. It was not published.')}</p>
   if (!before)
     return <p>{t(isIncomplete ? 'Not known: a part of the data is missing.' : 'Nothing that Keeper knows of.')}</p>
-  const { revision, name, wallMs, author, reason, action } = before
+  const { revision, name, reachedMs, author, reason, action } = before
   return (
     <>
       <p>
         {changeLink(before)}
-        {config ? t(' itself') : sinceMs > 0 && t(', {0} earlier', duration(sinceMs - wallMs))}
+        {config?.wanted === revision ? t(' itself') : sinceMs > 0 && t(', {0} earlier', duration(sinceMs - reachedMs))}
       </p>
       {!isRepeated && action !== 'secret' && (
         <p>
@@ -35,6 +39,14 @@ function changeBefore({ before, sinceMs, config, kind }: Problem, isRepeated: bo
         {person(author)}
         {reason && `: ${reason}`}
       </p>
+      {earlier.length > 0 && !isRepeated && (
+        <p class="dim">
+          {sentence(
+            'Earlier: {0}',
+            earlier.map((one, at) => [at > 0 && t(', '), changeLink(one)]),
+          )}
+        </p>
+      )}
     </>
   )
 }
@@ -56,10 +68,10 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
         const isRepeated = earlier.some(
           ({ before }) => before?.revision === problem.before?.revision && before?.name === problem.before?.name,
         )
-        const target = undoTargetOf(problem)
-        const { title, detail, advice } = wordingOf(problem)
+        const target = problem.undo
+        const { title, detail, advice } = shownProblem(problem)
         return (
-          <article class="ask" key={`${problem.kind} ${problem.subject}`}>
+          <article class="ask" key={`${problem.kind} ${problem.role} ${problem.subject}`}>
             <div>
               <h3>
                 {mark('wrong')}
@@ -79,7 +91,7 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
               <span class="q">{t('To do')}</span>
               <div>
                 {advice}
-                {target && !earlier.map(undoTargetOf).includes(target) && (
+                {target && !earlier.some(({ undo }) => undo === target) && (
                   <>
                     <p>{t('If you decide to take {0} back:', target)}</p>
                     <Action name="undo" target={target} reason={title} />

@@ -80,7 +80,9 @@ export function Now({ data }: ViewProps<'now'>): VNode {
             {rolloutState(rollout)}
           </p>
         ))}
-        {data.standstills.map(standstillLine)}
+        {data.standstills
+          .filter(({ kind }) => kind !== 'paused' || !problems.some((one) => one.kind === kind))
+          .map(standstillLine)}
         <p>
           <a href={hrefOf('processes')}>{t('{0} process is fine|{0} processes are fine', counts.fine)}</a>
           {counts.change > 0 && t(', {0} changing', counts.change)}

@@ -17,14 +17,19 @@ import { requireBlobs, restored } from './rollback.js'
  * too short, E_MOVED if a name changed since.
  */
 export function planUndo(view: PublishView, changeSet: string, options: PublishOptions): ChangeSetPlan {
+  const { id, drafts } = undoDrafts(view, changeSet, options.changeSet)
+  const holds = drafts.map(({ record }) => record.name)
+  return planIntervention(view, drafts, { holds, undoes: id }, options)
+}
+
+/** The id of a change set, and the configs that its undo with the id `undoId` would write. Throws as `planUndo`. */
+export function undoDrafts(view: PublishView, changeSet: string, undoId: string): { id: string; drafts: Draft[] } {
   const target = findChangeSet(view, changeSet)
   const { id, names, removed } = target.record
   const rollout = view.rollouts().find(({ record }) => record.id === id && !record.ended)
   const all = (rollout?.record.names ?? [...names, ...removed]).toSorted()
   requireUnmoved(view, target, all)
-  const drafts = all.flatMap((name) => draftOf(view, target, name, options.changeSet))
-  const holds = drafts.map(({ record }) => record.name)
-  return planIntervention(view, drafts, { holds, undoes: id }, options)
+  return { id, drafts: all.flatMap((name) => draftOf(view, target, name, undoId)) }
 }
 
 /**

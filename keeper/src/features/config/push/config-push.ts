@@ -2,6 +2,7 @@
 
 import { type ClientFrame__Output, toSafe } from '@keeper/proto'
 import type { Reading } from '../../../http/metrics.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { SessionFeature } from '../../../session/feature.js'
 import { type CheckedHello, readHeld, TAKES_BRIEF, TAKES_DELTAS } from '../../../session/hub/hello.js'
 import type { Session } from '../../../session/stream/session.js'
@@ -84,6 +85,16 @@ export class ConfigPush implements SessionFeature {
   /** What this member knows of one config, or of all; of one namespace. In no particular order. */
   ledger(query: LedgerQuery = {}): LedgerEntry[] {
     return this.#parts.ledger.query(query)
+  }
+
+  /** The rows of this member's processes that do not run the live value. A process that does costs one comparison. */
+  *unapplied(): Iterable<{ namespace: string; row: LedgerEntry }> {
+    for (const { session, subscriptions } of this.#outboxes.values())
+      for (const one of subscriptions)
+        if (!one.current && one.listed) yield { namespace: session.namespace, row: one.entry() }
+    const namespace = DEFAULT_NAMESPACE
+    for (const name of new Set(this.readers.heard(namespace).map((reader) => reader.name)))
+      for (const row of this.ledger({ name })) if (row.reader && !row.current) yield { namespace, row }
   }
 
   /** Tells, coalesced, when rows of `ledger` may have changed. Returns the way to stop it. */

@@ -1,5 +1,6 @@
 /** What changes of records mean for handlers. Purely from the log, so that each leader finds the same events. */
 
+import { plainWords } from '../../../model/problems/words.js'
 import { instanceOf, roleOf } from '../../../model/process.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import type { HandlerEvent, SlotRecord } from '../../../model/records/control.js'
@@ -14,7 +15,7 @@ export interface Found {
 
 type Finder = (event: Event, path: string, store: StoreReader, batch: readonly Event[]) => Found[]
 
-export const toldKinds = ['life', 'instance', 'slot', 'event'] as const
+export const toldKinds = ['life', 'instance', 'slot', 'event', 'problem'] as const
 
 /** The events of one change of the system keyspace. `batch` has all changes of its revision. */
 export function eventsOf(event: Event, store: StoreReader, batch: readonly Event[]): Found[] {
@@ -27,6 +28,20 @@ const finders: Readonly<Record<string, Finder>> = {
   'delete instance': ended,
   'put slot': slot,
   'put event': told,
+  'put problem': problem,
+}
+
+/** An outage is recorded after its end, so it only closes. */
+function problem({ kv, prevKv }: Event, path: string): Found[] {
+  const now = decodeRecord('problem', kv.value)
+  const before = prevKv && decodeRecord('problem', prevKv.value)
+  const { subject, role, sinceMs, endedMs, processes, count } = now
+  if (before?.sinceMs === sinceMs && before.endedMs === endedMs) return []
+  const kind = endedMs ? 'problem.closed' : 'problem.opened'
+  const { title } = plainWords(now)
+  const told = { kind: now.kind, subject, title, sinceMs, processes, count, ...(endedMs && { endedMs }) }
+  const event = { id: `${kind}:${kv.modRevision}`, kind, ...(role !== '' && { role }), problem: told, labels: {} }
+  return [{ subject: `problem/${path}`, event }]
 }
 
 function life({ kv, prevKv }: Event, path: string, store: StoreReader): Found[] {

@@ -1,0 +1,30 @@
+/** The part of `limits` for the list of problems. */
+export const problemLimits = {
+  // Problems
+  problemsMax: 1_000, // open problems; past it, the list has the worst and says that it is incomplete
+  problemProcessesMax: 20, // processes that a problem names; it counts all
+  problemFlickerMs: 5_000, // time for which most conditions must last before a problem opens
+  problemUnknownMs: 8_000, // the same for an unknown process, a vacant slot, a high error rate and a silent keeper
+  problemBehindMs: 20_000, // time after which a process that has not applied a revision is a problem
+  problemStuckMs: 15_000, // time after which a rollout that waits for a repair is a problem
+  problemErrorsPercent: 5, // error rate of a process above which it is a problem
+  problemLostMs: 900_000, // time for which a process that fell silent and did not return is a problem
+  problemRelapseMs: 60_000, // time after its end in which a problem that comes back is the same one
+  suspectsMax: 5, // suspects of one problem
+  suspectAgeMs: 3_600_000, // longest time from a change to a problem of which it is a suspect
+  suspectAddedAgeMs: 180_000, // the same for a change that only added configs
+  suspectChangeSetsMax: 200, // newest change sets among which suspects are looked for
+  /** The leader looks this often while all is well, and otherwise. */
+  problemCalmLookMs: 2_000,
+  problemLookMs: 1_000,
+  /** A problem closes when its condition has been gone for so long. */
+  problemCuredMs: 2_000,
+  /** A new leader closes nothing for so long, because the evidence may still be on its way. */
+  problemNewLeaderMs: 15_000,
+  /** The record of an open problem is rewritten at most this often. */
+  problemRewriteMs: 5_000,
+  /** Processes that the leader reads before it lets other work run. */
+  problemReadsMax: 500,
+  /** Symptoms in the answer of one member. */
+  symptomsMax: 1_000,
+} as const

@@ -1,0 +1,39 @@
+/** The problems in `keeper status`. */
+
+import { limits } from '../../base/limits.js'
+import { oneLine } from '../../base/one-line.js'
+import { shellWord } from '../../base/safe-text.js'
+import type { PlainWords } from '../../model/problems/words.js'
+import type { Problem, Suspect } from '../../model/records/problem.js'
+import { ago, type Output, paint } from './output.js'
+import { cut } from './published.js'
+
+export type WordedProblem = Problem & PlainWords
+
+export function problemLines(output: Output, problems: readonly WordedProblem[], all: boolean): string[] {
+  const shown = all ? problems : problems.slice(0, limits.consoleProblemsMax)
+  const more = problems.length - shown.length
+  return [
+    ...shown.flatMap((problem) => linesOf(output, problem)),
+    ...(more > 0 ? [paint(output, 'red', `${more} more problems · keeper status --all`)] : []),
+  ]
+}
+
+function linesOf(output: Output, problem: WordedProblem): string[] {
+  const { kind, title, sinceMs, detail, suspects, undo, advice, command } = problem
+  const since = sinceMs > 0 ? ` · since ${new Date(sinceMs).toISOString()} (${ago(sinceMs, Date.now())})` : ''
+  const below = [
+    detail,
+    ...suspects.map((one, at) => `before: ${changeText(one)}${at === 0 && undo ? ` · keeper undo ${undo}` : ''}`),
+    [advice, command.map(shellWord).join(' ')].join(' '),
+  ]
+  return [
+    paint(output, 'red', oneLine(`${kind}: ${title}`)) + since,
+    ...below.map((line) => `  ${oneLine(line).trim()}`),
+  ]
+}
+
+function changeText({ revision, action, name, others, author, reason, reachedMs }: Suspect): string {
+  const what = action === 'secret' ? `secret ${name}` : others > 0 ? `${name} and ${others} more` : name
+  return `r${revision} ${what}, ${ago(reachedMs, Date.now())} by ${author.replace(/ <.*/, '')}${reason && `: ${cut(reason)}`}`
+}

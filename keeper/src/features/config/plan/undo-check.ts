@@ -1,0 +1,37 @@
+import { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
+import { everything } from '../../../model/read.js'
+import { recordRange } from '../../../model/records.js'
+import { onTheirWay } from '../../../model/rollout/staging.js'
+import type { StoreReader } from '../../../store/types.js'
+import { viewOf } from '../records/view.js'
+import { undoDrafts } from './undo.js'
+
+/**
+ * Tells whether an undo of the change set with a revision would go back to something. The first publish has nothing before
+ * it. An answer holds until the next change set.
+ */
+export function undoCheck(store: StoreReader): (namespace: string, revision: number) => boolean {
+  const answers = new Map<string, boolean>()
+  return (namespace, revision) => {
+    const range = { ...everything, ...recordRange(namespace, 'changeset'), keysOnly: true, limit: 1 }
+    const [oldest] = store.range('system', range).kvs
+    const [newest] = store.range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' }).kvs
+    const key = `${namespace} ${revision} ${newest?.modRevision}`
+    if (answers.size >= limits.problemsMax) answers.clear()
+    if (!answers.has(key)) answers.set(key, revision !== oldest?.modRevision && hasDrafts(store, namespace, revision))
+    return answers.get(key) === true
+  }
+}
+
+function hasDrafts(store: StoreReader, namespace: string, revision: number): boolean {
+  const view = viewOf(store, namespace)
+  try {
+    const { id, drafts } = undoDrafts(view, `r${revision}`, '')
+    const others = view.rollouts().filter(({ record }) => !record.ended && record.id !== id)
+    return drafts.length > 0 && onTheirWay(others, drafts).length === 0
+  } catch (thrown) {
+    if (thrown instanceof KeeperError) return false
+    throw thrown
+  }
+}

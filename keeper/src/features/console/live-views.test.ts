@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import { problemOf } from '../../model/problems/list.js'
+import { joinProcesses } from '../../model/process-list.js'
+import { liveViews, overviewOf } from './live-views.js'
+
+const room = { cluster: 'push', role: 'room', instance: 'room-1' }
+const session = { identity: room, connected: true, member: 'n1', silentMs: '0' }
+const row = { ...room, name: 'push/common', standing: 'applied', current: true, wantedRevision: '7', atUnixMs: '0' }
+const placement = { role: 'push/room', name: 'room-1', state: 'running', restarts: 0, exits: [] }
+
+/** Of a cluster with one healthy process, but for `changes`. */
+const overview = ({ instances = [session], placements = [], health = { state: 'healthy' }, ...changes }) =>
+  overviewOf({
+    members: [],
+    unreachable: new Set(),
+    processes: joinProcesses({ sessions: instances, lives: [], usage: [], placements }).map((one) => ({
+      ...one,
+      health,
+    })),
+    ledger: [row],
+    problems: [],
+    ...changes,
+  })
+
+test.each([
+  [{ state: 'healthy', reason: '' }, 'running', 'fine'],
+  [{ state: 'unhealthy', cause: 'hung', reason: 'its session ran out' }, 'blocked', 'wrong'],
+  [{ state: 'unhealthy', cause: 'probe', reason: 'no answer' }, 'unhealthy', 'wrong'],
+  [{ state: 'unhealthy', cause: 'crashing', reason: 'exit code 1' }, 'crashing', 'wrong'],
+  [{ state: 'unknown', reason: 'host h1 is silent' }, 'unknown', 'unknown'],
+  [{ state: 'starting', reason: '' }, 'starting', 'change'],
+  [{ state: 'stopped', reason: '' }, 'stopped', 'change'],
+  [null, 'unknown', 'unknown'],
+])('a running process without a session and with the health %o is %s', (health, condition, mark) => {
+  const { rows } = overview({ instances: [], ledger: [], placements: [placement], health })
+  expect(rows).toMatchObject([{ condition, health: mark, reason: health?.reason ?? '' }])
+})
+
+test('a process has the problem of its role and condition, also if the problem names only others', () => {
+  const problems = ['crashing', 'slow'].map((kind) =>
+    problemOf(kind, 'push/room', { role: 'push/room', processes: ['push/room/room-9'], count: 30 }),
+  )
+  const view = overview({ problems, health: { state: 'unhealthy', cause: 'crashing' } })
+  expect(liveViews.process.of(view, { name: 'room-1' }).problems).toMatchObject([
+    { kind: 'crashing', processes: ['push/room/room-1'], count: 1 },
+  ])
+})
+
+test('a fenced predecessor leaves the process that has its name fine', () => {
+  const instances = [session, { identity: room, fenced: true, connected: false }]
+  const view = overview({ instances, ledger: [row, { ...row, standing: 'fenced', current: false }] })
+  expect(liveViews.processes.of(view, {}).rows).toMatchObject([{ instance: 'room-1', health: 'fine' }])
+})
+
+test('30,000 processes give a small page, with the exception first', () => {
+  const instances = Array.from({ length: 30_000 }, (_, at) => ({
+    ...session,
+    identity: { ...room, instance: `room-${at}` },
+    connected: at !== 777,
+  }))
+  const view = liveViews.processes.of(overview({ instances }), {})
+  expect(view.rows.slice(0, 4).map(({ instance }) => instance)).toEqual(['room-777', 'room-0', 'room-1', 'room-2'])
+  expect(JSON.stringify(view).length).toBeLessThan(20_000)
+})

@@ -1,0 +1,132 @@
+/** The symptoms of keepers, hosts, rollouts, handlers and pauses that the leader sees. */
+
+import { limits } from '../../base/limits.js'
+import { pathOf, roleOf } from '../../model/process.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import type { TaskRecord } from '../../model/records/control.js'
+import { taskTitle } from '../../model/records/control.js'
+import type { HostRecord } from '../../model/records/deploy.js'
+import type { ProblemKind } from '../../model/records/problem.js'
+import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
+import { readRollouts } from '../../model/rollout/record.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import type { Actor } from '../../runtime/transact.js'
+import type { ProblemSources, Symptom } from './types.js'
+
+const namespace = DEFAULT_NAMESPACE
+
+export const clusterWatches = ['host', 'task', 'rollout', 'hold', 'paused'] as const
+
+const kindsByPause: Readonly<Record<string, ProblemKind>> = { control: 'paused', brake: 'brake', restore: 'restored' }
+
+export class ClusterSymptoms {
+  readonly #actor: Actor
+  readonly #sources: Pick<ProblemSources, 'rollouts'>
+  /** The hosts that are not up, and the tasks that failed or cannot be handled. */
+  readonly #hosts = new Map<string, HostRecord>()
+  readonly #tasks = new Map<string, TaskRecord>()
+  /** Undefined after a change, until they are read again. */
+  #reverted: Symptom[] | undefined
+
+  constructor(actor: Actor, sources: Pick<ProblemSources, 'rollouts'>) {
+    this.#actor = actor
+    this.#sources = sources
+    for (const kind of ['host', 'task'] as const)
+      for (const { path, kv } of readRecords(actor.member.store, namespace, kind)) this.changed({ kind, path, kv })
+  }
+
+  changed({ kind, path, kv }: RecordChange): void {
+    if (kind === 'host') {
+      const host = kv && decodeRecord('host', kv.value)
+      if (host && host.state !== 'up') this.#hosts.set(path, host)
+      else this.#hosts.delete(path)
+    } else if (kind === 'task') {
+      const task = kv && decodeRecord('task', kv.value)
+      if (task?.reason !== undefined) this.#tasks.set(path, task)
+      else this.#tasks.delete(path)
+    } else if (kind === 'rollout' || kind === 'hold') this.#reverted = undefined
+  }
+
+  /** `isUsed` tells whether names are placed on a host. */
+  symptoms(isUsed: (host: string) => boolean): Symptom[] {
+    this.#reverted ??= this.#ofReverted()
+    return [
+      ...this.#ofPauses(),
+      ...this.#ofKeepers(),
+      ...this.#ofHosts(isUsed),
+      ...this.#ofTasks(),
+      ...this.#ofStuck(),
+      ...this.#reverted,
+    ]
+  }
+
+  #ofPauses(): Symptom[] {
+    return readRecords(this.#actor.member.store, namespace, 'paused').map(({ path, record }) => {
+      const kind = kindsByPause[path] ?? 'paused'
+      const reason = kind === 'paused' ? [record.author, record.reason].filter(Boolean).join(': ') : record.reason
+      return { kind, subject: '', role: '', reason, sinceMs: record.wallMs, count: 0 }
+    })
+  }
+
+  #ofKeepers(): Symptom[] {
+    const { member, clock } = this.#actor
+    const all = member.memberList()
+    const voters = all.filter(({ voter }) => voter)
+    const spare = voters.filter(({ active }) => active).length - Math.floor(voters.length / 2) - 1
+    return all.flatMap(({ id, active, silentMs = 0 }): Symptom[] => {
+      const record = active ? undefined : readRecord(member.store, namespace, 'member', String(id))?.record
+      // Nobody has started under the name of a member without a folder.
+      if (!record?.folder) return []
+      const processes = readRecords(member.store, namespace, 'session')
+        .filter(({ record: session }) => session.member === id && !session.identity.cluster.startsWith('_'))
+        .map(({ record: session }) => pathOf(session.identity))
+      const sinceMs = Math.round(clock.wall() - silentMs)
+      const about = { subject: record.name, role: '', reason: '', processes, count: processes.length }
+      return [{ kind: 'keeper-silent', ...about, sinceMs, facts: { keeper: { peer: record.peer, spare } } }]
+    })
+  }
+
+  /** A drained host without processes may be silent: it is being repaired. */
+  #ofHosts(isUsed: (host: string) => boolean): Symptom[] {
+    return [...this.#hosts]
+      .filter(([name, { drained }]) => !drained || isUsed(name))
+      .map(([subject, host]) => ({
+        kind: 'host-silent',
+        subject,
+        role: '',
+        reason: host.state,
+        sinceMs: host.sinceWallMs,
+      }))
+  }
+
+  #ofTasks(): Symptom[] {
+    return Array.from(this.#tasks, ([item, task]) => {
+      const role = roleOf(item)
+      const failed = task.failures ? `failed ${task.failures === 1 ? 'once' : `${task.failures} times`}` : 'waits'
+      return { kind: 'handler', subject: role, role, item, reason: `${taskTitle(task)} ${failed}: ${task.reason}` }
+    })
+  }
+
+  #ofStuck(): Symptom[] {
+    const { member, clock } = this.#actor
+    return Object.entries(this.#sources.rollouts()).flatMap(([key, { waitsFor = '', blockedMs = 0 } = {}]) => {
+      if (blockedMs <= limits.problemStuckMs) return []
+      const [id, role = ''] = key.split(' ')
+      const rollout = readRollouts(member.store, namespace).find(({ record }) => record.id === id && !record.ended)
+      if (!rollout || rollout.part(role)?.paused) return []
+      const [sinceMs, facts] = [Math.round(clock.wall() - blockedMs), { rollout: rollout.revision }]
+      return { kind: 'rollout-stuck', subject: role, role, reason: waitsFor, sinceMs, facts, count: 0 }
+    })
+  }
+
+  /** A rollout that went back by itself is a problem until its names are released. */
+  #ofReverted(): Symptom[] {
+    const { store } = this.#actor.member
+    return readRollouts(store, namespace).flatMap(({ revision, record: { ended, names, roles } }) => {
+      if (ended?.as !== 'reverted' || ended.author !== 'keeper') return []
+      if (!names.some((name) => readRecord(store, namespace, 'hold', name)?.record.wallMs === ended.wallMs)) return []
+      const about = { reason: ended.reason, sinceMs: ended.wallMs, facts: { rollout: revision }, count: 0 }
+      return roles.map(({ role }): Symptom => ({ kind: 'reverted', subject: role, role, ...about }))
+    })
+  }
+}

@@ -1,0 +1,247 @@
+/** Opens and closes problems during one term of the leader. */
+
+import { isDeepStrictEqual } from 'node:util'
+import { delay } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
+import { batchesOf, groupBy } from '../../base/lists.js'
+import { problemOf, problemPath, worstFirst } from '../../model/problems/list.js'
+import { readSession } from '../../model/process.js'
+import { readMemberName, readNamespaces, readRecords } from '../../model/read.js'
+import type { ProblemRecord } from '../../model/records/problem.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
+import type { MemberCall } from '../../runtime/member-call.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import type { Platform } from '../feature.js'
+import { ClusterSymptoms, clusterWatches } from './cluster-symptoms.js'
+import { entriesOf } from './entries.js'
+import { delayOf, type Finding, Findings, keyOf, type Now } from './findings.js'
+import type { Question, Report } from './member-reports.js'
+import { ProcessSymptoms, processWatches } from './process-symptoms.js'
+import { outageOf, reportedSymptoms } from './reported.js'
+import { Suspects } from './suspects.js'
+import type { ProblemSources } from './types.js'
+
+export interface ControllerParts {
+  readonly platform: Platform
+  readonly sources: ProblemSources
+  readonly reports: MemberCall<Question, Report>
+}
+
+export const problemsController = (parts: ControllerParts): Controller => ({
+  name: 'problems',
+  runsOn: 'leader',
+  watches: [...new Set([...processWatches, ...clusterWatches])],
+  open: (scope) => new Problems(parts, scope),
+})
+
+interface Kept {
+  readonly namespace: string
+  readonly record: ProblemRecord
+}
+
+/** An undefined `after` deletes the record. */
+interface Write {
+  readonly namespace: string
+  readonly before: ProblemRecord | undefined
+  readonly after: ProblemRecord | undefined
+}
+
+class Problems implements Reconciler {
+  readonly #parts: ControllerParts
+  readonly #scope: Scope
+  readonly #opened: Now
+  readonly #processes: ProcessSymptoms
+  readonly #cluster: ClusterSymptoms
+  readonly #findings = new Findings()
+  /** The records by `keyOf`; undefined after a write whose outcome is unknown. */
+  #kept: Map<string, Kept> | undefined
+  /** By `keyOf`: when a record was written last, and since when its symptoms are gone. */
+  readonly #writtenAt = new Map<string, number>()
+  readonly #gone = new Map<string, Now>()
+  #counted: readonly string[] = []
+
+  constructor(parts: ControllerParts, scope: Scope) {
+    const { platform, sources } = parts
+    this.#parts = parts
+    this.#scope = scope
+    this.#opened = { at: platform.clock.monotonic(), wallMs: platform.clock.wall() }
+    const lost = [...this.#records().values()].flatMap(({ record }) =>
+      record.kind === 'lost' && !record.endedMs && record.storeEpoch === this.#storeEpoch
+        ? record.processes.map((path) => [path, record.sinceMs] as const)
+        : [],
+    )
+    this.#processes = new ProcessSymptoms(platform.member.store, sources, new Map(lost))
+    this.#cluster = new ClusterSymptoms(platform, sources)
+  }
+
+  /** Only an operator's decision begins a round at once. The next look covers the rest. */
+  changed(change: RecordChange): boolean {
+    if (processWatches.some((kind) => kind === change.kind)) this.#processes.changed(change)
+    this.#cluster.changed(change)
+    return change.kind === 'paused' || change.kind === 'hold'
+  }
+
+  async reconcile(): Promise<number> {
+    const { platform, reports } = this.#parts
+    const { clock, quorum } = platform
+    const { answers, unreachable } = await reports.all({ counted: this.#counted, processes: [] })
+    // Changes may come faster than they are read.
+    for (let turns = 0; this.#processes.readSome(quorum.moment()) && turns < 200; turns++)
+      await delay(clock, 0, this.#scope.signal)
+    const moment = quorum.moment()
+    const now = { at: clock.monotonic(), wallMs: moment.nowMs }
+    const logged = [
+      ...this.#processes.symptoms(moment),
+      ...this.#cluster.symptoms((host) => this.#processes.hasNamesOn(host)),
+    ]
+    const reported = reportedSymptoms(platform.member.store, answers, (path) => this.#processes.healthOf(path))
+    this.#counted = reported.counted
+    const found = bounded(this.#findings.of([...logged, ...reported.symptoms], now), now)
+    const writes = [
+      ...(await this.#openings(found)),
+      ...this.#others(found, new Set(unreachable), now),
+      ...this.#outage(answers, now),
+    ]
+    await this.#write(writes, now)
+    return found.size + this.#gone.size > 0 ? limits.problemLookMs : limits.problemCalmLookMs
+  }
+
+  get #storeEpoch(): number {
+    return this.#parts.platform.member.status().identity.storeEpoch
+  }
+
+  #records(): Map<string, Kept> {
+    const { store } = this.#parts.platform.member
+    this.#kept ??= new Map(
+      readNamespaces(store).flatMap((namespace) =>
+        readRecords(store, namespace, 'problem').map(({ record }) => [keyOf(namespace, record), { namespace, record }]),
+      ),
+    )
+    return this.#kept
+  }
+
+  /** The record that a finding continues: an open one, or one that has just ended. A restore continues none. */
+  #continued(key: string): ProblemRecord | undefined {
+    const record = this.#records().get(key)?.record
+    return record?.storeEpoch === this.#storeEpoch ? record : undefined
+  }
+
+  /** The problems that open, come back, or are about another revision than their record says. */
+  async #openings(found: ReadonlyMap<string, Finding>): Promise<Write[]> {
+    const { platform, reports } = this.#parts
+    const opening = [...found].flatMap(([key, { namespace, problem, hasLasted }]) => {
+      const before = this.#continued(key)
+      const isNew = !before || revisionOf(before) !== revisionOf(problem)
+      return hasLasted && (isNew || before.endedMs) ? { key, namespace, problem, before, isNew } : []
+    })
+    const processes = opening.flatMap(({ problem, isNew }) => (isNew && problem.role ? problem.processes : []))
+    const answers = processes.length > 0 ? (await reports.all({ counted: [], processes })).answers : []
+    const configsOf = (path: string): string[] => answers.flatMap(({ configs }) => configs[path] ?? [])
+    const writes: Write[] = []
+    for (const [namespace, some] of groupBy(opening, (one) => one.namespace)) {
+      const finder = new Suspects(platform.member.store, namespace, configsOf)
+      for (const { key, problem, before, isNew } of some) {
+        const earlier = before?.suspects ?? []
+        const added = isNew ? finder.of(problem) : []
+        const others = earlier.filter(({ revision }) => !added.some((one) => one.revision === revision))
+        const suspects = [...added, ...others].slice(0, limits.suspectsMax)
+        const sinceMs = before?.sinceMs ?? problem.sinceMs
+        const after = { v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects } as const
+        writes.push({ namespace, before: this.#records().get(key)?.record, after })
+        if (added.length > 0) await delay(platform.clock, 0, this.#scope.signal)
+      }
+    }
+    return writes
+  }
+
+  /** Brings open problems up to date, closes the cured ones, and forgets those that can no longer come back. */
+  #others(found: ReadonlyMap<string, Finding>, unreachable: ReadonlySet<string>, now: Now): Write[] {
+    return [...this.#records()].flatMap(([key, { namespace, record: before }]): Write[] => {
+      const finding = found.get(key)
+      const write = (after: ProblemRecord | undefined): Write[] => [{ namespace, before, after }]
+      if (finding || before.endedMs) this.#gone.delete(key)
+      if (!this.#continued(key)) return finding?.hasLasted ? [] : write(undefined)
+      const writtenAgoMs = now.at - (this.#writtenAt.get(key) ?? this.#opened.at)
+      if (before.endedMs) return !finding && writtenAgoMs > limits.problemRelapseMs ? write(undefined) : []
+      if (!finding) {
+        if (this.#isInDoubt(before, unreachable, now)) return []
+        const gone = this.#gone.get(key) ?? now
+        this.#gone.set(key, gone)
+        // A sample covers more time than a flicker takes.
+        const curedMs = before.kind === 'slow' ? 0 : Math.min(delayOf(before.kind), limits.problemCuredMs)
+        return now.at - gone.at >= curedMs ? write({ ...before, endedMs: gone.wallMs }) : []
+      }
+      const { v, storeEpoch, sinceMs, suspects } = before
+      const after = { v, storeEpoch, ...finding.problem, sinceMs, suspects }
+      const isDue = writtenAgoMs >= limits.problemRewriteMs || after.count !== before.count
+      return isDue && revisionOf(after) === revisionOf(before) && !isDeepStrictEqual(after, before) ? write(after) : []
+    })
+  }
+
+  /** Missing evidence closes nothing: the leader is new, a member did not report, or a process is not proven well. */
+  #isInDoubt(record: ProblemRecord, unreachable: ReadonlySet<string>, now: Now): boolean {
+    const { store } = this.#parts.platform.member
+    const { kind, role, member, processes } = record
+    if (kind === 'paused' || kind === 'brake' || kind === 'restored' || kind === 'reverted') return false
+    if (now.at - this.#opened.at < limits.problemNewLeaderMs) return true
+    if (member !== undefined) return unreachable.has(member)
+    if (role === '') return false
+    return processes.some((path) => {
+      const state = this.#processes.healthOf(path)?.state
+      if (state === 'unknown' || (state === 'starting' && kind !== 'not-running')) return true
+      const session = unreachable.size > 0 ? readSession(store, path) : undefined
+      return session !== undefined && unreachable.has(readMemberName(store, session.record.member))
+    })
+  }
+
+  /** Nothing can be written without a quorum, so the leader that ends an outage records it. */
+  #outage(reports: readonly Report[], now: Now): Write[] {
+    // Each member notices the new leader at its next look.
+    const ageMs = now.at - this.#opened.at
+    if (ageMs < 2 * limits.quorumCheckMs || ageMs > limits.problemNewLeaderMs) return []
+    const outage = outageOf(this.#parts.platform.member.store, reports, this.#opened.wallMs)
+    if (!outage) return []
+    const problem = problemOf('no-leader', outage.silent.join(', '), { sinceMs: outage.sinceMs })
+    const before = this.#records().get(keyOf(DEFAULT_NAMESPACE, problem))?.record
+    if ((before?.endedMs ?? 0) >= outage.sinceMs) return []
+    const after = { v: 1, storeEpoch: this.#storeEpoch, ...problem, endedMs: outage.untilMs } as const
+    return [{ namespace: DEFAULT_NAMESPACE, before, after }]
+  }
+
+  async #write(writes: readonly Write[], now: Now): Promise<void> {
+    const kept = this.#records()
+    // An outage may replace the record that this round deletes.
+    const last = new Map(writes.map((one) => [keyOf(one.namespace, (one.after ?? one.before) as ProblemRecord), one]))
+    this.#kept = undefined
+    for (const [namespace, all] of groupBy([...last.values()], (one) => one.namespace))
+      for (const batch of batchesOf(all, limits.holdersPerTxnMax))
+        await this.#scope.transact((tx) => {
+          for (const { before, after } of batch)
+            tx.set('problem', problemPath((after ?? before) as ProblemRecord), after)
+          tx.note(...batch.flatMap(({ before, after }) => entriesOf(before, after)))
+        }, namespace)
+    for (const [key, { namespace, after }] of last) {
+      if (after) {
+        kept.set(key, { namespace, record: after })
+        this.#writtenAt.set(key, now.at)
+      } else for (const map of [kept, this.#writtenAt, this.#gone]) map.delete(key)
+    }
+    this.#kept = kept
+  }
+}
+
+/** The revision that a problem is about. */
+const revisionOf = ({ config, rollout }: Finding['problem']): number | undefined => config?.wanted ?? rollout
+
+/** At most `problemsMax` findings, the worst ones, and one that says so. A named low disk explains the cluster's alarm. */
+function bounded(found: Map<string, Finding>, now: Now): Map<string, Finding> {
+  if ([...found.values()].some(({ problem }) => problem.kind === 'disk-low' && problem.subject !== ''))
+    found.delete(keyOf(DEFAULT_NAMESPACE, problemOf('disk-low', '')))
+  if (found.size <= limits.problemsMax) return found
+  const sorted = worstFirst(Array.from(found, ([key, { problem }]) => ({ ...problem, key })))
+  for (const { key } of sorted.slice(limits.problemsMax)) found.delete(key)
+  const reason = `it has only the worst ${limits.problemsMax} of ${sorted.length} problems`
+  const problem = problemOf('unread', '', { reason, sinceMs: now.wallMs })
+  return found.set(keyOf(DEFAULT_NAMESPACE, problem), { namespace: DEFAULT_NAMESPACE, problem, hasLasted: true })
+}

@@ -1,0 +1,38 @@
+/** The lines of the timeline for the beginning and the end of a problem. */
+
+import { plainWords } from '../../model/problems/words.js'
+import { instanceOf } from '../../model/process.js'
+import type { ProblemRecord } from '../../model/records/problem.js'
+import type { TimelineEntry } from '../../model/records.js'
+
+const timeOf = (wallMs: number): string => `${new Date(wallMs).toISOString().slice(0, 19)}Z`
+
+/** For one write of a record. An undefined `after` deletes it. */
+export function entriesOf(before: ProblemRecord | undefined, after: ProblemRecord | undefined): TimelineEntry[] {
+  const wasOpen = before !== undefined && !before.endedMs
+  const isSame = before?.sinceMs === after?.sinceMs
+  const entries: TimelineEntry[] = []
+  if (wasOpen && !isSame) entries.push(entryOf(before, 'resolved', 'is not followed beyond the restore'))
+  if (!after) return entries
+  if (!isSame) entries.push(entryOf(after, 'problem', `since ${timeOf(after.sinceMs)}`))
+  else if (!wasOpen) entries.push(entryOf(after, 'problem', `again, since ${timeOf(after.sinceMs)}`))
+  if (after.endedMs) {
+    const seconds = Math.round((after.endedMs - after.sinceMs) / 1_000)
+    entries.push(entryOf(after, 'resolved', `ended at ${timeOf(after.endedMs)}, after ${seconds} s`))
+  }
+  return entries
+}
+
+function entryOf(problem: ProblemRecord, kind: TimelineEntry['kind'], when: string): TimelineEntry {
+  const { subject, role, reason, processes, config } = problem
+  const silent = problem.kind === 'no-leader' && subject !== '' ? ` (${subject} not heard)` : ''
+  return {
+    kind,
+    code: problem.kind,
+    text: `${plainWords(problem).title}${silent} · ${when}`,
+    names: [subject, ...(role === '' ? [] : processes.map(instanceOf))].filter((name) => name !== ''),
+    // The errors of a source may quote any of its files, and a refusal may quote its config.
+    ...((role !== '' || problem.kind === 'source-refused') && { about: role }),
+    ...(kind === 'problem' && reason !== '' && !config && { reason }),
+  }
+}

@@ -1,0 +1,90 @@
+import type { ProblemsHandlers, ProblemView } from '@keeper/proto'
+import { services } from '@keeper/proto'
+import { groupBy } from '../../base/lists.js'
+import type { LabelledReading } from '../../http/metrics.js'
+import { problemOf } from '../../model/problems/list.js'
+import { plainWords } from '../../model/problems/words.js'
+import { readMemberName } from '../../model/read.js'
+import type { Problem } from '../../model/records/problem.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { MemberCall } from '../../runtime/member-call.js'
+import type { Calls } from '../../session/grpc/calls.js'
+import type { Feature, Platform } from '../feature.js'
+import { problemsController } from './controller.js'
+import { MemberReports, type Question, type Report } from './member-reports.js'
+import { shownProblems, shownTo } from './shown.js'
+import type { ProblemSources } from './types.js'
+
+/** The one list of what is wrong. */
+export function problemsFeature(platform: Platform, sources: ProblemSources): Feature {
+  const here = new MemberReports(platform, sources)
+  const reports = new MemberCall<Question, Report>(platform.member, 'problems.report', (asked) => here.report(asked))
+  return {
+    sessions: here,
+    controllers: [problemsController({ platform, sources, reports })],
+    services: [{ definition: services.problems, handlers: (calls) => problemsService(platform, sources, here, calls) }],
+    metrics: problemMetrics(() => shownProblems(platform, here.own(), DEFAULT_NAMESPACE)),
+    close: reports.close,
+  }
+}
+
+const problemsService = (
+  platform: Platform,
+  sources: Pick<ProblemSources, 'canUndo'>,
+  here: MemberReports,
+  calls: Calls,
+): ProblemsHandlers => ({
+  List: calls.unary(async (request, { rights, signal }) => {
+    const { member, quorum, controllers } = platform
+    const namespace = request.namespace || DEFAULT_NAMESPACE
+    const [lostSince, failing] = await Promise.all([quorum.read({ orOld: true, signal }), controllers.warnings()])
+    const problems = shownProblems(platform, here.own(lostSince), namespace)
+    // The controller that keeps the list may be among those that fail.
+    const unlisted = failing.filter((line) => !problems.some(({ reason }) => reason.includes(line)))
+    const leader = readMemberName(member.store, member.status().leader)
+    const withUndo = (problem: Problem): Problem => {
+      const [first] = problem.suspects
+      const canUndo =
+        first && first.action !== 'secret' && reachesThem(problem) && sources.canUndo(namespace, first.revision)
+      return canUndo ? { ...problem, undo: `r${first.revision}` } : problem
+    }
+    return {
+      problems: [...problems.map(withUndo), ...unlisted.map((reason) => problemOf('warning', leader, { reason }))]
+        .flatMap((problem) => shownTo(rights, member.store, problem))
+        .map(viewOf),
+    }
+  }),
+})
+
+/** An undo does not reach a process without a connection. */
+const reachesThem = ({ kind }: Problem): boolean => kind !== 'lost' && kind !== 'away' && kind !== 'unknown'
+
+const viewOf = (problem: Problem): ProblemView => ({
+  ...problem,
+  ...plainWords(problem),
+  processes: [...problem.processes],
+  suspects: [...problem.suspects],
+  undo: problem.undo ?? '',
+})
+
+function problemMetrics(read: () => Problem[]): LabelledReading[] {
+  const byLabels = (figure: (problems: readonly Problem[]) => number) => () =>
+    Array.from(groupBy(read(), ({ kind, role }) => `${kind} ${role}`).values(), (some) => ({
+      labels: { kind: some[0].kind, role: some[0].role },
+      value: figure(some),
+    }))
+  return [
+    {
+      name: 'keeper_problems',
+      help: 'Open problems, by kind and role. Each keeper reports those of the whole cluster.',
+      labels: ['kind', 'role'],
+      readAll: byLabels((some) => some.length),
+    },
+    {
+      name: 'keeper_problem_since_seconds',
+      help: 'Unix time at which the oldest open problem of a kind and role began; 0 if it is not recorded.',
+      labels: ['kind', 'role'],
+      readAll: byLabels((some) => Math.min(...some.map(({ sinceMs }) => sinceMs)) / 1_000),
+    },
+  ]
+}

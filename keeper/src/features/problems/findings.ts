@@ -1,0 +1,115 @@
+/** Groups symptoms into problems, and tells a lasting condition from a flicker. It does no I/O and reads no clock. */
+
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
+import { problemPath } from '../../model/problems/list.js'
+import type { ProblemKind, ProblemRecord } from '../../model/records/problem.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { Symptom } from './types.js'
+
+/** The symptoms of one kind and role. */
+export interface Finding {
+  readonly namespace: string
+  readonly problem: Omit<ProblemRecord, 'v' | 'storeEpoch' | 'suspects'>
+  /** One of its symptoms has lasted long enough to open a problem. */
+  readonly hasLasted: boolean
+}
+
+/** For how long a symptom must last, where that is not `problemFlickerMs`. A recorded decision is no flicker. */
+const delays: Partial<Record<ProblemKind, number>> = {
+  paused: 0,
+  brake: 0,
+  restored: 0,
+  reverted: 0,
+  'rollout-stuck': 0,
+  rejected: limits.problemCuredMs,
+  failed: limits.problemCuredMs,
+  unknown: limits.problemUnknownMs,
+  'slot-vacant': limits.problemUnknownMs,
+  errors: limits.problemUnknownMs,
+  'keeper-silent': limits.problemUnknownMs,
+  behind: limits.problemBehindMs,
+}
+
+export const delayOf = (kind: ProblemKind): number => delays[kind] ?? limits.problemFlickerMs
+
+/** A stall is in one sample only, so two make a problem. A hung process is unknown between two proofs. */
+const gaps: Partial<Record<ProblemKind, number>> = {
+  slow: limits.problemRelapseMs,
+  blocked: 2 * limits.hungAfterMs,
+}
+
+export const keyOf = (namespace: string, problem: Parameters<typeof problemPath>[0]): string =>
+  `${namespace} ${problemPath(problem)}`
+
+const problemKey = (symptom: Symptom): string => keyOf(symptom.namespace ?? DEFAULT_NAMESPACE, symptom)
+
+interface Seen {
+  readonly symptom: Symptom
+  readonly sinceMs: number
+  /** Of its first evidence and of the last look at it, by the monotonic clock. */
+  readonly firstAt: number
+  readonly lastAt: number
+  /** The `seenMs` of its first evidence. */
+  readonly firstSeenMs: number
+}
+
+/** The monotonic clock measures how long something lasts. The wall clock only names times. */
+export interface Now {
+  readonly at: number
+  readonly wallMs: number
+}
+
+/** Each symptom has its own time, so a rolling restart, in which one process after the other is away, opens nothing. */
+export class Findings {
+  readonly #seen = new Map<string, Seen>()
+
+  /** By `keyOf`. Of two symptoms of one kind and process, the first counts. */
+  of(symptoms: readonly Symptom[], now: Now): Map<string, Finding> {
+    const present = new Map<string, Seen>()
+    for (const symptom of symptoms) {
+      const key = `${problemKey(symptom)} ${symptom.process ?? symptom.item ?? ''}`
+      if (!present.has(key)) present.set(key, seenAgain(this.#seen.get(key), symptom, now))
+    }
+    for (const [key, { symptom, lastAt }] of this.#seen)
+      if (now.at - lastAt >= (gaps[symptom.kind] ?? 0)) this.#seen.delete(key)
+    for (const [key, seen] of present) this.#seen.set(key, seen)
+    const groups = groupBy([...present.values()], ({ symptom }) => problemKey(symptom))
+    return new Map(Array.from(groups, ([key, all]) => [key, findingOf(all, now)]))
+  }
+}
+
+function seenAgain(before: Seen | undefined, symptom: Symptom, now: Now): Seen {
+  const stated = Math.min(symptom.sinceMs || now.wallMs, now.wallMs)
+  // Later exits tell better when a crash loop began.
+  const sinceMs = before && symptom.kind !== 'crashing' ? Math.min(before.sinceMs, stated) : stated
+  return { firstAt: now.at, firstSeenMs: symptom.seenMs ?? 0, ...before, symptom, sinceMs, lastAt: now.at }
+}
+
+/** Higher for the symptom that shall speak for the problem. */
+const weightOf = ({ symptom: { facts = {} } }: Seen): number =>
+  facts.config?.wanted ?? facts.rollout ?? facts.errors ?? Math.max(facts.lagMs ?? 0, facts.stallMs ?? 0)
+
+function findingOf(all: readonly [Seen, ...Seen[]], now: Now): Finding {
+  const lasted = all.filter(
+    ({ symptom: { kind, seenMs }, firstAt, firstSeenMs }) =>
+      (seenMs === undefined ? now.at - firstAt : seenMs - firstSeenMs) >= delayOf(kind),
+  )
+  const sorted = all.toSorted((a, b) => weightOf(b) - weightOf(a) || a.firstAt - b.firstAt)
+  const { namespace = DEFAULT_NAMESPACE, kind, subject, role, reason, facts, member } = (sorted[0] as Seen).symptom
+  const problem = {
+    kind,
+    subject,
+    role,
+    sinceMs: (lasted.length > 0 ? lasted : all).map(({ sinceMs }) => sinceMs).reduce((a, b) => Math.min(a, b)),
+    reason: reason.slice(0, limits.eventTextChars * 2),
+    processes: sorted
+      .slice(0, limits.problemProcessesMax)
+      .flatMap(({ symptom }) => symptom.process ?? symptom.processes ?? [])
+      .slice(0, limits.problemProcessesMax),
+    count: all.reduce((sum, { symptom }) => sum + (symptom.count ?? 1), 0),
+    ...facts,
+    ...(member !== undefined && { member }),
+  }
+  return { namespace, problem, hasLasted: lasted.length > 0 }
+}

@@ -1,0 +1,221 @@
+/** The symptoms of processes and slots that the log shows. A round reads only what changed, and what is not well. */
+
+import { limits } from '../../base/limits.js'
+import type { Health, Moment } from '../../model/health.js'
+import { readHealth } from '../../model/health.js'
+import { kindsByCause } from '../../model/problems/list.js'
+import type { Process } from '../../model/process.js'
+import { currentRun, instanceOf, processKinds, readProcess, roleOf } from '../../model/process.js'
+import { readPaths, readRecord } from '../../model/read.js'
+import { DEPLOYED_LABEL } from '../../model/records/deploy.js'
+import type { ProblemKind } from '../../model/records/problem.js'
+import type { ProcessIdentity } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
+import type { RoleSpec } from '../../model/role.js'
+import { deployedPaths, readRole, readRoleNames, roleOfFile } from '../../model/role.js'
+import type { RecordChange } from '../../runtime/record-watch.js'
+import type { StoreReader } from '../../store/types.js'
+import type { ProblemSources, Symptom } from './types.js'
+
+const namespace = DEFAULT_NAMESPACE
+
+export const processWatches = [...processKinds, 'lastword', 'host', 'slot', 'config', 'paused'] as const
+
+interface Ended {
+  readonly identity?: ProcessIdentity
+  readonly endedWallMs: number
+}
+
+export class ProcessSymptoms {
+  readonly #store: StoreReader
+  readonly #sources: Pick<ProblemSources, 'vacantSlots'>
+  readonly #duePaths = new Set<string>()
+  readonly #dueRoles: Set<string>
+  readonly #dueSlots = new Set<string>()
+  /** The processes that are not known to be healthy. Time alone can change their health. */
+  readonly #unwell = new Map<string, Process>()
+  /** Path → the host that it is placed on. */
+  readonly #hosts = new Map<string, string>()
+  /** Processes without an agent that fell silent, and when. */
+  readonly #lost = new Map<string, number>()
+  /** Sessions that have ended. A keeper that dies writes no final state for its processes. */
+  readonly #ended = new Map<string, Ended>()
+  readonly #vacant = new Map<string, readonly number[]>()
+  #health = new Map<string, Health>()
+
+  /** `lost`: the processes that an earlier leader found lost, and when. */
+  constructor(store: StoreReader, sources: Pick<ProblemSources, 'vacantSlots'>, lost: ReadonlyMap<string, number>) {
+    this.#store = store
+    this.#sources = sources
+    this.#dueRoles = new Set(readRoleNames(store))
+    for (const [path, endedWallMs] of lost) this.#ended.set(path, { endedWallMs })
+    for (const kind of ['instance', 'placement', 'lastword'] as const)
+      for (const path of readPaths(store, namespace, kind)) this.#duePaths.add(path)
+    for (const path of lost.keys()) this.#duePaths.add(path)
+  }
+
+  changed({ kind, path, kv, prevKv }: RecordChange): void {
+    if (kind === 'config') {
+      const role = roleOfFile(path)
+      if (role !== undefined) this.#dueRoles.add(role)
+    } else if (kind === 'host') {
+      for (const [placed, host] of this.#hosts) if (host === path) this.#duePaths.add(placed)
+    } else if (kind === 'paused') for (const role of readRoleNames(this.#store)) this.#dueSlots.add(role)
+    else if (kind === 'slot') this.#dueSlots.add(roleOf(path))
+    else if (path === roleOf(path)) this.#dueRoles.add(path)
+    else this.#duePaths.add(path)
+    if (kind === 'instance' && !kv && prevKv)
+      this.#ended.set(path, { identity: decodeRecord('instance', prevKv.value).identity, endedWallMs: 0 })
+  }
+
+  /** Reads a part of what changed. True if more is left. */
+  readSome(moment: Moment): boolean {
+    const store = this.#store
+    for (const role of this.#dueRoles) {
+      const known = (['instance', 'placement', 'lastword'] as const).flatMap((kind) =>
+        readPaths(store, namespace, kind, role),
+      )
+      const unwell = [...this.#unwell.keys()].filter((path) => roleOf(path) === role)
+      const wanted = deployedPaths(role, readRole(store, role).deploy?.count ?? 0)
+      for (const path of [...known, ...unwell, ...wanted]) this.#duePaths.add(path)
+      this.#dueSlots.add(role)
+    }
+    this.#dueRoles.clear()
+    const roleAt = rolesOf(store)
+    let reads = 0
+    for (const path of this.#duePaths) {
+      if (reads++ >= limits.problemReadsMax) return true
+      this.#duePaths.delete(path)
+      // Agents have problems as hosts.
+      if (!path.startsWith('_')) this.#read(path, roleAt(path), moment)
+    }
+    return false
+  }
+
+  /** Of a process that the last call of `symptoms` did not find healthy. */
+  healthOf(path: string): Health | undefined {
+    return this.#health.get(path)
+  }
+
+  hasNamesOn(host: string): boolean {
+    return [...this.#hosts.values()].includes(host)
+  }
+
+  symptoms(moment: Moment): Symptom[] {
+    const roleAt = rolesOf(this.#store)
+    const symptoms: Symptom[] = []
+    this.#health = new Map()
+    for (const [path, process] of this.#unwell) {
+      const health = readHealth(this.#store, process, moment, roleAt(path))
+      if (health.state === 'healthy') this.#unwell.delete(path)
+      else this.#health.set(path, health)
+      symptoms.push(...symptomsOf(process, health, roleAt(path)))
+    }
+    for (const [process, sinceMs] of this.#lost) {
+      const role = roleOf(process)
+      if (moment.nowMs - sinceMs <= limits.problemLostMs)
+        symptoms.push({ kind: 'lost', subject: role, role, process, reason: '', sinceMs })
+      else {
+        this.#lost.delete(process)
+        this.#ended.delete(process)
+      }
+    }
+    return [...symptoms, ...this.#ofSlots(roleAt)]
+  }
+
+  #read(path: string, role: RoleSpec, moment: Moment): void {
+    const process = readProcess(this.#store, path)
+    const { live, placement, stopped } = process
+    if (role.slots !== undefined) this.#dueSlots.add(roleOf(path))
+    if (placement) this.#hosts.set(path, placement.host)
+    else this.#hosts.delete(path)
+    const isThere = live !== undefined || placement !== undefined || isWanted(path, role)
+    if (isThere && readHealth(this.#store, process, moment, role).state !== 'healthy') this.#unwell.set(path, process)
+    else this.#unwell.delete(path)
+    const lostMs = isThere || stopped ? undefined : this.#lostSince(path, moment.nowMs)
+    if (lostMs !== undefined) this.#lost.set(path, lostMs)
+    else {
+      this.#lost.delete(path)
+      this.#ended.delete(path)
+    }
+  }
+
+  #lostSince(path: string, nowMs: number): number | undefined {
+    const final = readRecord(this.#store, namespace, 'lastword', path)?.record
+    const ended = this.#ended.get(path)
+    const isUntold = ended?.identity
+      ? ended.identity.incarnation !== final?.identity.incarnation
+      : ended !== undefined && ended.endedWallMs > (final?.endedWallMs ?? 0)
+    const last = isUntold ? ended : final?.why === 'expired' && !final.reason ? final : undefined
+    // A name that an agent ran and that has no placement is no longer wanted.
+    if (!last || last.identity?.labels[DEPLOYED_LABEL] !== undefined) return undefined
+    return last.endedWallMs || (this.#lost.get(path) ?? nowMs)
+  }
+
+  /** A slot is not vacant while a process that can take it is on its way, or while its whole role is stopped. */
+  #ofSlots(roleAt: (path: string) => RoleSpec): Symptom[] {
+    for (const role of this.#dueSlots) {
+      const isStopped = readRecord(this.#store, namespace, 'stopped', role) !== undefined
+      const vacant = isStopped ? [] : this.#sources.vacantSlots(role)
+      if (vacant.length > 0) this.#vacant.set(role, vacant)
+      else this.#vacant.delete(role)
+    }
+    this.#dueSlots.clear()
+    if (this.#vacant.size === 0) return []
+    const coming = new Map<string, number>()
+    for (const [path, { state }] of this.#health) {
+      const process = this.#unwell.get(path)
+      if (state === 'starting' && process?.placement?.host && !process.life?.epoch && !process.run?.restarts)
+        coming.set(roleOf(path), (coming.get(roleOf(path)) ?? 0) + 1)
+    }
+    return [...this.#vacant].flatMap(([role, vacant]) =>
+      vacant.slice(coming.get(role) ?? 0).map((number): Symptom => {
+        const facts = { wanted: roleAt(role).slots ?? 0 }
+        return { kind: 'slot-vacant', subject: role, role, item: String(number), reason: '', facts }
+      }),
+    )
+  }
+}
+
+/** Gives the role of a path, and reads each role file once. */
+function rolesOf(store: StoreReader): (path: string) => RoleSpec {
+  const roles = new Map<string, RoleSpec>()
+  return (path) => {
+    const spec = roles.get(roleOf(path)) ?? readRole(store, roleOf(path))
+    roles.set(roleOf(path), spec)
+    return spec
+  }
+}
+
+function isWanted(path: string, { deploy }: RoleSpec): boolean {
+  const prefix = `${path.split('/')[1]}-`
+  const number = instanceOf(path).startsWith(prefix) ? instanceOf(path).slice(prefix.length) : ''
+  return /^(?:0|[1-9]\d*)$/.test(number) && Number(number) < (deploy?.count ?? 0)
+}
+
+function kindOf({ life, placement }: Process, { state, cause }: Health): ProblemKind | undefined {
+  if (state === 'unhealthy') return (cause && kindsByCause[cause]) ?? 'unhealthy'
+  if (state === 'unknown') return life?.away ? 'away' : 'unknown'
+  // The role is below its count from the moment in which no host takes the name.
+  return state === 'starting' && placement?.host === '' ? 'not-running' : undefined
+}
+
+function symptomsOf(process: Process, health: Health, { deploy }: RoleSpec): Symptom[] {
+  const kind = kindOf(process, health)
+  if (!kind) return []
+  const role = roleOf(process.path)
+  const sinceMs = kind === 'crashing' ? loopSince(process, health.sinceMs) : health.sinceMs
+  const facts = kind === 'not-running' && { facts: { wanted: deploy?.count ?? 0 } }
+  return [{ kind, subject: role, role, process: process.path, reason: health.reason, sinceMs, ...facts }]
+}
+
+/** A single exit long before a series of quick ones is not the beginning of that series. */
+function loopSince(process: Process, failingSinceMs: number): number {
+  const run = currentRun(process)
+  if (!run || run.restarts > run.exits.length) return failingSinceMs
+  const [first, second, third] = run.exits.slice(-run.restarts).map(({ wallMs }) => wallMs)
+  if (first === undefined || second === undefined || third === undefined) return failingSinceMs
+  // The exits have the agent's clock, so only their distance counts.
+  const gapMs = second - first
+  return gapMs > 3 * (third - second) && gapMs <= limits.crashLoopMs ? failingSinceMs + gapMs : failingSinceMs
+}

@@ -1,0 +1,54 @@
+/** Joins the reports of the members. */
+
+import { limits } from '../../base/limits.js'
+import type { Health } from '../../model/health.js'
+import { everything, readMemberName, readRecord } from '../../model/read.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordRange } from '../../model/records.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Report } from './member-reports.js'
+import type { Symptom } from './types.js'
+
+/** The symptoms that count, and the configs whose readers the members shall count next. */
+export function reportedSymptoms(
+  store: StoreReader,
+  reports: readonly Report[],
+  healthOf: (path: string) => Health | undefined,
+): { symptoms: Symptom[]; counted: string[] } {
+  const counted = new Set<string>()
+  const symptoms = reports
+    .flatMap((report) => report.symptoms)
+    .flatMap((symptom): Symptom[] => {
+      const { kind, namespace = DEFAULT_NAMESPACE, subject, role, process, facts } = symptom
+      if (process === undefined) return [symptom]
+      const state = namespace === DEFAULT_NAMESPACE ? healthOf(process)?.state : undefined
+      if (state === 'stopped') return []
+      // A program takes its configs when it has started, or when its turn to restart has come.
+      if (kind === 'behind' && (state || readRecord(store, namespace, 'run', process)?.record.restartFor)) return []
+      if (!facts?.config) return [symptom]
+      const config = `${namespace} ${subject}`
+      // A program that reads by HTTP may have gone on at another member.
+      const appliedMs = Math.max(...reports.map(({ appliedByHttp }) => appliedByHttp[`${config} ${process}`] ?? -1))
+      const of = reports.reduce((sum, { readers }) => sum + (readers[`${config} ${role}`] ?? 0), 0)
+      if (counted.size < limits.problemProcessesMax) counted.add(config)
+      if (of === 0 && counted.has(config)) return []
+      if (appliedMs >= (symptom.sinceMs ?? 0)) return []
+      return [{ ...symptom, facts: { config: { ...facts.config, of: of || (symptom.count ?? 1) } } }]
+    })
+  return { symptoms, counted: [...counted] }
+}
+
+/** The time without a leader that ended with this leader's term, as the member that saw most of it reports it. */
+export function outageOf(
+  store: StoreReader,
+  reports: readonly Report[],
+  ledSinceMs: number,
+): { sinceMs: number; untilMs: number; silent: string[] } | undefined {
+  const [longest] = reports
+    .flatMap(({ outage }) => (outage && Math.abs(outage.untilMs - ledSinceMs) < limits.problemFlickerMs ? outage : []))
+    .sort((a, b) => a.sinceMs - b.sinceMs)
+  if (!longest || longest.untilMs - longest.sinceMs < limits.problemFlickerMs) return undefined
+  // The founders of a new cluster wait for each other before its timeline begins.
+  const [oldest] = store.range('system', { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'event'), limit: 1 }).kvs
+  if (!oldest || decodeRecord('event', oldest.value).wallMs > longest.sinceMs) return undefined
+  return { ...longest, silent: longest.silent.map((id) => readMemberName(store, id)) }
+}

@@ -1,0 +1,54 @@
+/** The list as one member shows it: the records, and what the member knows better of itself. */
+
+import { problemOf, problemPath, problemsSince, readProblems, worstFirst } from '../../model/problems/list.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import type { Problem } from '../../model/records/problem.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { Rights } from '../../session/rights.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Platform } from '../feature.js'
+
+/** `own`: the problems of this keeper. They need neither a leader nor a delay. */
+export function shownProblems({ member, memberName }: Platform, own: readonly Problem[], namespace: string): Problem[] {
+  const { store } = member
+  const { leader, identity } = member.status()
+  const older = readRecords(store, DEFAULT_NAMESPACE, 'member')
+    .map(({ record }) => record)
+    .filter(({ format, wanted }) => format > 0 && format < problemsSince && wanted !== 'removed')
+  const ofCluster = readProblems(store).filter(({ role }) => role === '' || namespace === DEFAULT_NAMESPACE)
+  const records = [...ofCluster, ...(namespace === DEFAULT_NAMESPACE ? [] : readProblems(store, namespace))]
+  // Nobody keeps the records current while an older keeper leads.
+  const current = older.some(({ id }) => id === leader)
+    ? []
+    : records.filter((one) => one.storeEpoch === identity.storeEpoch)
+  const recorded = new Map(current.map((one) => [problemPath(one), one]))
+  const all = new Map<string, Problem>([...recorded].filter(([, one]) => one.member !== memberName))
+  for (const one of own)
+    all.set(problemPath(one), { ...one, sinceMs: recorded.get(problemPath(one))?.sinceMs ?? one.sinceMs })
+  if ([...all.values()].some(({ kind, subject }) => kind === 'disk-low' && subject !== '')) all.delete('disk-low/')
+  // Without a quorum, no silent keeper can be spared.
+  for (const [path, one] of all.has('no-leader/') ? all : [])
+    if (one.keeper) all.set(path, { ...one, keeper: { ...one.keeper, spare: -1 } })
+  const names = older.map(({ name }) => name).join(', ')
+  const reason = `these keepers run a release that reports no problems: ${names}. Upgrade them`
+  return worstFirst([...all.values(), ...(names === '' ? [] : [problemOf('unread', names, { reason })])])
+}
+
+/** A problem as far as the client may read it. */
+export function shownTo(rights: Rights, store: StoreReader, problem: Problem): Problem[] {
+  const mayRead = (name: string): boolean => rights.may('read', name)
+  const { kind, role, subject, config } = problem
+  if ((role !== '' && !mayRead(role)) || (config && !mayRead(subject))) return []
+  if (kind === 'source-refused' && !mayRead('')) {
+    // The errors of a source may quote any of its files.
+    const prefixes = Object.keys(readRecord(store, DEFAULT_NAMESPACE, 'source', subject)?.record.since ?? {})
+    const clusters = prefixes.filter((prefix) => !prefix.startsWith('_'))
+    if (clusters.length === 0 || !clusters.every((prefix) => mayRead(`${prefix}/`))) return []
+  }
+  const suspects = problem.suspects.filter(({ action, name }) =>
+    action === 'secret' ? rights.may('all', '') : mayRead(name),
+  )
+  // The undo is of the first suspect.
+  const undo = suspects[0] === problem.suspects[0] ? problem.undo : undefined
+  return [{ ...problem, processes: problem.processes.filter(mayRead), suspects, undo }]
+}

@@ -1,0 +1,166 @@
+/** Finds the changes that reached the processes of a problem shortly before it began. */
+
+import { limits } from '../../base/limits.js'
+import { hashFor } from '../../model/audience.js'
+import { instanceOf, readProcess } from '../../model/process.js'
+import { everything, readConfigs, readPaths, readRecord, readRecords } from '../../model/read.js'
+import type { ChangeSetRecord, ConfigRecord } from '../../model/records/config.js'
+import type { Problem, Suspect } from '../../model/records/problem.js'
+import { labelsOf } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../model/records.js'
+import { roleFileName } from '../../model/role.js'
+import { readRollout } from '../../model/rollout/record.js'
+import { labelsOfPath } from '../../model/selector.js'
+import { revisionSuffix } from '../../store/keys/key-range.js'
+import type { StoreReader } from '../../store/types.js'
+
+type About = Pick<Problem, 'subject' | 'role' | 'sinceMs' | 'processes' | 'config' | 'rollout'>
+
+interface Affected {
+  readonly instance: string
+  readonly labels: Readonly<Record<string, string>>
+  /** The configs that it reads; empty if nobody knows. */
+  readonly reads: ReadonlySet<string>
+}
+
+interface Revised {
+  readonly revision: number
+  readonly record: ChangeSetRecord
+}
+
+/** Serves the problems that open in one round in one namespace, and reads what they share once. */
+export class Suspects {
+  readonly #store: StoreReader
+  readonly #namespace: string
+  readonly #configsOf: (path: string) => readonly string[]
+  #sets: Revised[] | undefined
+  #withSecrets: ConfigRecord[] | undefined
+  readonly #versions = new Map<string, readonly (ConfigRecord | undefined)[]>()
+
+  /** `configsOf`: the configs that a live process reads, as far as its member said. */
+  constructor(store: StoreReader, namespace: string, configsOf: (path: string) => readonly string[]) {
+    this.#store = store
+    this.#namespace = namespace
+    this.#configsOf = configsOf
+  }
+
+  /** Newest first. A problem with a revision or a rollout has that one as its suspect. */
+  of(problem: About): Suspect[] {
+    if (problem.role === '') return []
+    const own = this.#own(problem)
+    if (own) return [own]
+    const affected = this.#affected(problem)
+    return [...this.#changeSets(problem, affected), ...this.#secrets(problem, affected)]
+      .sort((a, b) => b.reachedMs - a.reachedMs || b.revision - a.revision)
+      .slice(0, limits.suspectsMax)
+  }
+
+  #own({ config, rollout, subject, role }: About): Suspect | undefined {
+    const revision = config?.wanted ?? rollout
+    if (revision === undefined) return undefined
+    // The revision that a process refuses may also be that of a secret, or of a step of a rollout.
+    const record = readRecord(this.#store, this.#namespace, 'changeset', revisionSuffix(revision))?.record
+    if (!record) return undefined
+    const name = config ? subject : readRollout(this.#store, this.#namespace, record.id)?.part(role)?.names[0]
+    return suspectOf({ revision, record }, name ?? record.names[0] ?? '', record.wallMs)
+  }
+
+  /** A problem without processes, such as a vacant slot, affects those that the role has or had. */
+  #affected({ role, processes }: About): Affected[] {
+    const [store, namespace] = [this.#store, this.#namespace]
+    const ofRole = (): string[] =>
+      (['instance', 'placement', 'lastword'] as const).flatMap((kind) =>
+        readPaths(store, namespace, kind, role).slice(0, limits.problemProcessesMax),
+      )
+    const paths = new Set(processes.length > 0 ? processes : ofRole())
+    if (paths.size === 0) return [{ instance: '', labels: labelsOfPath(role), reads: new Set() }]
+    return Array.from(paths, (path) => {
+      const final = readRecord(store, namespace, 'lastword', path)?.record
+      const live = readRecord(store, namespace, 'instance', path)?.record
+      const identity = (live ?? final)?.identity
+      const host = readProcess(store, path).placement?.host ?? ''
+      const ofHost = readRecord(store, DEFAULT_NAMESPACE, 'host', host)?.record.labels
+      return {
+        instance: instanceOf(path),
+        labels: identity ? labelsOf(identity) : { ...ofHost, host, ...labelsOfPath(path) },
+        reads: new Set([...this.#configsOf(path), ...Object.keys(final?.applied ?? {})]),
+      }
+    })
+  }
+
+  #changeSets({ role, sinceMs, config, subject }: About, all: readonly Affected[]): Suspect[] {
+    this.#sets ??= this.#newestSets()
+    const found: Suspect[] = []
+    for (const set of this.#sets) {
+      const { id, names, removed, wallMs, author, undoes } = set.record
+      // Keeper's own way back from a rollout brings what worked before.
+      if (wallMs > sinceMs || (undoes !== undefined && author === 'keeper')) continue
+      const rollout = readRollout(this.#store, this.#namespace, id)
+      const part = rollout?.part(role)
+      const reachedMs = Math.min(part?.stepWallMs ?? wallMs, sinceMs)
+      if (sinceMs - reachedMs > limits.suspectAgeMs) continue
+      const affected = rollout && !rollout.record.ended ? all.filter((one) => rollout.hasTurn(role, one.instance)) : all
+      const reaching = [...names, ...removed].filter(
+        (name) => (!config || name === subject) && this.#reaches(name, set.revision, role, affected),
+      )
+      const changed = reaching.find((name) => this.#versionsAt(name, set.revision)[1] !== undefined)
+      const name = changed ?? (sinceMs - reachedMs <= limits.suspectAddedAgeMs ? reaching[0] : undefined)
+      if (name !== undefined) found.push(suspectOf(set, name, reachedMs))
+    }
+    return found
+  }
+
+  /** Did the revision change the role's file, or the value that one of the processes gets and reads? */
+  #reaches(name: string, revision: number, role: string, affected: readonly Affected[]): boolean {
+    if (name === roleFileName(role)) return affected.length > 0
+    return affected.some(({ labels, reads }) => {
+      const isRead = reads.size === 0 || reads.has(name)
+      if (!isRead && !readRecord(this.#store, this.#namespace, 'config', name)?.record.removed) return false
+      const [after, before] = this.#versionsAt(name, revision)
+      return hashFor(after, labels) !== hashFor(before, labels)
+    })
+  }
+
+  /** A config as a revision wrote it, and as it was before. */
+  #versionsAt(name: string, revision: number): readonly (ConfigRecord | undefined)[] {
+    const known = this.#versions.get(`${revision} ${name}`)
+    if (known) return known
+    const { key } = recordRange(this.#namespace, 'history', name)
+    const rangeEnd = recordKey(this.#namespace, 'history', name, revisionSuffix(revision + 1))
+    const versions = this.#store
+      .range('system', { ...everything, key, rangeEnd, limit: 2, sortTarget: 'key', sortOrder: 'descend' })
+      .kvs.map(({ value }) => decodeRecord('history', value).config)
+      // The history of `a/b/1` lies within that of `a/b`.
+      .filter((config) => config.name === name)
+    this.#versions.set(`${revision} ${name}`, versions)
+    return versions
+  }
+
+  #secrets({ sinceMs }: About, affected: readonly Affected[]): Suspect[] {
+    return readRecords(this.#store, this.#namespace, 'secret').flatMap(({ path: name, kv, record }) => {
+      const { version, wallMs, author, reason } = record
+      if (version < 2 || wallMs > sinceMs || sinceMs - wallMs > limits.suspectAgeMs) return []
+      this.#withSecrets ??= readConfigs(this.#store, this.#namespace).flatMap((one) =>
+        one.record.secrets ? one.record : [],
+      )
+      const isRead = (config: ConfigRecord): boolean =>
+        affected.some(({ labels, reads }) => (reads.size === 0 || reads.has(config.name)) && hashFor(config, labels))
+      if (!this.#withSecrets.some((config) => config.secrets?.some((use) => use.name === name) && isRead(config)))
+        return []
+      return { revision: kv.modRevision, wallMs, reachedMs: wallMs, action: 'secret', author, reason, name, others: 0 }
+    })
+  }
+
+  #newestSets(): Revised[] {
+    const range = { ...everything, ...recordRange(this.#namespace, 'changeset'), limit: limits.suspectChangeSetsMax }
+    return this.#store
+      .range('system', { ...range, sortTarget: 'key', sortOrder: 'descend' })
+      .kvs.map(({ modRevision, value }) => ({ revision: modRevision, record: decodeRecord('changeset', value) }))
+  }
+}
+
+function suspectOf({ revision, record }: Revised, name: string, reachedMs: number): Suspect {
+  const { wallMs, action, author, names, removed } = record
+  const reason = record.reason.slice(0, limits.eventTextChars)
+  return { revision, wallMs, reachedMs, action, author, reason, name, others: names.length + removed.length - 1 }
+}

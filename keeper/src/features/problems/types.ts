@@ -1,0 +1,55 @@
+/** What the list of problems needs of other features. */
+
+import type { KeeperState } from '../../model/problems/keeper.js'
+import type { Problem, ProblemFacts } from '../../model/records/problem.js'
+import type { Session } from '../../session/stream/session.js'
+import type { LedgerEntry } from '../../session/types.js'
+
+/** One thing that is wrong at this moment, such as one process. Those of one kind and role make a problem. */
+export interface Symptom extends Pick<Problem, 'kind' | 'subject' | 'role' | 'reason'> {
+  /** Default: the default namespace. */
+  readonly namespace?: string
+  /** `cluster/role/instance` */
+  readonly process?: string
+  /** Tells apart symptoms without a process: a slot, an event. */
+  readonly item?: string
+  /** For how many it stands. Default: 1. */
+  readonly count?: number
+  /** When it began, where the evidence says so. */
+  readonly sinceMs?: number
+  /** The time of the evidence, where that is not the present. */
+  readonly seenMs?: number
+  readonly facts?: ProblemFacts
+  /** The keeper that reports it of itself. */
+  readonly member?: string
+  /** The processes of a symptom that is not their own. */
+  readonly processes?: readonly string[]
+}
+
+/** A row of the ledger that is not applied. */
+export interface Unapplied {
+  readonly namespace: string
+  readonly row: LedgerEntry
+  readonly standing: string
+}
+
+/** What only this member knows. */
+export interface MemberSources {
+  keeperState(): Pick<KeeperState, 'disagreements' | 'warnings' | 'sources'>
+  unapplied(): Iterable<Unapplied>
+  /** The ledger of one config at this member. */
+  ledger(namespace: string, name: string): readonly LedgerEntry[]
+  configsOf(session: Session): readonly LedgerEntry[]
+  errorsOf(session: Session): number | undefined
+  /** The slow processes, each with the sample that shows it and its monotonic time. */
+  slow(): Iterable<{ session: Session; lagUs: number; stallUs: number; at: number }>
+}
+
+export interface ProblemSources extends MemberSources {
+  /** The numbers of a role's slots that nobody holds. */
+  vacantSlots(role: string): readonly number[]
+  /** On the leader: by `id role`, what each rollout waits for, and for how long that has needed a repair. */
+  rollouts(): Readonly<Record<string, { readonly waitsFor: string; readonly blockedMs?: number } | undefined>>
+  /** Would `keeper undo` of this change set change something? */
+  canUndo(namespace: string, revision: number): boolean
+}

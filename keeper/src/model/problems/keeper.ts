@@ -1,0 +1,54 @@
+/** The problems that a keeper knows of itself. They need no leader. */
+
+import { errorKinds, isErrorCode } from '../../base/errors.js'
+import { groupBy } from '../../base/lists.js'
+import type { Problem } from '../records/problem.js'
+import { problemOf } from './list.js'
+
+/** Fields of `StatusResponse`, so that the answer of a keeper without a list fits, too. */
+export interface KeeperState {
+  readonly memberName: string
+  readonly noLeaderSinceMs: number | string
+  readonly waitsFor: readonly string[]
+  readonly alarms: readonly string[]
+  readonly condition: string
+  readonly startedUnixMs: number | string
+  readonly disagreements: readonly { readonly code: string; readonly message: string }[]
+  readonly warnings: readonly string[]
+  readonly sources: readonly { readonly source: string; readonly lastError: string; readonly lastErrorCode: string }[]
+}
+
+const isOfCertificate = (warning: string): boolean => /certificate .* end(?:s|ed) /.test(warning)
+
+export function problemsOfKeeper(state: KeeperState): Problem[] {
+  const { memberName, alarms, condition, warnings } = state
+  const sinceMs = Number(state.noLeaderSinceMs)
+  const warned = (kind: Problem['kind'], lines: readonly string[]): Problem | false =>
+    lines.length > 0 && problemOf(kind, memberName, { reason: lines.join('; ') })
+  return [
+    sinceMs > 0 && problemOf('no-leader', state.waitsFor.join(', '), { sinceMs }),
+    alarms.includes('quota') && problemOf('quota', ''),
+    alarms.some((alarm) => alarm.endsWith('disk-low')) &&
+      problemOf('disk-low', alarms.includes('disk-low') ? memberName : ''),
+    condition !== 'clean' &&
+      problemOf('recovering', memberName, { reason: condition, sinceMs: Number(state.startedUnixMs) }),
+    ...Array.from(
+      groupBy(state.disagreements, ({ code }) => code),
+      ([code, some]) => {
+        const fix = isErrorCode(code) ? errorKinds[code].fix : ''
+        return problemOf('disagreement', code, {
+          reason: `${some.map(({ message }) => message).join('; ')} (${code}). ${fix}`,
+        })
+      },
+    ),
+    warned('certificate', warnings.filter(isOfCertificate)),
+    warned(
+      'warning',
+      warnings.filter((warning) => !isOfCertificate(warning)),
+    ),
+    // A parked change set is no fault of its files.
+    ...state.sources
+      .filter(({ lastError, lastErrorCode }) => lastError && lastErrorCode !== 'E_PARKED')
+      .map(({ source, lastError }) => problemOf('source-refused', source, { reason: lastError })),
+  ].filter((problem) => problem !== false)
+}

@@ -1,0 +1,25 @@
+import type { ProblemView__Output } from '@keeper/proto'
+import type { Problem, ProblemKind } from '../records/problem.js'
+
+/** A problem as the wire has it, without its English sentences and the facts that its kind lacks. */
+export function problemOfView(view: ProblemView__Output): Problem {
+  const { subject, role, reason, processes, count, config, keeper, wanted, lagMs, stallMs, errors, undo } = view
+  const facts = { keeper, wanted, rollout: Number(view.rollout), lagMs, stallMs, errors, undo }
+  return {
+    kind: view.kind as ProblemKind,
+    subject,
+    role,
+    sinceMs: Number(view.sinceMs),
+    reason,
+    processes,
+    count,
+    suspects: view.suspects.map((one) => ({
+      ...one,
+      revision: Number(one.revision),
+      wallMs: Number(one.wallMs),
+      reachedMs: Number(one.reachedMs),
+    })),
+    ...(config && { config: { wanted: Number(config.wanted), runs: Number(config.runs), of: config.of } }),
+    ...Object.fromEntries(Object.entries(facts).filter(([, value]) => value)),
+  }
+}

@@ -1,0 +1,307 @@
+/**
+ * For each kind of problem: what is wrong, and what to do. The page, `keeper status` and the timeline all speak from here.
+ * No sentence calls a change the cause, or an undo right. The page imports this file.
+ */
+
+import type { Problem, ProblemKind } from '../records/problem.js'
+
+/** A part of a sentence. The page makes links of configs and processes. */
+export type Part =
+  | string
+  | number
+  | { readonly name: string }
+  | { readonly config: string }
+  | { readonly processes: readonly string[]; readonly count: number }
+
+/** A phrase with `{0}`, `{1}` for its parts. Of "one|many", the first part chooses. */
+export type Sentence = readonly [phrase: string, ...parts: Part[]]
+
+export interface Wording {
+  readonly title: Sentence
+  readonly detail: readonly Sentence[]
+  readonly advice: readonly Sentence[]
+  /** The words of the command to begin with. */
+  readonly command?: readonly string[]
+}
+
+/** The pieces of a phrase, with its parts in their places. */
+export function filled<Shown>(phrase: string, isOne: boolean, parts: readonly Shown[]): (string | Shown)[] {
+  const [one = '', many = one] = phrase.split('|')
+  return (isOne ? one : many).split(/\{(\d)\}/).map((piece, at) => (at % 2 ? (parts[Number(piece)] as Shown) : piece))
+}
+
+const instance = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+const first = ({ processes }: Problem): string => processes[0] ?? ''
+const named = ({ processes, count }: Problem): Part => ({ processes, count })
+const verbatim = (text: string): Sentence => ['{0}', text]
+const withReason = (problem: Problem): Sentence => ['{0}: {1}', named(problem), `“${problem.reason}”`]
+
+/** {0} is the number of processes, {1} the first of them, {2} their role. */
+const ofRole = (phrase: string, problem: Problem): Sentence => [
+  phrase,
+  problem.count,
+  instance(first(problem)),
+  problem.subject,
+]
+
+/** {0} of {1} processes; {2} is the config with its revision. */
+const ofConfig = (phrase: string, { count, config, subject }: Problem): Sentence => [
+  phrase,
+  count,
+  config?.of ?? 0,
+  `${subject} r${config?.wanted}`,
+]
+
+const restartAfter: Sentence = ['With {0} in the role file, an agent restarts it.', { name: 'deploy.restartAfter' }]
+const resume = ['keeper', 'control', 'resume']
+
+function keepersLeft(spare: number): Sentence[] {
+  if (spare < 0) return []
+  return [
+    [
+      spare === 0
+        ? 'The other keepers go on. If one more fails, nothing can be published.'
+        : 'The other keepers go on.',
+    ],
+  ]
+}
+
+const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
+  'no-leader': ({ subject }) => ({
+    title: ['The keepers have no leader'],
+    detail: [
+      ['Nothing can be changed. Processes keep their values. What is shown may be old.'],
+      ['Slot holders stop, unless their role file says {0}.', { name: 'whenCutOff: keep' }],
+    ],
+    advice: [
+      ['More than half of the keepers must run and reach each other. Look at these: {0}.', { name: subject || '–' }],
+    ],
+    command: ['keeper', 'member', 'list'],
+  }),
+  quota: () => ({
+    title: ['The store is full'],
+    detail: [['Writes that need room are refused.']],
+    advice: [['Delete keys that you do not need. Their room returns with the next compaction.']],
+    command: ['keeper', 'kv', '--help'],
+  }),
+  'disk-low': ({ subject }) => ({
+    title: subject
+      ? ['The disk of keeper {0} is almost full', subject]
+      : ['The disks of other keepers are almost full'],
+    detail: [['Writes that need room are refused.']],
+    advice: [['Make room on the file system of the data folder. No restart is needed.']],
+    command: ['df', '-h'],
+  }),
+  brake: ({ reason }) => ({
+    title: ['Many hosts fell silent at once'],
+    detail: [['Keeper replaces no process and begins no rollout step.'], verbatim(reason)],
+    advice: [['Check the network first. If the hosts are really gone, let Keeper replace their processes:']],
+    command: resume,
+  }),
+  restored: ({ reason }) => ({
+    title: ['Deployments wait after a restore'],
+    detail: [verbatim(reason)],
+    advice: [['Publish what the snapshot lacks. Then let Keeper bring the processes to their role files:']],
+    command: resume,
+  }),
+  paused: ({ reason }) => ({
+    title: ['Control is paused'],
+    detail: [['Slots, events and schedules are paused.'], verbatim(reason)],
+    advice: [['When the reason is gone, let them go on:']],
+    command: resume,
+  }),
+  crashing: (problem) => ({
+    title: ofRole('{1} keeps exiting|{0} processes of {2} keep exiting', problem),
+    detail: [withReason(problem)],
+    advice: [['The agent keeps starting it. Read its last output:']],
+    command: ['keeper', 'logs', first(problem)],
+  }),
+  'start-failed': (problem) => ({
+    title: ofRole('{1} cannot begin its work|{0} processes of {2} cannot begin their work', problem),
+    detail: [withReason(problem)],
+    advice: [['Its start callback failed and is tried again. Repair what the reason names.'], restartAfter],
+  }),
+  blocked: (problem) => ({
+    title: ofRole('{1} does not answer|{0} processes of {2} do not answer', problem),
+    detail: [problem.reason ? withReason(problem) : ['{0}: connected, but no heartbeat comes.', named(problem)]],
+    advice: [
+      restartAfter,
+      ['On its host, see whether it is paused, swapping or in an endless loop. This shows host and pid:'],
+    ],
+    command: ['keeper', 'ps', first(problem), '--output', 'json'],
+  }),
+  unhealthy: (problem) => ({
+    title: ofRole('{1} is unhealthy|{0} processes of {2} are unhealthy', problem),
+    detail: [withReason(problem)],
+    advice: [restartAfter, ['Check what it depends on, and read its last output:']],
+    command: ['keeper', 'logs', first(problem)],
+  }),
+  'slot-vacant': ({ subject, count, wanted = 0 }) => ({
+    title: ['{0} of {1} slots of {2} is vacant|{0} of {1} slots of {2} are vacant', count, wanted, subject],
+    detail: [['Nobody does the work of a vacant slot.']],
+    advice: [['Start another process of the role, or see why no standby takes over:']],
+    command: ['keeper', 'ps', subject],
+  }),
+  errors: (problem) => ({
+    title: ofRole('{1} reports many errors|{0} processes of {2} report many errors', problem),
+    detail: [['The error rate of {0} is up to {1}.', named(problem), `${Math.round((problem.errors ?? 0) * 100)} %`]],
+    advice: [['Check what it depends on, and read its last output:']],
+    command: ['keeper', 'logs', first(problem)],
+  }),
+  slow: (problem) => ({
+    title: ofRole('{1} is slow|{0} processes of {2} are slow', problem),
+    detail: [
+      [
+        'The event loop of {0} lags by up to {1}.',
+        named(problem),
+        `${Math.round(Math.max(problem.lagMs ?? 0, problem.stallMs ?? 0))} ms`,
+      ],
+    ],
+    advice: [['A profile shows where its time goes:']],
+    command: ['keeper', 'profile', first(problem)],
+  }),
+  failed: (problem) => ({
+    title: ofConfig('{0} of {1} processes failed on {2}', problem),
+    detail: [withReason(problem)],
+    advice: [
+      [
+        'A callback failed, so the new value may be in use only in part. Check the process and the value of {0}.',
+        { config: problem.subject },
+      ],
+    ],
+  }),
+  rejected: (problem) => ({
+    title: ofConfig('{0} of {1} processes refuses {2}|{0} of {1} processes refuse {2}', problem),
+    detail: [
+      ['{0}: {1}.', named(problem), `“${problem.reason}”`],
+      problem.config?.runs
+        ? ['It runs on with {1}.|They run on with {1}.', problem.count, `r${problem.config.runs}`]
+        : ['There is no earlier value to run on.'],
+    ],
+    advice: [['Correct the value of {0}, or give these processes an overlay.', { config: problem.subject }]],
+  }),
+  reverted: ({ subject, reason }) => ({
+    title: ['The rollout of {0} went back', subject],
+    detail: [verbatim(reason)],
+    advice: [['Its names are held. Correct the change in its source, then release them.']],
+    command: ['keeper', 'rollout', subject],
+  }),
+  'rollout-stuck': ({ subject, reason }) => ({
+    title: ['The rollout of {0} is stuck', subject],
+    detail: [verbatim(reason)],
+    advice: [['It goes on by itself when you repair or start what it waits for:']],
+    command: ['keeper', 'ps', subject],
+  }),
+  'keeper-silent': ({ subject, count, keeper }) => ({
+    title: ['Keeper {0} does not answer', subject],
+    detail: [
+      ...(count > 0
+        ? [['{0} process at {1} is unknown.|{0} processes at {1} are unknown.', count, subject] as const]
+        : []),
+      ...keepersLeft(keeper?.spare ?? 0),
+    ],
+    advice: [['On its host, {0}, see whether it runs:', { name: keeper?.peer.replace(/:\d+$/, '') ?? '' }]],
+    command: ['systemctl', 'status', 'keeper'],
+  }),
+  'host-silent': ({ subject }) => ({
+    title: ['The agent of {0} does not answer', subject],
+    detail: [['No process is started or stopped on {0}.', subject]],
+    advice: [['See whether the host and its agent run. The processes of a lost host move by themselves.']],
+    command: ['keeper', 'host', 'list'],
+  }),
+  'not-running': (problem) => ({
+    title: ofRole('{1} does not run|{0} processes of {2} do not run', problem),
+    detail: [
+      ['{0}: {1}.', named(problem), `“${problem.reason}”`],
+      ['{0} is below its count of {1}.', problem.subject, problem.wanted ?? 0],
+    ],
+    advice: [['Compare the role file with the hosts: labels, ports, user and artefact.']],
+    command: ['keeper', 'host', 'list'],
+  }),
+  lost: (problem) => ({
+    title: ofRole('{1} is gone|{0} processes of {2} are gone', problem),
+    detail: [['{0} fell silent and did not come back.', named(problem)]],
+    advice: [['Find out on its host why it ended, and start it. These are left:']],
+    command: ['keeper', 'ps', problem.subject],
+  }),
+  away: (problem) => ({
+    title: ofRole('{1} lost its connection|{0} processes of {2} lost their connection', problem),
+    detail: [['{0} may still run, but no change arrives there.', named(problem)]],
+    advice: [['A running process reconnects by itself. If this lasts, check its host and the network.']],
+  }),
+  unknown: (problem) => ({
+    title: ofRole('Nobody can tell how {1} is|Nobody can tell how {0} processes of {2} are', problem),
+    detail: [withReason(problem)],
+    advice: [['See whether its host and its agent run:']],
+    command: ['keeper', 'host', 'list'],
+  }),
+  behind: (problem) => ({
+    title: ofConfig('{0} of {1} processes did not apply {2}', problem),
+    detail: [['{0} neither confirmed nor refused it.', named(problem)]],
+    advice: [['Look for a callback that does not return, or a program that sends no ack:']],
+    command: ['keeper', 'ledger', problem.subject],
+  }),
+  handler: ({ subject, reason, count }) => ({
+    title: ['A handler of {1} does not finish {0} event|Handlers of {1} do not finish {0} events', count, subject],
+    detail: [verbatim(reason)],
+    advice: [
+      ['Keeper tries again. Read the log of the handler. If it does harm, pause all slots, events and schedules:'],
+    ],
+    command: ['keeper', 'control', 'pause'],
+  }),
+  'source-refused': ({ subject, reason }) => ({
+    title: ['An edit was refused'],
+    detail: [['{0}', { name: reason }], ['Processes keep the last good values.']],
+    advice: [['Correct the file and save it. Until then, {0} publishes nothing.', { name: subject }]],
+  }),
+  recovering: ({ subject, reason }) => ({
+    title: ['Keeper {0} is not ready', subject],
+    detail: [['Its condition is {0}.', `“${reason}”`]],
+    advice: [['Keep the other keepers running, and read the log of this one.']],
+  }),
+  disagreement: ({ reason }) => ({
+    title: ['The keepers were started with different options'],
+    detail: [verbatim(reason)],
+    advice: [['Restart the keepers that differ with the same options, one at a time.']],
+  }),
+  certificate: ({ reason }) => ({
+    title: ['A certificate needs renewal'],
+    detail: [verbatim(reason)],
+    advice: [['Replace the files of the certificate. A keeper reads them without a restart.']],
+  }),
+  warning: ({ subject, reason }) => ({
+    title: ['Keeper {0} has a warning', subject],
+    detail: [verbatim(reason)],
+    advice: [['Take the step that the warning names.']],
+  }),
+  unread: ({ reason }) => ({
+    title: ['This list is incomplete'],
+    detail: [verbatim(reason)],
+    advice: [['If this lasts, ask another keeper.']],
+  }),
+}
+
+/** A page that stays open during an upgrade may get a kind that it does not know. */
+export const wordingOf = (problem: Problem): Wording => (wordings[problem.kind] ?? wordings.unread)(problem)
+
+function textOf(part: Part): string {
+  if (typeof part !== 'object') return String(part)
+  if (!('processes' in part)) return 'name' in part ? part.name : part.config
+  const shown = part.processes.slice(0, 3).map(instance)
+  return shown.join(', ') + (part.count > shown.length ? ` and ${part.count - shown.length} more` : '')
+}
+
+const inEnglish = (sentences: readonly Sentence[]): string =>
+  sentences.map(([phrase, ...parts]) => filled(phrase, parts[0] === 1, parts.map(textOf)).join('')).join(' ')
+
+export interface PlainWords {
+  readonly title: string
+  readonly detail: string
+  readonly advice: string
+  readonly command: string[]
+}
+
+export function plainWords(problem: Problem): PlainWords {
+  const { title, detail, advice, command = [] } = wordingOf(problem)
+  return { title: inEnglish([title]), detail: inEnglish(detail), advice: inEnglish(advice), command: [...command] }
+}

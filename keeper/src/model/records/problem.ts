@@ -1,0 +1,103 @@
+/** Records of problems. The page imports this file, so it imports nothing. Times are Unix milliseconds. */
+
+/** The worst first. */
+export const problemKinds = [
+  'no-leader',
+  'quota',
+  'disk-low',
+  'brake',
+  'restored',
+  'crashing',
+  'start-failed',
+  'blocked',
+  'unhealthy',
+  'slot-vacant',
+  'errors',
+  'slow',
+  'failed',
+  'rejected',
+  'reverted',
+  'rollout-stuck',
+  'keeper-silent',
+  'host-silent',
+  'not-running',
+  'lost',
+  'away',
+  'unknown',
+  'behind',
+  'handler',
+  'paused',
+  'source-refused',
+  'recovering',
+  'disagreement',
+  'certificate',
+  'warning',
+  'unread',
+] as const
+export type ProblemKind = (typeof problemKinds)[number]
+
+/** A change set, or a new value of a secret (action `secret`). */
+export interface Change {
+  readonly revision: number
+  readonly wallMs: number
+  readonly action: string
+  readonly author: string
+  readonly reason: string
+  /** The config that matters here, or else the first. */
+  readonly name: string
+  /** How many more it changed. */
+  readonly others: number
+}
+
+/** A change that reached the affected processes shortly before a problem began. It need not be the cause. */
+export interface Suspect extends Change {
+  /** The time of the change, or of the last step of its rollout before the problem. */
+  readonly reachedMs: number
+}
+
+/** What only some kinds have. */
+export interface ProblemFacts {
+  /** Of a config: the wanted revision, the one that the first process runs, and the role's processes that read it. */
+  readonly config?: { readonly wanted: number; readonly runs: number; readonly of: number }
+  /** Of a keeper: its address, and how many more voters may fail. */
+  readonly keeper?: { readonly peer: string; readonly spare: number }
+  /** The slots or processes that the role shall have. */
+  readonly wanted?: number
+  /** The revision of a rollout. */
+  readonly rollout?: number
+  /** Of the worst process. */
+  readonly lagMs?: number
+  readonly stallMs?: number
+  /** Of the worst process, 0 to 1. */
+  readonly errors?: number
+}
+
+export interface Problem extends ProblemFacts {
+  readonly kind: ProblemKind
+  /** The config, role, keeper, host or source that it is about. */
+  readonly subject: string
+  /** `cluster/role`; empty for a problem of no role. */
+  readonly role: string
+  /** 0: not recorded. */
+  readonly sinceMs: number
+  /** The words of the process or keeper that reports it. */
+  readonly reason: string
+  /** The first processes concerned, as paths. */
+  readonly processes: readonly string[]
+  /** Of all processes, slots or events concerned. */
+  readonly count: number
+  /** Newest first. */
+  readonly suspects: readonly Suspect[]
+  /** The first suspect, as `r12`, while an undo of it can work. No record has it. */
+  readonly undo?: string | undefined
+}
+
+/** `/<ns>/problem/<kind>/<role or subject>`: it stays for a short time after its end, because it may come back. */
+export interface ProblemRecord extends Problem {
+  readonly v: 1
+  /** Revisions come again after a restore. */
+  readonly storeEpoch: number
+  /** The keeper that reports it of itself. */
+  readonly member?: string | undefined
+  readonly endedMs?: number | undefined
+}
