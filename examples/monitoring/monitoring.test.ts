@@ -1,27 +1,23 @@
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { copyFile, readFile, writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { Keeper } from '@keeper/sdk'
 import { collectDefaultMetrics, Registry } from 'prom-client'
-import { afterEach, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
-import { KeeperProcess, withFolder } from '../../test/harness/keeper-process.js'
+import { Deployment } from '../../test/harness/deployment.js'
 import { writeTree } from '../../test/harness/tree.js'
 
 const home = import.meta.dirname
 const isInstalled = (program) => spawnSync(program, ['--version']).status === 0
 const promtool = (...args) => promisify(execFile)('promtool', args, { cwd: home })
 
-const ends = []
-afterEach(async () => {
-  for (const end of ends.splice(0).reverse()) await end()
-})
-
 /** A program with a page of metrics; its address. */
-async function pageOfMetrics() {
+async function pageOfMetrics(ends) {
   const register = new Registry()
   collectDefaultMetrics({ register })
   const page = createServer(async (_, response) => response.end(`sockets 3\n${await register.metrics()}`)).listen(
@@ -36,12 +32,16 @@ async function pageOfMetrics() {
   return `127.0.0.1:${page.address().port}/own`
 }
 
-/** Debian's Prometheus with the example's configuration, for keepers at `http`. */
-async function startPrometheus(folder, http) {
+/** Debian's Prometheus with the example's configuration, for keepers at `https`. Its minutes are seconds. */
+async function startPrometheus(ends, folder, https, rewrite = (rules) => rules) {
   const text = await readFile(join(home, 'prometheus.yml'), 'utf8')
   const config = join(folder, 'prometheus.yml')
-  await writeFile(config, text.replaceAll(/n\d:7480/g, http).replaceAll('15s', '1s'))
-  await copyFile(join(home, 'alerts.yml'), join(folder, 'alerts.yml'))
+  await writeFile(
+    config,
+    text.replaceAll(/n(\d):7480/g, (_, n) => https[(n - 1) % https.length]).replaceAll('15s', '1s'),
+  )
+  const rules = await readFile(join(home, 'alerts.yml'), 'utf8')
+  await writeFile(join(folder, 'alerts.yml'), rewrite(rules.replaceAll(/for: (\d+)m/g, 'for: $1s')))
   const address = await freeAddress()
   const args = [`--config.file=${config}`, `--storage.tsdb.path=${join(folder, 'tsdb')}`]
   const child = spawn('prometheus', [...args, `--web.listen-address=${address}`], { stdio: 'ignore' })
@@ -50,56 +50,146 @@ async function startPrometheus(folder, http) {
     child.kill()
     await ended
   })
-  return async (path) => {
+  const ask = async (path) => {
     const answer = await fetch(`http://${address}/api/v1/${path}`).catch(() => undefined)
     return answer?.ok ? (await answer.json()).data : undefined
   }
+  return {
+    ask,
+    query: async (expr) => (await ask(`query?query=${encodeURIComponent(expr)}`))?.result ?? [],
+    /** Pending ones, too. */
+    alerts: async () =>
+      (await ask('alerts'))?.alerts
+        .map(({ labels, annotations }) =>
+          [labels.alertname, annotations.summary, annotations.description].filter(Boolean).join(': '),
+        )
+        .sort(),
+  }
 }
 
-test.skipIf(!isInstalled('promtool'))(
-  'promtool takes the configuration, and the alerts fire when they should',
-  async () => {
-    await promtool('check', 'config', 'prometheus.yml')
-    await promtool('test', 'rules', 'alerts.test.yml')
-  },
-)
-
-test.skipIf(!isInstalled('prometheus'))('Prometheus finds processes and keepers, and answers each panel', async () => {
-  await withFolder(async (folder) => {
-    const configDir = await writeTree(join(folder, 'config'), { 'push/room.yaml': 'limit: 1' })
-    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir })
-    ends.push(() => keeper.kill('SIGTERM'))
-    const options = { cluster: 'push', role: 'room', endpoints: [keeper.endpoint], stateDir: false }
-    const room = await Keeper.join({
-      ...options,
-      instance: 'room-1',
-      labels: { zone: 'bj', 'odd name/1': 'x' },
-      addresses: { metrics: await pageOfMetrics() },
-      version: '1.9.0',
-    })
-    await room.config('push/room')
-    // Nothing serves the metrics of this process, so the panel of processes that are down has a row.
-    const down = await Keeper.join({ ...options, instance: 'room-2', addresses: { metrics: await freeAddress() } })
-    ends.push(() => Promise.all([room.leave(), down.leave()]))
-    const ask = await startPrometheus(folder, keeper.ready.http)
-    const targets = async () =>
-      (await ask('targets'))?.activeTargets.map(({ labels, health }) => [labels.job, labels.instance, health]).sort()
-    await expect.poll(targets, { timeout: 20_000 }).toEqual([
-      ['keepers', keeper.ready.http, 'up'],
-      ['processes', 'room-1', 'up'],
-      ['processes', 'room-2', 'down'],
-    ])
-    const sockets = async () => (await ask('query?query=sockets')).result[0]?.metric
-    const labels = { cluster: 'push', role: 'room', zone: 'bj', instance: 'room-1', version: '1.9.0' }
-    await expect.poll(sockets).toMatchObject(labels)
-    const { panels } = JSON.parse(await readFile(join(home, 'grafana.json'), 'utf8'))
-    for (const { expr } of panels.flatMap(({ targets: all }) => all)) {
-      const query = encodeURIComponent(expr.replaceAll('$config', '.*'))
-      const rows = async () => (await ask(`query?query=${query}`)).result.length
-      await expect.poll(rows, { timeout: 5_000, message: expr }).toBeGreaterThan(0)
-    }
-    await Promise.all([room.leave(), down.leave()])
-    await expect.poll(targets, { timeout: 20_000 }).toEqual([['keepers', keeper.ready.http, 'up']])
-    for (const end of ends.splice(0).reverse()) await end()
+async function begin(members, onTestFinished) {
+  const site = await Deployment.begin(members)
+  const ends = [() => site.end()]
+  onTestFinished(async () => {
+    for (const end of ends.reverse()) await end()
   })
+  const { cluster, folder } = site
+  const https = cluster.names.map((name) => cluster.process(name).ready.http)
+  return {
+    site,
+    ends,
+    https,
+    prometheus: (rewrite?) => startPrometheus(ends, folder, https, rewrite),
+    async join(instance, more = {}) {
+      const { endpoints } = cluster
+      const keeper = await Keeper.join({ cluster: 'shop', role: 'room', instance, endpoints, stateDir: false, ...more })
+      ends.push(() => keeper.leave())
+      return keeper
+    },
+  }
+}
+
+test.skipIf(!isInstalled('promtool'))('promtool takes the configuration and the rules', async () => {
+  expect((await promtool('check', 'config', 'prometheus.yml')).stdout).toMatch(/\d+ rules found/)
 })
+
+describe
+  .skipIf(!isInstalled('prometheus') || process.platform !== 'linux')
+  .concurrent('Prometheus', { timeout: 150_000 }, () => {
+    const soon = { timeout: 40_000, interval: 500 }
+
+    test('finds processes and keepers, and answers each panel', async ({ expect, onTestFinished }) => {
+      const { site, ends, https, join: joinAs, prometheus } = await begin(1, onTestFinished)
+      await writeTree(site.folder, { 'config/shop/room.yaml': 'limit: 1' })
+      await site.apply({ room: { slots: 1 } })
+      const room = await joinAs('room-1', {
+        labels: { zone: 'bj', 'odd name/1': 'x' },
+        addresses: { metrics: await pageOfMetrics(ends) },
+        version: '1.9.0',
+      })
+      await room.config('shop/room')
+      // Nothing serves the metrics of this process, and nobody takes the slot.
+      const down = await joinAs('room-2', { addresses: { metrics: await freeAddress() } })
+      const { ask, query, alerts } = await prometheus()
+      const targets = async () =>
+        (await ask('targets'))?.activeTargets.map(({ labels, health }) => [labels.job, labels.instance, health]).sort()
+      await expect.poll(targets, soon).toEqual([
+        ['keepers', https[0], 'up'],
+        ['processes', 'room-1', 'up'],
+        ['processes', 'room-2', 'down'],
+      ])
+      const labels = { cluster: 'shop', role: 'room', zone: 'bj', instance: 'room-1', version: '1.9.0' }
+      await expect.poll(() => query('sockets'), soon).toMatchObject([{ metric: labels }])
+      const byHealth = (await query('keeper_role_processes')).map(({ metric, value }) => `${metric.health} ${value[1]}`)
+      expect(byHealth.sort()).toEqual(['healthy 2', 'starting 0', 'stopped 0', 'unhealthy 0', 'unknown 0'])
+      await expect
+        .poll(alerts, soon)
+        .toEqual([
+          'KeeperProblem: slot-vacant in shop/room: 2 of 1 processes are healthy',
+          'ProcessDown: room-2 of shop/room does not answer',
+        ])
+      const { panels } = JSON.parse(await readFile(join(home, 'grafana.json'), 'utf8'))
+      for (const { expr } of panels.flatMap(({ targets: all }) => all))
+        await expect.poll(() => query(expr.replaceAll('$config', '.*')), { ...soon, message: expr }).not.toEqual([])
+      await Promise.all([room.leave(), down.leave()])
+      await expect.poll(targets, soon).toEqual([['keepers', https[0], 'up']])
+    })
+
+    test('alerts once for a fault, and not for an overlay of one zone', async ({ expect, onTestFinished }) => {
+      const { site, join: joinAs, prometheus } = await begin(3, onTestFinished)
+      const { query, alerts } = await prometheus()
+      const overlay = (limit) => writeTree(site.folder, { 'config/shop/room@zone=bj.yaml': `limit: ${limit}` })
+      await writeTree(site.folder, { 'config/shop/room.yaml': 'limit: 1' })
+      await overlay(2)
+      await site.apply({})
+      for (const zone of ['bj', 'sh']) await (await joinAs(`room-${zone}`, { labels: { zone } })).config('shop/room')
+      await overlay(3)
+      await site.apply({}, '--wait', '100%')
+      await expect.poll(() => query('count by (revision) (keeper_config_processes)'), soon).toHaveLength(2)
+
+      await site.startAgent('h1')
+      await site.apply({ web: { deploy: { count: 2, command: ['false'] } } })
+      const crashing = 'KeeperProblem: crashing in shop/web: 0 of 2 processes are healthy'
+      await expect.poll(alerts, soon).toEqual([crashing])
+      await site.cluster.kill(site.cluster.names[0], 'SIGKILL')
+      await expect.poll(alerts, soon).toEqual([crashing, 'KeeperProblem: keeper-silent'])
+      expect(await query('count_over_time(ALERTS{role="shop/room"}[5m])')).toEqual([])
+      await site.cluster.end()
+      await expect.poll(alerts, soon).toEqual(Array(3).fill(expect.stringMatching(/^KeeperDown/)))
+    })
+
+    test.for([
+      ['SlowDisk', /(?<=p99\)?) > 0\.5/g],
+      ['SlowCommits', /(?<=(commit|request)_duration_seconds:p99\)?) > 0\.5/g],
+      ['SlowRequests', /(?<=request_duration_seconds:p99\)?) > 0\.5/g],
+    ])(
+      'gives only %s when its threshold and those of its effects are 0',
+      async ([name, thresholds], { expect, onTestFinished }) => {
+        const { join: joinAs, prometheus } = await begin(1, onTestFinished)
+        const { alerts } = await prometheus((rules) => rules.replaceAll(thresholds, ' > 0'))
+        const { kv } = await joinAs('room-1')
+        const afterWrite = () => kv.put('a', 'b').then(alerts)
+        await expect.poll(afterWrite, soon).toEqual([expect.stringMatching(`^${name}: .* take \\d`)])
+      },
+    )
+
+    test('a process that stalls for 2 s in every 11 stays slow', async ({ expect, onTestFinished }) => {
+      const { site, prometheus } = await begin(1, onTestFinished)
+      const { alerts } = await prometheus()
+      const program = `import { Keeper } from '@keeper/sdk'
+      const keeper = await Keeper.join()
+      for (const name of ['a', 'b', 'c']) keeper.metric(name, () => 1)
+      keeper.errors(() => 0)
+      setInterval(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000), 11_000)`
+      await writeTree(site.folder, { 'srv/room.mjs': program })
+      await site.startAgent('h1')
+      await site.apply({ room: { deploy: { command: ['node', 'room.mjs'] } } })
+      await expect.poll(alerts, { ...soon, timeout: 60_000 }).toEqual([expect.stringMatching(/slow in shop\/room/)])
+      const { stdout } = await site.keeper('ps', '--sort', 'stall')
+      expect(stdout).toMatch(/LAG +STALL +errors .*\n.* healthy .*slow: its event loop stalled for \d{4} ms/)
+      for (const end = performance.now() + 25_000; performance.now() < end; await sleep(1_000)) {
+        const { processes } = await site.client.call('telemetry', 'Usage', { target: 'shop/room' })
+        expect(processes).toMatchObject([{ slow: true }])
+      }
+    })
+  })
