@@ -2,7 +2,7 @@
 
 import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
-import type { Health } from '../../model/health.js'
+import { type Health, NOT_CHECKED } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import { isFromBeforeRestore, isKept, isSilent } from '../../model/records/deploy.js'
@@ -88,7 +88,7 @@ class RolePlanner {
 
   plan(names: readonly Name[]): void {
     const wanted = names.slice(0, this.#role.count)
-    for (const name of wanted) this.#healths.set(name, healthIn(this.#fleet, name))
+    for (const name of wanted) this.#healths.set(name, this.#healthOf(name))
     const unhealthy = [...this.#healths.values()].filter(({ state }) => state === 'unhealthy').length
     this.#areMostUnhealthy = wanted.length >= 3 && unhealthy > wanted.length / 2
     for (const name of names.slice(this.#role.count)) if (isPlaced(name)) this.#remove(name)
@@ -100,6 +100,12 @@ class RolePlanner {
     for (const [{ name, next }, wait] of spend(this.#role, this.#healths, this.#disruptions))
       if (wait) this.#plan.waits.set(name.path, { ...wait, cause: wait.why, why: `${next.why}: ${wait.why}` })
       else this.#plan.steps.set(name.path, next)
+  }
+
+  #healthOf(name: Name): Health {
+    const health = healthIn(this.#fleet, name)
+    const isUnjoined = this.#role.mustJoin && health.reason === NOT_CHECKED
+    return isUnjoined ? { ...health, state: 'starting', reason: 'it has not joined' } : health
   }
 
   #wait({ path }: Name, why: string, isBlocked = false): void {
@@ -246,7 +252,11 @@ class RolePlanner {
     // The agent itself starts a process again that exits.
     if (health.state !== 'unhealthy' || health.cause === 'crashing' || run.pid === 0) return undefined
     const beganMs = Math.max(health.sinceMs + (health.cause === 'late' ? this.#role.startMs : 0), run.sinceWallMs)
-    const leftMs = beganMs + restartAfterMs - nowMs
+    // A restart wipes out the evidence by which a rollout takes its change back.
+    const trialMs = this.#role.isOnTrial(instanceOf(name.path))
+      ? Math.max(this.#role.startMs, limits.launchMsMin) + limits.rolloutAlikeMs
+      : 0
+    const leftMs = beganMs + Math.max(restartAfterMs, trialMs) - nowMs
     if (this.#areMostUnhealthy) this.#wait(name, 'most of the role is unhealthy, so restartAfter restarts none')
     else if (leftMs > 0) this.#wait(name, `restarts in ${Math.ceil(leftMs / 1_000)} s`)
     else return `unhealthy for ${restartAfterMs / 1_000} s: ${health.reason}`

@@ -30,6 +30,10 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   readonly going: Artefact | undefined
   /** What the rollout wants an instance to run. */
   meantFor(instance: string): Release
+  /** Has an instance had its turn in a rollout that has not ended? */
+  isOnTrial(instance: string): boolean
+  /** The old program of its rollout joins by itself, so the new one is not up before it has joined. */
+  readonly mustJoin: boolean
   /** Has a change of the role's configs reached an instance after this time? */
   isChangedSince(instance: string, wallMs: number): boolean
 }
@@ -57,6 +61,8 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     coming: before && newest.program.artefact,
     going: before?.program.artefact,
     meantFor: (instance) => (before && files.meantFor(instance)?.modRevision === before.revision ? before : newest),
+    isOnTrial: (instance) => running?.rollout.hasTurn(name, instance) === true,
+    mustJoin: running?.part.mustJoin === true,
     isChangedSince: (instance, wallMs) =>
       running
         ? running.part.turns[running.part.step - 1]?.includes(instance) === true &&

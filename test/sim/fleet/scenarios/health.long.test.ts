@@ -30,10 +30,25 @@ describe('a rollout', () => {
     await reach('v1:1 v1:1 v1:1')
   })
 
+  test('of a version that hangs goes back before a short restartAfter hides it', async () => {
+    const more = ', restartAfter: 1s'
+    const onStart = (room) => room.program === 'v2' && later(room, 2_000, hang)
+    const { fleet } = await open(file('v1', 3, { more }), { onStart })
+    await release(fleet, file('v2', 3, { more }))
+    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-0: pid/)
+  })
+
   test('of another command that hangs before it joins goes back, though it lives', async () => {
     const { fleet, all } = await open(file('v1'), { onStart: (room) => room.program === 'v2' && hang(room.service) })
     await release(fleet, file('v2'))
     expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-0: it has not joined within 60 s/)
+    expect(reached(all, 'v2')).toEqual(['room-0'])
+  })
+
+  test('of a version that hangs before it joins keeps away in a step of two', async () => {
+    const { fleet, all } = await open(file('v1'), { onStart: (room) => room.program === 'v2' && hang(room.service) })
+    await release(fleet, file('v2', 3, { steps: '[2]' }))
+    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-0: it has not joined/)
     expect(reached(all, 'v2')).toEqual(['room-0'])
   })
 
