@@ -9,6 +9,7 @@ import type { User } from './allow-list.js'
 import { fileNameOf } from './artefacts.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
+import { limits } from './limits.js'
 import type { ProgramLog } from './machine.js'
 import { type PortNumbers, portNamed } from './ports.js'
 import type { ProbeTarget } from './probe.js'
@@ -26,6 +27,8 @@ export interface Launch {
   readonly token: string
   /** A folder that its user may write to. */
   readonly stateDir: string
+  /** It has no last good values, so it cannot run before a keeper answers. */
+  readonly needsKeepers?: boolean
 }
 
 export const versionOf = ({ version, artefact }: Program): string => version ?? (artefact ? fileNameOf(artefact) : '')
@@ -58,6 +61,15 @@ export function upTargetOf({ order, ports }: Pick<Launch, 'order' | 'ports'>): P
   return { name: up, host: '127.0.0.1', port: portNamed('up', port, ports), path }
 }
 
+/** Throws when `pprof` names no port, or is not on loopback. */
+export function pprofUrl({ order, ports }: Launch): URL | undefined {
+  const { pprof } = order.program
+  if (pprof === undefined) return undefined
+  const url = new URL(pprof.includes(':') ? pprof : `http://127.0.0.1:${portNamed('pprof', pprof, ports)}`)
+  if (!['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname)) throw new Error('deploy.pprof must be on loopback')
+  return url
+}
+
 /** Fills in `{instance}` and `{ports.NAME}`. */
 export const expand = (text: string, { order, ports }: Launch): string =>
   text.replace(/(?<!\$)\{(?:instance|ports\.(\w+))\}/g, (_all, port?: string) =>
@@ -85,6 +97,7 @@ export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
     USER: user.name,
     LOGNAME: user.name,
     KEEPER_STATE_DIR: stateDir,
+    ...(launch.needsKeepers && { KEEPER_JOIN_TIMEOUT_MS: String(limits.firstJoinMs) }),
     ...Object.fromEntries(own.map(([name, value]) => [name, expand(String(value), launch)])),
     ...Object.fromEntries(
       Object.entries(ports).map(([name, port]) => [`KEEPER_PORT_${name.toUpperCase()}`, `${port}`]),
@@ -102,6 +115,10 @@ export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
   }
 }
 
+/** Undefined for the agent's own user. */
+export const otherUser = ({ uid, gid }: User): Pick<User, 'uid' | 'gid'> | undefined =>
+  uid === process.getuid?.() ? undefined : { uid, gid }
+
 /** Starts the process in a session of its own, so that it outlives the agent. Rejects with a reason for people. */
 export async function spawnProgram(host: Host, launch: Launch, log: ProgramLog): Promise<ChildProcess> {
   const { order, user, cwd } = launch
@@ -110,7 +127,7 @@ export async function spawnProgram(host: Host, launch: Launch, log: ProgramLog):
   const limited = openFiles === undefined ? [] : ['prlimit', `--nofile=${openFiles}`, '--']
   const [file = '', ...args] = [...limited, ...command.map((word) => expand(word, launch))]
   const env = environmentOf(host, launch)
-  const other = user.uid === process.getuid?.() ? undefined : { uid: user.uid, gid: user.gid }
+  const other = otherUser(user)
   const output = log.open()
   try {
     // A program may open /dev/stdout only if the file is its user's.

@@ -19,6 +19,23 @@ export const limits = {
   probeEveryMs: 5_000,
   /** So many failures in a row make a program unhealthy. */
   probeFailures: 3,
+  checkMs: 20_000,
+  /** A check that prints more has failed. */
+  checkCharsMax: 16 * MiB,
+  /** A reason has so much of the beginning of a check's output, and of its end. */
+  checkKeptChars: 600,
+  /** So many characters in a row that a config with secrets has too are hidden in a reason. */
+  secretPieceChars: 6,
+  /** A program has this time to die of a reload signal, before it is probed. */
+  reloadMs: 1_000,
+  /** A session stays so long after its program died of a change. */
+  failureShownMs: 500,
+  /** A program that gets no slot within this time stands by. */
+  standbyMs: 1_000,
+  /** A larger file of an adopted program is not read, and counts as changed. */
+  renderedBytesMax: 64 * MiB,
+  /** A version that has no last good values waits so long for a keeper. */
+  firstJoinMs: 7 * 86_400_000,
   /** Linux keeps a port for up to 61 s after its process ended. */
   portWaitMs: 65_000,
   /** A starting agent waits so long for orders before it follows those that it saved. */

@@ -43,7 +43,7 @@ export interface Machine {
   /** Makes a folder that only this user may read. Does nothing on a full disk. */
   makePrivateFolder(folder: string, uid: number): Promise<void>
   /** Removes the old folders below `parent` that are not in use. */
-  removeLeftovers(parent: string, isUsed: (folder: string) => boolean): Promise<void>
+  removeLeftovers(parent: string, isUsed: (folder: string) => boolean, ageMs?: number): Promise<void>
 }
 
 export const sleep = (machine: Machine, delayMs: number): Promise<void> =>
@@ -70,10 +70,11 @@ export const thisMachine: Machine = {
       () => chown(folder, uid, -1),
       () => {},
     ),
-  async removeLeftovers(parent, isUsed) {
+  async removeLeftovers(parent, isUsed, ageMs = limits.leftoverMs) {
     for (const name of await readdir(parent)) {
       const folder = join(parent, name)
-      const isOld = Date.now() - (await stat(folder)).mtimeMs > limits.leftoverMs
+      if (isUsed(folder)) continue
+      const isOld = Date.now() - (await stat(folder)).mtimeMs > ageMs
       // The program's user owns a part of the folder. Unlike Node's, this rm follows no link that appears meanwhile.
       if (isOld && !isUsed(folder)) await promisify(execFile)('rm', ['-rf', '--', folder])
     }

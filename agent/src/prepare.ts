@@ -3,6 +3,7 @@ import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { allowedUser } from './allow-list.js'
 import type { Host } from './host.js'
+import { hasJoinedBefore, lastGoodFolder, removeOldFolders } from './last-good.js'
 import { type Launch, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { sleep } from './machine.js'
@@ -36,10 +37,12 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
     preparation.say('launching')
     await whileWanted(Promise.race([host.report(), sleep(host.machine, limits.credentialMs)]))
   }
-  const stateDir = join(folder, `state-${user.name}`)
+  const stateDir = lastGoodFolder(folder, `state-${user.name}`, saved, order.program)
+  await removeOldFolders(host.machine, folder, saved, order.program)
   // On a full disk the process runs without the folder.
   await host.machine.makePrivateFolder(stateDir, user.uid)
-  return { order, user, cwd, ports: saved.ports, marker: folder, token: saved.token, stateDir }
+  const needsKeepers = !hasJoinedBefore(saved, order.program)
+  return { order, user, cwd, ports: saved.ports, marker: folder, token: saved.token, stateDir, needsKeepers }
 }
 
 async function workingFolder({ host, order, folder, saved, say, whileWanted }: Preparation): Promise<string> {

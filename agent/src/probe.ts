@@ -2,6 +2,7 @@
 
 import { get } from 'node:http'
 import { connect } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { reasonOf } from './errors.js'
 import { limits } from './limits.js'
 
@@ -32,6 +33,18 @@ export function probe({ name, host, port, path }: ProbeTarget): Promise<string |
       `${name} does not answer${signal.aborted ? ` within ${limits.probeMs / 1_000} s` : `: ${reasonOf(error)}`}`,
   )
 }
+
+/** As `probe`, but it fails only when the program would count as unhealthy. */
+export async function confirmUp(target: ProbeTarget, signal: AbortSignal): Promise<string | undefined> {
+  for (let tries = 1; ; tries++) {
+    const reason = await probe(target)
+    if (reason === undefined || tries === limits.probeFailures) return reason
+    await sleep(limits.probeMs, undefined, { signal })
+  }
+}
+
+/** A program is not expected to survive these signals. */
+export const endsProgram = (signal: string): boolean => ['SIGTERM', 'SIGINT', 'SIGQUIT'].includes(signal)
 
 /** Asks a program at a fixed rhythm. It reports each success, and the failure that makes the program unhealthy. */
 export class Prober {

@@ -1,4 +1,5 @@
 /** @keeper/agent/programs: what `keeper exec` shares with agents. It runs on every system. */
 
+export { ConfigFiles, type FileRules, type Rendering } from './config-files.js'
 export { limits as programLimits } from './limits.js'
-export { Prober, type ProbeTarget, probe } from './probe.js'
+export { confirmUp, endsProgram, Prober, type ProbeTarget, probe } from './probe.js'

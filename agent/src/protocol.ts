@@ -8,6 +8,9 @@ export interface Artefact {
   readonly sha256?: string
 }
 
+/** How a program without the SDK takes a changed file. */
+export type OnChange = 'restart' | 'signal' | 'reread'
+
 /** How a process runs: the part of a role's `deploy` that an agent needs. Sizes are bytes. */
 export interface Program {
   readonly command: readonly string[]
@@ -21,6 +24,10 @@ export interface Program {
   /** Config, or `config#/pointer` → file. */
   readonly render?: Texts
   readonly signal?: string
+  /** Default: `signal` if there is one. */
+  readonly onChange?: OnChange
+  /** A command that refuses a new file, which it gets as `{file}`. */
+  readonly check?: readonly (string | number | boolean)[]
   /** The name of a port, or a URL on loopback. */
   readonly pprof?: string
   readonly version?: string
@@ -107,6 +114,10 @@ export interface Report {
   readonly exits: readonly Exit[]
   /** Why the process needs a restart to take a changed file. The keepers order it within `away`. */
   readonly restartFor?: string | undefined
+  /** Of a program without the SDK: the newest revision of its role file whose keys the agent has tried. */
+  readonly revision?: number | undefined
+  /** Why they do not work. The process keeps the keys that it had. */
+  readonly keysFault?: string | undefined
   /** The session of a process that is gone. The keepers end it, which frees its slot and locks. */
   readonly ended?: { readonly session: string; readonly wasAsked: boolean; readonly reason: string }
 }

@@ -1,18 +1,19 @@
-import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { type FileHandle, open, rename, rm } from 'node:fs/promises'
-import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Config, Keeper, type Life, silentLogger, type Task } from '@keeper/sdk'
-import { openBelow, pathOf, type User } from './allow-list.js'
+import { isDeepStrictEqual } from 'node:util'
+import { Keeper, type Life, silentLogger, type Task } from '@keeper/sdk'
+import { ConfigFiles, type ProgramFiles } from './config-files.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
-import { expand, identityOf, type Launch, upTargetOf } from './launch.js'
+import { hasJoinedBefore, keyOf, lastGoodFolder, noteJoined } from './last-good.js'
+import { identityOf, type Launch, pprofUrl, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
-import { portNamed } from './ports.js'
+import { lacksOwnFolder, tryKeys, withNewKeys } from './new-keys.js'
 import { Prober } from './probe.js'
-import type { Program } from './protocol.js'
+import type { Program, Report } from './protocol.js'
+import { filesOnDisk, rulesOf, targetsOf } from './rendered.js'
 import type { Running } from './running.js'
+import type { Saved } from './state-file.js'
 
 /** These keys say that a program has no SDK. */
 export const needsProxy = ({ up, render, pprof }: Program): boolean => (up ?? render ?? pprof) !== undefined
@@ -20,31 +21,37 @@ export const needsProxy = ({ up, render, pprof }: Program): boolean => (up ?? re
 export interface ProxyOptions {
   readonly host: Host
   readonly launch: Launch
-  /** Where the last good configs are kept, and the key that seals them. */
-  readonly stateDir: string
-  readonly lastGoodKey: string
+  readonly saved: Saved
   running(): Running | undefined
+  /** Saves `saved`, and adds `more` to the report. */
+  save(more?: Pick<Report, 'restartFor' | 'keysFault' | 'revision'>): void
   /** `state` has changed. */
   changed(): void
 }
 
-/** The session that an agent holds for a program without the SDK: discovery, slots, config files, samples and profiles. */
+/** The session that an agent holds for a program without the SDK: discovery, slots, config files, probes, samples and profiles. */
 export class ProxySession {
   /** `wanted`: the program shall run. `over`: it has drained or lost its slot, and shall end. */
   state: 'joining' | 'standby' | 'wanted' | 'over' | 'failed' = 'joining'
-  /** Why it failed. */
+  /** Why it failed, or why the check refuses its first files. */
   reason = ''
+  /** With the newest keys that work. */
+  launch: Launch
   readonly #options: ProxyOptions
   readonly #closed = new AbortController()
-  readonly #texts = new Map<string, string>()
   readonly #opened: Promise<void>
   #keeper: Keeper | undefined
+  #files: ConfigFiles | undefined
   #prober: Prober | undefined
+  #trial: { readonly program: Program; readonly over: AbortController; hasEnded: boolean } | undefined
   #isUp = false
+  /** Signals whose outcome is not reported yet. */
+  #confirming = 0
   #starting: { resolve(): void; reject(error: Error): void } | undefined
 
   constructor(options: ProxyOptions) {
     this.#options = options
+    this.launch = options.launch
     this.#opened = this.#open().catch((error: unknown) => {
       this.reason = reasonOf(error)
       this.#become('failed')
@@ -56,18 +63,29 @@ export class ProxySession {
     return this.#prober?.fault ?? ''
   }
 
+  get isAway(): boolean {
+    return this.#keeper?.status.state === 'away'
+  }
+
+  /** The files that the program starts with. */
+  starting(): Promise<ProgramFiles> | undefined {
+    return this.#files?.starting()
+  }
+
   /** The program has come up: others may find it. With `up` they do so after a probe, unless one `hasAnswered` just now. */
   up(hasAnswered = false): void {
     const keeper = this.#keeper
     if (!keeper || this.#prober) return
-    const target = upTargetOf(this.#options.launch)
+    const target = upTargetOf(this.launch)
     if (!target) {
       this.#becomeUp()
       return
     }
     const report = (fault: string): void => {
-      keeper.probed(fault)
+      keeper.program.probed(fault)
       if (fault === '') this.#becomeUp()
+      // A new file may be the cure of an adopted program.
+      else this.#files?.up()
       this.#options.changed()
     }
     this.#prober = new Prober(target, report)
@@ -75,17 +93,74 @@ export class ProxySession {
     else void this.#prober.ask()
   }
 
-  #becomeUp(): void {
-    this.#isUp = true
-    this.#starting?.resolve()
+  /** Tries the keys of the newest order, and takes them if they work. */
+  followKeys(): void {
+    const { host, saved, running, save } = this.#options
+    const [keeper, files, before, { order }] = [this.#keeper, this.#files, this.launch, saved]
+    if (!keeper || !files || this.state === 'joining' || this.state === 'failed') return
+    const next = withNewKeys(before, order)
+    if (next && isDeepStrictEqual(this.#trial?.program, order.program)) {
+      if (this.#trial?.hasEnded) save({ revision: order.revision })
+      return
+    }
+    this.#trial?.over.abort()
+    this.#trial = undefined
+    const accept = (): void => {
+      saved.refused = undefined
+      save({ keysFault: undefined, revision: saved.order.revision })
+    }
+    if (!next || !needsProxy(order.program)) {
+      if (order.generation === before.order.generation) accept()
+      return
+    }
+    const trial = { program: order.program, over: new AbortController(), hasEnded: false }
+    this.#trial = trial
+    const refuse = (reason: string): void => {
+      trial.hasEnded = true
+      saved.refused = { generation: order.generation, program: order.program, kept: before.order.program }
+      const keysFault = `r${order.revision} is refused: ${reason}`.slice(0, limits.reasonChars)
+      save({ keysFault, revision: saved.order.revision })
+      this.#options.changed()
+    }
+    const rules = rulesOf(host, next, running)
+    const { signal } = trial.over
+    tryKeys({ keeper, files, rules, before, next, signal, refuse, isUp: () => running() !== undefined }, () => {
+      trial.hasEnded = true
+      if (!lacksOwnFolder(before, next)) this.#take(keeper, files, next)
+      accept()
+      this.#options.changed()
+    }).catch(() => {})
   }
 
   async close(reason: string): Promise<void> {
+    // A waiting `keeper apply` must see that the program died of the signal.
+    if (this.#confirming > 0) await sleep(limits.failureShownMs)
     this.#closed.abort()
+    this.#trial?.over.abort()
     this.#prober?.stop()
     this.#starting?.reject(new Error(reason))
     await this.#opened
     await this.#keeper?.leave(reason)
+    await this.#files?.idle()
+  }
+
+  #take(keeper: Keeper, files: ConfigFiles, next: Launch): void {
+    const { started } = this.#options.saved
+    const isOtherProbe = next.order.program.up !== this.launch.order.program.up
+    this.launch = next
+    if (started) started.launch = next
+    this.#options.save()
+    this.#feed(keeper, files)
+    if (!isOtherProbe) return
+    this.#prober?.stop()
+    this.#prober = undefined
+    if (!next.order.program.up) keeper.program.probed(undefined)
+  }
+
+  #becomeUp(): void {
+    this.#isUp = true
+    this.#files?.up()
+    this.#starting?.resolve()
   }
 
   #become(state: ProxySession['state']): void {
@@ -94,16 +169,18 @@ export class ProxySession {
   }
 
   async #open(): Promise<void> {
-    const { host, launch, stateDir, lastGoodKey, running } = this.#options
+    const { host, launch, saved, running } = this.#options
     const { endpoints, tls } = host.connection
+    const { program } = launch.order
     const pprof = pprofUrl(launch)
     const keeper = await Keeper.join({
       ...identityOf(host, launch),
       endpoints,
       ...(tls && { tls: tls.ca ? { ca: tls.ca } : {} }),
       token: launch.token,
-      stateDir,
-      lastGoodKey,
+      stateDir: lastGoodFolder(launch.marker, 'configs', saved, program),
+      lastGoodKey: saved.lastGoodKey,
+      ...(!hasJoinedBefore(saved, program) && { joinTimeoutMs: Number.POSITIVE_INFINITY }),
       logger: silentLogger,
       signal: this.#closed.signal,
       program: {
@@ -111,11 +188,12 @@ export class ProxySession {
           const usage = running()?.usage
           return usage && { ...usage, lagMs: 0 }
         },
-        ...(pprof && { profile: (...asked) => host.profile(pprof, ...asked) }),
+        ...(pprof && { profile: (...asked) => host.profile(pprofUrl(this.launch) ?? pprof, ...asked) }),
       },
     })
     this.#keeper = keeper
-    await this.#keepFiles(keeper)
+    await this.#awaitFiles(keeper)
+    noteJoined(saved, program)
     this.#become('standby')
     const life: Life<Task> = {
       start: ({ signal, progress }) => {
@@ -153,62 +231,62 @@ export class ProxySession {
     if (!this.#closed.signal.aborted) await once(this.#closed.signal, 'abort')
   }
 
-  /** Writes the files, and again after each change. The ledger shows a change as failed when a file cannot be written. */
-  async #keepFiles(keeper: Keeper): Promise<void> {
-    const { host, launch, running } = this.#options
-    const { render = {}, signal } = launch.order.program
-    const targets: { name: string; pointer: string; file: string; config: Config<unknown> }[] = []
-    for (const [what, file] of Object.entries(render)) {
-      const [name = '', pointer = ''] = what.split(/#(.*)/s)
-      const config = await keeper.config<unknown>(name, { signal: this.#closed.signal })
-      targets.push({ name, pointer, file: resolve(launch.cwd, expand(file, launch)), config })
+  /** Resolves when the first files are written, however long the keepers are away. */
+  async #awaitFiles(keeper: Keeper): Promise<void> {
+    const { host, launch, saved, running, save } = this.#options
+    const version = keyOf(launch.order.program)
+    const adopted = running()?.started
+    if (adopted) adopted.files ??= await filesOnDisk(host, adopted)
+    let wake = (): void => {}
+    let isReady = false
+    this.#files = new ConfigFiles({
+      running: adopted?.files,
+      passed: saved.checked?.version === version ? saved.checked.files : undefined,
+      mayStandBy: launch.order.hasSlots,
+      ready(files) {
+        saved.checked = { version, files }
+        isReady = true
+        wake()
+      },
+      remember(files) {
+        if (saved.started) saved.started.files = files
+        save()
+      },
+      restartFor: (reason) => save({ restartFor: reason?.slice(0, limits.reasonChars) }),
+    })
+    if (this.#isUp) this.#files.up()
+    const feed = this.#feed(keeper, this.#files)
+    for (let troubleMs = 0; !isReady; ) {
+      await new Promise<void>((resolve) => {
+        wake = resolve
+        setTimeout(resolve, limits.lookMs)
+      })
+      this.#closed.signal.throwIfAborted()
+      const { trouble } = feed
+      troubleMs = trouble ? troubleMs + limits.lookMs : 0
+      // The session stays for a while, so that the ledger shows a refusal and the next value arrives at once.
+      const patienceMs = { E_REJECTED: limits.backoffMsMax, E_NOT_FOUND: limits.steadyMs }[codeOf(trouble)] ?? 0
+      if (troubleMs > patienceMs && !isReady) throw trouble
+      this.reason = codeOf(trouble) === 'E_REJECTED' ? reasonOf(trouble) : ''
+      this.#options.changed()
     }
-    if (targets.length === 0) return
-    const write = async (): Promise<void> => {
-      const all = await Promise.all(
-        targets.map(async (one) => ({ file: one.file, text: await host.render(one, one.config.value) })),
-      )
-      const changed = all.filter(({ file, text }) => this.#texts.get(file) !== text)
-      await replaceFiles(changed, [launch.cwd, ...host.allowed.folders], launch.user)
-      for (const { file, text } of changed) this.#texts.set(file, text)
-      if (changed.length > 0 && signal) running()?.signal(`SIG${signal.replace(/^SIG/, '')}`)
-    }
-    await write()
-    keeper.onChange([...new Set(targets.map(({ name }) => name))], write, { initial: true })
   }
-}
 
-function pprofUrl({
-  order: {
-    program: { pprof },
-  },
-  ports,
-}: Launch): URL | undefined {
-  if (pprof === undefined) return undefined
-  const url = new URL(pprof.includes(':') ? pprof : `http://127.0.0.1:${portNamed('pprof', pprof, ports)}`)
-  if (!['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname)) throw new Error('deploy.pprof must be on loopback')
-  return url
-}
-
-/** Writes all files before it renames the first, so that a full disk changes none. Only `user` can read them. */
-async function replaceFiles(
-  files: readonly { file: string; text: string }[],
-  folders: readonly string[],
-  user: User,
-): Promise<void> {
-  const written: { folder: FileHandle; from: string; to: string }[] = []
-  try {
-    for (const { file, text } of files) {
-      const folder = await openBelow(folders, dirname(file))
-      const from = join(pathOf(folder), `.keeper-${randomUUID()}`)
-      written.push({ folder, from, to: join(pathOf(folder), basename(file)) })
-      const handle = await open(from, 'wx', 0o600)
-      await Promise.all([handle.writeFile(text), handle.chown(user.uid, -1)]).finally(() => handle.close())
+  #feed(keeper: Keeper, files: ConfigFiles): ReturnType<Keeper['program']['feed']> {
+    const rules = rulesOf(this.#options.host, this.launch, this.#options.running)
+    const confirm: typeof rules.confirm = async (...asked) => {
+      this.#confirming++
+      try {
+        await rules.confirm(...asked)
+      } catch (error) {
+        // A program that was told to stop has not died of the signal. The session of the next one answers.
+        if (this.#options.saved.report.state === 'stopping') await new Promise(() => {})
+        throw error
+      } finally {
+        setTimeout(() => this.#confirming--, limits.failureShownMs)
+      }
     }
-    for (const { from, to } of written) await rename(from, to)
-  } catch (cause) {
-    throw new Error(`cannot write ${files.map(({ file }) => file).join(', ')}: ${reasonOf(cause)}`, { cause })
-  } finally {
-    for (const { folder, from } of written) await rm(from, { force: true }).finally(() => folder.close())
+    const names = targetsOf(this.launch).map(({ name }) => name)
+    return keeper.program.feed(names, files.readerFor({ ...rules, confirm }))
   }
 }

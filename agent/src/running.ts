@@ -1,3 +1,4 @@
+import type { ProgramFiles } from './config-files.js'
 import type { Launch } from './launch.js'
 import { limits } from './limits.js'
 import type { Child, Machine } from './machine.js'
@@ -6,8 +7,9 @@ import type { ProcessId } from './proc.js'
 /** What an agent must remember of a process to adopt it. */
 export interface Started {
   readonly id: ProcessId
-  readonly launch: Launch
+  launch: Launch
   readonly wallMs: number
+  files?: ProgramFiles | undefined
 }
 
 const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6)} MB`
@@ -22,6 +24,9 @@ export class Running {
   exit: { readonly code?: number; readonly reason: string; readonly ageMs?: number } | undefined
   /** Its age when it was first seen with a session. */
   joinedAtMs: number | undefined
+  /** The time in which it could not come up, because the keepers were away. */
+  excusedMs = 0
+  #excusedAtMs: number | undefined
   readonly #machine: Machine
   readonly #isAdopted: boolean
   readonly #beganMs: number
@@ -52,6 +57,12 @@ export class Running {
 
   get ageMs(): number {
     return this.#machine.monotonicMs() - this.#beganMs
+  }
+
+  /** Says whether the time until the next call counts for its deadline. */
+  excuse(isExcused: boolean): void {
+    this.excusedMs += this.ageMs - (this.#excusedAtMs ?? this.ageMs)
+    this.#excusedAtMs = isExcused ? this.ageMs : undefined
   }
 
   /** Called every `limits.lookMs`. */

@@ -2,10 +2,11 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { Hashes } from './config-files.js'
 import { codeOf, reasonOf } from './errors.js'
 import { limits } from './limits.js'
 import type { PortNumbers } from './ports.js'
-import type { Order, Report } from './protocol.js'
+import type { Order, Program, Report } from './protocol.js'
 import type { Started } from './running.js'
 
 /** What an agent remembers of one name: `processes/<cluster>,<role>,<name>/state.json`. */
@@ -25,6 +26,14 @@ export interface Saved {
   isStoppedHere?: boolean
   /** The generation of a job that has ended well. */
   done?: number
+  /** The keys of the versions that had a session here, newest first. Absent in the state of an earlier agent. */
+  versions?: readonly string[]
+  /** The version that has the folders of an earlier agent. */
+  firstVersion?: string
+  /** The files that passed their check last. */
+  checked?: { readonly version: string; readonly files: Hashes }
+  /** A program whose keys did not work, and the one that runs in its place. */
+  refused?: { readonly generation: number; readonly program: Program; readonly kept: Program } | undefined
 }
 
 export const folderOf = (dataDir: string, path: string): string =>
@@ -43,7 +52,7 @@ export function newState(order: Order, sinceWallMs: number): Saved {
     exits: [],
   }
   const report: Report = { path, generation, state: 'placed', sinceWallMs, ...nothing }
-  return { v: 1, order, report, ports: {}, token: '', lastGoodKey: randomBytes(32).toString('base64') }
+  return { v: 1, order, report, ports: {}, token: '', versions: [], lastGoodKey: randomBytes(32).toString('base64') }
 }
 
 /** Throws when the file is missing or damaged. */

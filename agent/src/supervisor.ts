@@ -1,14 +1,18 @@
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
+import { claimSharedFolders, noteJoined } from './last-good.js'
 import { addressesOf, type Launch, versionOf } from './launch.js'
 import { limits } from './limits.js'
 import type { Machine, ProgramLog, SavedFile } from './machine.js'
+import { lacksOwnFolder, withNewKeys, workingOrder } from './new-keys.js'
 import { Ports } from './ports.js'
 import { prepare } from './prepare.js'
 import type { Holder, Order, Report, RunState } from './protocol.js'
 import { needsProxy, ProxySession } from './proxy.js'
+import { checkMarkerOf } from './rendered.js'
 import { Running } from './running.js'
 import { folderOf, type Saved } from './state-file.js'
 import { whyNotUp } from './up.js'
@@ -40,6 +44,7 @@ export class Supervisor {
     this.#host = host
     this.#machine = host.machine
     this.saved = saved
+    claimSharedFolders(saved)
     this.#folder = folderOf(host.dataDir, saved.order.path)
     this.file = host.machine.openState(this.#folder, saved, host.tell)
     this.log = host.machine.openLog(join(this.#folder, 'log'))
@@ -74,7 +79,12 @@ export class Supervisor {
       if (order.generation !== report.generation) {
         this.#failures = 0
         this.saved.token = ''
-        this.#say('placed', '', { generation: order.generation, restarts: 0 })
+        this.#say('placed', '', {
+          generation: order.generation,
+          restarts: 0,
+          restartFor: undefined,
+          keysFault: undefined,
+        })
       }
       const rest = this.#reasonToRest()
       if (rest) {
@@ -82,7 +92,7 @@ export class Supervisor {
         this.saved.token = ''
         this.#say(...rest)
         await this.#nextChange()
-      } else await this.#attempt(order)
+      } else await this.#attempt(workingOrder(this.saved))
     }
     this.#ports.close()
     this.file.remove()
@@ -92,6 +102,8 @@ export class Supervisor {
   async #adopt(): Promise<void> {
     const { started, ports } = this.saved
     for (const port of Object.values(ports)) await this.#ports.reserve(port)
+    const checks = checkMarkerOf(this.#folder)
+    if (this.#host.survivors.has(checks)) await this.#machine.proc.killAll(checks)
     if (started && this.#machine.proc.isAlive(started.id)) {
       this.#tell(`adopted pid ${started.id.pid}`)
       return this.#watch(new Running(this.#machine, started))
@@ -126,10 +138,14 @@ export class Supervisor {
     return order.generation === generation && order.hasSlots === hasSlots && !this.#reasonToRest()
   }
 
+  #hasOtherKeys({ program }: Order): boolean {
+    return !isDeepStrictEqual(program, workingOrder(this.saved).program)
+  }
+
   /** One start, the life of its process, and the backoff after it. */
   async #attempt(order: Order): Promise<void> {
     try {
-      const launch = await prepare({
+      const prepared = await prepare({
         host: this.#host,
         order,
         folder: this.#folder,
@@ -138,20 +154,21 @@ export class Supervisor {
         say: (state, reason) => this.#say(state, reason),
         whileWanted: (work) => this.#while(() => this.#holds(order), work),
       })
-      await this.#awaitTurn(launch)
+      const launch = await this.#awaitTurn(prepared)
+      const files = await this.#proxy?.starting()
       const child = await this.#machine.spawn(this.#host, launch, this.log)
       const pid = child.pid ?? 0
-      this.saved.started = { id: this.#machine.proc.identify(pid), launch, wallMs: this.#machine.wallMs() }
+      this.saved.started = { id: this.#machine.proc.identify(pid), launch, files, wallMs: this.#machine.wallMs() }
       this.#say('launching', '', {
         pid,
-        version: versionOf(order.program),
+        version: versionOf(launch.order.program),
         addresses: addressesOf(this.#host, launch.ports),
       })
       this.#tell(`started pid ${pid}`)
       await this.#watch(new Running(this.#machine, this.saved.started, child))
     } catch (error) {
       await this.#closeProxy(reasonOf(error))
-      if (!this.#holds(order)) return
+      if (!this.#holds(order) || this.#hasOtherKeys(order)) return
       this.#failures++
       if (this.saved.report.reason !== reasonOf(error)) this.#tell(reasonOf(error))
       this.#say('failed', reasonOf(error))
@@ -159,16 +176,20 @@ export class Supervisor {
     if (this.#failures === 0) return
     const { monotonicMs } = this.#machine
     const until = monotonicMs() + Math.min(limits.backoffMsMax, limits.backoffFirstMs * 2 ** (this.#failures - 1))
-    while (this.#holds(order) && monotonicMs() < until) await this.#nextChange(until - monotonicMs())
+    while (this.#holds(order) && !this.#hasOtherKeys(order) && monotonicMs() < until)
+      await this.#nextChange(until - monotonicMs())
   }
 
   /** A program without the SDK starts when its files are written and, in a role with slots, when it has one. */
-  async #awaitTurn(launch: Launch): Promise<void> {
+  async #awaitTurn(launch: Launch): Promise<Launch> {
     const proxy = this.#openProxy(launch)
     for (; this.#holds(launch.order); await this.#nextChange()) {
-      if (!proxy || proxy.state === 'wanted') return
+      if (!proxy || proxy.state === 'wanted') return proxy?.launch ?? launch
+      if (proxy.state === 'joining' && this.#hasOtherKeys(launch.order)) break
+      proxy.followKeys()
       if (proxy.state === 'failed' || proxy.state === 'over') throw new Error(proxy.reason || 'it lost its slot')
       if (proxy.state === 'standby' && launch.order.hasSlots) this.#say('running', 'it starts when it gets a slot')
+      else if (proxy.reason) this.#say('failed', proxy.reason)
       else if (this.#failures === 0) this.#say('launching', 'waits for its configs')
     }
     throw new Error('stopped before it started')
@@ -179,9 +200,14 @@ export class Supervisor {
     this.#proxy = new ProxySession({
       host: this.#host,
       launch,
-      stateDir: join(this.#folder, 'configs'),
-      lastGoodKey: this.saved.lastGoodKey,
+      saved: this.saved,
       running: () => this.running,
+      save: (more) => {
+        const { report } = this.saved
+        if (!more) void this.file.save()
+        else if (Object.entries(more).some(([key, value]) => report[key as keyof Report] !== value))
+          this.#say(report.state, report.reason, more)
+      },
       changed: () => this.#changed(),
     })
     return this.#proxy
@@ -226,10 +252,15 @@ export class Supervisor {
     const { holder } = this.saved.order
     // A second session would take the name from a program that has the SDK after all.
     const hasOwnSession = holder && holder.pid !== this.#machine.pid && this.#machine.proc.exists(holder.pid)
+    const next = needsProxy(started.launch.order.program) ? undefined : withNewKeys(started.launch, this.saved.order)
+    // A session for a program that runs without a slot would stop it.
+    if (next && !this.saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next))
+      started.launch = next
     if (!this.#proxy && !hasOwnSession) this.#openProxy(started.launch)
+    this.#proxy?.followKeys()
     if (this.saved.report.state !== 'running') return
     this.#proxy?.up()
-    if (this.#proxy?.state === 'wanted') this.#say('running', this.#proxy.probeFault)
+    if (this.#proxy?.state === 'wanted') this.#say('running', this.#proxy.probeFault || this.saved.report.keysFault)
   }
 
   /** Notes the session of the name if it is that of this process. */
@@ -240,10 +271,11 @@ export class Supervisor {
     if (holder.pid !== pid && holder.pid !== agentPid && !(await proc.belongs(holder.pid, this.#folder, started.id)))
       return
     this.saved.session = holder.session
+    if (holder.pid !== agentPid) noteJoined(this.saved, started.launch.order.program)
     this.#say(this.saved.report.state, this.saved.report.reason, {})
   }
 
-  #reasonToStop({ started, ageMs }: Running): Stop | undefined {
+  #reasonToStop({ started, ageMs, excusedMs }: Running): Stop | undefined {
     const { order, isStoppedHere, session, report } = this.saved
     const { generation, program, startMs } = started.launch.order
     if (isStoppedHere) return { why: 'stopped on its host' }
@@ -254,7 +286,7 @@ export class Supervisor {
     // may be dead already, because a keeper can commit a hello long after it was sent.
     if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
     const isOver = this.#proxy?.state === 'over'
-    if (program.up && report.state === 'launching' && ageMs > startMs)
+    if (program.up && report.state === 'launching' && ageMs - excusedMs > startMs)
       return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }
     // The slot of a program without the SDK ends with the agent that held it.
     if (isOver || (order.hasSlots && needsProxy(program) && !this.#proxy)) return { why: 'it is no longer active' }
@@ -263,6 +295,8 @@ export class Supervisor {
 
   async #checkUp(running: Running): Promise<void> {
     const reason = await whyNotUp(running, this.saved)
+    // A program without rendered files may fetch its configs itself.
+    running.excuse(this.#proxy?.isAway === true && !running.started.launch.order.program.render)
     if (running.exit) return
     this.#say(reason === undefined ? 'running' : 'launching', reason)
     if (reason === undefined) this.#proxy?.up(true)
@@ -294,7 +328,11 @@ export class Supervisor {
     const isDone = isJob && !stop && exit.code === 0
     const wasAsked = stop !== undefined && !stop.isFault
     const reason = (stop?.why ?? exit.reason).slice(0, limits.reasonChars)
-    const gone = { pid: 0, ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }) }
+    const gone = {
+      pid: 0,
+      restartFor: undefined,
+      ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }),
+    }
     const exits = [...report.exits, { wallMs: this.#machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 }].slice(
       -limits.exitsKept,
     )

@@ -42,11 +42,13 @@ export type {
   Task,
 } from './control/types.js'
 export type { Connection, ConnectionState } from './core/client.js'
+export type { ConfigReader, FedConfigs, Taken } from './core/feed.js'
 export { type ClientErrorCode, KeeperClientError } from './errors.js'
 export { Keeper } from './keeper.js'
 export type { Kv } from './kv.js'
 export type * from './kv-types.js'
 export { type Logger, silentLogger } from './logger.js'
 export type { JoinOptions, RunProgram } from './options.js'
+export type { ProgramLink } from './program-link.js'
 export type { Profile } from './telemetry/profiler.js'
 export type { Usage as ProcessUsage } from './telemetry/sampler.js'

@@ -40,6 +40,7 @@ import { joinOverGrpc } from './join.js'
 import { Kv } from './kv.js'
 import { limits } from './limits.js'
 import type { JoinOptions } from './options.js'
+import { type ProgramLink, programLink } from './program-link.js'
 import type { CancelTimer, Runtime } from './runtime.js'
 import type { PromMetric } from './telemetry/metrics.js'
 
@@ -181,9 +182,9 @@ export class Keeper {
     commands.begin()
   }
 
-  /** For a process that probes a `program`: one probe succeeded, or with `fault`, the program is unhealthy until one does. */
-  probed(fault = ''): void {
-    this.#parts.client.control.probed(String(fault))
+  /** For a process that runs a program for others, as an agent does. */
+  get program(): ProgramLink {
+    return programLink(this.#use)
   }
 
   /** How full this process is, 0 to 1. `share` is read once a second; `pick` prefers instances with less. */

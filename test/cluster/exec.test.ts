@@ -54,11 +54,11 @@ test('a command begins when all its files are there, is signalled when they chan
   await child.says('first {"max":1} ADDR=10.0.0.1:6379\n')
   await write('max: 2\n')
   await child.says('again {"max":2} ADDR=10.0.0.1:6379\n')
-  const ledger = await until('both are applied', async () => {
+  const ledger = await until('the answer', async () => {
     const { stdout } = await keeperCommand(['ledger', 'push/room'], env)
-    return stdout.includes('1/1 applied') && stdout
+    return stdout.includes('1/1 signalled') && stdout
   })
-  expect(ledger).toMatch(/room-1 +push\/room +r(\d+) +r\1 +applied/)
+  expect(ledger).toMatch(/room-1 +push\/room +r(\d+) +r\1 +signalled/)
   child.signal('SIGTERM')
   expect(await child.ended()).toBe(42)
   expect((await readdir(folder)).filter((name) => name.startsWith('.'))).toEqual([])

@@ -71,6 +71,7 @@ export interface LedgerEntry {
   readonly state: StateName
   readonly reason: string
   readonly atUnixMs: number
+  readonly taken?: Taken
   /** Applied, and exactly what is wanted. */
   readonly current: boolean
   readonly connected: boolean
@@ -123,3 +124,9 @@ export interface InstanceEntry {
   readonly configs: number
   readonly configsCurrent: number
 }
+
+/** All that is known of a program that reads files. Its config counts as applied. */
+export type Taken = 'written' | 'signalled'
+
+export const takenOf = (word: string): Taken | undefined =>
+  word === 'written' || word === 'signalled' ? word : undefined

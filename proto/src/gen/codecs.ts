@@ -832,6 +832,10 @@ function readHeartbeatReply(reader: WireReader, end: number): HeartbeatReply__Ou
 }
 
 function writeHeldConfig(writer: WireWriter, message: HeldConfig): void {
+  if (message.taken?.length) {
+    writer.string(message.taken)
+    writer.byte(66)
+  }
   if (message.atUnixMs != null && writer.uint64(message.atUnixMs)) writer.byte(56)
   if (message.reason?.length) {
     writer.string(message.reason)
@@ -864,6 +868,7 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
   let state: HeldConfig__Output['state'] | undefined = 'ACK_STATE_UNSPECIFIED'
   let reason = ''
   let atUnixMs = '0'
+  let taken = ''
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -874,11 +879,12 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
       case 40: state = AckStateOf(reader.varint()) as HeldConfig__Output['state']; break
       case 50: reason = reader.string(); break
       case 56: atUnixMs = reader.uint64(); break
+      case 66: taken = reader.string(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { name, storeEpoch, revision, hash, state, reason, atUnixMs } as HeldConfig__Output
+  return { name, storeEpoch, revision, hash, state, reason, atUnixMs, taken } as HeldConfig__Output
 }
 
 function writeHello(writer: WireWriter, message: Hello): void {

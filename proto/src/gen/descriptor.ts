@@ -277,6 +277,10 @@ export const descriptor: object = {
         "atUnixMs": {
          "type": "uint64",
          "id": 7
+        },
+        "taken": {
+         "type": "string",
+         "id": 8
         }
        }
       },
@@ -2300,6 +2304,10 @@ export const descriptor: object = {
         "standing": {
          "type": "string",
          "id": 21
+        },
+        "taken": {
+         "type": "string",
+         "id": 22
         }
        }
       },
@@ -3650,6 +3658,14 @@ export const descriptor: object = {
         "settling": {
          "type": "Settling",
          "id": 20
+        },
+        "written": {
+         "type": "uint32",
+         "id": 30
+        },
+        "signalled": {
+         "type": "uint32",
+         "id": 31
         }
        }
       },

@@ -132,9 +132,10 @@ export class Control {
   }
 
   /** As `Keeper.probed`. */
-  probed(fault: string): void {
+  probed(fault: string | undefined): void {
     if (fault === '') this.#probes++
-    this.#probeFault = cutReason(fault)
+    if (fault === undefined) this.#probes = 0
+    this.#probeFault = cutReason(fault ?? '')
     this.#tellLife()
   }
 

@@ -1,22 +1,14 @@
-import { type Ack, type ConfigChange__Output, type Push__Output, toSafe } from '@keeper/proto/wire'
+import { type ConfigChange__Output, type Push__Output, toSafe } from '@keeper/proto/wire'
 import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
-import type { Logger } from '../logger.js'
-import type { CancelTimer, Runtime } from '../runtime.js'
+import type { CancelTimer } from '../runtime.js'
 import { type ConfigSet, flagOnly } from './config-set.js'
 import { ofBrief, ofDelta } from './delta.js'
 import type { Entry } from './entry.js'
+import { Feed, type FeedDeps } from './feed.js'
 import { type Held, isLater, type Place, type Reported, wireState, withinFrame } from './held.js'
 import type { Change, Done } from './listener.js'
 import { parseChecked, parseValue } from './values.js'
-
-export interface ApplierDeps {
-  readonly runtime: Runtime
-  readonly configs: ConfigSet
-  readonly log: Logger
-  ack(ack: Ack): void
-  goodChanged(): void
-}
 
 /** One change of a push for a config that the process wants; `held` is undefined where it was removed. */
 interface Prepared {
@@ -31,7 +23,8 @@ interface Prepared {
  * together is kept together: a later push that touches one of its configs brings the others with it.
  */
 export class Applier {
-  readonly #deps: ApplierDeps
+  readonly feed: Feed
+  readonly #deps: FeedDeps
   #withheld: Map<string, ConfigChange__Output>[] = []
   #inProgress = 0
   #idlers: (() => void)[] = []
@@ -39,7 +32,8 @@ export class Applier {
   /** Values whose hash was looked at when they were made whole. */
   readonly #checked = new WeakSet<ConfigChange__Output>()
 
-  constructor(deps: ApplierDeps) {
+  constructor(deps: FeedDeps) {
+    this.feed = new Feed(deps)
     this.#deps = deps
   }
 
@@ -48,6 +42,13 @@ export class Applier {
     const place = { clusterId, storeEpoch: toSafe(push.storeEpoch), revision: toSafe(push.revision) }
     const wanted = push.changes.filter((change) => this.#deps.configs.entry(change.name))
     const mine = wanted.map((change) => this.#whole(change, push))
+    this.feed.inTurn(
+      mine.map(({ name }) => name),
+      () => this.#sort(place, mine),
+    )
+  }
+
+  #sort(place: Place, mine: readonly ConfigChange__Output[]): void {
     const fresh = mine.filter((change) => isLater(placeOf(change, place), this.#entryOf(change)?.held))
     if (fresh.length > 0) this.#take(place, this.#withWithheld(fresh), new Set(fresh))
     else if (mine.length > 0) this.#repeat(place, mine)
@@ -56,6 +57,7 @@ export class Applier {
   /** The stream is gone: the next hello says what is held, and the keeper sends anew what is not. */
   forgetWithheld(): void {
     this.#withheld = []
+    this.feed.forgetPushes()
   }
 
   /** Resolves when no callback of any push is running. */
@@ -64,6 +66,7 @@ export class Applier {
   }
 
   close(): void {
+    this.feed.close()
     for (const cancel of this.#timers) cancel()
     this.#timers.clear()
   }
@@ -111,7 +114,9 @@ export class Applier {
       this.#reject(place, changes, messageOf(error))
       return
     }
-    this.#swap(place, prepared)
+    this.feed.check(new Map(prepared.map(({ entry, held }) => [entry, held])), (refusal) =>
+      refusal === undefined ? this.#swap(place, prepared) : this.#reject(place, changes, refusal),
+    )
   }
 
   #prepare(change: ConfigChange__Output, place: Place, late: boolean): Prepared[] {
@@ -130,7 +135,10 @@ export class Applier {
     this.#withheld.push(new Map(changes.map((change) => [change.name, change])))
     this.#deps.log.warn({ revision: place.revision, reason }, `config r${place.revision} rejected: ${reason}`)
     const without = entries.filter((entry) => !this.#deps.configs.adoptGood(entry))
-    for (const entry of entries) entry.report('rejected', cutReason(reason), nowMs)
+    for (const entry of entries) {
+      entry.report('rejected', cutReason(reason), nowMs)
+      this.feed.rejected(entry)
+    }
     this.#report(place, 'rejected', reason, entries)
     for (const entry of without) entry.fail(new KeeperClientError('E_REJECTED', reason, { revision: place.revision }))
   }
@@ -143,8 +151,10 @@ export class Applier {
       const moved = held ? moveTo(entry, held) : removeFrom(entry, this.#deps.configs)
       if (moved) changes.set(entry.name, moved)
       entry.report('received', '', nowMs)
+      entry.onFed?.(place)
       return { entry, held: entry.held, late, goodBefore }
     })
+    if (prepared.some(({ entry }) => entry.onFed)) this.#report(place, 'received', '', [])
     this.#deps.goodChanged()
     for (const { entry } of prepared) if (entry.held) entry.wake()
     this.#callBack(place, swaps, changes)
@@ -167,7 +177,7 @@ export class Applier {
 
   /** Says how a push went, unless later ones took the place of all that it brought. */
   #conclude(place: Place, swaps: readonly SwapOf[], failures: readonly string[]): void {
-    const standing = swaps.filter(({ entry, held }) => entry.held === held)
+    const standing = swaps.filter(({ entry, held }) => entry.held === held && !entry.onFed)
     if (standing.length === 0) return
     const reported: Reported = failures.length > 0 ? 'failed' : 'applied'
     const reason = cutReason(failures.join('; '))
@@ -176,7 +186,8 @@ export class Applier {
       if (reported === 'failed' && entry.good === entry.held) entry.good = goodBefore
     }
     if (reported === 'failed') this.#warnFailed(place, reason)
-    const named = reported === 'failed' ? swaps : swaps.filter((swap) => swap.late || swap.entry.held !== swap.held)
+    const differs = ({ entry, held, late }: SwapOf): boolean => late || entry.held !== held || entry.onFed !== undefined
+    const named = reported === 'failed' ? swaps : swaps.filter(differs)
     this.#report(
       place,
       reported,
@@ -194,7 +205,11 @@ export class Applier {
   #repeat(place: Place, changes: readonly ConfigChange__Output[]): void {
     const entries = changes.flatMap((change) => this.#entryOf(change) ?? [])
     const worst = entries.find((entry) => entry.reported !== 'applied') ?? entries[0]
-    if (worst) this.#report(place, worst.reported, worst.reason, entries)
+    const pending = entries.filter((entry) => entry.onFed && entry.reported === 'received')
+    for (const entry of pending) this.feed.repeated(entry, place)
+    // A config that an answer names counts as the one that runs.
+    const named = entries.filter((entry) => !pending.includes(entry))
+    if (worst) this.#report(place, worst.reported, worst.reason, named)
   }
 
   #report(place: Place, reported: Reported, reason: string, entries: readonly Entry[]): void {

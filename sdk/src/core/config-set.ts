@@ -136,6 +136,7 @@ export class ConfigSet {
     entry.held = good
     entry.from = 'last-good'
     entry.report('applied', '', this.#deps.runtime.wallMs())
+    entry.onFed?.()
     entry.wake()
     this.deliver({ revision: good.revision, changes: new Map([[entry.name, firstValue(good)]]) })
     return true

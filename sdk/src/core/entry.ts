@@ -1,6 +1,6 @@
 import type { HeldConfig } from '@keeper/proto/wire'
 import type { KeeperClientError } from '../errors.js'
-import { type Held, heldConfig, type Reported } from './held.js'
+import { type Held, heldConfig, type Place, type Reported } from './held.js'
 import { Validators } from './validators.js'
 
 export interface Waiter {
@@ -31,6 +31,10 @@ export class Entry {
   reported: Reported = 'received'
   reason = ''
   reportedAtMs = 0
+  /** Of an applied value: `written` or `signalled`, if no more is known. */
+  taken = ''
+  /** Set while a feed answers for the config. It is called for each new value, with the push that brought it. */
+  onFed: ((push?: Place) => void) | undefined
 
   constructor(name: string, good: Held | undefined) {
     this.name = name
@@ -59,7 +63,8 @@ export class Entry {
     this.subscription = nextSubscription++
   }
 
-  report(state: Reported, reason: string, atMs: number): void {
+  report(state: Reported, reason: string, atMs: number, taken = ''): void {
+    this.taken = taken
     this.reported = state
     this.reason = reason
     this.reportedAtMs = atMs
@@ -70,16 +75,16 @@ export class Entry {
    * another one mean nothing to it.
    */
   claim(nowMs: number, clusterId: string): HeldConfig | undefined {
-    if (this.held) {
-      if (this.held.clusterId !== clusterId) return undefined
-      return heldConfig(this.name, this.held, this.reported, this.reason, this.reportedAtMs)
-    }
+    // The program has not applied it. The keeper sends it again, and gets the answer to that push.
+    if (this.onFed && (!this.held || this.reported === 'received')) return undefined
+    if (this.held) return this.held.clusterId === clusterId ? this.asHeld() : undefined
     const good = this.acceptableGood()
     return good && good.clusterId === clusterId ? heldConfig(this.name, good, 'applied', '', nowMs) : undefined
   }
 
   asHeld(): HeldConfig {
-    return heldConfig(this.name, this.held, this.reported, this.reason, this.reportedAtMs)
+    const held = heldConfig(this.name, this.held, this.reported, this.reason, this.reportedAtMs)
+    return this.taken === '' ? held : { ...held, taken: this.taken }
   }
 
   /** There is a value now. */

@@ -8,6 +8,7 @@ import { roleOfFile } from '../../model/role.js'
 import { parseDuration, parseLabelOption } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
+import { takenAdvice, takenSummary } from '../output/taken.js'
 import type { Context } from './context.js'
 import { following } from './repeating.js'
 
@@ -196,7 +197,7 @@ export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableM
     [view.settling?.skippedCount ?? 0, 'skipped'],
   ] as const
   const words = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
-  return `${view.applied}/${view.processes} applied${words.join('')}`
+  return `${takenSummary(view)}${words.join('')}`
 }
 
 const missingShown = 50
@@ -206,6 +207,7 @@ function verdict(output: Output, view: FollowView__Output, all: FollowView__Outp
   const missing = view.enough ? [] : view.missing
   if (output.json) output.value(plain({ ...view, missing, ...(all && { allProcesses: all.processes }) }))
   else output.line(view.processes === 0 && !view.settling?.skippedCount ? 'no process concerned' : summary(view))
+  if (!output.json) for (const line of takenAdvice(view)) output.line(line)
   if (view.enough) return ExitCode.done
   if (!output.json)
     for (const line of [...unsettledLines(output, view), ...missingLines(output, view)]) output.error(line)

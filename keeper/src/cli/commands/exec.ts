@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { JoinOptions, Keeper } from '@keeper/sdk'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
@@ -6,6 +7,7 @@ import { type Context, type GlobalOptions, tlsFiles, withContext } from '../clie
 import { parseSignal } from '../exec/child.js'
 import { goProfile, parsePprof } from '../exec/go-profile.js'
 import { takePart } from '../exec/life.js'
+import { parseCheck, parseOnChange } from '../exec/on-change.js'
 import { ProgramUsage } from '../exec/program-usage.js'
 import { Supervisor } from '../exec/supervisor.js'
 import { checkTargets, parseTargets, type Target } from '../exec/targets.js'
@@ -17,6 +19,8 @@ interface Options extends GlobalOptions {
   render: string[]
   as?: string
   signal?: string
+  onChange?: string
+  check?: string
   up?: string
   mode: string
   settle: string
@@ -46,6 +50,14 @@ export function execCommand(): Command {
     )
     .option('--signal <name>', 'what to send when a file has changed: HUP, USR1, USR2, or none', 'none')
     .option(
+      '--on-change <how>',
+      'how the command takes a changed file: signal (the default with --signal), or reread if it does so by itself',
+    )
+    .option(
+      '--check <command>',
+      'must accept each new file, which it gets as {file}; split at blanks outside of quotes, and read by no shell',
+    )
+    .option(
       '--up <port[/path]>',
       'the command is up while this port on loopback takes connections, or the path answers with 2xx; asked every 5 s',
     )
@@ -60,7 +72,7 @@ export function execCommand(): Command {
     .option('--timeout <duration>', 'how long to wait for the configs before giving up', '30s')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper exec --as cluster=push,role=gate --up 8080/healthz --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are there. Its exit code is the exit code, 128 + n after signal n; signals reach it once.\nWith every keeper down it starts from the last good values, unless its role has slots. The instance is the machine’s name if nothing else says it, with a number where several run there.\nOthers find it while the command runs. `keeper stop` ends the command, and `keeper exec` with it.',
+      "\nExamples:\n  keeper exec --as cluster=push,role=gate --up 8080/healthz --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/edge#/conf=/run/nginx.conf --check 'nginx -t -c {file}' --signal HUP --up 8080/healthz -- nginx -c /run/nginx.conf\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are there. Its exit code is the exit code, 128 + n after signal n; signals reach it once.\nWith every keeper down it starts from the last good values, unless its role has slots. The instance is the machine’s name if nothing else says it, with a number where several run there.\nOthers find it while the command runs. `keeper stop` ends the command, and `keeper exec` with it.",
     )
     .action(
       withContext<Options, [string[]]>((context, [command], options) => exec(context, command, options), {
@@ -74,19 +86,22 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   process.on('SIGUSR1', () => {})
   const targets = parseTargets(options.render)
   const tell = (line: string) => output.error(`keeper: ${line}`)
-  const secret = new Map<string, () => boolean>()
+  const reload = parseSignal(options.signal ?? 'none')
+  if (targets.length === 0 && (options.check ?? options.onChange) !== undefined)
+    throw new KeeperError('E_INVALID_ARGUMENT', '--check and --on-change are about rendered files: add --render')
   let usage: ProgramUsage | undefined
   const supervisor = new Supervisor({
     onStarted: (pid) => {
       usage = new ProgramUsage(pid)
     },
-    isSecret: (name) => secret.get(name)?.() ?? false,
     targets,
     command,
     up: options.up === undefined ? undefined : parseUp(options.up),
     mode: parseMode(options.mode),
     settleMs: parseDuration('--settle', options.settle),
-    signal: parseSignal(options.signal ?? 'none'),
+    signal: reload,
+    onChange: parseOnChange(options.onChange, reload !== undefined),
+    check: options.check === undefined ? undefined : parseCheck(options.check),
     child: { killAfterMs: parseDuration('--kill-after', options.killAfter), tell },
   })
   await checkTargets(targets)
@@ -104,7 +119,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
   signal.addEventListener('abort', () => supervisor.stopping(), { once: true })
   let reason = 'the command did not start'
   try {
-    const code = await supervise(keeper, supervisor, targets, join, secret)
+    const code = await supervise(keeper, supervisor, targets, join)
     reason = usage?.ended(code) ?? `exit code ${code}`
     return code
   } catch (error) {
@@ -129,29 +144,24 @@ async function supervise(
   supervisor: Supervisor,
   targets: readonly Target[],
   { joinTimeoutMs: timeoutMs = 0, signal }: JoinOptions,
-  secret: Map<string, () => boolean>,
 ): Promise<number> {
-  const names = [...new Set(targets.map(({ name }) => name))]
   const wait = { timeoutMs, ...(signal && { signal }) }
-  const configs = await Promise.all(names.map((name) => keeper.config<unknown>(name, wait)))
-  for (const config of configs) secret.set(config.name, () => config.status.secret === true)
-  let running: Promise<void> = Promise.resolve()
-  const update = (change: Parameters<Supervisor['update']>[0]) => {
-    running = supervisor.update(change)
-    return running
-  }
-  await takePart(keeper, signal, supervisor, () => {
-    // `started` tells why the command cannot start, `ended` how it ended.
-    if (names.length === 0) update({ values: {}, revision: 0, removed: new Set() }).catch(() => {})
-    else keeper.onChange(names, update, { initial: true })
+  let hasFiles = false
+  const written = supervisor.keepFiles(keeper.program).then(() => {
+    hasFiles = true
   })
+  // These calls say why a config does not come.
+  await Promise.all(targets.map(({ name }) => keeper.config<unknown>(name, wait)))
+  while (!hasFiles) {
+    signal?.throwIfAborted()
+    if (supervisor.trouble) throw supervisor.trouble
+    await Promise.race([written, sleep(limits.childProgressMs)])
+  }
+  await takePart(keeper, signal, supervisor)
   const code = await supervisor.ended()
   // The final state of a change is sent before the process leaves, so that a waiting `keeper apply` receives it.
-  const died = await running.then(
-    () => false,
-    () => true,
-  )
-  if (died) await new Promise((resolve) => setTimeout(resolve, limits.childFinalStateMs))
+  const died = await supervisor.hasFailed()
+  if (died) await sleep(limits.childFinalStateMs)
   return code
 }
 

@@ -7,7 +7,8 @@ import { following } from '../client/repeating.js'
 import { markOld } from '../output/old.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain, stateWord } from '../output/plain.js'
-import { fencedIn, ledgerSummary } from '../output/published.js'
+import { fencedIn, ledgerSummary, takenIn } from '../output/published.js'
+import { takenAdvice } from '../output/taken.js'
 
 /** `keeper ledger`: which process runs which revision since when, and the reasons of refusals. */
 export function ledgerCommand(): Command {
@@ -38,10 +39,11 @@ export function ledgerCommand(): Command {
 }
 
 /** `applied`, `applied (away)`, `waiting (in 12 s)`, `not yet (received)`: where a process stands. */
-function standingWords({ standing, state, connected, dueUnixMs }: LedgerRow__Output, now: number): string {
+function standingWords({ standing, taken, state, connected, dueUnixMs }: LedgerRow__Output, now: number): string {
   if (standing === 'waiting') return `waiting (in ${Math.max(0, Math.ceil((Number(dueUnixMs) - now) / 1000))} s)`
-  if (standing === 'not yet' && stateWord(state) === 'received') return 'not yet (callbacks run)'
-  return connected || ['away', 'unknown', 'fenced'].includes(standing) ? standing : `${standing} (away)`
+  if (standing === 'not yet' && stateWord(state) === 'received') return 'not yet (received)'
+  const word = (standing === 'applied' && taken) || standing
+  return connected || ['away', 'unknown', 'fenced'].includes(standing) ? word : `${word} (away)`
 }
 
 function printLedger(output: Output, view: LedgerView__Output): void {
@@ -63,5 +65,6 @@ function printLedger(output: Output, view: LedgerView__Output): void {
   })
   output.line(table(['INSTANCE', 'CONFIG', 'RUNS', 'WANTED', 'STATE', 'SINCE', 'REASON'], rows, 'no process concerned'))
   output.line(paint(output, view.rejected + view.failed + fencedIn(view) > 0 ? 'red' : 'dim', ledgerSummary(view)))
+  for (const line of takenAdvice(takenIn(view))) output.line(line)
   for (const member of view.unreachableMembers) output.line(`${member} did not answer: its processes are unknown`)
 }

@@ -3,15 +3,10 @@ import { limits } from '../../base/limits.js'
 import type { Supervisor } from './supervisor.js'
 
 /**
- * Calls `begin` and resolves when the keepers first want the command to run: in a role with slots, when there is one for it.
+ * Resolves when the keepers first want the command to run: in a role with slots, when there is one for it.
  * Others find the process while the command runs. Rejects with the signal's reason, or E_FENCED.
  */
-export function takePart(
-  keeper: Keeper,
-  signal: AbortSignal | undefined,
-  supervisor: Supervisor,
-  begin: () => void,
-): Promise<void> {
+export function takePart(keeper: Keeper, signal: AbortSignal | undefined, supervisor: Supervisor): Promise<void> {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted()
     signal?.addEventListener('abort', () => reject(signal.reason), { once: true })
@@ -25,13 +20,11 @@ export function takePart(
     let run: AbortSignal | undefined
     keeper.run({
       async start(task) {
-        const isFirst = !run
         run = task.signal
         const activated = supervisor.activate(task.slot !== undefined)
-        if (isFirst) begin()
         resolve()
         await Promise.all([activated, supervisor.started])
-        await supervisor.awaitUp(task.signal, (fault) => keeper.probed(fault))
+        await supervisor.awaitUp(task.signal, (fault) => keeper.program.probed(fault))
       },
       async stop({ signal: overdue, progress }) {
         // Progress keeps the slot until the command has ended. --kill-after bounds that time.

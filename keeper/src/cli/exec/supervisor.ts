@@ -1,13 +1,18 @@
-import { Prober, type ProbeTarget } from '@keeper/agent/programs'
-import type { ChangeSet } from '@keeper/sdk'
+import { randomUUID } from 'node:crypto'
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { ConfigFiles, confirmUp, endsProgram, type FileRules, Prober, type ProbeTarget } from '@keeper/agent/programs'
+import type { ConfigReader, ProgramLink } from '@keeper/sdk'
 import { Child, type ChildOptions } from './child.js'
-import { type Rendering, rendered, type Target, writeAll } from './targets.js'
+import { rendered, type Target, withDraft, writeAll } from './targets.js'
 import { untilUp } from './up.js'
 
 export interface SupervisorOptions {
   readonly targets: readonly Target[]
   readonly command: readonly string[]
-  /** Sent after a change; undefined when the command watches its files. */
+  readonly onChange: 'signal' | 'reread' | undefined
+  /** The command that checks a new file. */
+  readonly check: readonly string[] | undefined
+  /** Sent after a change. */
   readonly signal: NodeJS.Signals | undefined
   readonly up: ProbeTarget | undefined
   /** Mode of new files. */
@@ -16,19 +21,24 @@ export interface SupervisorOptions {
   readonly settleMs: number
   readonly child: ChildOptions
   onStarted(pid: number): void
-  /** Does the value of the config hold secrets? */
-  isSecret(name: string): boolean
 }
 
-/** Writes the files of each change and signals the command, as the SDK's callback does in a process that embeds it. */
+/** Starts and stops the command, and keeps its files. */
 export class Supervisor {
   readonly #options: SupervisorOptions
-  readonly #texts = new Map<string, string>()
+  readonly #files: ConfigFiles
+  readonly #ready: Promise<void>
+  #revision = 0
+  #hasFailed = false
+  /** Resolves when the last run has ended, and its files know that. */
+  #over: Promise<void> | undefined
+  #trouble = (): unknown => undefined
   /** Resolves once the command runs. Rejects with the reason when it cannot start. */
   readonly started: Promise<Child>
   #tellStarted: (child: Child) => void = () => {}
   #tellFailed: (error: unknown) => void = () => {}
   #child: Child | undefined
+  #firstStart: Promise<void> | undefined
   #prober: Prober | undefined
   #stopping = false
   #hasSlot = false
@@ -41,7 +51,12 @@ export class Supervisor {
       this.#tellStarted = resolve
       this.#tellFailed = reject
     })
-    this.started.catch(() => {})
+    this.started.catch(ignore)
+    let ready = ignore
+    this.#ready = new Promise((resolve) => {
+      ready = resolve
+    })
+    this.#files = new ConfigFiles({ mayStandBy: true, ready: () => ready() })
   }
 
   /** After this call, an end of the command does not fail a change. */
@@ -50,12 +65,14 @@ export class Supervisor {
     this.#suspension?.end()
   }
 
-  /** Starts the command again after `stop(true)`. Before the first `update` it only notes whether there is a slot. */
+  /** Starts the command: the first time, and again after `stop(true)`. */
   async activate(hasSlot: boolean): Promise<void> {
     this.#hasSlot = hasSlot
+    this.#firstStart ??= this.#start()
+    await this.#firstStart
     const suspension = this.#suspension
     if (!suspension) return
-    await this.#child?.ended
+    await this.#over
     if (this.#suspension !== suspension) return
     this.#suspension = undefined
     await this.#start().finally(suspension.end)
@@ -76,6 +93,7 @@ export class Supervisor {
     }
     if (signal.aborted) return
     report('')
+    this.#files.up()
     this.#prober = new Prober(up, report)
   }
 
@@ -107,53 +125,89 @@ export class Supervisor {
     }
   }
 
-  /**
-   * Brings the files to `change`, starts the command the first time and signals it later. Rejects when a file cannot be
-   * written, or the command ended because of it: the keeper calls that `failed`.
-   */
-  async update({
-    values,
-    revision,
-    removed,
-  }: Pick<ChangeSet<string>, 'values' | 'revision' | 'removed'>): Promise<void> {
-    try {
-      for (const name of removed) this.#options.child.tell(`${name} was removed: its file stays as it is`)
-      const isChanged = await this.#render(values)
-      if (!this.#child) await this.#start()
-      else if (isChanged && this.#options.signal) this.#child.signal(this.#options.signal)
-      if (this.#child) await this.#settled(this.#child, revision)
-    } catch (error) {
-      this.#tellFailed(error)
-      throw error
+  /** Hands the configs to the command from now on. Resolves when the first files are written. */
+  async keepFiles(program: ProgramLink): Promise<void> {
+    const reader = this.#files.readerFor(this.#rules())
+    const apply: ConfigReader['apply'] = (configs, context) => {
+      this.#revision = context.revision
+      this.#hasFailed = false
+      return reader.apply(configs, context).catch((error: unknown) => {
+        if (!context.signal.aborted) this.#hasFailed = true
+        throw error
+      })
+    }
+    const names = this.#options.targets.map(({ name }) => name)
+    const feed = program.feed(names, { ...reader, apply })
+    this.#trouble = () => feed.trouble
+    await this.#ready
+  }
+
+  /** Why the command cannot have its files. */
+  get trouble(): unknown {
+    return this.#trouble()
+  }
+
+  /** Has the newest change failed? Ask after the command has ended. */
+  async hasFailed(): Promise<boolean> {
+    await nextTurn()
+    return this.#hasFailed
+  }
+
+  #rules(): FileRules {
+    const { targets, mode, onChange, check, signal: name, up } = this.#options
+    return {
+      onChange,
+      check: check && { command: check, env: process.env, marker: `keeper-exec-${randomUUID()}` },
+      render: async (configs) =>
+        targets.map((target) => ({
+          file: target.file,
+          text: rendered(target, configs[target.name]?.value),
+          isSecret: configs[target.name]?.isSecret ?? false,
+        })),
+      write: (files) => writeAll(files, mode),
+      withDraft,
+      signal: () => name && this.#child?.signal(name),
+      confirm: async (revision, signal) => {
+        const child = this.#child
+        if (!child || !name) return
+        const mayEnd = endsProgram(name)
+        await this.#settled(child, revision, mayEnd)
+        const reason =
+          up && !mayEnd && (await Promise.race([confirmUp(up, signal), child.ended.then(() => 'it ended')]))
+        if (reason && !this.#isLeaving) throw new Error(`the command is not up after ${name}: ${reason}`)
+      },
     }
   }
 
-  async #render(values: Readonly<Record<string, unknown>>): Promise<boolean> {
-    const { targets, mode, isSecret } = this.#options
-    const all = targets.map(
-      (target): Rendering => ({
-        file: target.file,
-        text: rendered(target, values[target.name]),
-        isSecret: isSecret(target.name),
-      }),
-    )
-    const changed = all.filter(({ file, text }) => this.#texts.get(file) !== text)
-    await writeAll(changed, mode)
-    for (const { file, text } of changed) this.#texts.set(file, text)
-    return changed.length > 0
+  get #isLeaving(): boolean {
+    return this.#stopping || this.#suspension !== undefined
   }
 
   async #start(): Promise<void> {
-    const { command, child } = this.#options
-    if (this.#stopping) throw new Error('stopped before the command ran')
-    this.#child = await Child.start(command, { ...child, diesWithParent: this.#hasSlot })
+    const { command, child: options, up } = this.#options
+    try {
+      await this.#files.starting()
+      if (this.#stopping) throw new Error('stopped before the command ran')
+      this.#child = await Child.start(command, { ...options, diesWithParent: this.#hasSlot })
+    } catch (error) {
+      this.#tellFailed(error)
+      this.#files.ended(error)
+      throw error
+    }
+    const child = this.#child
     // Forwards a signal that arrived during the start.
-    if (this.#stopping) void this.#child.stop()
-    this.#options.onStarted(this.#child.pid)
-    this.#tellStarted(this.#child)
+    if (this.#stopping) void child.stop()
+    this.#options.onStarted(child.pid)
+    this.#tellStarted(child)
+    const settled = this.#settled(child, this.#revision, true)
+    settled.then(() => !up && child.code === undefined && this.#files.up(), ignore)
+    this.#over = child.ended
+      .then(() => settled.catch((error: unknown) => error))
+      .then((failure) => this.#files.ended(failure))
   }
 
-  async #settled(child: Child, revision: number): Promise<void> {
+  /** Rejects when the command ends within the settle time. With `mayEnd`, exit code 0 is no failure. */
+  async #settled(child: Child, revision: number, mayEnd: boolean): Promise<void> {
     const { settleMs } = this.#options
     if (settleMs === 0) return
     let timer: NodeJS.Timeout | undefined
@@ -162,7 +216,9 @@ export class Supervisor {
     })
     const code = await Promise.race([child.ended, quiet])
     clearTimeout(timer)
-    if (code !== undefined && code !== 0 && !this.#stopping && !this.#suspension)
+    if (code !== undefined && (code !== 0 || !mayEnd) && !this.#isLeaving)
       throw new Error(`the command ended with exit code ${code} within ${settleMs} ms of r${revision}`)
   }
 }
+
+const ignore = (): void => {}

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import { constants, type Stats } from 'node:fs'
-import { type FileHandle, lstat, open, readlink, realpath, rename, rm, stat, unlink } from 'node:fs/promises'
-import { basename, dirname, join, resolve } from 'node:path'
+import { type FileHandle, lstat, open, readlink, realpath, rename, rm, stat, unlink, writeFile } from 'node:fs/promises'
+import { basename, dirname, extname, join, resolve } from 'node:path'
+import type { Rendering } from '@keeper/agent/programs'
 import { KeeperError } from '../../base/errors.js'
 import { syncFile } from '../../base/platform.js'
 import { printFormatOf, printValue } from '../../features/config/compile/formats/print.js'
@@ -55,13 +56,6 @@ export function rendered(target: Target, value: unknown): string {
   return printValue(printFormatOf(target.file), part as Json)
 }
 
-export interface Rendering {
-  readonly file: string
-  readonly text: string
-  /** Only the file's user and group may read it. */
-  readonly isSecret?: boolean
-}
-
 /** A text that is on the disk, beside the file that it is for. */
 interface Prepared {
   readonly path: string
@@ -85,6 +79,23 @@ export async function writeAll(renderings: readonly Rendering[], mode: number): 
     for (const one of prepared) await replace(one).catch(failed(one.path))
   } finally {
     await Promise.all(prepared.map(({ temporary }) => rm(temporary, { force: true })))
+  }
+}
+
+/** Writes the text beside its file, for this user alone, and removes it after `use`. Throws E_RENDER_TARGET. */
+export async function withDraft<Result>(
+  { file, text }: Rendering,
+  use: (draft: string) => Promise<Result>,
+): Promise<Result> {
+  // A check may tell the format by the extension.
+  const draft = `${temporaryBeside(file)}${extname(file)}`
+  try {
+    await writeFile(draft, text, { flag: 'wx', mode: 0o600 }).catch((cause) =>
+      Promise.reject(unfit(file, reasonOf(cause), cause)),
+    )
+    return await use(draft)
+  } finally {
+    await rm(draft, { force: true })
   }
 }
 

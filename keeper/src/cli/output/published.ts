@@ -4,6 +4,7 @@ import { oneLine } from '../../base/one-line.js'
 import { type Output, paint } from './output.js'
 import { plain } from './plain.js'
 import { wayOf } from './rollout-view.js'
+import { takenSummary } from './taken.js'
 
 /** `config/push/room.yaml:4:11 /maxConnections: expected integer, got "lots"`. */
 export function diagnosticLine(
@@ -113,7 +114,12 @@ function printRefused(output: Output, result: PublishResult__Output): number {
 
 /** `187/200 applied, 1 rejected` for a progress line. */
 export const ledgerSummary = (view: LedgerView__Output): string =>
-  `${view.current}/${view.processes} applied${view.rejected > 0 ? `, ${view.rejected} rejected` : ''}${view.failed > 0 ? `, ${view.failed} failed` : ''}${fencedIn(view) > 0 ? `, ${fencedIn(view)} fenced` : ''}`
+  `${takenSummary({ ...takenIn(view), applied: view.current, processes: view.processes })}${view.rejected > 0 ? `, ${view.rejected} rejected` : ''}${view.failed > 0 ? `, ${view.failed} failed` : ''}${fencedIn(view) > 0 ? `, ${fencedIn(view)} fenced` : ''}`
+
+export const takenIn = ({ rows }: LedgerView__Output): { written: number; signalled: number } => ({
+  written: rows.filter(({ taken }) => taken === 'written').length,
+  signalled: rows.filter(({ taken }) => taken === 'signalled').length,
+})
 
 export const fencedIn = ({ rows }: LedgerView__Output): number =>
   rows.filter(({ standing }) => standing === 'fenced').length

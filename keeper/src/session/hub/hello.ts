@@ -4,7 +4,7 @@ import { type HeldConfig__Output, type Hello__Output, toBigInt, toSafe } from '@
 import { KeeperError } from '../../base/errors.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { type StateNumber, stateOfAck } from '../types.js'
+import { type StateNumber, stateOfAck, type Taken, takenOf } from '../types.js'
 import { checkMap, checkNamespace, checkSegment, checkText, cutReason } from '../wire/names.js'
 import type { SessionLimits } from '../wire/options.js'
 
@@ -27,6 +27,7 @@ export interface Held {
   readonly state: StateNumber
   readonly reason: string
   readonly atUnixMs: number
+  readonly taken: Taken | undefined
 }
 
 export interface CheckedHello {
@@ -103,6 +104,7 @@ export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLim
         state: stateOfAck(held.state),
         reason: cutReason(held.reason, limits.reasonBytesMax),
         atUnixMs: toSafe(held.atUnixMs),
+        taken: takenOf(held.taken),
       },
     ]),
   )

@@ -2,7 +2,7 @@
 
 import type { AckBatch__Output, HeldConfig__Output } from '@keeper/proto'
 import { toSafe } from '@keeper/proto'
-import { State, type StateNumber, stateOfAck } from '../../../session/types.js'
+import { State, type StateNumber, stateOfAck, takenOf } from '../../../session/types.js'
 import { cutReason } from '../../../session/wire/names.js'
 import type { Outbox } from '../push/outbox.js'
 import type { Subscription } from '../push/subscription.js'
@@ -104,6 +104,7 @@ function correct(
   const isOfThisPush = isAnswer && subscription.pushRevision === revision
   if (!isOfThisPush && !isLastSent(subscription, held)) return false
   subscription.runHash = held.hash
+  subscription.taken = takenOf(held.taken)
   subscription.runRevision = toSafe(held.revision)
   const state = stateOfAck(held.state)
   if (state !== State.unknown) subscription.state = state

@@ -79,6 +79,7 @@ function takeHeld(subscription: Subscription, held: Held, storeEpoch: number): v
   subscription.revision = held.storeEpoch === storeEpoch ? held.revision : hash === target.hash ? target.revision : 0
   subscription.runRevision = subscription.revision
   subscription.state = held.state
+  subscription.taken = held.taken
   subscription.reason = subscription.interest.redacted(held.reason)
   subscription.atUnixMs = held.atUnixMs
   subscription.interest.ledgerDirty = true

@@ -1,6 +1,6 @@
 /** Where one process stands with one config: the row of the ledger, and the place in the interest index. */
 
-import { type LedgerEntry, State, type StateNumber, stateNames } from '../../../session/types.js'
+import { type LedgerEntry, State, type StateNumber, stateNames, type Taken } from '../../../session/types.js'
 import type { Group, Interest, Subscriber } from './interest.js'
 import type { Outbox } from './outbox.js'
 import { lacks } from './target.js'
@@ -23,6 +23,7 @@ export class Subscription implements Subscriber {
   state: StateNumber = State.unknown
   reason = ''
   atUnixMs = 0
+  taken: Taken | undefined
 
   constructor(outbox: Outbox, interest: Interest<Subscription>) {
     this.outbox = outbox
@@ -61,6 +62,7 @@ export class Subscription implements Subscriber {
       reason: this.reason,
       atUnixMs: this.atUnixMs,
       current: this.current,
+      ...(this.taken && this.current && { taken: this.taken }),
       connected,
       member,
       ...(lacks(this.hash, target) && { lacking: true, dueUnixMs: this.outbox.dueUnixMs }),

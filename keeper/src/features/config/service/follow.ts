@@ -10,7 +10,7 @@ import type { ConfigRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { meantConfig, readRollouts } from '../../../model/rollout/record.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
-import type { LedgerEntry } from '../../../session/types.js'
+import type { LedgerEntry, Taken } from '../../../session/types.js'
 import type { ConfigContext } from '../context.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { ledgerChanges, ledgerEntries, rowOf } from './ledger-view.js'
@@ -101,6 +101,7 @@ interface Row {
 interface Ledger {
   /** By process. */
   readonly worst: ReadonlyMap<string, Standing>
+  readonly weakest: ReadonlyMap<string, Taken>
   readonly readers: Readers
   readonly missing: readonly Row[]
   readonly unreachable: readonly number[]
@@ -112,6 +113,8 @@ interface Look extends Pick<Ledger, 'missing' | 'unreachable'> {
   /** The processes whose health keeps them from being applied, or that are skipped. */
   readonly unsettled: readonly (readonly [path: string, Judged])[]
   readonly unknownRoles: readonly string[]
+  /** One for each applied process that is not known to run the change. */
+  readonly taken: readonly Taken[]
   readonly enough: boolean
   /** So many processes refused it that the goal is out of reach. */
   readonly hopeless: boolean
@@ -123,6 +126,7 @@ async function readLedger(context: ConfigContext, wanted: Wanted, known: Process
   const labels = byProcess(known.read(context.member.store, wanted.namespace))
   const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
   const worst = new Map<string, Standing>()
+  const weakest = new Map<string, Taken>()
   const readers = new Map<string, number>()
   const missing: Row[] = []
   for (const entry of rows) {
@@ -131,11 +135,12 @@ async function readLedger(context: ConfigContext, wanted: Wanted, known: Process
     if (!matches(wanted.selector, own ?? ownLabels(entry))) continue
     const standing = standingNow(entry, silent, records.get(entry.name)?.(own ?? ownLabels(entry)), own)
     worst.set(key, worse(standing, worst.get(key) ?? standing))
+    if (entry.taken && weakest.get(key) !== 'written') weakest.set(key, entry.taken)
     if (standing !== 'applied') missing.push({ entry, standing })
     const tookMs = standing === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
     if (own) readers.set(key, Math.max(tookMs, readers.get(key) ?? 0))
   }
-  return { worst, readers, missing, unreachable }
+  return { worst, weakest, readers, missing, unreachable }
 }
 
 /** `judged`: the health of the processes, if the request asks for it. */
@@ -161,7 +166,8 @@ function look(
   const processes = [...all.values()]
   const missing = ledger.missing.filter(({ entry }) => (all.get(processKey(entry)) ?? 'unhealthy') !== 'unhealthy')
   const unknownRoles = rolesUnknown(unsettled, all)
-  const seen = { processes, missing, unreachable: ledger.unreachable, unsettled, unknownRoles }
+  const taken = [...ledger.weakest].flatMap(([path, word]) => (all.get(path) === 'applied' ? [word] : []))
+  const seen = { processes, taken, missing, unreachable: ledger.unreachable, unsettled, unknownRoles }
   // After a rollout went back every process has what is live, but not the change.
   const rollout = readRollouts(context.member.store, wanted.namespace).find(
     ({ revision }) => revision === wanted.revision,
@@ -234,7 +240,7 @@ const ownLabels = ({ cluster, role, instance }: LedgerEntry): Labels => ({ clust
 
 function wireView(
   context: ConfigContext,
-  { processes, missing, unreachable, enough }: Look,
+  { processes, taken, missing, unreachable, enough }: Look,
   ended: boolean,
 ): FollowView {
   const count = (standing: Standing) => processes.filter((one) => one === standing).length
@@ -242,6 +248,8 @@ function wireView(
   return {
     processes: processes.length,
     applied: count('applied'),
+    written: taken.filter((word) => word === 'written').length,
+    signalled: taken.filter((word) => word === 'signalled').length,
     rejected: count('rejected'),
     failed: count('failed'),
     away: count('away'),

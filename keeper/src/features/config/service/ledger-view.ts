@@ -70,4 +70,5 @@ export const rowOf = (entry: LedgerEntry, standing: Standing, member: string): L
   member,
   dueUnixMs: entry.dueUnixMs ?? 0,
   standing,
+  taken: entry.taken ?? '',
 })

@@ -19,6 +19,8 @@ export interface FollowView {
   'unreachableMembers'?: (string)[];
   'revision'?: (number | string | Long);
   'settling'?: (_keeper_v1_Settling | null);
+  'written'?: (number);
+  'signalled'?: (number);
 }
 
 export interface FollowView__Output {
@@ -36,4 +38,6 @@ export interface FollowView__Output {
   'unreachableMembers': (string)[];
   'revision': (string);
   'settling': (_keeper_v1_Settling__Output | null);
+  'written': (number);
+  'signalled': (number);
 }

@@ -11,6 +11,7 @@ export interface HeldConfig {
   'state'?: (_keeper_v1_AckState);
   'reason'?: (string);
   'atUnixMs'?: (number | string | Long);
+  'taken'?: (string);
 }
 
 export interface HeldConfig__Output {
@@ -21,4 +22,5 @@ export interface HeldConfig__Output {
   'state': (_keeper_v1_AckState__Output);
   'reason': (string);
   'atUnixMs': (string);
+  'taken': (string);
 }

@@ -18,6 +18,7 @@ export interface LedgerRow {
   'member'?: (string);
   'dueUnixMs'?: (number | string | Long);
   'standing'?: (string);
+  'taken'?: (string);
 }
 
 export interface LedgerRow__Output {
@@ -35,4 +36,5 @@ export interface LedgerRow__Output {
   'member': (string);
   'dueUnixMs': (string);
   'standing': (string);
+  'taken': (string);
 }

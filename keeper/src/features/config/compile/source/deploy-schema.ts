@@ -87,6 +87,18 @@ export const deployProperties = {
       ),
       render: map('Without the SDK: config → the file to keep.', '/', text('Its extension is the format.'), 100),
       signal: text('Sent when a rendered file has changed.', '^(?:SIG)?(?:HUP|USR1|USR2|INT|TERM|QUIT|WINCH)$'),
+      onChange: {
+        type: 'string',
+        enum: ['restart', 'signal', 'reread'],
+        description: 'How the program takes a changed file. Default: `signal` if there is one.',
+      },
+      check: {
+        type: 'array',
+        items: argument,
+        minItems: 1,
+        maxItems: 1_000,
+        description: 'A command that refuses a new file, which it gets as {file}. No shell reads it.',
+      },
       pprof: text('Where a Go program serves net/http/pprof: the name of a port, or a URL on loopback.'),
       version: { type: ['string', 'number'], maxLength: 100, description: 'Default: the file name of the artefact.' },
       restartAfter: {
@@ -146,6 +158,7 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     ['pprof', pprof?.includes(':') ? undefined : pprof],
   ])
     if (port !== undefined && !Object.hasOwn(ports, port)) refuse(`/${key}`, `deploy.ports has no port named ${port}`)
+  for (const [pointer, message] of fileFaults(deploy as Partial<Program>)) refuse(pointer, message)
   try {
     if (cron && !new Cron(cron, { mode: '5-part', timezone: timeZone }).nextRun(new Date(0)))
       refuse('/at', 'it never fires')
@@ -153,4 +166,27 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     refuse('/at', (thrown as Error).message.replace(/^Cron\w+: /, ''))
   }
   return faults
+}
+
+/** Keys about rendered files that no agent could follow, each with its pointer. */
+function* fileFaults({
+  render = {},
+  signal,
+  onChange,
+  check,
+  ports = {},
+}: Partial<Program>): Iterable<[string, string]> {
+  const files = Object.values(render)
+  for (const [key, given] of Object.entries({ onChange, check }))
+    if (given && files.length === 0) yield [`/${key}`, `${key} is about rendered files: add deploy.render`]
+  if (onChange === 'signal' && !signal) yield ['/onChange', 'name the signal: add deploy.signal, such as HUP']
+  if (onChange && onChange !== 'signal' && signal)
+    yield ['/signal', `onChange: ${onChange} sends no signal: remove one of the two`]
+  for (const what of Object.keys(render).filter((one) => /^[^#]*#[^/]/.test(one)))
+    yield ['/render', `expected NAME or NAME#/pointer, got ${what}`]
+  const twice = files.find((file, index) => files.indexOf(file) !== index)
+  if (twice) yield ['/render', `${twice} is given twice`]
+  for (const [key, words] of Object.entries({ render: files, check: check ?? [] }))
+    for (const [, port = ''] of words.join(' ').matchAll(/(?<!\$)\{ports\.(\w+)\}/g))
+      if (!Object.hasOwn(ports, port)) yield [`/${key}`, `deploy.ports has no port named ${port}`]
 }

@@ -1,0 +1,223 @@
+/** Brings a program without the SDK to its configs, and says what is known of that. Agents and `keeper exec` share it. */
+
+import { createHash } from 'node:crypto'
+import { EventEmitter, once } from 'node:events'
+import { basename } from 'node:path'
+import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
+import { type Check, reasonFor, runCheck } from './check.js'
+import { limits } from './limits.js'
+import type { OnChange } from './protocol.js'
+
+export interface Rendering {
+  readonly file: string
+  readonly text: string
+  /** Only the file's user and group may read it. */
+  readonly isSecret?: boolean
+}
+
+/** File → the SHA-256 of its text. */
+export type Hashes = Readonly<Record<string, string>>
+
+/** The files of a running program: those that it was started with, and those that it was told of last. */
+export interface ProgramFiles {
+  readonly started: Hashes
+  readonly told: Hashes
+}
+
+/** How the configs become files, and how the program takes them. */
+export interface FileRules {
+  readonly onChange: OnChange | undefined
+  readonly check: Check | undefined
+  render(configs: FedConfigs): Promise<Rendering[]>
+  write(files: readonly Rendering[]): Promise<void>
+  /** Writes the text beside its file, and removes it after `use`. */
+  withDraft<Result>(file: Rendering, use: (draft: string) => Promise<Result>): Promise<Result>
+  signal(): void
+  /** Rejects when the program is not healthy after the signal. */
+  confirm(revision: number, signal: AbortSignal): Promise<void>
+}
+
+export interface ConfigFilesOptions {
+  /** Of a program that runs already. */
+  readonly running?: ProgramFiles | undefined
+  /** Files that need no check, because this program had them before. */
+  readonly passed?: Hashes | undefined
+  /** The program may have to wait for a slot. */
+  readonly mayStandBy: boolean
+  /** The files are there, and the program may start. */
+  ready(files: Hashes): void
+  remember?(files: ProgramFiles): void
+  /** Why the program needs a restart; undefined when it needs none. */
+  restartFor?(reason: string | undefined): void
+}
+
+export const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex')
+
+const hashesOf = (files: readonly Rendering[]): Hashes =>
+  Object.fromEntries(files.map(({ file, text }) => [file, hashOf(text)]))
+
+const differing = (hashes: Hashes, from: Hashes): string[] =>
+  Object.keys(hashes).filter((file) => hashes[file] !== from[file])
+
+export class ConfigFiles {
+  readonly #options: ConfigFilesOptions
+  readonly #events = new EventEmitter()
+  #running: ProgramFiles | undefined
+  #isUp = false
+  #isConfirmed = true
+  #hasStoodBy = false
+  /** Why the program ended. */
+  #failure: unknown
+  #written: Hashes = {}
+  #passed: Hashes = {}
+  #turn: Promise<unknown> = Promise.resolve()
+
+  constructor(options: ConfigFilesOptions) {
+    this.#options = options
+    this.#running = options.running
+  }
+
+  readerFor(rules: FileRules): ConfigReader {
+    const check = (configs: FedConfigs, signal: AbortSignal): Promise<void> =>
+      this.#inTurn(async () => this.#check(rules, this.#unchecked(await rules.render(configs)), configs, signal))
+    return { ...(rules.check && { check }), apply: (configs, context) => this.#apply(rules, configs, context) }
+  }
+
+  /** Rejects when other rules cannot render, write or check these configs. It changes no file. */
+  tryOut(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<void> {
+    return this.#inTurn(async () => {
+      const files = await rules.render(configs)
+      for (const file of files) await rules.withDraft(file, async () => {})
+      await this.#check(rules, files, configs, signal)
+    })
+  }
+
+  /** The program starts with the files that are there when this resolves. */
+  starting(): Promise<ProgramFiles> {
+    return this.#inTurn(async () => {
+      this.#running = { started: this.#written, told: this.#written }
+      this.#failure = undefined
+      this.#events.emit('change')
+      return this.#running
+    })
+  }
+
+  up(): void {
+    this.#isUp = true
+    this.#events.emit('change')
+  }
+
+  /** The program has ended. With `failure`, a change that waits for it has failed. */
+  ended(failure?: unknown): void {
+    this.#running = undefined
+    this.#isUp = false
+    this.#isConfirmed = true
+    this.#failure = failure
+    this.#events.emit('change')
+  }
+
+  /** Resolves when no write and no check is in progress. */
+  idle(): Promise<void> {
+    return this.#inTurn(async () => {})
+  }
+
+  async #apply(rules: FileRules, configs: FedConfigs, context: Parameters<ConfigReader['apply']>[1]): Promise<Taken> {
+    const { revision, signal } = context
+    const { onChange } = rules
+    const hashes = await this.#inTurn(() => this.#place(rules, configs, signal))
+    this.#options.ready(hashes)
+    await this.#awaitStart(signal)
+    const untold = this.#running ? differing(hashes, this.#running.told) : []
+    const needsRestart = onChange === 'restart' && untold.length > 0
+    const names = untold.map((file) => basename(file)).join(', ')
+    this.#options.restartFor?.(needsRestart ? `r${revision} changes ${names}` : undefined)
+    // The session of the next process answers.
+    if (needsRestart) await this.#until(() => false, signal)
+    if (untold.length > 0 && onChange === undefined) return 'written'
+    if (untold.length > 0 && onChange === 'reread') {
+      this.#tell(hashes)
+      return 'applied'
+    }
+    if (this.#running) await this.#until(() => this.#isUp, signal)
+    const running = this.#running
+    if (!running || onChange !== 'signal') return 'applied'
+    if (differing(hashes, running.told).length > 0) {
+      rules.signal()
+      this.#tell(hashes)
+      this.#isConfirmed = false
+    }
+    if (!this.#isConfirmed) await rules.confirm(revision, signal)
+    signal.throwIfAborted()
+    this.#isConfirmed = true
+    return rules.check || differing(hashes, running.started).length === 0 ? 'applied' : 'signalled'
+  }
+
+  /** Checks and writes. A program that takes its files by a restart keeps the old ones until then. */
+  async #place(rules: FileRules, configs: FedConfigs, signal: AbortSignal): Promise<Hashes> {
+    signal.throwIfAborted()
+    const files = await rules.render(configs)
+    const hashes = hashesOf(files)
+    await this.#check(rules, this.#unchecked(files), configs, signal)
+    signal.throwIfAborted()
+    const running = this.#running
+    const untold = running ? differing(hashes, running.told) : []
+    if (rules.onChange === 'restart' && untold.length > 0) return hashes
+    // A starting program may read this text, so it needs the signal even if the next change brings the old text back.
+    if (rules.onChange === 'signal' && running && untold.length > 0)
+      this.#tell({ ...running.told, ...Object.fromEntries(untold.map((file) => [file, ''])) })
+    await rules.write(files.filter(({ file }) => hashes[file] !== this.#written[file]))
+    this.#written = hashes
+    return hashes
+  }
+
+  #unchecked(files: readonly Rendering[]): Rendering[] {
+    const known = [this.#passed, this.#written, this.#running?.told, this.#options.passed]
+    return files.filter(({ file, text }) => !known.map((hashes) => hashes?.[file]).includes(hashOf(text)))
+  }
+
+  async #check(rules: FileRules, files: readonly Rendering[], configs: FedConfigs, signal: AbortSignal): Promise<void> {
+    const { check } = rules
+    if (!check) return
+    for (const one of files) {
+      const refusal = await rules.withDraft(one, async (draft) => {
+        const found = await runCheck(check, draft, signal)
+        return found && { ...found, output: found.output.map((part) => part.split(draft).join(one.file)) }
+      })
+      if (refusal) {
+        const reason = `check of ${basename(one.file)}: ${reasonFor(refusal, configs)}`
+        throw Object.assign(new Error(reason), { code: 'E_REJECTED' })
+      }
+      this.#passed = { ...this.#passed, [one.file]: hashOf(one.text) }
+    }
+  }
+
+  /** The files of a standby are applied when they are written. A program that gets a slot at once must come up first. */
+  async #awaitStart(signal: AbortSignal): Promise<void> {
+    const standBy = (): void => {
+      this.#hasStoodBy = true
+      this.#events.emit('change')
+    }
+    const timer = this.#options.mayStandBy ? setTimeout(standBy, limits.standbyMs) : undefined
+    await this.#until(() => this.#running !== undefined || this.#hasStoodBy, signal).finally(() => clearTimeout(timer))
+  }
+
+  #tell(told: Hashes): void {
+    if (!this.#running) return
+    this.#running = { ...this.#running, told }
+    this.#options.remember?.(this.#running)
+  }
+
+  async #until(isDone: () => boolean, signal: AbortSignal): Promise<void> {
+    for (; ; await once(this.#events, 'change', { signal })) {
+      signal.throwIfAborted()
+      if (this.#failure) throw this.#failure
+      if (isDone()) return
+    }
+  }
+
+  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = this.#turn.then(work)
+    this.#turn = result.catch(() => {})
+    return result
+  }
+}

@@ -1,0 +1,49 @@
+/** Each version of a program has its own folders of last good values, so that none starts with the configs of another. */
+
+import { basename, join } from 'node:path'
+import { hashOf } from './config-files.js'
+import { limits } from './limits.js'
+import type { Machine } from './machine.js'
+import type { Program } from './protocol.js'
+import type { Saved } from './state-file.js'
+
+/** Equal for two programs if the keepers restart no process for their difference. */
+export const keyOf = ({ command, artefact, env, ports, user, limits }: Program): string =>
+  hashOf(JSON.stringify([command, artefact, env, ports, user, limits])).slice(0, 16)
+
+/** `kind` is `configs` for the agent's own session, or `state-USER` for KEEPER_STATE_DIR. */
+export function lastGoodFolder(folder: string, kind: string, saved: Saved, program: Program): string {
+  const key = keyOf(program)
+  return join(folder, key === saved.firstVersion ? kind : `${kind}@${key}`)
+}
+
+/** Has this version had a session here? Then it has values to start from while the keepers are away. */
+export const hasJoinedBefore = ({ versions = [] }: Saved, program: Program): boolean =>
+  versions.includes(keyOf(program))
+
+export function noteJoined(saved: Saved, program: Program): void {
+  const key = keyOf(program)
+  saved.versions = [key, ...(saved.versions ?? []).filter((one) => one !== key)].slice(0, limits.spareArtefacts + 1)
+}
+
+/** An earlier agent kept one folder for all versions. It stays with the version that used it last, if that is known. */
+export function claimSharedFolders(saved: Saved): void {
+  if (saved.versions) return
+  const { order, report, started, session } = saved
+  const { state, restarts, generation } = report
+  const hasRun =
+    session !== undefined ||
+    (generation === order.generation && (restarts > 0 || ['running', 'stopping', 'stopped', 'done'].includes(state)))
+  saved.versions = hasRun ? [keyOf((started?.launch.order ?? order).program)] : []
+  if (saved.versions[0]) saved.firstVersion = saved.versions[0]
+}
+
+/** Removes the folders of all versions but `program` and those that joined last. */
+export function removeOldFolders(machine: Machine, folder: string, saved: Saved, program: Program): Promise<void> {
+  const kept = [keyOf(program), ...(saved.versions ?? [])]
+  const isUsed = (path: string): boolean => {
+    const [found, key = saved.firstVersion] = /^(?:configs|state-.+?)(?:@(\w{16}))?$/.exec(basename(path)) ?? []
+    return !found || kept.includes(key ?? '')
+  }
+  return machine.removeLeftovers(folder, isUsed, 0).catch(() => {})
+}

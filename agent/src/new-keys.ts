@@ -1,0 +1,80 @@
+/** Keys of `deploy` that restart no process are tried on the running one. Otherwise a wrong key would break its next start. */
+
+import { setTimeout as sleep } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
+import type { FedConfigs, Keeper } from '@keeper/sdk'
+import type { ConfigFiles, FileRules } from './config-files.js'
+import { reasonOf } from './errors.js'
+import { keyOf } from './last-good.js'
+import { type Launch, pprofUrl, upTargetOf } from './launch.js'
+import { limits } from './limits.js'
+import { probe } from './probe.js'
+import type { Order } from './protocol.js'
+import { targetsOf } from './rendered.js'
+import type { Saved } from './state-file.js'
+
+/** `launch` with the keys of `order`; undefined if it has them, or if the order needs another process. */
+export function withNewKeys(launch: Launch, { generation, program }: Order): Launch | undefined {
+  const { order } = launch
+  if (generation !== order.generation || isDeepStrictEqual(program, order.program)) return undefined
+  return keyOf(program) === keyOf(order.program) ? { ...launch, order: { ...order, program } } : undefined
+}
+
+/** The order for the next start. It has the keys that worked, in place of those that failed. */
+export function workingOrder({ order, refused }: Saved): Order {
+  const isRefused = refused?.generation === order.generation && isDeepStrictEqual(refused.program, order.program)
+  return isRefused ? { ...order, program: refused.kept } : order
+}
+
+/** The process runs in the folder that all processes of its artefact share, so it can have no files before its next start. */
+export const lacksOwnFolder = ({ order: { program } }: Launch, next: Launch): boolean =>
+  program.artefact !== undefined && !program.render && next.order.program.render !== undefined
+
+export interface Trial {
+  readonly keeper: Keeper
+  readonly files: ConfigFiles
+  readonly rules: FileRules
+  readonly before: Launch
+  readonly next: Launch
+  readonly signal: AbortSignal
+  isUp(): boolean
+  refuse(reason: string): void
+}
+
+/** Tries until the keys work, then calls `take`. Rejects when `signal` aborts. */
+export async function tryKeys(trial: Trial, take: () => void): Promise<void> {
+  for (const { signal } = trial; ; await sleep(limits.probeEveryMs, undefined, { signal })) {
+    let values: Readonly<Record<string, unknown>> = {}
+    let stop = (): void => {}
+    try {
+      const names = targetsOf(trial.next).map(({ name }) => name)
+      if (names.length > 0) stop = trial.keeper.onChange(names, (change) => (values = change.values), { initial: true })
+      for (let waitedMs = 0; waitedMs < limits.probeMs; waitedMs += limits.lookMs) {
+        await sleep(limits.lookMs, undefined, { signal })
+        if (names.every((name) => values[name] !== undefined)) break
+      }
+      await exercise(trial, values)
+      signal.throwIfAborted()
+      return take()
+    } catch (error) {
+      signal.throwIfAborted()
+      trial.refuse(reasonOf(error))
+    } finally {
+      stop()
+    }
+  }
+}
+
+async function exercise(trial: Trial, values: Readonly<Record<string, unknown>>): Promise<void> {
+  const { files, rules, before, next, signal, keeper } = trial
+  const missing = targetsOf(next).find(({ name }) => values[name] === undefined)
+  if (missing) throw new Error(`deploy.render: there is no config ${missing.name} for this process`)
+  const configs: FedConfigs = Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [name, { value, isSecret: keeper.program.holdsSecrets(name) }]),
+  )
+  await (lacksOwnFolder(before, next) ? rules.render(configs) : files.tryOut(rules, configs, signal))
+  pprofUrl(next)
+  const target = upTargetOf(next)
+  const reason = target && target.name !== before.order.program.up && trial.isUp() && (await probe(target))
+  if (reason) throw new Error(`deploy.up: ${reason}`)
+}

@@ -1,0 +1,27 @@
+/** The words for programs that read files, of which less is known than that they applied a change. */
+
+interface Counts {
+  /** With the written and the signalled. */
+  readonly applied: number
+  readonly processes: number
+  readonly written: number
+  readonly signalled: number
+}
+
+/** `3/3 applied`, `3/3 written`, `1/3 applied, 2 signalled`. */
+export function takenSummary({ applied, processes, written, signalled }: Counts): string {
+  const counts = Object.entries({ applied: applied - written - signalled, signalled, written })
+  const [[word, count] = ['applied', 0], ...rest] = counts.filter(([, each]) => each > 0)
+  return [`${count}/${processes} ${word}`, ...rest.map((pair) => pair.reverse().join(' '))].join(', ')
+}
+
+export const takenAdvice = ({ written, signalled }: Pick<Counts, 'written' | 'signalled'>): string[] => [
+  ...(written > 0
+    ? [
+        'written: the program may not read the file before its next start. Set deploy.onChange, or --on-change of keeper exec',
+      ]
+    : []),
+  ...(signalled > 0
+    ? ['signalled: the program may have refused the file. Set deploy.check, or --check of keeper exec']
+    : []),
+]

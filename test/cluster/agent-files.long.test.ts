@@ -1,0 +1,246 @@
+/** Rendered configs of nginx, Redis and small programs, with a real keeper and real agents. */
+
+import { execFile } from 'node:child_process'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, describe, test } from 'vitest'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
+import { Deployment } from '../harness/deployment.js'
+import { until } from '../harness/keeper-process.js'
+import { RunningCommand } from '../harness/running-command.js'
+import { writeTree } from '../harness/tree.js'
+
+// It answers with the file that it read last. It is slow to start while `slow` exists, and dies of HUP until it is up.
+const app = `const fs = require('fs')
+  let text
+  const read = () => { text = JSON.parse(fs.readFileSync('app.json', 'utf8')).text }
+  read()
+  console.log('starts with', text)
+  const timer = setInterval(() => {
+    if (fs.existsSync('slow')) return
+    clearInterval(timer)
+    process.on('SIGHUP', () => { read(); console.log('reloads', text); if (text === 'fatal') process.exit(3) })
+    require('http').createServer((_, answer) => answer.end(text)).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')
+  }, 20)`
+const sdkApp = `import { Keeper } from '@keeper/sdk'
+  console.log('born', process.argv[2])
+  while ((await import('node:fs')).existsSync('slow')) await new Promise((resolve) => setTimeout(resolve, 50))
+  const keeper = await Keeper.join()
+  console.log('program', process.argv[2], 'has', (await keeper.config('shop/app')).value.text)
+  keeper.run()`
+
+const timeout = 120_000
+const patienceMs = 60_000
+const ends: (() => Promise<unknown>)[] = []
+afterAll(async () => {
+  for (const end of ends.reverse()) await end()
+}, timeout)
+
+/** A keeper and an agent for one role `shop/app`. */
+async function scene(expect) {
+  const keys = await mkdtemp(join(tmpdir(), 'keeper-key-'))
+  ends.push(() => rm(keys, { recursive: true }))
+  await writeFile(join(keys, 'key'), `${Buffer.alloc(32, 7).toString('base64')}\n`, { mode: 0o600 })
+  const site = await Deployment.begin(1, { extra: ['--secret-key-file', join(keys, 'key')] })
+  ends.push(() => site.end())
+  await writeTree(site.folder, { 'srv/app.cjs': app, 'srv/sdk.mjs': sdkApp })
+  await site.startAgent('h1')
+  const port = await freePort()
+  const srv = (file) => join(site.folder, 'srv', file)
+  const publish = async (config, role, ...flags) => {
+    await writeTree(site.folder, { 'config/shop/app.json': JSON.stringify(config) })
+    const { code, stdout, stderr } = await site.apply(role ? { app: role } : {}, ...flags)
+    return { code, text: stdout + stderr }
+  }
+  const ledger = async () => (await site.keeper('ledger', 'shop/app')).stdout
+  const state = () => JSON.parse(readFileSync(join(site.folder, 'h1/processes/shop,app,app-0/state.json'), 'utf8'))
+  const log = () => readFileSync(join(site.folder, 'h1/processes/shop,app,app-0/log'), 'utf8')
+  const answer = () =>
+    fetch(`http://127.0.0.1:${port}/`, { headers: { connection: 'close' } }).then(
+      (one) => one.text(),
+      () => '',
+    )
+  const eventually = (read) => expect.poll(read, { timeout: patienceMs, interval: 200 })
+  const base = { command: ['node', 'app.cjs'], ports: { http: port }, up: 'http/', render: { 'shop/app': 'app.json' } }
+  const crash = async () => {
+    const { pid } = state().report
+    process.kill(pid, 'SIGKILL')
+    await until('the next process', () => ![0, pid].includes(state().report.pid), patienceMs)
+  }
+  const change = (config, role?) => publish(config, role, '--wait', '100%', '--timeout', '60s')
+  return { site, port, srv, publish, change, ledger, state, log, answer, eventually, base, crash }
+}
+
+const nginxConf = (folder, port, text, directive = 'return') => ({
+  conf: `daemon off; pid ${folder}/nginx.pid; error_log stderr; events {}
+    http { access_log off; ${['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((one) => `${one}_temp_path ${folder}/tmp;`).join(' ')}
+    server { listen 127.0.0.1:${port}; location / { ${directive} 200 '${text}'; } } }`,
+})
+const nginx = ['/usr/sbin/nginx', '-e', 'stderr']
+
+describe.concurrent('a rendered config', { timeout }, () => {
+  test('that nginx cannot read is rejected, and the last good one survives a crash', async ({ expect }) => {
+    const { srv, port, base, change, answer, eventually, crash, ledger } = await scene(expect)
+    const conf = (text, directive?) => nginxConf(srv(''), port, text, directive)
+    const deploy = {
+      ...base,
+      command: [...nginx, '-c', srv('nginx.conf')],
+      render: { 'shop/app#/conf': 'nginx.conf' },
+      signal: 'HUP',
+    }
+    expect(await change(conf('one'), { deploy })).toMatchObject({ code: 0 })
+    expect((await change(conf('two'))).text).toMatch(/1\/1 signalled[\s\S]*deploy\.check/)
+    await change(conf('two'), { deploy: { ...deploy, check: [...nginx, '-t', '-c', '{file}'] } })
+    await eventually(ledger).toContain('1/1 applied')
+    expect((await change(conf('three'))).text).toContain('1/1 applied')
+    expect(await answer()).toBe('three')
+
+    const refused = await change(conf('four', 'retrun'))
+    expect(refused.code).not.toBe(0)
+    expect(refused.text).toMatch(/rejected: check of nginx.conf: .*unknown directive "retrun"/)
+    await crash()
+    await eventually(answer).toBe('three')
+    await eventually(ledger).toContain('rejected')
+    expect(readdirSync(srv('')).filter((name) => name.startsWith('.keeper'))).toEqual([])
+    expect((await change(conf('five'))).text).toContain('1/1 applied')
+  })
+
+  test('restarts Redis for a rotated secret, and waits for its turn across an agent restart', async ({ expect }) => {
+    const { site, srv, port, change, publish, eventually, ledger, state } = await scene(expect)
+    const put = async (password) => {
+      await writeFile(srv('password'), password)
+      const { code, stderr } = await site.keeper('secret', 'put', 'shop/redis', '--from-file', srv('password'))
+      expect(code, stderr).toBe(0)
+    }
+    const ping = (password) =>
+      promisify(execFile)('redis-cli', ['-p', `${port}`, '-a', password, 'ping']).then(({ stdout }) => stdout, String)
+    const conf = (more = '') => ({
+      conf: `bind 127.0.0.1\nport ${port}\nsave ""\n${more}\nrequirepass \${secret:shop/redis}\n`,
+    })
+    const deploy = {
+      command: ['redis-server', './redis.conf'],
+      ports: { redis: port },
+      up: 'redis',
+      render: { 'shop/app#/conf': 'redis.conf' },
+      onChange: 'restart',
+    }
+    await put('first-password')
+    expect(await change(conf(), { deploy })).toMatchObject({ code: 0 })
+    const { pid } = state().report
+
+    await site.keeper('control', 'pause')
+    await publish(conf('maxclients 50'))
+    await eventually(() => state().report.restartFor).toMatch(/^r\d+ changes redis.conf$/)
+    await site.killAgent('h1')
+    await site.startAgent('h1')
+    await eventually(ledger).toContain('not yet')
+    expect(readFileSync(srv('redis.conf'), 'utf8')).not.toContain('maxclients')
+    await publish(conf())
+    await eventually(ledger).toContain('1/1 applied')
+    expect(state().report).toMatchObject({ pid })
+    await eventually(() => state().report.restartFor).toBeUndefined()
+
+    await put('second-password')
+    await eventually(ledger).toContain('not yet')
+    await site.keeper('control', 'resume')
+    await eventually(ledger).toContain('1/1 applied')
+    expect(await ping('second-password')).toBe('PONG\n')
+    expect(state().report.restartFor).toBeUndefined()
+  })
+
+  test('signals no starting and no unchanged program, and fails if the program dies', async ({ expect }) => {
+    const { site, srv, base, publish, change, answer, eventually, ledger, log, state } = await scene(expect)
+    await writeFile(srv('slow'), '')
+    await publish({ text: 'one' }, { deploy: { ...base, signal: 'HUP' } })
+    await eventually(() => existsSync(srv('app.json')) && log()).toMatch(/starts with one/)
+    await publish({ text: 'two' })
+    await eventually(() => readFileSync(srv('app.json'), 'utf8')).toContain('two')
+    expect(await ledger()).toContain('0/1 applied')
+    await rm(srv('slow'))
+    await eventually(answer).toBe('two')
+    await eventually(ledger).toContain('1/1 signalled')
+
+    await site.killAgent('h1', 'SIGTERM')
+    await site.startAgent('h1')
+    await eventually(ledger).toContain('1/1 signalled')
+    expect(log().match(/reloads/g)).toHaveLength(1)
+    expect(state().report.restarts).toBe(0)
+    expect((await change({ text: 'fatal' })).text).toMatch(/failed: the program ended after SIGHUP/)
+  })
+
+  test('is only written without onChange, and a wrong key is refused while the process runs on', async ({ expect }) => {
+    const { base, change, publish, answer, eventually, ledger, state, crash, site } = await scene(expect)
+    expect((await change({ text: 'one' }, { deploy: base })).text).toContain('1/1 applied')
+    expect(await change({ text: 'two' })).toMatchObject({
+      code: 0,
+      text: expect.stringMatching(/1\/1 written[\s\S]*onChange/),
+    })
+    const { rows } = JSON.parse((await site.keeper('ledger', 'shop/app', '--output', 'json')).stdout)
+    expect(rows).toMatchObject([{ state: 'applied', standing: 'applied', taken: 'written' }])
+
+    await publish({ text: 'two' }, { deploy: { ...base, up: 'http/', render: { 'shop/ap': 'app.json' } } })
+    await eventually(() => state().report.keysFault).toMatch(/there is no config shop\/ap /)
+    await crash()
+    await eventually(answer).toBe('two')
+    await eventually(ledger).toContain('1/1 applied')
+    const { pid } = state().report
+
+    await publish({ text: 'two' }, { deploy: { ...base, onChange: 'reread' } })
+    await eventually(() => state().started.launch.order.program.onChange).toBe('reread')
+    expect((await change({ text: 'three' })).text).toContain('1/1 applied')
+    expect(state().report).toMatchObject({ pid })
+    expect(state().report.keysFault).toBeUndefined()
+  })
+
+  test('is checked before the first start', async ({ expect }) => {
+    const { base, publish, answer, eventually, ledger, state } = await scene(expect)
+    await publish({ text: 'bad' }, { deploy: { ...base, check: ['grep', 'good', '{file}'] } })
+    await eventually(ledger).toContain('grep ended with exit code 1')
+    await eventually(() => state().report).toMatchObject({ state: 'failed', pid: 0 })
+    await publish({ text: 'good' })
+    await eventually(answer).toBe('good')
+  })
+
+  test('is checked by keeper exec', async ({ expect }) => {
+    const { site, srv, port, publish, change, answer, eventually, ledger } = await scene(expect)
+    const conf = (text, directive?) => nginxConf(srv(''), port, text, directive)
+    await publish(conf('one'))
+    const files = ['--render', `shop/app#/conf=${srv('nginx.conf')}`, '--check', `${nginx.join(' ')} -t -c '{file}'`]
+    const options = ['--as', 'cluster=shop,role=app', ...files, '--signal', 'HUP', '--up', `${port}/`]
+    const env = { ...site.env, KEEPER_STATE_DIR: srv('state') }
+    const command = new RunningCommand(['exec', ...options, '--', ...nginx, '-c', srv('nginx.conf')], env)
+    ends.push(() => command.kill())
+    await eventually(ledger).toContain('1/1 applied')
+    expect((await change(conf('two', 'retrun'))).text).toMatch(/rejected: .*unknown directive "retrun"/)
+    expect(readFileSync(srv('nginx.conf'), 'utf8')).toContain("'one'")
+    expect((await change(conf('three'))).text).toContain('1/1 applied')
+    expect(await answer()).toBe('three')
+  })
+
+  test('never reaches another version while the keepers are away', async ({ expect }) => {
+    const { site, srv, publish, eventually, log, crash, state } = await scene(expect)
+    const role = (version) => ({ rollout: { watch: '1s' }, deploy: { command: ['node', 'sdk.mjs', version] } })
+    await publish({ text: 'one' }, role('1'))
+    await eventually(log).toContain('program 1 has one')
+    await site.until('app-0')
+    await writeFile(srv('slow'), '')
+    await publish({ text: 'two' }, role('2'))
+    await eventually(log).toContain('born 2')
+    await site.cluster.kill('n1', 'SIGKILL')
+    await rm(srv('slow'))
+    // Longer than the SDK waits for a keeper by default.
+    await eventually(() => state().report.state).toBe('running')
+    await site.cluster.start('n1')
+    await eventually(log).toContain('program 2 has two')
+    expect(log().match(/born 2/g)).toHaveLength(1)
+
+    await site.until('app-0')
+    await site.cluster.kill('n1', 'SIGKILL')
+    await crash()
+    await eventually(() => log().match(/program 2 has two/g)).toHaveLength(2)
+    expect(log()).not.toContain('program 2 has one')
+  })
+})
