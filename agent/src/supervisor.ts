@@ -16,6 +16,7 @@ import { checkMarkerOf } from './rendered.js'
 import { Running } from './running.js'
 import { folderOf, type Saved } from './state-file.js'
 import { whyNotUp } from './up.js'
+import { Wakeups } from './wakeups.js'
 
 /** Why a process is stopped. A fault counts as an exit, and a backoff follows. */
 interface Stop {
@@ -35,14 +36,14 @@ export class Supervisor {
   readonly #machine: Machine
   readonly #folder: string
   readonly #ports = new Ports()
+  readonly #wakeups: Wakeups
   #proxy: ProxySession | undefined
   #failures = 0
-  #wake: () => void = () => {}
-  #isWoken = false
 
   constructor(host: Host, saved: Saved) {
     this.#host = host
     this.#machine = host.machine
+    this.#wakeups = new Wakeups(host.machine)
     this.saved = saved
     claimSharedFolders(saved)
     this.#folder = folderOf(host.dataDir, saved.order.path)
@@ -54,7 +55,7 @@ export class Supervisor {
     this.isDismissed = false
     this.saved.order = order
     void this.file.save()
-    this.#changed()
+    this.#wakeups.wake()
   }
 
   dismiss(want: 'stop' | 'leave'): void {
@@ -67,7 +68,7 @@ export class Supervisor {
   setStoppedHere(isStopped: boolean): void {
     this.saved.isStoppedHere = isStopped
     void this.file.save()
-    this.#changed()
+    this.#wakeups.wake()
   }
 
   /** Calls `onEnd` when the name is dismissed and its process is gone. */
@@ -91,7 +92,7 @@ export class Supervisor {
         this.#failures = 0
         this.saved.token = ''
         this.#say(...rest)
-        await this.#nextChange()
+        await this.#wakeups.next()
       } else await this.#attempt(workingOrder(this.saved))
     }
     this.#ports.close()
@@ -152,7 +153,7 @@ export class Supervisor {
         saved: this.saved,
         ports: this.#ports,
         say: (state, reason) => this.#say(state, reason),
-        whileWanted: (work) => this.#while(() => this.#holds(order), work),
+        whileWanted: (work) => this.#wakeups.while(() => this.#holds(order), work),
       })
       const launch = await this.#awaitTurn(prepared)
       const files = await this.#proxy?.starting()
@@ -177,13 +178,13 @@ export class Supervisor {
     const { monotonicMs } = this.#machine
     const until = monotonicMs() + Math.min(limits.backoffMsMax, limits.backoffFirstMs * 2 ** (this.#failures - 1))
     while (this.#holds(order) && !this.#hasOtherKeys(order) && monotonicMs() < until)
-      await this.#nextChange(until - monotonicMs())
+      await this.#wakeups.next(until - monotonicMs())
   }
 
   /** A program without the SDK starts when its files are written and, in a role with slots, when it has one. */
   async #awaitTurn(launch: Launch): Promise<Launch> {
     const proxy = this.#openProxy(launch)
-    for (; this.#holds(launch.order); await this.#nextChange()) {
+    for (; this.#holds(launch.order); await this.#wakeups.next()) {
       if (!proxy || proxy.state === 'wanted') return proxy?.launch ?? launch
       if (proxy.state === 'joining' && this.#hasOtherKeys(launch.order)) break
       proxy.followKeys()
@@ -208,7 +209,7 @@ export class Supervisor {
         else if (Object.entries(more).some(([key, value]) => report[key as keyof Report] !== value))
           this.#say(report.state, report.reason, more)
       },
-      changed: () => this.#changed(),
+      changed: () => this.#wakeups.wake(),
     })
     return this.#proxy
   }
@@ -221,7 +222,7 @@ export class Supervisor {
   /** Resolves when the process is gone. */
   async #watch(running: Running): Promise<void> {
     this.running = running
-    void running.gone.then(() => this.#changed())
+    void running.gone.then(() => this.#wakeups.wake())
     await this.#host.informed
     let stop: Stop | undefined
     while (!running.exit) {
@@ -230,7 +231,7 @@ export class Supervisor {
       if (stop) break
       await this.#keepProxy(running)
       if (this.saved.report.state !== 'running') await this.#checkUp(running)
-      await this.#nextChange(this.saved.report.state === 'running' ? undefined : limits.lookMs)
+      await this.#wakeups.next(this.saved.report.state === 'running' ? undefined : limits.lookMs)
     }
     if (stop) await this.#stop(running, stop)
     await running.gone
@@ -247,7 +248,7 @@ export class Supervisor {
     if (this.#proxy?.state === 'failed') {
       this.#say('running', this.#proxy.reason)
       await this.#closeProxy(this.#proxy.reason)
-      await this.#nextChange(limits.steadyMs)
+      await this.#wakeups.next(limits.steadyMs)
     }
     const { holder } = this.saved.order
     // A second session would take the name from a program that has the SDK after all.
@@ -258,6 +259,8 @@ export class Supervisor {
       started.launch = next
     if (!this.#proxy && !hasOwnSession) this.#openProxy(started.launch)
     this.#proxy?.followKeys()
+    const { state, reason, revision } = this.saved.report
+    if (!this.#proxy && revision !== undefined) this.#say(state, reason, { revision: undefined, keysFault: undefined })
     if (this.saved.report.state !== 'running') return
     this.#proxy?.up()
     if (this.#proxy?.state === 'wanted') this.#say('running', this.#proxy.probeFault || this.saved.report.keysFault)
@@ -317,7 +320,9 @@ export class Supervisor {
       const over = new AbortController()
       const isDraining = (): boolean =>
         !running.exit && this.saved.order.want !== 'kill' && this.#proxy?.state !== 'over'
-      await this.#while(isDraining, this.#host.drain({ path: order.path, session, why }, over.signal)).catch(() => {})
+      await this.#wakeups
+        .while(isDraining, this.#host.drain({ path: order.path, session, why }, over.signal))
+        .catch(() => {})
       over.abort()
     }
     await running.terminate(order.stopMs)
@@ -343,34 +348,6 @@ export class Supervisor {
     if (wasAsked) this.#say('stopping', reason, gone)
     else if (isDone) this.#say('done', '', { ...gone, exits })
     else this.#say('backoff', reason, { ...gone, exits, restarts: report.restarts + 1 })
-  }
-
-  /** Resolves as `work` does. Rejects when `holds` turns false first. */
-  async #while<Result>(holds: () => boolean, work: Promise<Result>): Promise<Result> {
-    let isSettled = false
-    const settled = (): void => {
-      isSettled = true
-      this.#changed()
-    }
-    work.then(settled, settled)
-    for (; !isSettled; await this.#nextChange()) if (!holds()) throw new Error('its order has changed')
-    return work
-  }
-
-  #changed(): void {
-    this.#isWoken = true
-    this.#wake()
-  }
-
-  /** Resolves when something has changed since it last resolved, or after `timeoutMs`. */
-  async #nextChange(timeoutMs?: number): Promise<void> {
-    const cancel = timeoutMs === undefined ? undefined : this.#machine.setTimer(timeoutMs, () => this.#changed())
-    if (!this.#isWoken)
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve
-      })
-    cancel?.()
-    this.#isWoken = false
   }
 
   #say(state: RunState, why = '', more?: Partial<Report>): void {

@@ -45,9 +45,9 @@ test.skipIf(!hasGo)(
     const ledger = async () => (await keeperCommand(['ledger', 'push/gate'], env)).stdout
     const applied = await until('the ledger knows', async () => {
       const text = await ledger()
-      return text.includes('applied') && text.includes('1/1') && text
+      return text.includes('1/1 signalled') && text
     })
-    expect(applied).toMatch(/gate-1 +push\/gate +r(\d+) +r\1 +applied/)
+    expect(applied).toMatch(/gate-1 +push\/gate +r(\d+) +r\1 +signalled/)
 
     await writeFile(file, 'maxConnections: 2000000\n')
     expect(await gate.ended()).toBe(3)

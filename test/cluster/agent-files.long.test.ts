@@ -172,7 +172,7 @@ describe.concurrent('a rendered config', { timeout }, () => {
   })
 
   test('is only written without onChange, and a wrong key is refused while the process runs on', async ({ expect }) => {
-    const { base, change, publish, answer, eventually, ledger, state, crash, site } = await scene(expect)
+    const { base, change, answer, eventually, ledger, state, crash, site } = await scene(expect)
     expect((await change({ text: 'one' }, { deploy: base })).text).toContain('1/1 applied')
     expect(await change({ text: 'two' })).toMatchObject({
       code: 0,
@@ -181,15 +181,14 @@ describe.concurrent('a rendered config', { timeout }, () => {
     const { rows } = JSON.parse((await site.keeper('ledger', 'shop/app', '--output', 'json')).stdout)
     expect(rows).toMatchObject([{ state: 'applied', standing: 'applied', taken: 'written' }])
 
-    await publish({ text: 'two' }, { deploy: { ...base, up: 'http/', render: { 'shop/ap': 'app.json' } } })
-    await eventually(() => state().report.keysFault).toMatch(/there is no config shop\/ap /)
+    const wrong = await change({ text: 'two' }, { deploy: { ...base, render: { 'shop/ap': 'app.json' } } })
+    expect(wrong).toMatchObject({ code: 5, text: expect.stringContaining('there is no config shop/ap ') })
     await crash()
     await eventually(answer).toBe('two')
     await eventually(ledger).toContain('1/1 applied')
     const { pid } = state().report
 
-    await publish({ text: 'two' }, { deploy: { ...base, onChange: 'reread' } })
-    await eventually(() => state().started.launch.order.program.onChange).toBe('reread')
+    expect(await change({ text: 'two' }, { deploy: { ...base, onChange: 'reread' } })).toMatchObject({ code: 0 })
     expect((await change({ text: 'three' })).text).toContain('1/1 applied')
     expect(state().report).toMatchObject({ pid })
     expect(state().report.keysFault).toBeUndefined()
@@ -218,6 +217,27 @@ describe.concurrent('a rendered config', { timeout }, () => {
     expect(readFileSync(srv('nginx.conf'), 'utf8')).toContain("'one'")
     expect((await change(conf('three'))).text).toContain('1/1 applied')
     expect(await answer()).toBe('three')
+  })
+
+  test.for([
+    ['the SDK', (_base, version) => ({ command: ['node', 'sdk.mjs', version] }), /program 2 has (\w+)/g],
+    ['files', (base, version) => ({ ...base, command: [...base.command, version] }), /starts with (?!one)(\w+)/g],
+  ] as const)('stays with a program with %s that a restore keeps, also after a crash', async (row, { expect }) => {
+    const [, deployOf, starts] = row
+    const { site, base, srv, change, eventually, log, crash } = await scene(expect)
+    const role = (version) => ({ rollout: { watch: '1s' }, deploy: deployOf(base, version) })
+    expect(await change({ text: 'one' }, role('1'))).toMatchObject({ code: 0 })
+    expect(await site.keeper('snapshot', 'save', srv('backup'))).toMatchObject({ code: 0 })
+    expect(await change({ text: 'two' }, role('2'))).toMatchObject({ code: 0 })
+    const { cluster } = site
+    await cluster.kill('n1', 'SIGKILL')
+    await rm(cluster.dataDirOf('n1'), { recursive: true })
+    const into = ['--data-dir', cluster.dataDirOf('n1'), '--name', 'n1', '--initial-cluster', cluster.founders]
+    expect(await site.keeper('snapshot', 'restore', srv('backup'), ...into)).toMatchObject({ code: 0 })
+    await cluster.start('n1')
+    await eventually(async () => (await site.keeper('status')).stdout).toContain('keeper control resume')
+    await crash()
+    await eventually(() => [...log().matchAll(starts)].map(([, text]) => text)).toEqual(['two', 'two'])
   })
 
   test('never reaches another version while the keepers are away', async ({ expect }) => {

@@ -1,5 +1,6 @@
 /** A process as the store has it: the records of one name, joined. */
 
+import type { Program } from '@keeper/agent'
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import type { Stored } from './read.js'
@@ -72,6 +73,18 @@ export function readSession(store: StoreReader, path: string): Stored<SessionRec
 /** The agent's report, unless it is about an earlier generation. */
 export const currentRun = ({ placement, run }: Process): RunRecord | undefined =>
   run?.generation === placement?.generation ? run : undefined
+
+/** The agent tries changed keys of `deploy` on the running process. Released agents do not, and report no `revision`. */
+export function keysTrialOf(
+  process: Process,
+  wanted?: Program,
+): { readonly isPending: boolean; readonly fault: string | undefined } {
+  const run = currentRun(process)
+  const { revision, program } = process.placement ?? {}
+  const isTried = run?.revision === revision && (!wanted || JSON.stringify(wanted) === JSON.stringify(program))
+  const isPending = run?.state === 'running' && run.revision !== undefined && !isTried
+  return { isPending, fault: isPending ? undefined : run?.keysFault }
+}
 
 /** A process that no agent started has the name. */
 export function isUnmanaged(process: Process): boolean {

@@ -1,8 +1,9 @@
 /** Has a process settled after a change? This adds the time of the change to its health. `--wait` asks here. */
 
+import type { Program } from '@keeper/agent'
 import { limits } from '../base/limits.js'
 import type { Health, Moment } from './health.js'
-import { currentRun, type Process } from './process.js'
+import { currentRun, keysTrialOf, type Process } from './process.js'
 
 export interface Settling {
   /** `broken`: unhealthy with the change. `skipped`: nobody waits for it. `coming`: it may still settle. */
@@ -17,6 +18,8 @@ export interface SinceChange extends Moment {
   readonly reachedMs: number
   /** The process has not been restarted for the change yet. */
   readonly isOutdated: boolean
+  /** Of the role file, if the change includes that. */
+  readonly program?: Program | undefined
   /** Its host has no agent that reports. */
   readonly isHostAway: boolean
 }
@@ -30,6 +33,9 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
   if (health.state === 'unhealthy') return as(failsWithChange(process, health, change) ? 'broken' : 'coming')
   if (health.state === 'starting') return as('coming')
   if (change.isOutdated) return { is: 'coming', state: 'outdated', reason: 'it waits for its restart' }
+  const keys = change.program && keysTrialOf(process, change.program)
+  if (keys?.isPending) return { is: 'coming', state: 'outdated', reason: 'its agent tries the new keys of its role' }
+  if (keys?.fault) return { is: 'broken', state: 'outdated', reason: keys.fault }
   // A program with the SDK is healthy from its join on, and may exit at its first config.
   const isNew = change.nowMs - (currentRun(process)?.sinceWallMs ?? 0) < limits.waitSteadyMs
   return isNew ? { is: 'coming', state: 'starting', reason: 'it has just come up' } : as('settled')

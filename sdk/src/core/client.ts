@@ -1,4 +1,10 @@
-import type { Ack, ProcessIdentity, ServerFrame__Output, Welcome__Output } from '@keeper/proto/wire'
+import {
+  type Ack,
+  type ProcessIdentity,
+  type ServerFrame__Output,
+  toSafe,
+  type Welcome__Output,
+} from '@keeper/proto/wire'
 import { Control } from '../control/control.js'
 import { HandlerScope } from '../control/handler-scope.js'
 import type { RememberedPeers } from '../control/peer-list.js'
@@ -85,6 +91,8 @@ export class Client {
   #fencedOut = false
   #error: KeeperClientError | undefined
   #clusterId: string
+  /** After a restore the keepers leave a process of an agent the values that it names, if they are made for its program. */
+  #restoredEpoch = 0
   #goodEndpoint: string | undefined
   #failedAttempts = 0
   #acks: Ack[] = []
@@ -276,6 +284,7 @@ export class Client {
     if (!welcome.resumed) this.control.sessionEnded()
     this.#acks = []
     this.#clusterId = welcome.clusterId
+    if (this.identity.labels?.deployed) this.#restoredEpoch = toSafe(welcome.storeEpoch)
     if (this.#goodEndpoint !== endpoint) this.#deps.goodChanged()
     this.#goodEndpoint = endpoint
     this.requests.welcomed(welcome.resumed)
@@ -363,7 +372,8 @@ export class Client {
     if (names.length + cancel.length === 0) return
     this.#subscribed = wanted
     const id = ++this.#subscribeId
-    this.#session.send({ subscribe: { id, names, cancel, held: this.configs.claims(names, this.#clusterId) } })
+    const held = this.configs.claims(names, this.#clusterId, this.#restoredEpoch)
+    this.#session.send({ subscribe: { id, names, cancel, held } })
   }
 }
 

@@ -64,6 +64,12 @@ export class ConfigSet {
     this.#deps.subscriptionsChanged()
   }
 
+  /** Subscribes to a config anew. That tells the keeper how the process stands with it. */
+  restate(entry: Entry): void {
+    entry.askAgain()
+    this.#deps.subscriptionsChanged()
+  }
+
   listen(listener: Listener): () => void {
     this.#listeners.add(listener)
     return () => {
@@ -94,9 +100,11 @@ export class ConfigSet {
     return new Map([...this.#entries].map(([name, { subscription }]) => [name, subscription]))
   }
 
-  claims(names: Iterable<string>, clusterId: string): HeldConfig[] {
+  /** Values of another cluster count if their epoch is below `restoredEpoch`. */
+  claims(names: Iterable<string>, clusterId: string, restoredEpoch = 0): HeldConfig[] {
+    const counts = (held: Held): boolean => held.clusterId === clusterId || held.storeEpoch < restoredEpoch
     const nowMs = this.#deps.runtime.wallMs()
-    return withinFrame([...names].flatMap((name) => this.#entries.get(name)?.claim(nowMs, clusterId) ?? []))
+    return withinFrame([...names].flatMap((name) => this.#entries.get(name)?.claim(nowMs, counts) ?? []))
   }
 
   /** What the last-good file shall hold; names that were not asked for this time keep their place. */

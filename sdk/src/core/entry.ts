@@ -74,12 +74,11 @@ export class Entry {
    * What the process holds, or could take up without being sent it again, of this cluster's history: revisions of
    * another one mean nothing to it.
    */
-  claim(nowMs: number, clusterId: string): HeldConfig | undefined {
-    // The program has not applied it. The keeper sends it again, and gets the answer to that push.
-    if (this.onFed && (!this.held || this.reported === 'received')) return undefined
-    if (this.held) return this.held.clusterId === clusterId ? this.asHeld() : undefined
+  claim(nowMs: number, isOfThisCluster: (held: Held) => boolean): HeldConfig | undefined {
+    if (this.held) return isOfThisCluster(this.held) ? this.asHeld() : undefined
     const good = this.acceptableGood()
-    return good && good.clusterId === clusterId ? heldConfig(this.name, good, 'applied', '', nowMs) : undefined
+    const state = this.onFed ? 'received' : 'applied'
+    return good && isOfThisCluster(good) ? heldConfig(this.name, good, state, '', nowMs) : undefined
   }
 
   asHeld(): HeldConfig {

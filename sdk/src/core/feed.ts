@@ -38,8 +38,8 @@ export class Feed {
   #reader: ConfigReader | undefined
   /** The entries whose value the program has not applied. */
   readonly #open = new Set<Entry>()
-  /** The push that brought each value, and the value that the program applied last. */
-  readonly #pushes = new WeakMap<Held, Place>()
+  /** The push of this stream that brought each value, and the value that the program applied last. */
+  #pushes = new WeakMap<Held, Place>()
   readonly #applied = new WeakMap<Entry, Held>()
   #applying = new AbortController()
   #checking: AbortController | undefined
@@ -123,6 +123,7 @@ export class Feed {
     this.#checking?.abort()
     this.#checking = undefined
     this.#queue = []
+    this.#pushes = new WeakMap()
   }
 
   close(): void {
@@ -194,8 +195,10 @@ export class Feed {
     const byPush = new Map<Place, Entry[]>()
     for (const entry of this.#open) {
       entry.report(state, reason, atUnixMs, taken)
-      const place = entry.held && (this.#pushes.get(entry.held) ?? entry.held)
+      const place = entry.held && this.#pushes.get(entry.held)
       if (place) byPush.set(place, [...(byPush.get(place) ?? []), entry])
+      // An ack without a push would not count for a value from before a restore.
+      else this.#deps.configs.restate(entry)
     }
     for (const [{ storeEpoch, revision }, entries] of byPush) {
       const configs = withinFrame(entries.map((entry) => entry.asHeld()))

@@ -163,10 +163,16 @@ const states: readonly RunState[] = [
 
 const isReport = (one: Report): boolean =>
   states.includes(one.state) &&
-  [one.path, one.reason, one.version, one.credential, one.restartFor ?? '', one.ended ? one.ended.reason : ''].every(
-    isText,
-  ) &&
-  [one.generation, one.sinceWallMs, one.pid, one.restarts].every(isCount) &&
+  [
+    one.path,
+    one.reason,
+    one.version,
+    one.credential,
+    one.restartFor ?? '',
+    one.keysFault ?? '',
+    one.ended ? one.ended.reason : '',
+  ].every(isText) &&
+  [one.generation, one.sinceWallMs, one.pid, one.restarts, one.revision ?? 0].every(isCount) &&
   /^(?:[0-9a-f]{64})?$/.test(one.credential) &&
   one.addresses instanceof Object &&
   Object.values(one.addresses).every(isText) &&

@@ -1,7 +1,7 @@
 /** The fleet as the command line and rollouts see it. */
 
 import type { HostsResponse, PlacementView } from '@keeper/proto'
-import { currentRun, instanceOf, isUnmanaged, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, isUnmanaged, keysTrialOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import { isKept, isSilent } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
@@ -112,6 +112,7 @@ function deployed(name: Name, around: Surroundings, wait: Wait | undefined): Dep
     up: isUp(name, health),
     exits: run?.restarts ?? 0,
     awaitsRestart: run?.restartFor !== undefined,
+    keys: keysTrialOf(name),
     ...(lastExit && { lastExit }),
     ...(wait && { wait }),
   }

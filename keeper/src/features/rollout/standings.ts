@@ -2,6 +2,7 @@
 
 import { limits } from '../../base/limits.js'
 import { type Cause, type Health, type Moment, NOT_CHECKED } from '../../model/health.js'
+import { roleFileName } from '../../model/role.js'
 import type { RoleRollout, Rollout } from '../../model/rollout/record.js'
 import type { Report } from './reports.js'
 import type { DeployedProcess, Fetching } from './types.js'
@@ -102,7 +103,9 @@ export class Standings {
       // To hang is new for a process that only crashed before.
       const wasUnhealthy = causes.has(instance) && (stillRuns(causes.get(instance)) || !stillRuns(unhealthy?.cause))
       const isUnjoined = part.mustJoin === true && run?.health.reason === NOT_CHECKED
+      const keys = part.names.includes(roleFileName(part.role)) ? run?.keys : undefined
       const fault =
+        keys?.fault ??
         (wasUnhealthy || isUnchanged ? undefined : exitFault(exits, run)) ??
         this.#healthFault(
           instance,
@@ -114,7 +117,8 @@ export class Standings {
         (isUnjoined ? joinFault(run, part, observed) : undefined) ??
         this.#lateness(instance, isUnchanged ? undefined : report, part, observed.nowMs)
       const isApplied = report ? report.state === 'has' : run?.health.reason === NOT_CHECKED
-      const isWell = isApplied && !isUnjoined && !unhealthy && !isUnchanged && (!run?.reachable || run.up)
+      const isWell =
+        isApplied && !keys?.isPending && !isUnjoined && !unhealthy && !isUnchanged && (!run?.reachable || run.up)
       const state = isAbsent ? 'absent' : isWell ? 'has' : wasUnhealthy && unhealthy && !isUnchanged ? 'uncured' : 'due'
       return { ...base, state, isUnchanged, exits, fault: fault && `${instance}: ${fault}` }
     })

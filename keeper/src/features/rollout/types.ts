@@ -19,6 +19,8 @@ export interface DeployedProcess {
   readonly lastExit?: string
   /** It takes a changed file only by a restart, which has not begun. */
   readonly awaitsRestart: boolean
+  /** How its agent's trial of changed keys stands. Absent: there is none. */
+  readonly keys?: { readonly isPending: boolean; readonly fault: string | undefined }
   /** Why the scheduler does not take its next step, and whether that needs more than time. */
   readonly wait?: { readonly why: string; readonly cause?: string; readonly isBlocked?: boolean }
 }

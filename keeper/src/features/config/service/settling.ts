@@ -144,6 +144,7 @@ function judgeOf(
       // A process that an agent has started got the change at its start.
       reachedMs: placement && placement.wallMs >= changedMs ? changedMs : reachedAt(live, changedMs, tookMs),
       isOutdated: deployedNow.has(name) ? !runsWantedProgram(process, role) : Boolean(currentRun(process)?.restartFor),
+      program: deployedNow.has(name) ? role.deploy?.program : undefined,
       isHostAway:
         placement !== undefined && readRecord(store, DEFAULT_NAMESPACE, 'host', placement.host)?.record.state !== 'up',
     })
