@@ -41,11 +41,11 @@ export class TestAuthority {
   }
 
   /** Signs a certificate for 127.0.0.1, or for another address. */
-  sign(name: string, address = '127.0.0.1'): CertificateFiles {
+  sign(name: string, address = '127.0.0.1', days = 2): CertificateFiles {
     const file = (ending: string) => join(this.#folder, `${this.#name}-${name}.${ending}`)
     openssl('req', ...curve.slice(0, -2), '-subj', `/CN=${name}`, '-keyout', file('key'), '-out', file('csr'))
     writeFileSync(file('ext'), `subjectAltName=IP:${address}`)
-    const by = ['-CA', this.ca, '-CAkey', this.#file('key'), '-CAcreateserial', '-days', '2']
+    const by = ['-CA', this.ca, '-CAkey', this.#file('key'), '-CAcreateserial', '-days', String(days)]
     openssl('x509', '-req', '-in', file('csr'), ...by, '-extfile', file('ext'), '-out', file('pem'))
     return { cert: file('pem'), key: file('key') }
   }

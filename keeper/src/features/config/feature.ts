@@ -53,7 +53,7 @@ export interface ConfigFeature extends Feature {
   readonly ledger: ConfigPush['ledger']
   readonly onLedgerChange: ConfigPush['onLedgerChange']
   readonly forRollouts: RolloutConfigs
-  readonly forProblems: Pick<ProblemSources, 'unapplied' | 'ledger' | 'canUndo'>
+  readonly forProblems: Pick<ProblemSources, 'unapplied' | 'sessionsOf' | 'readerRows' | 'canUndo'>
   /** The directory that this member watches, if it has one. */
   watched(): readonly SourceState[]
   /** Each change set published through this member. Returns how to stop it. */
@@ -126,7 +126,8 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     watched: context.sources,
     forProblems: {
       unapplied: () => Array.from(push.unapplied(), (one) => ({ ...one, standing: standingOf(one.row, new Set()) })),
-      ledger: (namespace, name) => push.ledger({ namespace, name }),
+      sessionsOf: (namespace, name) => push.sessionsOf(namespace, name),
+      readerRows: (namespace, name) => push.readers.entries(namespace, name, new Set()),
       canUndo: undoCheck(platform.member.store),
     },
     forRollouts: {

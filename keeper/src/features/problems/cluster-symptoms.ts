@@ -5,7 +5,7 @@ import { pathOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { TaskRecord } from '../../model/records/control.js'
 import { taskTitle } from '../../model/records/control.js'
-import type { HostRecord } from '../../model/records/deploy.js'
+import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
@@ -78,8 +78,9 @@ export class ClusterSymptoms {
       // Nobody has started under the name of a member without a folder.
       if (!record?.folder) return []
       const processes = readRecords(member.store, namespace, 'session')
-        .filter(({ record: session }) => session.member === id && !session.identity.cluster.startsWith('_'))
+        .filter(({ record: session }) => session.member === id)
         .map(({ record: session }) => pathOf(session.identity))
+        .filter((path) => roleOf(path) !== AGENT_ROLE)
       const sinceMs = Math.round(clock.wall() - silentMs)
       const about = { subject: record.name, role: '', reason: '', processes, count: processes.length }
       return [{ kind: 'keeper-silent', ...about, sinceMs, facts: { keeper: { peer: record.peer, spare } } }]

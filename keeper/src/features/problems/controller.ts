@@ -127,12 +127,15 @@ class Problems implements Reconciler {
     return record?.storeEpoch === this.#storeEpoch ? record : undefined
   }
 
-  /** The problems that open, come back, or are about another revision than their record says. */
+  /** The problems that open, come back, or are about another rollout than their record says. */
   async #openings(found: ReadonlyMap<string, Finding>): Promise<Write[]> {
     const { platform, reports } = this.#parts
     const opening = [...found].flatMap(([key, { namespace, problem, hasLasted }]) => {
       const before = this.#continued(key)
-      const isNew = !before || revisionOf(before) !== revisionOf(problem)
+      const isNew =
+        !before ||
+        before.rollout !== problem.rollout ||
+        (!!before.endedMs && before.config?.wanted !== problem.config?.wanted)
       return hasLasted && (isNew || before.endedMs) ? { key, namespace, problem, before, isNew } : []
     })
     const processes = opening.flatMap(({ problem, isNew }) => (isNew && problem.role ? problem.processes : []))
@@ -175,7 +178,7 @@ class Problems implements Reconciler {
       const { v, storeEpoch, sinceMs, suspects } = before
       const after = { v, storeEpoch, ...finding.problem, sinceMs, suspects }
       const isDue = writtenAgoMs >= limits.problemRewriteMs || after.count !== before.count
-      return isDue && revisionOf(after) === revisionOf(before) && !isDeepStrictEqual(after, before) ? write(after) : []
+      return isDue && after.rollout === before.rollout && !isDeepStrictEqual(after, before) ? write(after) : []
     })
   }
 
@@ -230,9 +233,6 @@ class Problems implements Reconciler {
     this.#kept = kept
   }
 }
-
-/** The revision that a problem is about. */
-const revisionOf = ({ config, rollout }: Finding['problem']): number | undefined => config?.wanted ?? rollout
 
 /** At most `problemsMax` findings, the worst ones, and one that says so. A named low disk explains the cluster's alarm. */
 function bounded(found: Map<string, Finding>, now: Now): Map<string, Finding> {

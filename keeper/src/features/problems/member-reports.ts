@@ -6,6 +6,7 @@ import { problemsOfKeeper } from '../../model/problems/keeper.js'
 import { problemPath } from '../../model/problems/list.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { readMemberName } from '../../model/read.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import type { Problem, ProblemKind } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Outage } from '../../node/events/quorum-watch.js'
@@ -52,7 +53,7 @@ export class MemberReports implements SessionFeature {
   }
 
   opened(session: Session): object {
-    if (!session.identity.cluster.startsWith('_')) this.#sessions.add(session)
+    if (roleOf(pathOf(session.identity)) !== AGENT_ROLE) this.#sessions.add(session)
     return {}
   }
 
@@ -124,7 +125,7 @@ export class MemberReports implements SessionFeature {
     const found = new Map<string, Symptom>()
     for (const { namespace, row, standing } of this.#sources.unapplied()) {
       const kind = kindsByStanding[standing]
-      if (!kind || row.cluster.startsWith('_')) continue
+      if (!kind) continue
       const process = pathOf(row)
       const key = `${kind} ${namespace} ${process}`
       if ((found.get(key)?.facts?.config?.wanted ?? 0) >= row.wantedRevision) continue
@@ -147,12 +148,15 @@ export class MemberReports implements SessionFeature {
     const appliedByHttp: Record<string, number> = {}
     for (const config of counted) {
       const [namespace = DEFAULT_NAMESPACE, name = ''] = config.split(' ')
-      for (const row of this.#sources.ledger(namespace, name)) {
-        if (row.since !== undefined) continue
-        const key = `${config} ${row.cluster}/${row.role}`
+      const rows = this.#sources.readerRows(namespace, name)
+      for (const { cluster, role } of [
+        ...rows,
+        ...this.#sources.sessionsOf(namespace, name).map((one) => one.identity),
+      ]) {
+        const key = `${config} ${cluster}/${role}`
         readers[key] = (readers[key] ?? 0) + 1
-        if (row.reader && row.current) appliedByHttp[`${config} ${pathOf(row)}`] = row.atUnixMs
       }
+      for (const row of rows) if (row.current) appliedByHttp[`${config} ${pathOf(row)}`] = row.atUnixMs
     }
     return { readers, appliedByHttp }
   }

@@ -7,7 +7,7 @@ import { kindsByCause } from '../../model/problems/list.js'
 import type { Process } from '../../model/process.js'
 import { currentRun, instanceOf, processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
-import { DEPLOYED_LABEL } from '../../model/records/deploy.js'
+import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
@@ -64,7 +64,7 @@ export class ProcessSymptoms {
     else if (kind === 'slot') this.#dueSlots.add(roleOf(path))
     else if (path === roleOf(path)) this.#dueRoles.add(path)
     else this.#duePaths.add(path)
-    if (kind === 'instance' && !kv && prevKv)
+    if (kind === 'instance' && !kv && prevKv && roleOf(path) !== AGENT_ROLE)
       this.#ended.set(path, { identity: decodeRecord('instance', prevKv.value).identity, endedWallMs: 0 })
   }
 
@@ -87,7 +87,7 @@ export class ProcessSymptoms {
       if (reads++ >= limits.problemReadsMax) return true
       this.#duePaths.delete(path)
       // Agents have problems as hosts.
-      if (!path.startsWith('_')) this.#read(path, roleAt(path), moment)
+      if (roleOf(path) !== AGENT_ROLE) this.#read(path, roleAt(path), moment)
     }
     return false
   }

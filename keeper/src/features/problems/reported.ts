@@ -21,7 +21,8 @@ export function reportedSymptoms(
       const { kind, namespace = DEFAULT_NAMESPACE, subject, role, process, facts } = symptom
       if (process === undefined) return [symptom]
       const state = namespace === DEFAULT_NAMESPACE ? healthOf(process)?.state : undefined
-      if (state === 'stopped') return []
+      // Its health says more than its lost connection.
+      if (state === 'stopped' || (kind === 'away' && (state === 'unhealthy' || state === 'starting'))) return []
       // A program takes its configs when it has started, or when its turn to restart has come.
       if (kind === 'behind' && (state || readRecord(store, namespace, 'run', process)?.record.restartFor)) return []
       if (!facts?.config) return [symptom]

@@ -14,7 +14,7 @@ import { labelsOfPath } from '../../model/selector.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { StoreReader } from '../../store/types.js'
 
-type About = Pick<Problem, 'subject' | 'role' | 'sinceMs' | 'processes' | 'config' | 'rollout'>
+type About = Pick<Problem, 'kind' | 'subject' | 'role' | 'sinceMs' | 'processes' | 'config' | 'rollout'>
 
 interface Affected {
   readonly instance: string
@@ -47,7 +47,8 @@ export class Suspects {
   /** Newest first. A problem with a revision or a rollout has that one as its suspect. */
   of(problem: About): Suspect[] {
     if (problem.role === '') return []
-    const own = this.#own(problem)
+    // A process that is behind may hang on an earlier revision than the wanted one.
+    const own = problem.kind === 'behind' ? undefined : this.#own(problem)
     if (own) return [own]
     const affected = this.#affected(problem)
     return [...this.#changeSets(problem, affected), ...this.#secrets(problem, affected)]
@@ -88,7 +89,7 @@ export class Suspects {
     })
   }
 
-  #changeSets({ role, sinceMs, config, subject }: About, all: readonly Affected[]): Suspect[] {
+  #changeSets({ kind, role, sinceMs, config, subject }: About, all: readonly Affected[]): Suspect[] {
     this.#sets ??= this.#newestSets()
     const found: Suspect[] = []
     for (const set of this.#sets) {
@@ -101,7 +102,8 @@ export class Suspects {
       if (sinceMs - reachedMs > limits.suspectAgeMs) continue
       const affected = rollout && !rollout.record.ended ? all.filter((one) => rollout.hasTurn(role, one.instance)) : all
       const reaching = [...names, ...removed].filter(
-        (name) => (!config || name === subject) && this.#reaches(name, set.revision, role, affected),
+        (name) =>
+          (!config || kind === 'behind' || name === subject) && this.#reaches(name, set.revision, role, affected),
       )
       const changed = reaching.find((name) => this.#versionsAt(name, set.revision)[1] !== undefined)
       const name = changed ?? (sinceMs - reachedMs <= limits.suspectAddedAgeMs ? reaching[0] : undefined)

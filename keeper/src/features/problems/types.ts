@@ -37,8 +37,9 @@ export interface Unapplied {
 export interface MemberSources {
   keeperState(): Pick<KeeperState, 'disagreements' | 'warnings' | 'sources'>
   unapplied(): Iterable<Unapplied>
-  /** The ledger of one config at this member. */
-  ledger(namespace: string, name: string): readonly LedgerEntry[]
+  /** Who reads a config at this member: by a session, and by HTTP. */
+  sessionsOf(namespace: string, name: string): readonly Session[]
+  readerRows(namespace: string, name: string): readonly LedgerEntry[]
   configsOf(session: Session): readonly LedgerEntry[]
   errorsOf(session: Session): number | undefined
   /** The slow processes, each with the sample that shows it and its monotonic time. */

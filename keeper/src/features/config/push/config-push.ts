@@ -94,7 +94,14 @@ export class ConfigPush implements SessionFeature {
         if (!one.current && one.listed) yield { namespace: session.namespace, row: one.entry() }
     const namespace = DEFAULT_NAMESPACE
     for (const name of new Set(this.readers.heard(namespace).map((reader) => reader.name)))
-      for (const row of this.ledger({ name })) if (row.reader && !row.current) yield { namespace, row }
+      if (this.readers.entries(namespace, name, new Set()).some(({ current }) => !current))
+        for (const row of this.ledger({ name })) if (row.reader && !row.current) yield { namespace, row }
+  }
+
+  /** The sessions of this member that read a config. */
+  sessionsOf(namespace: string, name: string): Session[] {
+    const groups = [...(this.#parts.index.find(namespace, name)?.groups.values() ?? [])]
+    return groups.flatMap(({ members }) => members.filter((row) => row.listed).map((row) => row.outbox.session))
   }
 
   /** Tells, coalesced, when rows of `ledger` may have changed. Returns the way to stop it. */

@@ -1,0 +1,122 @@
+import { expect, test, vi } from 'vitest'
+import { systemClock } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
+import { problemsOfKeeper } from '../../model/problems/keeper.js'
+import { problemOf, readProblems } from '../../model/problems/list.js'
+import { encodeRecord, recordKey } from '../../model/records.js'
+import { watchRecords } from '../../runtime/record-watch.js'
+import { scopeOf } from '../../runtime/testing/scope.js'
+import { allRights } from '../../session/rights.js'
+import { makeShop, put } from '../config/testing/shop.js'
+import { problemsController } from './controller.js'
+import { shownProblems, shownTo } from './shown.js'
+
+/** A leader whose rounds the test runs. */
+function lead(shop = makeShop()) {
+  const { member, log } = shop
+  let nowMs = 1e12
+  const clock = { ...systemClock, monotonic: () => nowMs, wall: () => nowMs }
+  const platform = { member, memberName: 'n1', clock, quorum: { moment: () => ({ nowMs, ledSinceMs: 0 }) } }
+  const controller = problemsController({
+    platform,
+    sources: { vacantSlots: () => [], rollouts: () => ({}) },
+    reports: { all: async () => ({ answers: [], unreachable: [] }) },
+  })
+  const reconciler = controller.open(scopeOf(member, member.status().term, clock))
+  watchRecords(member, 'default', controller.watches, (change) => reconciler.changed(change))
+  const write = (kind, path, record) =>
+    put(log, recordKey('default', kind, path), encodeRecord(kind, { v: 1, ...record }))
+  return {
+    ...shop,
+    platform,
+    write,
+    fail: (path) => write('life', path, { session: '1', state: 'active', probeFault: 'no database' }),
+    async round(afterMs = 0) {
+      nowMs += afterMs
+      await reconciler.reconcile()
+      return readProblems(member.store)
+    },
+  }
+}
+
+test('3,000 of 10,000 processes that fail together are one problem for each role; a calm round reads none', async () => {
+  const { enter, fail, round, member } = lead()
+  for (let at = 0; at < 10_000; at++) enter('push', `role${at % 10}`, `p${at}`)
+  await round()
+  const reads = vi.spyOn(member.store, 'get')
+  expect([await round(2_000), reads.mock.calls.length]).toEqual([[], 0])
+  reads.mockRestore()
+  for (let at = 0; at < 10_000; at++) if (at % 10 < 3) fail(`push/role${at % 10}/p${at}`)
+  expect(await round(1_000)).toEqual([])
+  const problems = await round(limits.problemFlickerMs)
+  expect(problems.map(({ kind, role, count, processes }) => [kind, role, count, processes.length])).toEqual(
+    [0, 1, 2].map((at) => ['unhealthy', `push/role${at}`, 1_000, limits.problemProcessesMax]),
+  )
+  const revision = member.store.revision('system')
+  await round(limits.problemRewriteMs)
+  expect(member.store.revision('system')).toBe(revision)
+})
+
+test.each([
+  [limits.problemsMax, 0],
+  [limits.problemsMax + 1, 1],
+])('of %i problems the list has the limit, and says %i times that it is incomplete', async (count, incomplete) => {
+  const { write, round } = lead()
+  for (let at = 0; at < count; at++) write('host', `h${at}`, { state: 'silent', sinceWallMs: 1 })
+  await round()
+  const kinds = (await round(limits.problemFlickerMs)).map(({ kind }) => kind)
+  expect([kinds.length, kinds.filter((kind) => kind === 'unread').length]).toEqual([
+    limits.problemsMax + incomplete,
+    incomplete,
+  ])
+})
+
+test('a restore ends the problems of the snapshot, and its pause is one', async () => {
+  const shop = makeShop()
+  const storeEpoch = shop.member.status().identity.storeEpoch - 1
+  lead(shop).write('problem', 'slow/push/room', {
+    ...problemOf('slow', 'push/room', { role: 'push/room' }),
+    storeEpoch,
+  })
+  const { write, round, platform } = lead(shop)
+  expect(shownProblems(platform, [], 'default')).toEqual([])
+  write('paused', 'restore', { author: 'keeper', reason: 'other programs run', wallMs: 7 })
+  expect(await round()).toMatchObject([{ kind: 'restored', reason: 'other programs run', sinceMs: 7 }])
+})
+
+test('the list says that it is incomplete while a member runs an older release', () => {
+  const { write, platform } = lead()
+  write('member', '2', { id: 2, name: 'n2', format: 6 })
+  expect(shownProblems(platform, [], 'default')).toMatchObject([{ kind: 'unread', subject: 'n2' }])
+})
+
+test.each([
+  ['quota', { alarms: ['quota'] }],
+  ['disk-low', { alarms: ['disk-low', 'cluster-disk-low'] }],
+  ['recovering', { condition: 'recovering' }],
+  [
+    'disagreement',
+    { disagreements: ['labels', 'heartbeats'].map((message) => ({ code: 'E_SETTINGS_DIFFER', message })) },
+  ],
+  ['certificate', { warnings: ['the certificate n1.pem ends at 2030-01-01, in 3 days'] }],
+  ['warning', { warnings: ['the controller "slots" of n1 keeps failing'] }],
+])('a keeper finds a problem of kind %s in itself, and no other', (kind, state) => {
+  const well = { condition: 'clean', alarms: [], disagreements: [], warnings: [], sources: [] }
+  expect(problemsOfKeeper({ ...well, ...state })).toMatchObject([{ kind }])
+})
+
+test('a client sees only the problems, processes and suspects that it may read', () => {
+  const rights = { ...allRights, may: (permission, name) => permission === 'read' && name.startsWith('push/') }
+  const suspects = [{ name: 'pay/rates' }, { name: 'push/db', action: 'secret' }, { name: 'push/room' }]
+  const shown = [
+    problemOf('slow', 'push/room', { role: 'push/room', suspects, undo: 'r9' }),
+    problemOf('slow', 'pay/api', { role: 'pay/api' }),
+    problemOf('rejected', 'pay/rates', { role: 'push/room', config: {} }),
+    problemOf('source-refused', 'dir:/etc/pay'),
+    problemOf('keeper-silent', 'n2', { processes: ['pay/api/api-0', 'push/room/room-0'] }),
+  ].flatMap((problem) => shownTo(rights, makeShop().member.store, problem))
+  expect(shown).toMatchObject([
+    { kind: 'slow', role: 'push/room', suspects: [{ name: 'push/room' }], undo: undefined },
+    { kind: 'keeper-silent', processes: ['push/room/room-0'] },
+  ])
+})
