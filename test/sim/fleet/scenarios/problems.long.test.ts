@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { limits } from '../../../../keeper/src/base/limits.js'
 import { ROLE_FILE, version } from '../room.js'
 import { open, roleFile } from './deployed.js'
 import { openScene } from './scene.js'
@@ -19,7 +20,7 @@ async function withRooms(files = version(1, '{}')) {
   const rooms = fleet.add(3)
   for (const room of rooms) room.errors = () => (failing.has(room.name) ? 1 : 0)
   await fleet.join(rooms)
-  await fleet.pass(200_000)
+  await fleet.pass(15_000)
   return { fleet, rooms, failing }
 }
 
@@ -54,6 +55,7 @@ describe('a problem', () => {
   test('suspects only what reached its processes', async () => {
     const files = { ...version(1, '{}'), 'push/gate.json': '[1]', 'push/common/unread.json': '[1]' }
     const { fleet, failing } = await withRooms(files)
+    await fleet.pass(limits.suspectAddedAgeMs)
     const publish = async (more) => (await fleet.apply(Object.assign(files, more))).revision
     const shared = await publish({ 'push/common.json': '{"n": 2}' })
     const own = await publish({ 'push/room@zone=sh.json': '{"n": 2}' })
@@ -148,7 +150,7 @@ describe('a problem', () => {
     await fleet.pass(60_000)
     fleet.leader.crash('kill')
     await fleet.pass(60_000)
-    expect(await listOf(fleet)).toMatchObject([{ kind: 'lost', processes: ['push/room/room-0'], suspects: [] }])
+    expect(await listOf(fleet)).toMatchObject([{ kind: 'lost', processes: ['push/room/room-0'], undo: '' }])
     await fleet.join([rooms[0]])
     await fleet.pass(10_000)
     expect(await listOf(fleet)).toEqual([])
