@@ -183,6 +183,9 @@ describe.concurrent('a rendered config', { timeout }, () => {
 
     const wrong = await change({ text: 'two' }, { deploy: { ...base, render: { 'shop/ap': 'app.json' } } })
     expect(wrong).toMatchObject({ code: 5, text: expect.stringContaining('there is no config shop/ap ') })
+    await eventually(async () => (await site.keeper('status')).stdout).toMatch(
+      /^rejected: .* _keeper\/roles\/shop\/app .*\n.*no config shop\/ap .*\n.*keeper undo/m,
+    )
     await crash()
     await eventually(answer).toBe('two')
     await eventually(ledger).toContain('1/1 applied')

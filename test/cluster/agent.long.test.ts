@@ -91,7 +91,7 @@ describe('one host', { timeout }, () => {
     expect(shown).toMatch(/nowhere-0 .* unplaced .* no host with disk=ssd/)
     expect(shown).toMatch(/ports-0 .* every port of \d+ is taken/)
     expect(shown).toMatch(/greedy-0 .* memory limit/)
-    expect(await keeper('status')).toContain('absent-0 does not run')
+    await expect.poll(() => keeper('status'), { timeout: 30_000, interval: 500 }).toContain('absent-0 does not run')
     expect(await site.keeper('restart', 'absent-0')).toMatchObject({
       code: 1,
       stderr: expect.stringContaining('no such command'),

@@ -26,7 +26,11 @@ test('a translation uses no value that its English phrase lacks, and leaves none
 })
 
 test('each sentence of each kind of problem has a translation', () => {
-  const variants = [{}, { subject: 'n1', count: 2, keeper: { spare: 1, peer: '' }, config: { runs: 1 }, reason: 'why' }]
+  const variants = [
+    {},
+    { subject: '_keeper/roles/push/room' },
+    { subject: 'n1', count: 2, keeper: { spare: 1, peer: '' }, config: { runs: 1 }, reason: 'why' },
+  ]
   const phrases = problemKinds
     .flatMap((kind) => variants.map((more) => wordingOf(problemOf(kind, '', more))))
     .flatMap(({ title, detail, advice }) => [title, ...detail, ...advice].map(([phrase]) => phrase))

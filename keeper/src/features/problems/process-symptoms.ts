@@ -5,14 +5,14 @@ import type { Health, Moment } from '../../model/health.js'
 import { readHealth } from '../../model/health.js'
 import { kindsByCause } from '../../model/problems/list.js'
 import type { Process } from '../../model/process.js'
-import { currentRun, instanceOf, processKinds, readProcess, roleOf } from '../../model/process.js'
+import { currentRun, instanceOf, keysTrialOf, processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
 import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import type { RoleSpec } from '../../model/role.js'
-import { deployedPaths, readRole, readRoleNames, roleOfFile } from '../../model/role.js'
+import { deployedPaths, readRole, readRoleNames, roleFileName, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import type { ProblemSources, Symptom } from './types.js'
@@ -40,6 +40,8 @@ export class ProcessSymptoms {
   readonly #lost = new Map<string, number>()
   /** Sessions that have ended. A keeper that dies writes no final state for its processes. */
   readonly #ended = new Map<string, Ended>()
+  /** Processes whose agent tried the keys of a new role file, and kept the old ones. */
+  readonly #refusals = new Map<string, Symptom>()
   readonly #vacant = new Map<string, readonly number[]>()
   #health = new Map<string, Health>()
 
@@ -120,7 +122,7 @@ export class ProcessSymptoms {
         this.#ended.delete(process)
       }
     }
-    return [...symptoms, ...this.#ofSlots(roleAt)]
+    return [...symptoms, ...this.#refusals.values(), ...this.#ofSlots(roleAt)]
   }
 
   #read(path: string, role: RoleSpec, moment: Moment): void {
@@ -132,6 +134,9 @@ export class ProcessSymptoms {
     const isThere = live !== undefined || placement !== undefined || isWanted(path, role)
     if (isThere && readHealth(this.#store, process, moment, role).state !== 'healthy') this.#unwell.set(path, process)
     else this.#unwell.delete(path)
+    const refusal = refusalOf(process, role)
+    if (refusal) this.#refusals.set(path, refusal)
+    else this.#refusals.delete(path)
     const lostMs = isThere || stopped ? undefined : this.#lostSince(path, moment.nowMs)
     if (lostMs !== undefined) this.#lost.set(path, lostMs)
     else {
@@ -207,6 +212,14 @@ function symptomsOf(process: Process, health: Health, { deploy }: RoleSpec): Sym
   const sinceMs = kind === 'crashing' ? loopSince(process, health.sinceMs) : health.sinceMs
   const facts = kind === 'not-running' && { facts: { wanted: deploy?.count ?? 0 } }
   return [{ kind, subject: role, role, process: process.path, reason: health.reason, sinceMs, ...facts }]
+}
+
+function refusalOf(process: Process, { deploy }: RoleSpec): Symptom | undefined {
+  const { path, placement, stopped } = process
+  const reason = keysTrialOf(process).fault
+  if (!reason || !placement || stopped) return undefined
+  const [role, config] = [roleOf(path), { wanted: placement.revision, runs: 0, of: deploy?.count ?? 0 }]
+  return { kind: 'rejected', subject: roleFileName(role), role, process: path, reason, facts: { config } }
 }
 
 /** A single exit long before a series of quick ones is not the beginning of that series. */

@@ -55,6 +55,16 @@ const ofConfig = (phrase: string, { count, config, subject }: Problem): Sentence
 const restartAfter: Sentence = ['With {0} in the role file, an agent restarts it.', { name: 'deploy.restartAfter' }]
 const resume = ['keeper', 'control', 'resume']
 
+const isOfRoleFile = ({ subject }: Problem): boolean => subject.startsWith('_keeper/')
+
+function runsOn(problem: Problem): Sentence {
+  const { config, count } = problem
+  if (isOfRoleFile(problem)) return ['The earlier keys of the role file stay in use.']
+  return config?.runs
+    ? ['It runs on with {1}.|They run on with {1}.', count, `r${config.runs}`]
+    : ['There is no earlier value to run on.']
+}
+
 function keepersLeft(spare: number): Sentence[] {
   if (spare < 0) return []
   return [
@@ -172,13 +182,13 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
   }),
   rejected: (problem) => ({
     title: ofConfig('{0} of {1} processes refuses {2}|{0} of {1} processes refuse {2}', problem),
-    detail: [
-      ['{0}: {1}.', named(problem), `“${problem.reason}”`],
-      problem.config?.runs
-        ? ['It runs on with {1}.|They run on with {1}.', problem.count, `r${problem.config.runs}`]
-        : ['There is no earlier value to run on.'],
+    detail: [['{0}: {1}.', named(problem), `“${problem.reason}”`], runsOn(problem)],
+    advice: [
+      [
+        isOfRoleFile(problem) ? 'Correct {0}.' : 'Correct the value of {0}, or give these processes an overlay.',
+        { config: problem.subject },
+      ],
     ],
-    advice: [['Correct the value of {0}, or give these processes an overlay.', { config: problem.subject }]],
   }),
   reverted: ({ subject, reason }) => ({
     title: ['The rollout of {0} went back', subject],
