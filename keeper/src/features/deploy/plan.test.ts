@@ -24,6 +24,7 @@ function world(zones, settings) {
     startMs: MINUTE,
     meantFor: () => release,
     isChangedSince: () => false,
+    isOnTrial: () => false,
     ...settings,
   }
   const names = deployedPaths(role.name, role.count).map((path) => ({ path }))

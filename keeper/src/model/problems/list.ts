@@ -8,7 +8,7 @@ import { problemKinds } from '../records/problem.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 
 /** An older leader keeps no list, and an older member reports nothing for it. */
-export const problemsSince = 7
+export const problemsSince = 8
 
 /** The kind of problem that an unhealthy process has. */
 export const kindsByCause: Readonly<Record<Cause, ProblemKind>> = {

@@ -28,7 +28,7 @@ export const topicSince = {
   'telemetry.series': 5,
   'telemetry.usage': 5,
   'controllers.failing': 7,
-  'problems.report': 7,
+  'problems.report': 8,
 } as const
 
 export type Topic = keyof typeof topicSince
