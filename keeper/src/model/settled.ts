@@ -44,7 +44,7 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
 /** With an agent that reports, `unknown` lasts only until the process is back or counts as hung. */
 function staysUnknown({ sinceMs }: Health, { nowMs, ledSinceMs, isHostAway }: SinceChange): boolean {
   if (isHostAway) return nowMs >= ledSinceMs
-  return nowMs - Math.max(sinceMs, ledSinceMs) > limits.sessionTtlMs + limits.hungAfterMs
+  return sinceMs > 0 && nowMs - Math.max(sinceMs, ledSinceMs) > limits.sessionTtlMs + limits.hungAfterMs
 }
 
 /** The change may be the cure, so only evidence from after it counts. All times are by a keeper's clock. */

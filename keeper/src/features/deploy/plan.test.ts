@@ -23,6 +23,7 @@ function world(zones, settings) {
     hostLostMs: 10 * MINUTE,
     startMs: MINUTE,
     meantFor: () => release,
+    isOnTrial: () => false,
     isChangedSince: () => false,
     isOnTrial: () => false,
     ...settings,
@@ -114,6 +115,15 @@ describe('placing', () => {
 })
 
 describe('the budget', () => {
+  test('counts a name as missing until its agent has reported after a restore', () => {
+    const { fleet, names, step } = world('abc', { count: 3 })
+    fleet.storeEpoch = 2
+    for (const name of names.slice(1)) name.placement = { ...name.placement, storeEpoch: 2, restart: 'by li' }
+    expect(step()).toEqual([])
+    names[0].placement = { ...names[0].placement, storeEpoch: 2 }
+    expect(step()).toEqual([1])
+  })
+
   test.each([1, 7, 11, 29])('a drained host and a new program never take more than away (stride %i)', (stride) => {
     const { fleet, names, hosts, step, obey, update, places } = world('aabb', { count: 30, away: 3 })
     update()

@@ -104,6 +104,9 @@ class RolePlanner {
 
   #healthOf(name: Name): Health {
     const health = healthIn(this.#fleet, name)
+    // The snapshot's records may tell of a process that is gone.
+    if (name.placement && isFromBeforeRestore(name.placement, this.#fleet.storeEpoch ?? 1))
+      return { state: 'unknown', reason: 'its agent has not reported since the restore', sinceMs: 0 }
     const isUnjoined = this.#role.mustJoin && health.reason === NOT_CHECKED
     return isUnjoined ? { ...health, state: 'starting', reason: 'it has not joined' } : health
   }

@@ -12,7 +12,9 @@ import { snapshotService } from './snapshots/service.js'
 
 export interface MembersFeatureOptions extends Pick<ClusterContext, 'hub' | 'configStatus' | 'warnings'> {
   readonly agreement: Agreement
-  readonly place: Pick<Place, 'answerJoins' | 'book' | 'disk' | 'peerAddress'>
+  readonly place: Pick<Place, 'answerJoins' | 'book' | 'peerAddress'> & {
+    readonly disk: Pick<Place['disk'], 'recovered'>
+  }
   /** Where processes reach this member. Asked once the ports are open. */
   readonly clients: () => readonly string[]
 }

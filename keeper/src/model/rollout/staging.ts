@@ -155,8 +155,10 @@ function rolloutOf(view: StagingView, change: RoleChange, live: readonly Labels[
   const hosts = new Map(view.placed(role).map(({ instance, labels }) => [instance, labels]))
   const restarting = new Set(Array.from({ length: count }, (_, at) => `${own.role}-${at}`))
   const unhealthy = view.unhealthy(role)
-  // These may have no session, and get the change all the same.
-  const deployed = [...restarting, ...[...unhealthy].filter((name) => hosts.has(name) && !after.deploy?.schedule)]
+  const joins = live.some((labels) => labels.cluster === own.cluster && labels.role === own.role)
+  // These may have no session, and get the change all the same. If the role's program joins, any name may be between two sessions.
+  const absent = after.deploy?.schedule ? [] : [...hosts.keys()].filter((name) => joins || unhealthy.has(name))
+  const deployed = [...restarting, ...absent]
   const readable = new Set(drafts.flatMap(({ record }) => (record.removed ? [] : record.name)))
   const readers = view.readers.filter(({ name }) => readable.has(name)).map(({ labels }) => labels)
   const known = new Map(

@@ -79,6 +79,19 @@ describe('a rollout', () => {
     ])
   })
 
+  test('of a config goes back for a process that had no session when it was published', async () => {
+    const text = file('v1')
+    let boots = 0
+    const onStart = (one) => one.name === 'room-1' && ++boots === 2 && one.service.pause(3_000)
+    const { fleet, room } = await open(text, { onStart })
+    crash(room(1).service)
+    await fleet.until('the end of its session', () => !fleet.record('instance', 'push/room/room-1'))
+    await fleet.apply(version(2, text, { refusedBy: ['room-1'] }))
+    expect(fleet.rollouts[0].record.roles[0].turns.flat()).toContain('room-1')
+    await fleet.until('the last step', () => fleet.rollouts[0].record.roles[0].step === 2)
+    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-1/)
+  })
+
   test('of a config that hangs a process goes back, and the process is restarted only by restartAfter', async () => {
     const text = file('v1', 3, { more: ', restartAfter: 30s' })
     const { fleet, room, reach } = await open(text)
