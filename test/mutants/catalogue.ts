@@ -6,6 +6,7 @@ import { disk } from './catalogue/disk.js'
 import { elections } from './catalogue/elections.js'
 import { leases } from './catalogue/leases.js'
 import { membership } from './catalogue/membership.js'
+import { problems } from './catalogue/problems.js'
 import { reads } from './catalogue/reads.js'
 import { replication } from './catalogue/replication.js'
 import { rollout } from './catalogue/rollout.js'
@@ -23,7 +24,7 @@ export const mutants: readonly Mutant[] = [
   ...state,
   ...leases,
   ...disk,
-  ...[...control, ...deploy, ...rollout, ...access, ...sdk, ...agent, ...zookeeper].map(
+  ...[...control, ...deploy, ...rollout, ...problems, ...access, ...sdk, ...agent, ...zookeeper].map(
     (mutant): Mutant => ({ ...mutant, world: 'fleet' }),
   ),
 ]

@@ -1,14 +1,14 @@
 import type { Mutant } from '../mutant.js'
 
-/** The scheduler keeps `away`, and brings every name to run. */
+/** The scheduler keeps `away`, brings every name to run, and leaves alone what a restore finds. */
 export const deploy: readonly Mutant[] = [
   {
     name: 'away-counts-one-round-only',
     bug: 'the scheduler forgets the names that earlier rounds took away',
     patches: [
       {
-        file: 'keeper/src/features/deploy/plan.ts',
-        find: 'new Set(names.filter((name) => !isUp(name, this.#fleet.hosts)))',
+        file: 'keeper/src/features/deploy/budget.ts',
+        find: 'new Set([...healths].flatMap(([name, health]) => (isUp(name, health) ? [] : [name])))',
         replace: 'new Set<Name>()',
       },
     ],
@@ -25,5 +25,31 @@ export const deploy: readonly Mutant[] = [
       },
     ],
     noticed: ['liveness'],
+  },
+  {
+    name: 'restart-after-never-comes',
+    bug: '`restartAfter` restarts no process that hangs',
+    patches: [
+      {
+        file: 'keeper/src/features/deploy/plan.ts',
+        find: 'if (restartAfterMs === undefined) return undefined',
+        replace: 'if (restartAfterMs !== 0) return undefined',
+      },
+    ],
+    noticed: ['liveness'],
+  },
+  {
+    name: 'restore-believes-the-snapshot',
+    bug: 'restored keepers ignore what the agents run, and order what the snapshot had',
+    patches: [
+      { file: 'keeper/src/features/deploy/orders.ts', find: 'await adopt(actor, claimant, follows)', replace: '' },
+    ],
+    noticed: ['restore'],
+  },
+  {
+    name: 'restore-waits-for-nobody',
+    bug: 'a program that the snapshot does not know is replaced before `keeper control resume`',
+    patches: [{ file: 'keeper/src/features/deploy/restore.ts', find: 'if (kept.length > 0) hold(tx)', replace: '' }],
+    noticed: ['restore'],
   },
 ]

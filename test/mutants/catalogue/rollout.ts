@@ -46,4 +46,29 @@ export const rollout: readonly Mutant[] = [
     ],
     noticed: ['liveness'],
   },
+  {
+    name: 'step-ends-without-a-heartbeat',
+    bug: 'a step ends on evidence from before its watch, so a version that hangs goes on',
+    patches: [
+      {
+        file: 'keeper/src/features/rollout/role-watch.ts',
+        find: 'if (late.length === 0) return { goodMs }',
+        replace: 'if (late.length >= 0) return { goodMs }',
+      },
+    ],
+    noticed: ['rollout', 'done'],
+  },
+  {
+    name: 'unhealthy-process-is-passed-over',
+    bug: 'a rollout takes a process that is unhealthy with the change for absent',
+    patches: [
+      {
+        file: 'keeper/src/features/rollout/role-watch.ts',
+        find: 'const all = this.standings.of(rollout, part, observed)',
+        replace:
+          "const all = this.standings.of(rollout, part, observed).map((one) => (one.unhealthy && !one.isUnchanged ? { ...one, state: 'has', fault: undefined, provenMs: nowMs } : one))",
+      },
+    ],
+    noticed: ['done'],
+  },
 ]

@@ -60,13 +60,15 @@ export class SimKeeper {
     const { name } = process
     const clock = process.clock.for(owner)
     const logger = loggerOf(keepers, name)
+    // A member without a folder counts as one that has never started.
+    const recovered = { ...disk.recovered, home: { folder: name, founders: [] } }
     const host: Host = {
       member,
       clock,
       random,
       logger,
       startedUnixMs: clock.wall(),
-      place: { disk, book: new PeerBook(), peerAddress: `${name}:7401`, answerJoins() {} },
+      place: { disk: { recovered }, book: new PeerBook(), peerAddress: `${name}:7401`, answerJoins() {} },
       tls: undefined,
       peerTls: undefined,
       clients: () => [endpointOf(process)],

@@ -22,8 +22,12 @@ export interface FleetPlan {
   readonly restores: boolean
   /** The disks stay low until slots, locks and discovery have settled. */
   readonly endsOnLowDisk: boolean
+  /** When all has settled, a fault begins that the list of problems must name. */
+  readonly ails: boolean
   /** What is rolled out when all has settled. */
   readonly lastRelease: ReleaseKind | undefined
+  /** `deploy.restartAfter` of the rooms. Without it, the janitor restarts a room that hangs. */
+  readonly restartAfter: string | undefined
   /** The keepers keep no spare records, and the store must return to its size. */
   readonly sweeps: boolean
 }
@@ -49,5 +53,7 @@ export function fleetPlanOf(seed: number): FleetPlan {
     endsOnLowDisk,
     lastRelease: random.unit() < 0.4 ? pick(random, releaseKinds) : undefined,
     sweeps: random.unit() < 0.05,
+    restartAfter: pick(random, [undefined, '2s']),
+    ails: random.unit() < 0.25,
   }
 }

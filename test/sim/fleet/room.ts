@@ -30,6 +30,7 @@ export class RoomConfigs {
   readonly seen: number[] = []
   password: string | undefined
   refusedAt: number | undefined
+  onRefusal: (n: number) => void = () => {}
   /** Called with its first values and at each change. The process has applied them when the result resolves. */
   onValue: (own: number, common: number) => unknown = () => {}
 
@@ -40,9 +41,10 @@ export class RoomConfigs {
 
   /** Rejects when the process gets no first value that it takes. */
   async follow(service: Service, keeper: Keeper): Promise<void> {
-    const validate = ({ refusedBy = [] }: RoomConfig): void => {
+    const validate = ({ n, refusedBy = [] }: RoomConfig): void => {
       if (!refusedBy.includes(this.name) && !refusedBy.includes('all')) return
       this.refusedAt ??= service.computer.fleet.keepers.time.now
+      this.onRefusal(n)
       throw new Error('not here')
     }
     const [own, common] = await Promise.all([

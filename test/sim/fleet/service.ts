@@ -13,6 +13,9 @@ import type { Owner } from '../virtual-time.js'
 import type { Computer } from './computer.js'
 import { clientError } from './keeper.js'
 
+/** No world lasts so many virtual milliseconds. */
+const NEVER = 1e12
+
 /** A process on a computer. It may join the keepers with the real SDK. */
 export class Service {
   readonly owner: Owner = { dead: false, pausedUntil: 0 }
@@ -74,6 +77,16 @@ export class Service {
     if (this.owner.pausedUntil >= now) return
     this.note(`pauses for ${forMs} ms`)
     this.owner.pausedUntil = now + forMs
+  }
+
+  /** As in an endless loop: only SIGKILL ends it. */
+  hang(): void {
+    this.note('hangs')
+    this.owner.pausedUntil = NEVER
+  }
+
+  get hangs(): boolean {
+    return this.isAlive && this.owner.pausedUntil === NEVER
   }
 
   /** As `Keeper.join`, with `env` as the environment. It keeps no last good values. */

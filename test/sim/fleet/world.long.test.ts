@@ -6,6 +6,8 @@ const plans = {
   'a restore': { restores: true },
   'a low disk in the end': { endsOnLowDisk: true },
   'a new program after the harm': { lastRelease: 'good program' },
+  'a bad program, and restartAfter': { lastRelease: 'bad program', restartAfter: '2s' },
+  'a fault that lasts': { ails: true },
   'no spare records': { sweeps: true, actShare: 1, actMs: 50 },
 }
 

@@ -1,17 +1,20 @@
+import { limits } from '../../../keeper/src/base/limits.js'
 import { Archivist, restore } from '../archivist.js'
 import { Nemesis } from '../nemesis.js'
 import { pick } from '../swarm.js'
 import { CommandChecker } from './checkers/commands.js'
 import { HoldChecker } from './checkers/holds.js'
+import { ProblemChecker } from './checkers/problems.js'
 import { SizeChecker, withoutSpareRecords } from './checkers/size.js'
 import { Fleet } from './fleet.js'
 import { MEMBERS } from './keeper.js'
 import { type FleetPlan, fleetPlanOf } from './plan.js'
 import { Access } from './users/access.js'
 import { Janitor } from './users/janitor.js'
-import { AMPLE_DISK_BYTES, keeperHarm, killBetweenWrites, LOW_DISK_BYTES } from './users/keeper-harm.js'
+import { AMPLE_DISK_BYTES, keeperAilments, keeperHarm, killBetweenWrites, LOW_DISK_BYTES } from './users/keeper-harm.js'
 import { Registers } from './users/registers.js'
-import { Rooms } from './users/rooms.js'
+import type { ReleaseKind } from './users/releases.js'
+import { PASSING_HOST, Rooms } from './users/rooms.js'
 import { type Acts, type Stage, type Users, unlessRefused } from './users/users.js'
 import { Workers } from './users/workers.js'
 import { ZooKeeperUsers } from './users/zookeeper.js'
@@ -33,8 +36,8 @@ export interface FleetVerdict {
   readonly tail: readonly string[]
 }
 
-/** Virtual time in which everything must settle after the harm. An agent's longest backoff is 60 s. */
-const SETTLE_MS = 90_000
+/** Virtual time in which everything must settle after the harm. An agent's longest backoff is 60 s, and a rollout waits after an outage. */
+const SETTLE_MS = 90_000 + limits.rolloutRecoveryMs
 /** The leader sweeps all kinds once a minute, and a record may wait for the sweep of another one. */
 const SWEEP_MS = 200_000
 /** The wall clocks of the keepers differ by at most this. */
@@ -46,9 +49,11 @@ export class FleetWorld {
   readonly #fleet: Fleet
   readonly #stage: Stage
   readonly #commands: CommandChecker
+  readonly #problems: ProblemChecker
   readonly #access: Access
   readonly #registers: Registers
   readonly #rooms: Rooms
+  readonly #janitor: Janitor
   readonly #workers: Workers
   readonly #zooKeeper: ZooKeeperUsers
   /** All but `#access`, which starts before them. */
@@ -62,22 +67,22 @@ export class FleetWorld {
     this.#plan = { ...fleetPlanOf(seed), ...plan }
     const fleet = new Fleet({ seed, print, plan: this.#plan.member })
     const { random } = fleet.keepers
-    const stage: Stage = { fleet, random, holds: new HoldChecker(fleet), isHarmed: false }
+    const { restartAfter } = this.#plan
+    const stage: Stage = { fleet, random, holds: new HoldChecker(fleet), restartAfter, isHarmed: false }
     this.#fleet = fleet
     this.#stage = stage
     this.#commands = new CommandChecker(fleet)
+    // Visitors, the guest whose token is revoked and the passing host never come back.
+    this.#problems = new ProblemChecker(fleet, ({ kind, subject }) =>
+      kind === 'lost' ? subject.startsWith('web/') : kind === 'host-silent' && subject === PASSING_HOST,
+    )
     this.#access = new Access(stage)
     this.#registers = new Registers(stage)
     this.#rooms = new Rooms(stage, this.#commands)
     this.#workers = new Workers(stage, this.#commands, this.#registers)
     this.#zooKeeper = new ZooKeeperUsers(stage)
-    this.#users = [
-      new Janitor(stage, this.#rooms.releases),
-      this.#registers,
-      this.#rooms,
-      this.#workers,
-      this.#zooKeeper,
-    ]
+    this.#janitor = new Janitor(stage, this.#rooms)
+    this.#users = [this.#janitor, this.#registers, this.#rooms, this.#workers, this.#zooKeeper]
     const all = [keeperHarm(stage), ...[this.#access, ...this.#users].map(({ acts }) => acts)].flatMap(Object.entries)
     this.#acts = [pick(random, all), ...all.filter(() => random.unit() < this.#plan.actShare)]
     killBetweenWrites(stage, this.#plan.killShare)
@@ -98,6 +103,7 @@ export class FleetWorld {
       commands: this.#commands.count,
       events: this.#workers.handled,
       rollouts: this.#rooms.releases.steps.ended,
+      'problems named': this.#problems.named,
       refusals: this.#access.refusals,
       'ZooKeeper nodes': this.#zooKeeper.created,
     }
@@ -106,7 +112,7 @@ export class FleetWorld {
 
   async #live(): Promise<void> {
     const fleet = this.#fleet
-    const { harmMs, restores, endsOnLowDisk, lastRelease, sweeps } = this.#plan
+    const { harmMs, restores, endsOnLowDisk, ails, lastRelease, sweeps } = this.#plan
     for (const { clock } of fleet.keepers.processes) clock.jumpWall(this.#stage.random.below(SKEW_MS))
     await fleet.start()
     await fleet.awaited(this.#access.start())
@@ -118,12 +124,35 @@ export class FleetWorld {
     if (endsOnLowDisk) await this.#settleOnLowDisk()
     await this.#settle()
     await fleet.awaited(this.#rooms.expectCommandDone())
-    if (lastRelease) {
-      const expectOutcome = await fleet.awaited(this.#rooms.releases.publishLast(lastRelease))
+    await this.#problems.expectNone()
+    if (lastRelease) await this.#release(lastRelease)
+    if (ails) await this.#ail()
+    if (sweeps) await fleet.settle(() => size.unfinished(), SWEEP_MS, 'steady size')
+  }
+
+  async #release(kind: ReleaseKind): Promise<void> {
+    const release = async (): Promise<void> => {
+      const expectOutcome = await this.#fleet.awaited(this.#rooms.releases.publishLast(kind))
       await this.#settle()
       expectOutcome()
+      await this.#problems.expectNone()
     }
-    if (sweeps) await fleet.settle(() => size.unfinished(), SWEEP_MS, 'steady size')
+    await (kind.startsWith('good') ? this.#problems.expectNoneDuring(`a ${kind}`, release) : release())
+  }
+
+  /** One fault lasts until the list of problems has named it. */
+  async #ail(): Promise<void> {
+    const { keepers } = this.#fleet
+    const all = [keeperAilments(this.#stage), ...this.#users.map(({ ailments = {} }) => ailments)]
+    const [what, begin] = pick(keepers.random, all.flatMap(Object.entries))
+    keepers.trace.note(`AILMENT ${what}`)
+    this.#janitor.isAway = true
+    const ailment = begin()
+    await this.#problems.expectNamed(what, ailment)
+    ailment.cure()
+    this.#janitor.isAway = false
+    await this.#settle()
+    await this.#problems.expectNone()
   }
 
   /** Resolves when all harm has ended. */
@@ -175,6 +204,12 @@ export class FleetWorld {
     for (const process of keepers.processes) process.depart()
     await fleet.pass(fleet.ttlMs + SKEW_MS)
     for (const users of this.#users) users.restoring?.()
+    const restoredAt = keepers.time.now
+    // The first entry of the new keepers shows what the snapshot has.
+    const stop = fleet.onEntry.add(() => {
+      stop()
+      this.#rooms.restored(() => this.#janitor.resumedAt >= restoredAt)
+    })
     await restore(keepers, pick(random, archivist.saved), MEMBERS)
     await fleet.settle(() => keepers.unwell())
   }

@@ -5,8 +5,8 @@ import type { Fleet } from '../fleet.js'
 /** A keeper leaves hundreds of unused records of these kinds in its store. */
 const lowered = ['lastword', 'host', 'stopped', 'command'] as const
 
-/** The past that users ask for stays for days, and the slots beyond a role's number for 20 minutes. */
-const lasting: ReadonlySet<string> = new Set(['event', 'request', 'history', 'changeset', 'rollout', 'slot'])
+/** The past that users ask for stays for days, the slots beyond a role's number for 20 minutes, and the problem of a lost visitor for 15. */
+const lasting: ReadonlySet<string> = new Set(['event', 'request', 'history', 'changeset', 'rollout', 'slot', 'problem'])
 
 /** Keepers that start while `work` runs keep no unused final state, host, stop or command. */
 export async function withoutSpareRecords(work: () => Promise<void>): Promise<void> {
@@ -27,14 +27,20 @@ export class SizeChecker {
   constructor(fleet: Fleet) {
     const counted = (Object.keys(kinds) as RecordKind[]).filter((kind) => !lasting.has(kind))
     this.#fleet = fleet
-    this.#counts = new Map(counted.map((kind) => [kind, fleet.records(kind).length]))
+    this.#counts = new Map(counted.map((kind) => [kind, this.#paths(kind).length]))
   }
 
   unfinished(): string | undefined {
     for (const [kind, count] of this.#counts) {
-      const paths = this.#fleet.records(kind).map(({ path }) => path)
+      const paths = this.#paths(kind)
       if (paths.length > count) return `the store had ${count} records of the kind ${kind}, and has [${paths}]`
     }
     return undefined
+  }
+
+  /** A placed name keeps the final state of its last process. */
+  #paths(kind: RecordKind): string[] {
+    const paths = this.#fleet.records(kind).map(({ path }) => path)
+    return kind === 'lastword' ? paths.filter((path) => !this.#fleet.record('placement', path)) : paths
   }
 }

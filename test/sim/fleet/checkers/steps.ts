@@ -58,7 +58,14 @@ export class StepChecker {
     const version = Number(reason)
     const { now } = this.#fleet.keepers.time
     const before = this.#versions.get(version)
-    if (version < this.firstVersion || (before?.step === step && !ended)) return
+    const allowed = step === turns.length ? 'all' : turns.slice(0, step).flat()
+    if (version < this.firstVersion) return
+    if (before?.step === step && !ended) {
+      // An unhealthy room takes the place of another in the step.
+      if (allowed !== 'all' && allowed.length > before.allowed.length) this.#fail(`step ${step} grew to ${allowed}`)
+      this.#versions.set(version, { ...before, allowed })
+      return
+    }
     if (this.#fleet.rollouts.filter(({ record }) => !record.ended).length > 1) this.#fail('one role has two rollouts')
     if (before?.ended) this.#fail(`version ${version} moves after its end`)
     if (before && ended?.as === 'reverted') {
@@ -69,7 +76,6 @@ export class StepChecker {
     if (!isNext) this.#fail(`version ${version} went from step ${before?.step} to ${ended?.as ?? step}`)
     if (before?.step && now - before.at < watchMs * (1 - clockDriftMax))
       this.#fail(`step ${before.step} of version ${version} was watched for ${Math.round(now - before.at)} ms`)
-    const allowed = step === turns.length ? 'all' : turns.slice(0, step).flat()
     this.#versions.set(version, { step, steps: turns.length, at: now, allowed, ended: ended?.as })
   }
 

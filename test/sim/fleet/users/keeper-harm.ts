@@ -1,7 +1,7 @@
 import { clockDriftMax } from '../../machine-clock.js'
 import type { SimProcess } from '../../process.js'
 import { pick } from '../../swarm.js'
-import type { Acts, Stage } from './users.js'
+import type { Acts, Ailments, Stage } from './users.js'
 
 /** Below the mark at which a keeper refuses what grows, with room for its log. */
 export const LOW_DISK_BYTES = 40 * 2 ** 20
@@ -46,6 +46,20 @@ export function keeperHarm({ fleet, random }: Stage): Acts {
     'the connections of a client break': () => pick(random, fleet.computers).reset(),
   }
 }
+
+export const keeperAilments = ({ fleet, random }: Stage): Ailments => ({
+  'a keeper stays cut off': () => {
+    const { processes, network } = fleet.keepers
+    const members = processes.filter(({ departed }) => !departed)
+    const { id, name } = pick(random, members)
+    const ids = processes.map((process) => process.id)
+    return {
+      // The operator may ask that keeper itself.
+      isIt: ({ kind, subject }) => (kind === 'keeper-silent' && subject === name) || kind === 'no-leader',
+      cure: network.divide(new Set([id]), ids),
+    }
+  },
+})
 
 /** In this share of the entries of controllers, the leader dies right after the commit, or during its next write. */
 export function killBetweenWrites(stage: Pick<Stage, 'fleet' | 'random' | 'isHarmed'>, share: number): void {

@@ -1,12 +1,15 @@
 import { pick } from '../../swarm.js'
 import { StepChecker } from '../checkers/steps.js'
-import type { DeployedRoom } from '../deployed-room.js'
+import { type DeployedRoom, flawOf, flaws } from '../deployed-room.js'
 import { type RoomConfig, version } from '../room.js'
 import { type Acts, type Stage, unlessRefused } from './users.js'
 
-export const ROOMS = { count: 3, away: 1 } as const
+export const ROOMS = { count: 3, away: 1, watchMs: 500 } as const
 /** Only the rooms may get it. */
 export const SECRET = 'correct-horse-battery'
+
+/** Time in which a rollout ends, if it can end by itself. */
+const PATIENCE_MS = 25_000
 
 const ROLE_CONFIG = '_keeper/roles/push/room'
 const NAMES = ['push/room', 'push/common', ROLE_CONFIG]
@@ -20,14 +23,15 @@ interface Release {
 }
 
 const isBad = (release: Release | undefined): boolean =>
-  release?.refusedBy !== undefined || release?.program.endsWith('-crashes') === true
+  release?.refusedBy !== undefined || flawOf(release?.program ?? '').flaw !== undefined
 
-const roleFile = (program: string): string =>
+const roleFile = (program: string, restartAfter: string | undefined): string =>
   JSON.stringify({
     away: ROOMS.away,
+    start: '5s',
     stop: '2s',
-    rollout: { steps: [1], watch: 500 },
-    deploy: { count: ROOMS.count, command: ['room', program], place: { hostLost: '2s' } },
+    rollout: { steps: [1], watch: ROOMS.watchMs },
+    deploy: { count: ROOMS.count, command: ['room', program], place: { hostLost: '2s' }, restartAfter },
   })
 
 /** The versions of the rooms that an operator publishes, good and bad, and the checks of their rollouts. */
@@ -37,8 +41,11 @@ export class Releases {
   readonly #stage: Stage
   /** By version. */
   readonly #releases = new Map<number, Release>()
+  /** The names that have run each program. */
+  readonly #ran = new Map<string, Set<string>>()
   #goodProgram = 'p1'
   #isPublishing = false
+  #publishedAt = 0
 
   constructor(stage: Stage) {
     this.#stage = stage
@@ -51,33 +58,52 @@ export class Releases {
     await this.#publish('good config')
   }
 
-  /** Publishes a version without harm. The result checks that a good one has stayed, and that a bad one went back. */
+  /** Publishes a version without harm. The result checks that a good one has stayed, and that a bad one went back in time. */
   async publishLast(kind: ReleaseKind): Promise<() => void> {
     const { fleet } = this.#stage
     await this.#publish(kind)
     const n = this.#releases.size
     return () => {
       const ended = fleet.rollouts.find(({ record }) => record.reason === String(n))?.record.ended
+      const { program = '' } = this.#releases.get(n) ?? {}
+      const { flaw, afterMs } = flawOf(program)
+      if (afterMs > ROOMS.watchMs) return
       if (ended?.as !== (isBad(this.#releases.get(n)) ? 'reverted' : 'done'))
-        fleet.fail('rollout', `without harm, a ${kind} ended as ${ended?.as}: ${ended?.reason}`)
+        fleet.fail('rollout', `without harm, a ${kind} (${program}) ended as ${ended?.as}: ${ended?.reason}`)
+      const reached = [...(this.#ran.get(program) ?? [])]
+      if (flaw && reached.length > 1) fleet.fail('rollout', `without harm, ${program} reached ${reached}`)
     }
   }
 
-  /**
-   * A bad version passes its rollout if the rooms that it hurts are silent. The operator then publishes a good config. A new
-   * program would wait for the crashing rooms for ever, because they use up `away`, so the operator undoes its rollout first.
-   */
-  async repair(): Promise<void> {
+  /** A bad version stays if its flaw shows after its rollout, or if the rooms that it hurts are silent. Publishes the cure. */
+  async cure(): Promise<void> {
     const { fleet } = this.#stage
-    const records = fleet.rollouts.map(({ record }) => record)
-    const open = records.find(({ ended }) => !ended)
-    const done = this.#releases.get(Number(records.find(({ ended }) => ended?.as === 'done')?.reason))
-    const live = this.#releases.get(fleet.config<RoomConfig>('push/room')?.n ?? 0)
-    if (open?.roles[0]?.restarts && done?.refusedBy)
-      await unlessRefused(fleet.operator.call('changes', 'Undo', { changeSet: open.id }), 'E_NOT_FOUND', 'E_MOVED')
-    if (open || !isBad(live) || fleet.records('pending').length > 0) return
-    if (live?.refusedBy) this.#goodProgram = live.program
-    await this.#publish('good config')
+    const isMoving = fleet.rollouts.some(({ record }) => !record.ended) || fleet.records('pending').length > 0
+    if (!isMoving && isBad(this.#releases.get(this.live))) await this.#publish('good config')
+  }
+
+  /**
+   * The rollout of a bad version that cannot go back by itself: its first room was unhealthy before, so the version may be innocent.
+   * It waits for an operator.
+   */
+  get stuck(): string | undefined {
+    const open = this.#stage.fleet.rollouts.find(({ record }) => !record.ended)?.record
+    const isUnjudged = open?.roles.some(({ unhealthy = {} }) => Object.keys(unhealthy).length > 0)
+    const isLong = this.#stage.fleet.keepers.time.now - this.#publishedAt > PATIENCE_MS
+    return isUnjudged && isLong && isBad(this.#releases.get(Number(open?.reason))) ? open?.id : undefined
+  }
+
+  /** The newest version that the keepers have published. */
+  get live(): number {
+    return this.#stage.fleet.config<RoomConfig>('push/room')?.n ?? 0
+  }
+
+  programOf(n: number): string | undefined {
+    return this.#releases.get(n)?.program
+  }
+
+  started({ program, name }: DeployedRoom): void {
+    this.#ran.set(program, (this.#ran.get(program) ?? new Set<string>()).add(name))
   }
 
   took(room: DeployedRoom, own: number, common: number): void {
@@ -95,8 +121,8 @@ export class Releases {
     if (open) return `the rollout of version ${open.record.reason} is at step ${open.record.roles[0]?.step}`
     const [pending] = fleet.records('pending')
     if (pending) return `the change set ${pending.path} waits`
-    const n = fleet.config<RoomConfig>('push/room')?.n
-    if (isBad(this.#releases.get(n ?? 0))) return `the bad version ${n} is live`
+    const n = this.live
+    if (isBad(this.#releases.get(n))) return `the bad version ${n} is live`
     const program = fleet.config<{ deploy: { command: string[] } }>(ROLE_CONFIG)?.deploy.command[1]
     const behind = rooms.find((room) => room.value?.own !== n || room.program !== program || room.password !== SECRET)
     return (
@@ -110,10 +136,15 @@ export class Releases {
   }
 
   #releaseOf(kind: ReleaseKind, n: number): Release {
-    if (kind === 'bad program') return { program: `p${n}-crashes` }
+    const { random } = this.#stage
+    if (kind === 'bad program') {
+      const flaw = pick(random, flaws)
+      const isLate = flaw === 'hangs' || flaw === 'dies'
+      return { program: isLate ? `p${n}-${flaw}-${pick(random, [50, 300, 1_500, 4_000])}` : `p${n}-${flaw}` }
+    }
     if (kind === 'good program') this.#goodProgram = `p${n}`
     const program = this.#goodProgram
-    return kind === 'bad config' ? { program, refusedBy: [pick(this.#stage.random, ['all', 'room-1'])] } : { program }
+    return kind === 'bad config' ? { program, refusedBy: [pick(random, ['all', 'room-1'])] } : { program }
   }
 
   /** One at a time, so that versions reach the keepers in order. */
@@ -125,7 +156,10 @@ export class Releases {
     this.#releases.set(n, release)
     const config = { password: `\${secret:db}`, refusedBy: release.refusedBy ?? [] }
     const header = { source: 'push', reason: String(n), release: NAMES }
-    await unlessRefused(this.#stage.fleet.operator.apply(version(n, roleFile(release.program), config), header))
+    await unlessRefused(
+      this.#stage.fleet.operator.apply(version(n, roleFile(release.program, this.#stage.restartAfter), config), header),
+    )
     this.#isPublishing = false
+    this.#publishedAt = this.#stage.fleet.keepers.time.now
   }
 }

@@ -3,10 +3,13 @@ import { pick } from '../../swarm.js'
 import { AgentHost, type Invocation } from '../agent-host.js'
 import { AwayChecker } from '../checkers/away.js'
 import type { CommandChecker } from '../checkers/commands.js'
-import { DeployedRoom } from '../deployed-room.js'
+import { DoneChecker } from '../checkers/done.js'
+import type { Ailment } from '../checkers/problems.js'
+import { RestoreChecker } from '../checkers/restore.js'
+import { DeployedRoom, flawOf } from '../deployed-room.js'
 import type { Service } from '../service.js'
 import { Releases, ROOMS } from './releases.js'
-import { type Acts, byChance, type Stage, tokenOf, type Users, unlessRefused } from './users.js'
+import { type Acts, type Ailments, byChance, type Stage, tokenOf, type Users, unlessRefused } from './users.js'
 
 export const HOSTS = ['h1', 'h2', 'h3'] as const
 /** It joins once, and never comes back. */
@@ -16,10 +19,13 @@ const COMMAND_MS = 1_000
 /** Hosts with agents, and the rooms that these run. Rooms get new versions and commands. */
 export class Rooms implements Users {
   readonly acts: Acts
+  readonly ailments: Ailments
   readonly releases: Releases
   readonly #stage: Stage
   readonly #commands: CommandChecker
   readonly #away: AwayChecker
+  readonly #done: DoneChecker
+  readonly #restore: RestoreChecker
   readonly #hosts: readonly AgentHost[]
   #rooms: DeployedRoom[] = []
   #calls = 0
@@ -31,7 +37,9 @@ export class Rooms implements Users {
     this.#stage = stage
     this.#commands = commands
     this.releases = new Releases(stage)
-    this.#away = new AwayChecker(fleet, ROOMS.away)
+    this.#away = new AwayChecker(fleet, ROOMS.away, () => this.#living)
+    this.#done = new DoneChecker(fleet, (version) => this.releases.programOf(version))
+    this.#restore = new RestoreChecker(fleet)
     this.#hosts = HOSTS.map((name) => this.#host(name))
     const anyHost = (): AgentHost => pick(random, this.#hosts)
     const anyRoom = (): DeployedRoom | undefined => (this.#living.length > 0 ? pick(random, this.#living) : undefined)
@@ -40,6 +48,7 @@ export class Rooms implements Users {
       ...this.releases.acts,
       'a room is killed': () => anyRoom()?.service.exit(),
       'a room pauses': () => anyRoom()?.service.pause(random.below(2 * ttlMs)),
+      'a room hangs': () => anyRoom()?.service.hang(),
       'an agent is killed': () => anyHost().agent?.exit(),
       'an agent pauses': () => anyHost().agent?.pause(random.below(2 * ttlMs)),
       'a host loses power': () => anyHost().losePower(),
@@ -50,6 +59,43 @@ export class Rooms implements Users {
       'keeper stop for a room': () => operator.call('operations', 'SetStopped', { target: anyName(), stopped: true }),
       // Few ids, so that each comes again.
       'keeper cmd': () => this.#command(`operator-${random.below(2)}`),
+    }
+    const isOfRooms =
+      (kind: string): Ailment['isIt'] =>
+      (one) =>
+        one.kind === kind && one.subject === 'push/room'
+    this.ailments = {
+      // `restartAfter` cures one at most. The janitor restarts the others when it is back.
+      'all rooms hang': () => {
+        for (const { service } of this.#living) service.hang()
+        return { isIt: isOfRooms('blocked'), cure() {} }
+      },
+      'a room is killed again and again': () => {
+        const name = anyRoom()?.name
+        let isCured = false
+        const kill = (): void => {
+          if (isCured) return
+          this.#living.find((room) => room.name === name)?.service.exit()
+          fleet.keepers.time.after(3_000, kill)
+        }
+        kill()
+        return {
+          isIt: isOfRooms('crashing'),
+          cure() {
+            isCured = true
+          },
+        }
+      },
+      'a host stays cut off': () => {
+        const { computer } = anyHost()
+        computer.isCutOff = true
+        return {
+          isIt: ({ kind, subject }) => kind === 'host-silent' && subject === computer.name,
+          cure() {
+            computer.isCutOff = false
+          },
+        }
+      },
     }
   }
 
@@ -74,7 +120,7 @@ export class Rooms implements Users {
       if (record.restart || record.leaving || run?.generation !== record.generation || run.state !== 'running')
         return `${path} is ${run?.state}, and ${record.restart ?? record.why}`
       const rooms = this.#living.filter(({ name }) => path.endsWith(`/${name}`))
-      if (rooms.map(({ service, isActive }) => isActive && service.computer.name).join() !== record.host)
+      if (rooms.map(({ service, isServing }) => isServing && service.computer.name).join() !== record.host)
         return `${path} belongs on ${record.host}, and has the processes [${rooms.map(({ service }) => service)}]`
       // The session of a room that has not reconnected yet may still run out.
       if (rooms[0]?.service.keeper?.status.state !== 'live') return `${path} is not connected`
@@ -85,8 +131,23 @@ export class Rooms implements Users {
   }
 
   restoring(): void {
-    this.#away.end()
+    this.#away.restoring()
+    this.#restore.restoring(this.#living)
     this.releases.restoring()
+  }
+
+  /** The new keepers serve. `hasResumed`: somebody has called `keeper control resume` since. */
+  restored(hasResumed: () => boolean): void {
+    const { releases } = this
+    const known = new Set(Array.from({ length: releases.live }, (_, at) => releases.programOf(at + 1)))
+    this.#restore.restored((program) => !known.has(program), hasResumed)
+  }
+
+  /** The rooms that hang by chance, and that `restartAfter` does not restart: it leaves a role alone if most of it ails. */
+  get toRestart(): DeployedRoom[] {
+    const hung = this.#living.filter(({ service, program }) => service.hangs && !flawOf(program).flaw)
+    const serving = this.#living.filter(({ isServing }) => isServing)
+    return this.#stage.restartAfter && serving.length >= ROOMS.count - 1 ? [] : hung
   }
 
   /** Without harm, every room must do a command. The earlier commands of the operator come once more before it. */
@@ -140,7 +201,10 @@ export class Rooms implements Users {
     const twin = this.#living.find((one) => one.name === room.name && one.service.computer === service.computer)
     if (twin) fleet.fail('one process', `${service} starts beside ${twin.service}`)
     this.#rooms.push(room)
-    this.#away.started(`push/room/${room.name}`, invocation.generation)
+    this.releases.started(room)
+    this.#done.watch(room)
+    room.onActive.add(() => this.#away.isUp(room))
+    void invocation.terminated.then(() => this.#restore.terminated(room))
     room.onValue = (own, common) => this.releases.took(room, own, common)
     return room.run((about) =>
       this.#commands.run(service, about, async () => {

@@ -1,6 +1,7 @@
 import type { Random } from '../../../../keeper/src/base/random.js'
 import { codeOf } from '../../../../sdk/src/errors.js'
 import type { HoldChecker } from '../checkers/holds.js'
+import type { Ailment } from '../checkers/problems.js'
 import type { Fleet } from '../fleet.js'
 
 /** What all users of a world share. */
@@ -8,6 +9,8 @@ export interface Stage {
   readonly fleet: Fleet
   readonly random: Random
   readonly holds: HoldChecker
+  /** `deploy.restartAfter` of the rooms. */
+  readonly restartAfter: string | undefined
   /** False before and after the harm: users then behave well, and begin nothing new. */
   isHarmed: boolean
 }
@@ -15,11 +18,15 @@ export interface Stage {
 /** Things that may happen during the harm, by their names in the trace. The world waits for each before it ends. */
 export type Acts = Readonly<Record<string, () => unknown>>
 
+/** Faults that begin in a settled world, by their names in the trace. */
+export type Ailments = Readonly<Record<string, () => Ailment>>
+
 /** Programs and operators that use a part of Keeper, and the checks of what they see. */
 export interface Users {
   /** Publishes their files and starts their processes. */
   start(): Promise<void>
   readonly acts: Acts
+  readonly ailments?: Ailments
   /** What is not yet as it must be without harm. */
   unfinished(): string | undefined
   /** The part of `unfinished` that must end on a low disk, too. */

@@ -1,0 +1,71 @@
+import type { ProblemList__Output, ProblemView__Output } from '@keeper/proto'
+import { limits } from '../../../../keeper/src/base/limits.js'
+import { decodeRecord } from '../../../../keeper/src/model/records.js'
+import type { Fleet } from '../fleet.js'
+
+/** A problem is listed so soon after it begins. */
+const OPENS_MS = 30_000
+/** A room counts as crashing until it has clearly outlived its last run, and a new leader closes nothing at first. */
+const CLOSES_MS = 60_000
+
+type Named = Pick<ProblemView__Output, 'kind' | 'subject'>
+
+/** A fault that lasts until its cure. */
+export interface Ailment {
+  /** Is this its problem? */
+  isIt(problem: Named): boolean
+  cure(): void
+}
+
+/** The list of problems is empty exactly when all is well. The world says when that is. */
+export class ProblemChecker {
+  readonly #fleet: Fleet
+  readonly #isTrue: (problem: Named) => boolean
+  /** What goes on, while no problem may open. */
+  #harmless: string | undefined
+  named = 0
+
+  /** `isTrue` accepts the problems about those that the harm has taken away for good. */
+  constructor(fleet: Fleet, isTrue: (problem: Named) => boolean) {
+    this.#fleet = fleet
+    this.#isTrue = isTrue
+    fleet.onEntry.add((changes) => {
+      for (const { kind, type, kv } of changes) {
+        const problem = this.#harmless && kind === 'problem' && type === 'put' && decodeRecord('problem', kv.value)
+        if (problem && problem.endedMs === undefined && !isTrue(problem))
+          fleet.fail('problems', `${this.#harmless} opens ${textOf([problem])}: ${problem.reason}`)
+      }
+    })
+  }
+
+  /** The world has settled. A problem of the harm may still open, because a condition must last for some time. */
+  async expectNone(): Promise<void> {
+    await this.#fleet.pass(limits.problemUnknownMs + 2 * limits.problemLookMs)
+    await this.#expect(CLOSES_MS, (all) => all.length === 0, 'all is well')
+  }
+
+  /** The ailment has just begun. */
+  async expectNamed(what: string, { isIt }: Ailment): Promise<void> {
+    await this.#fleet.pass(OPENS_MS)
+    await this.#expect(0, (all) => all.some(isIt), what)
+    this.named++
+  }
+
+  async expectNoneDuring(what: string, work: () => Promise<void>): Promise<void> {
+    this.#harmless = what
+    await work()
+    this.#harmless = undefined
+  }
+
+  async #expect(withinMs: number, holds: (all: readonly Named[]) => boolean, truth: string): Promise<void> {
+    const fleet = this.#fleet
+    for (const end = fleet.keepers.time.now + withinMs; ; await fleet.pass(1_000)) {
+      const [list] = await fleet.awaited(fleet.operator.call<ProblemList__Output>('problems', 'List', {}))
+      const all = list?.problems.filter((problem) => !this.#isTrue(problem)) ?? []
+      if (holds(all)) return
+      if (fleet.keepers.time.now >= end) fleet.fail('problems', `${truth}, and the list is [${textOf(all)}]`)
+    }
+  }
+}
+
+const textOf = (all: readonly Named[]): string => all.map(({ kind, subject }) => `${kind} ${subject}`).join(', ')
