@@ -32,6 +32,8 @@ export interface FileRules {
   write(files: readonly Rendering[]): Promise<void>
   /** Writes the text beside its file, and removes it after `use`. */
   withDraft<Result>(file: Rendering, use: (draft: string) => Promise<Result>): Promise<Result>
+  /** Rejects when the program dies of a file that it gets no signal for. */
+  settle?(revision: number): Promise<void>
   signal(): void
   /** Rejects when the program is not healthy after the signal. */
   confirm(revision: number, signal: AbortSignal): Promise<void>
@@ -133,10 +135,10 @@ export class ConfigFiles {
     this.#options.restartFor?.(needsRestart ? `r${revision} changes ${names}` : undefined)
     // The session of the next process answers.
     if (needsRestart) await this.#until(() => false, signal)
-    if (untold.length > 0 && onChange === undefined) return 'written'
-    if (untold.length > 0 && onChange === 'reread') {
-      this.#tell(hashes)
-      return 'applied'
+    if (untold.length > 0 && onChange !== 'signal') {
+      if (onChange === 'reread') this.#tell(hashes)
+      await rules.settle?.(revision)
+      return onChange === 'reread' ? 'applied' : 'written'
     }
     if (this.#running) await this.#until(() => this.#isUp, signal)
     const running = this.#running

@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, describe, test } from 'vitest'
@@ -40,14 +40,14 @@ afterAll(async () => {
 }, timeout)
 
 /** A keeper and an agent for one role `shop/app`. */
-async function scene(expect) {
+async function scene(expect, agentOptions: string[] = []) {
   const keys = await mkdtemp(join(tmpdir(), 'keeper-key-'))
   ends.push(() => rm(keys, { recursive: true }))
   await writeFile(join(keys, 'key'), `${Buffer.alloc(32, 7).toString('base64')}\n`, { mode: 0o600 })
   const site = await Deployment.begin(1, { extra: ['--secret-key-file', join(keys, 'key')] })
   ends.push(() => site.end())
   await writeTree(site.folder, { 'srv/app.cjs': app, 'srv/sdk.mjs': sdkApp })
-  await site.startAgent('h1')
+  await site.startAgent('h1', agentOptions)
   const port = await freePort()
   const srv = (file) => join(site.folder, 'srv', file)
   const publish = async (config, role, ...flags) => {
@@ -197,6 +197,13 @@ describe.concurrent('a rendered config', { timeout }, () => {
     expect(state().report.keysFault).toBeUndefined()
   })
 
+  test('restarts a program that has signal: TERM', async ({ expect }) => {
+    const { base, change, answer, eventually } = await scene(expect)
+    await change({ text: 'one' }, { deploy: { ...base, signal: 'TERM' } })
+    expect(await change({ text: 'two' })).toMatchObject({ code: 0 })
+    await eventually(answer).toBe('two')
+  })
+
   test('is checked before the first start', async ({ expect }) => {
     const { base, publish, answer, eventually, ledger, state } = await scene(expect)
     await publish({ text: 'bad' }, { deploy: { ...base, check: ['grep', 'good', '{file}'] } })
@@ -204,6 +211,35 @@ describe.concurrent('a rendered config', { timeout }, () => {
     await eventually(() => state().report).toMatchObject({ state: 'failed', pid: 0 })
     await publish({ text: 'good' })
     await eventually(answer).toBe('good')
+  })
+
+  test('is checked as the user of the program, within a time limit, and shows no secret', async ({ expect }) => {
+    const user = process.getuid?.() === 0 ? 'nobody' : userInfo().username
+    const { site, srv, base, change, answer, log } = await scene(expect, ['--allow-user', user])
+    await writeFile(srv('password'), 'hunter2-hunter2')
+    await site.keeper('secret', 'put', 'shop/db', '--from-file', srv('password'))
+    const script = 'grep -q good "$0" && exit; echo "$(id -un) $MODE $PWD"; cat "$0"; sleep 600 & sleep 600'
+    const deploy = { ...base, user, env: { MODE: 'live' }, onChange: 'reread', check: ['sh', '-c', script, '{file}'] }
+    const config = (text) => ({ text, url: `db://:$\{secret:shop/db}@db` })
+    expect(await change(config('good'), { deploy })).toMatchObject({ code: 0 })
+    const { code, text } = await change(config('bad'))
+    expect(code).toBe(5)
+    expect(text).toContain(`sh did not end within 20 s: ${user} live ${srv('')}`)
+    expect(text + log() + site.said).not.toContain('hunter2')
+    expect(site.pids('/check')).toEqual([])
+    expect(await answer()).toBe('good')
+  })
+
+  test('that a program fetches itself has no deadline while the keepers are away', async ({ expect }) => {
+    const { site, srv, base, publish, state, eventually, answer } = await scene(expect)
+    await writeTree(srv(''), { slow: '', 'app.json': '{"text":"own"}' })
+    await publish({}, { start: '8s', deploy: { ...base, render: undefined } })
+    const { wallMs } = await until('its start', () => site.pids('app-0').length > 0 && state().started, patienceMs)
+    await site.cluster.kill('n1', 'SIGKILL')
+    await until('the end of its start time', () => Date.now() - wallMs > 10_000, patienceMs)
+    await rm(srv('slow'))
+    await eventually(answer).toBe('own')
+    expect(state().report.restarts).toBe(0)
   })
 
   test('is checked by keeper exec', async ({ expect }) => {

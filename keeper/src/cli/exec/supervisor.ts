@@ -166,6 +166,7 @@ export class Supervisor {
         })),
       write: (files) => writeAll(files, mode),
       withDraft,
+      settle: async (revision) => this.#child && this.#settled(this.#child, revision, true),
       signal: () => name && this.#child?.signal(name),
       confirm: async (revision, signal) => {
         const child = this.#child
