@@ -7,6 +7,8 @@ import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, describe, test } from 'vitest'
+import { killAll } from '../../agent/src/proc.js'
+import { readState } from '../../agent/src/state-file.js'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../harness/deployment.js'
 import { until } from '../harness/keeper-process.js'
@@ -45,7 +47,14 @@ async function scene(expect, agentOptions: string[] = []) {
   ends.push(() => rm(keys, { recursive: true }))
   await writeFile(join(keys, 'key'), `${Buffer.alloc(32, 7).toString('base64')}\n`, { mode: 0o600 })
   const site = await Deployment.begin(1, { extra: ['--secret-key-file', join(keys, 'key')] })
-  ends.push(() => site.end())
+  ends.push(async () => {
+    await site.killAgent('h1')
+    // nginx and Redis overwrite their environment, by which the harness finds processes.
+    const folder = join(site.folder, 'h1/processes/shop,app,app-0')
+    const started = existsSync(join(folder, 'state.json')) ? readState(folder).started : undefined
+    if (started) await killAll(folder, started.id)
+    await site.end()
+  })
   await writeTree(site.folder, { 'srv/app.cjs': app, 'srv/sdk.mjs': sdkApp })
   await site.startAgent('h1', agentOptions)
   const port = await freePort()
