@@ -25,7 +25,6 @@ function world(zones, settings) {
     meantFor: () => release,
     isOnTrial: () => false,
     isChangedSince: () => false,
-    isOnTrial: () => false,
     ...settings,
   }
   const names = deployedPaths(role.name, role.count).map((path) => ({ path }))

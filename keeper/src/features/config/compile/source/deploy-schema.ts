@@ -184,8 +184,6 @@ function* fileFaults({
     yield ['/signal', `onChange: ${onChange} sends no signal: remove one of the two`]
   for (const what of Object.keys(render).filter((one) => /^[^#]*#[^/]/.test(one)))
     yield ['/render', `expected NAME or NAME#/pointer, got ${what}`]
-  const twice = files.find((file, index) => files.indexOf(file) !== index)
-  if (twice) yield ['/render', `${twice} is given twice`]
   for (const [key, words] of Object.entries({ render: files, check: check ?? [] }))
     for (const [, port = ''] of words.join(' ').matchAll(/(?<!\$)\{ports\.(\w+)\}/g))
       if (!Object.hasOwn(ports, port)) yield [`/${key}`, `deploy.ports has no port named ${port}`]
