@@ -1,4 +1,4 @@
-import { execFile, spawn, spawnSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { readFile, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
@@ -10,10 +10,10 @@ import { collectDefaultMetrics, Registry } from 'prom-client'
 import { describe, expect, test } from 'vitest'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../../test/harness/deployment.js'
+import { hasPrometheus, startPrometheus } from '../../test/harness/prometheus.js'
 import { writeTree } from '../../test/harness/tree.js'
 
 const home = import.meta.dirname
-const isInstalled = (program) => spawnSync(program, ['--version']).status === 0
 const promtool = (...args) => promisify(execFile)('promtool', args, { cwd: home })
 
 /** A program with a page of metrics; its address. */
@@ -33,7 +33,7 @@ async function pageOfMetrics(ends) {
 }
 
 /** Debian's Prometheus with the example's configuration, for keepers at `https`. Its minutes are seconds. */
-async function startPrometheus(ends, folder, https, rewrite = (rules) => rules) {
+async function scrape(ends, folder, https, rewrite = (rules) => rules) {
   const text = await readFile(join(home, 'prometheus.yml'), 'utf8')
   const config = join(folder, 'prometheus.yml')
   await writeFile(
@@ -42,18 +42,8 @@ async function startPrometheus(ends, folder, https, rewrite = (rules) => rules) 
   )
   const rules = await readFile(join(home, 'alerts.yml'), 'utf8')
   await writeFile(join(folder, 'alerts.yml'), rewrite(rules.replaceAll(/for: (\d+)m/g, 'for: $1s')))
-  const address = await freeAddress()
-  const args = [`--config.file=${config}`, `--storage.tsdb.path=${join(folder, 'tsdb')}`]
-  const child = spawn('prometheus', [...args, `--web.listen-address=${address}`], { stdio: 'ignore' })
-  const ended = once(child, 'exit')
-  ends.push(async () => {
-    child.kill()
-    await ended
-  })
-  const ask = async (path) => {
-    const answer = await fetch(`http://${address}/api/v1/${path}`).catch(() => undefined)
-    return answer?.ok ? (await answer.json()).data : undefined
-  }
+  const { ask, end } = await startPrometheus(folder)
+  ends.push(end)
   return {
     ask,
     query: async (expr) => (await ask(`query?query=${encodeURIComponent(expr)}`))?.result ?? [],
@@ -79,7 +69,7 @@ async function begin(members, onTestFinished) {
     site,
     ends,
     https,
-    prometheus: (rewrite?) => startPrometheus(ends, folder, https, rewrite),
+    prometheus: (rewrite?) => scrape(ends, folder, https, rewrite),
     async join(instance, more = {}) {
       const { endpoints } = cluster
       const keeper = await Keeper.join({ cluster: 'shop', role: 'room', instance, endpoints, stateDir: false, ...more })
@@ -89,107 +79,105 @@ async function begin(members, onTestFinished) {
   }
 }
 
-test.skipIf(!isInstalled('promtool'))('promtool takes the configuration and the rules', async () => {
+test.skipIf(!hasPrometheus)('promtool takes the configuration and the rules', async () => {
   expect((await promtool('check', 'config', 'prometheus.yml')).stdout).toMatch(/\d+ rules found/)
 })
 
-describe
-  .skipIf(!isInstalled('prometheus') || process.platform !== 'linux')
-  .concurrent('Prometheus', { timeout: 150_000 }, () => {
-    const soon = { timeout: 40_000, interval: 500 }
+describe.skipIf(!hasPrometheus || process.platform !== 'linux').concurrent('Prometheus', { timeout: 150_000 }, () => {
+  const soon = { timeout: 40_000, interval: 500 }
 
-    test('finds processes and keepers, and answers each panel', async ({ expect, onTestFinished }) => {
-      const { site, ends, https, join: joinAs, prometheus } = await begin(1, onTestFinished)
-      await writeTree(site.folder, { 'config/shop/room.yaml': 'limit: 1' })
-      await site.apply({ room: { slots: 1 } })
-      const room = await joinAs('room-1', {
-        labels: { zone: 'bj', 'odd name/1': 'x' },
-        addresses: { metrics: await pageOfMetrics(ends) },
-        version: '1.9.0',
-      })
-      await room.config('shop/room')
-      // Nothing serves the metrics of this process, and nobody takes the slot.
-      const down = await joinAs('room-2', { addresses: { metrics: await freeAddress() } })
-      const { ask, query, alerts } = await prometheus()
-      const targets = async () =>
-        (await ask('targets'))?.activeTargets.map(({ labels, health }) => [labels.job, labels.instance, health]).sort()
-      await expect.poll(targets, soon).toEqual([
-        ['keepers', https[0], 'up'],
-        ['processes', 'room-1', 'up'],
-        ['processes', 'room-2', 'down'],
+  test('finds processes and keepers, and answers each panel', async ({ expect, onTestFinished }) => {
+    const { site, ends, https, join: joinAs, prometheus } = await begin(1, onTestFinished)
+    await writeTree(site.folder, { 'config/shop/room.yaml': 'limit: 1' })
+    await site.apply({ room: { slots: 1 } })
+    const room = await joinAs('room-1', {
+      labels: { zone: 'bj', 'odd name/1': 'x' },
+      addresses: { metrics: await pageOfMetrics(ends) },
+      version: '1.9.0',
+    })
+    await room.config('shop/room')
+    // Nothing serves the metrics of this process, and nobody takes the slot.
+    const down = await joinAs('room-2', { addresses: { metrics: await freeAddress() } })
+    const { ask, query, alerts } = await prometheus()
+    const targets = async () =>
+      (await ask('targets'))?.activeTargets.map(({ labels, health }) => [labels.job, labels.instance, health]).sort()
+    await expect.poll(targets, soon).toEqual([
+      ['keepers', https[0], 'up'],
+      ['processes', 'room-1', 'up'],
+      ['processes', 'room-2', 'down'],
+    ])
+    const labels = { cluster: 'shop', role: 'room', zone: 'bj', instance: 'room-1', version: '1.9.0' }
+    await expect.poll(() => query('sockets'), soon).toMatchObject([{ metric: labels }])
+    const byHealth = (await query('keeper_role_processes')).map(({ metric, value }) => `${metric.health} ${value[1]}`)
+    expect(byHealth.sort()).toEqual(['healthy 2', 'starting 0', 'stopped 0', 'unhealthy 0', 'unknown 0'])
+    await expect
+      .poll(alerts, soon)
+      .toEqual([
+        'KeeperProblem: slot-vacant in shop/room: 2 of 1 processes are healthy',
+        'ProcessDown: room-2 of shop/room does not answer',
       ])
-      const labels = { cluster: 'shop', role: 'room', zone: 'bj', instance: 'room-1', version: '1.9.0' }
-      await expect.poll(() => query('sockets'), soon).toMatchObject([{ metric: labels }])
-      const byHealth = (await query('keeper_role_processes')).map(({ metric, value }) => `${metric.health} ${value[1]}`)
-      expect(byHealth.sort()).toEqual(['healthy 2', 'starting 0', 'stopped 0', 'unhealthy 0', 'unknown 0'])
-      await expect
-        .poll(alerts, soon)
-        .toEqual([
-          'KeeperProblem: slot-vacant in shop/room: 2 of 1 processes are healthy',
-          'ProcessDown: room-2 of shop/room does not answer',
-        ])
-      const { panels } = JSON.parse(await readFile(join(home, 'grafana.json'), 'utf8'))
-      for (const { expr } of panels.flatMap(({ targets: all }) => all))
-        await expect.poll(() => query(expr.replaceAll('$config', '.*')), { ...soon, message: expr }).not.toEqual([])
-      await Promise.all([room.leave(), down.leave()])
-      await expect.poll(targets, soon).toEqual([['keepers', https[0], 'up']])
-    })
+    const { panels } = JSON.parse(await readFile(join(home, 'grafana.json'), 'utf8'))
+    for (const { expr } of panels.flatMap(({ targets: all }) => all))
+      await expect.poll(() => query(expr.replaceAll('$config', '.*')), { ...soon, message: expr }).not.toEqual([])
+    await Promise.all([room.leave(), down.leave()])
+    await expect.poll(targets, soon).toEqual([['keepers', https[0], 'up']])
+  })
 
-    test('alerts once for a fault, and not for an overlay of one zone', async ({ expect, onTestFinished }) => {
-      const { site, join: joinAs, prometheus } = await begin(3, onTestFinished)
-      const { query, alerts } = await prometheus()
-      const overlay = (limit) => writeTree(site.folder, { 'config/shop/room@zone=bj.yaml': `limit: ${limit}` })
-      await writeTree(site.folder, { 'config/shop/room.yaml': 'limit: 1' })
-      await overlay(2)
-      await site.apply({})
-      for (const zone of ['bj', 'sh']) await (await joinAs(`room-${zone}`, { labels: { zone } })).config('shop/room')
-      await overlay(3)
-      await site.apply({}, '--wait', '100%')
-      await expect.poll(() => query('count by (revision) (keeper_config_processes)'), soon).toHaveLength(2)
+  test('alerts once for a fault, and not for an overlay of one zone', async ({ expect, onTestFinished }) => {
+    const { site, join: joinAs, prometheus } = await begin(3, onTestFinished)
+    const { query, alerts } = await prometheus()
+    const overlay = (limit) => writeTree(site.folder, { 'config/shop/room@zone=bj.yaml': `limit: ${limit}` })
+    await writeTree(site.folder, { 'config/shop/room.yaml': 'limit: 1' })
+    await overlay(2)
+    await site.apply({})
+    for (const zone of ['bj', 'sh']) await (await joinAs(`room-${zone}`, { labels: { zone } })).config('shop/room')
+    await overlay(3)
+    await site.apply({}, '--wait', '100%')
+    await expect.poll(() => query('count by (revision) (keeper_config_processes)'), soon).toHaveLength(2)
 
-      await site.startAgent('h1')
-      await site.apply({ web: { deploy: { count: 2, command: ['false'] } } })
-      const crashing = 'KeeperProblem: crashing in shop/web: 0 of 2 processes are healthy'
-      await expect.poll(alerts, soon).toEqual([crashing])
-      await site.cluster.kill(site.cluster.names[0], 'SIGKILL')
-      await expect.poll(alerts, soon).toEqual([crashing, 'KeeperProblem: keeper-silent'])
-      expect(await query('count_over_time(ALERTS{role="shop/room"}[5m])')).toEqual([])
-      await site.cluster.end()
-      await expect.poll(alerts, soon).toEqual(Array(3).fill(expect.stringMatching(/^KeeperDown/)))
-    })
+    await site.startAgent('h1')
+    await site.apply({ web: { deploy: { count: 2, command: ['false'] } } })
+    const crashing = 'KeeperProblem: crashing in shop/web: 0 of 2 processes are healthy'
+    await expect.poll(alerts, soon).toEqual([crashing])
+    await site.cluster.kill(site.cluster.names[0], 'SIGKILL')
+    await expect.poll(alerts, soon).toEqual([crashing, 'KeeperProblem: keeper-silent'])
+    expect(await query('count_over_time(ALERTS{role="shop/room"}[5m])')).toEqual([])
+    await site.cluster.end()
+    await expect.poll(alerts, soon).toEqual(Array(3).fill(expect.stringMatching(/^KeeperDown/)))
+  })
 
-    test.for([
-      ['SlowDisk', /(?<=p99\)?) > 0\.5/g],
-      ['SlowCommits', /(?<=(commit|request)_duration_seconds:p99\)?) > 0\.5/g],
-      ['SlowRequests', /(?<=request_duration_seconds:p99\)?) > 0\.5/g],
-    ])(
-      'gives only %s when its threshold and those of its effects are 0',
-      async ([name, thresholds], { expect, onTestFinished }) => {
-        const { join: joinAs, prometheus } = await begin(1, onTestFinished)
-        const { alerts } = await prometheus((rules) => rules.replaceAll(thresholds, ' > 0'))
-        const { kv } = await joinAs('room-1')
-        const afterWrite = () => kv.put('a', 'b').then(alerts)
-        await expect.poll(afterWrite, soon).toEqual([expect.stringMatching(`^${name}: .* take \\d`)])
-      },
-    )
+  test.for([
+    ['SlowDisk', /(?<=p99\)?) > 0\.5/g],
+    ['SlowCommits', /(?<=(commit|request)_duration_seconds:p99\)?) > 0\.5/g],
+    ['SlowRequests', /(?<=request_duration_seconds:p99\)?) > 0\.5/g],
+  ])(
+    'gives only %s when its threshold and those of its effects are 0',
+    async ([name, thresholds], { expect, onTestFinished }) => {
+      const { join: joinAs, prometheus } = await begin(1, onTestFinished)
+      const { alerts } = await prometheus((rules) => rules.replaceAll(thresholds, ' > 0'))
+      const { kv } = await joinAs('room-1')
+      const afterWrite = () => kv.put('a', 'b').then(alerts)
+      await expect.poll(afterWrite, soon).toEqual([expect.stringMatching(`^${name}: .* take \\d`)])
+    },
+  )
 
-    test('a process that stalls for 2 s in every 11 stays slow', async ({ expect, onTestFinished }) => {
-      const { site, prometheus } = await begin(1, onTestFinished)
-      const { alerts } = await prometheus()
-      const program = `import { Keeper } from '@keeper/sdk'
+  test('a process that stalls for 2 s in every 11 stays slow', async ({ expect, onTestFinished }) => {
+    const { site, prometheus } = await begin(1, onTestFinished)
+    const { alerts } = await prometheus()
+    const program = `import { Keeper } from '@keeper/sdk'
       const keeper = await Keeper.join()
       for (const name of ['a', 'b', 'c']) keeper.metric(name, () => 1)
       keeper.errors(() => 0)
       setInterval(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000), 11_000)`
-      await writeTree(site.folder, { 'srv/room.mjs': program })
-      await site.startAgent('h1')
-      await site.apply({ room: { deploy: { command: ['node', 'room.mjs'] } } })
-      await expect.poll(alerts, { ...soon, timeout: 60_000 }).toEqual([expect.stringMatching(/slow in shop\/room/)])
-      const { stdout } = await site.keeper('ps', '--sort', 'stall')
-      expect(stdout).toMatch(/LAG +STALL +errors .*\n.* healthy .*slow: its event loop stalled for \d{4} ms/)
-      for (const end = performance.now() + 25_000; performance.now() < end; await sleep(1_000)) {
-        const { processes } = await site.client.call('telemetry', 'Usage', { target: 'shop/room' })
-        expect(processes).toMatchObject([{ slow: true }])
-      }
-    })
+    await writeTree(site.folder, { 'srv/room.mjs': program })
+    await site.startAgent('h1')
+    await site.apply({ room: { deploy: { command: ['node', 'room.mjs'] } } })
+    await expect.poll(alerts, { ...soon, timeout: 60_000 }).toEqual([expect.stringMatching(/slow in shop\/room/)])
+    const { stdout } = await site.keeper('ps', '--sort', 'stall')
+    expect(stdout).toMatch(/LAG +STALL +errors .*\n.* healthy .*slow: its event loop stalled for \d{4} ms/)
+    for (const end = performance.now() + 25_000; performance.now() < end; await sleep(1_000)) {
+      const { processes } = await site.client.call('telemetry', 'Usage', { target: 'shop/room' })
+      expect(processes).toMatchObject([{ slow: true }])
+    }
   })
+})

@@ -15,6 +15,7 @@ import { KeeperProcess, until } from '../harness/keeper-process.js'
 const accessFile = `
 - { who: 'token:admin', may: [all] }
 - { who: 'token:ci', may: [read, publish], on: [push/] }
+- { who: 'token:writer', may: [publish], on: [push/] }
 - { who: 'token:oncall*', may: [read, undo, command], on: [push/] }
 - { who: 'token:jobs', may: [join], as: push/job }
 - { who: 'token:jobs', may: [read, write], on: ['kv:jobs/'] }
@@ -190,6 +191,18 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
     await expect(bare).rejects.toThrow('token:oncall lacks the permission undo on a config of the newest change set')
     for (const target of ['hidden-1', 'nobody-1'])
       await expect(as('oncall').call('operations', 'SetStopped', { target })).rejects.toThrow(`command on ${target}`)
+  })
+
+  test('tells a client that waits the reason of a process only if it may read the role', async () => {
+    const files = (size) => ({ 'push/room.yaml': `size: ${size}` })
+    await create('writer')
+    const reader = await joined('push/room/reader-1', { token: 'admin' })
+    await reader.config('push/room')
+    await done('admin', 'stop', 'push/room/reader-1', '--reason', 'classified')
+    const waited = async (token, size) => (await cli(token, ...applying('push', files(size)), '--wait', '100%')).stderr
+    expect(await waited('writer', 21)).toMatch(/reader-1 .*skipped, stopped: the reason needs the permission read/)
+    expect(await waited('ci', 22)).toMatch(/reader-1 .*skipped, stopped: .*classified/)
+    await reader.leave()
   })
 
   test('writes the principal beside the author of a change, a hold and a command', async () => {

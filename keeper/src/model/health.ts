@@ -4,13 +4,13 @@ import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import type { Process } from './process.js'
 import { currentRun, instanceOf, isUnmanaged, readProcess, roleOf } from './process.js'
-import { readPaths, readRecord, readRecords } from './read.js'
+import { everything, hasRecord, readPaths, readRecord } from './read.js'
 import type { HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
 import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent } from './records/deploy.js'
 import type { FinalStateRecord, InstanceRecord } from './records/process.js'
-import { DEFAULT_NAMESPACE } from './records.js'
+import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from './records.js'
 import type { RoleSpec } from './role.js'
-import { deployedPaths, isProxied, programOf, readRole } from './role.js'
+import { isProxied, programOf, readRole } from './role.js'
 
 export const healthStates = ['healthy', 'starting', 'unhealthy', 'unknown', 'stopped'] as const
 export type HealthState = (typeof healthStates)[number]
@@ -66,7 +66,11 @@ export function healthOf(process: Process, around: Surroundings): Health {
 }
 
 /** What a process says of itself, or its agent for it. */
-function ofSession({ life }: Process, live: InstanceRecord, { role, nowMs }: Surroundings): Health {
+function ofSession(
+  { life }: Pick<Process, 'life'>,
+  live: Pick<InstanceRecord, 'startedWallMs'>,
+  { role, nowMs }: Pick<Surroundings, 'role' | 'nowMs'>,
+): Health {
   const sinceMs = life?.sinceWallMs ?? live.startedWallMs
   if (life?.away) return health('unknown', 'its connection is lost', sinceMs)
   if (life?.probeFault) return unhealthy('probe', life.probeFault, sinceMs)
@@ -191,26 +195,27 @@ export function readHealth(store: StoreReader, process: Process, moment: Moment,
   })
 }
 
-/** The processes of a role with their health: those that it shall have, then all others with a placement or a session. */
-export function readRoleHealth(store: StoreReader, name: string, moment: Moment): (Process & { health: Health })[] {
-  const role = readRole(store, name)
-  const found = (['placement', 'instance'] as const).flatMap((kind) => readPaths(store, DEFAULT_NAMESPACE, kind, name))
-  return Array.from(new Set([...deployedPaths(name, role.deploy?.count ?? 0), ...found]), (path) => {
-    const process = readProcess(store, path)
-    return { ...process, health: readHealth(store, process, moment, role) }
-  })
+/**
+ * The paths of a role that may be other than healthy. Every other process with a session is healthy. Of a large role without
+ * agents this reads only the reports.
+ */
+export function readDoubtful(store: StoreReader, name: string, moment: Moment): Set<string> {
+  const pathsOf = (kind: 'placement' | 'instance' | 'stopped'): string[] =>
+    readPaths(store, DEFAULT_NAMESPACE, kind, name)
+  const isAll = moment.ledSinceMs > moment.nowMs || hasRecord(store, 'stopped', name)
+  const paths = new Set([...pathsOf('placement'), ...pathsOf(isAll ? 'instance' : 'stopped')])
+  const around = { ...moment, role: readRole(store, name) }
+  for (const { key, value } of store.range('system', { ...everything, ...recordRange(DEFAULT_NAMESPACE, 'life', name) })
+    .kvs)
+    if (ofSession({ life: decodeRecord('life', value) }, { startedWallMs: 0 }, around).state !== 'healthy')
+      paths.add(recordPath(key).path)
+  return paths
 }
 
-/** The unhealthy processes of a role, by instance. Of a large role without agents it reads only the reports. */
+/** The unhealthy processes of a role, by instance. */
 export function readUnhealthy(store: StoreReader, name: string, moment: Moment): Map<string, Health> {
   const role = readRole(store, name)
-  const troubled = readRecords(store, DEFAULT_NAMESPACE, 'life', name).filter(
-    ({ record }) => (record.probeFault ?? record.reason ?? record.lastReason) !== undefined,
-  )
-  const paths = new Set([
-    ...readPaths(store, DEFAULT_NAMESPACE, 'placement', name),
-    ...troubled.map(({ path }) => path),
-  ])
+  const paths = readDoubtful(store, name, moment)
   const all = Array.from(
     paths,
     (path) => [instanceOf(path), readHealth(store, readProcess(store, path), moment, role)] as const,

@@ -32,7 +32,8 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
   if (health.state === 'unknown') return as(staysUnknown(health, change) ? 'skipped' : 'coming')
   if (health.state === 'unhealthy') return as(failsWithChange(process, health, change) ? 'broken' : 'coming')
   if (health.state === 'starting') return as('coming')
-  if (change.isOutdated) return { is: 'coming', state: 'outdated', reason: 'it waits for its restart' }
+  if (change.isOutdated)
+    return { is: 'coming', state: 'outdated', reason: 'it waits for its restart; keeper ps says for what' }
   const keys = change.program && keysTrialOf(process, change.program)
   if (keys?.isPending) return { is: 'coming', state: 'outdated', reason: 'its agent tries the new keys of its role' }
   if (keys?.fault) return { is: 'broken', state: 'outdated', reason: keys.fault }

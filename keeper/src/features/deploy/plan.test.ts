@@ -23,7 +23,6 @@ function world(zones, settings) {
     hostLostMs: 10 * MINUTE,
     startMs: MINUTE,
     meantFor: () => release,
-    isOnTrial: () => false,
     isChangedSince: () => false,
     ...settings,
   }

@@ -1,10 +1,10 @@
 import type { LabelledReading } from '../../http/metrics.js'
-import { healthStates, readRoleHealth } from '../../model/health.js'
-import { roleOf } from '../../model/process.js'
+import { type HealthState, healthStates, type Moment, readDoubtful, readHealth } from '../../model/health.js'
+import { readProcess, roleOf } from '../../model/process.js'
 import { readPaths } from '../../model/read.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import { readRole, readRoleNames } from '../../model/role.js'
+import { deployedPaths, readRole, readRoleNames } from '../../model/role.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 
@@ -18,9 +18,9 @@ export function roleMetrics({ member: { store }, quorum }: Platform): LabelledRe
       *readAll() {
         const moment = quorum.moment()
         for (const role of rolesOf(store)) {
-          const all = readRoleHealth(store, role, moment)
+          const all = statesOf(store, role, moment)
           for (const health of healthStates)
-            yield { labels: { role, health }, value: all.filter((one) => one.health.state === health).length }
+            yield { labels: { role, health }, value: all.filter((state) => state === health).length }
         }
       },
     },
@@ -31,6 +31,18 @@ export function roleMetrics({ member: { store }, quorum }: Platform): LabelledRe
       readAll: () => wantedCounts(store).map(([role, value]) => ({ labels: { role }, value })),
     },
   ]
+}
+
+/** One for each process that the role shall have, has placed or has a session of. */
+function statesOf(store: StoreReader, name: string, moment: Moment): HealthState[] {
+  const role = readRole(store, name)
+  const doubtful = readDoubtful(store, name, moment)
+  const live = new Set(readPaths(store, DEFAULT_NAMESPACE, 'instance', name))
+  const placed = readPaths(store, DEFAULT_NAMESPACE, 'placement', name)
+  const paths = new Set([...deployedPaths(name, role.deploy?.count ?? 0), ...placed, ...live])
+  return Array.from(paths, (path) =>
+    live.has(path) && !doubtful.has(path) ? 'healthy' : readHealth(store, readProcess(store, path), moment, role).state,
+  )
 }
 
 const wantedCounts = (store: StoreReader): (readonly [role: string, count: number])[] =>

@@ -2,7 +2,7 @@
 
 import { limits } from '../../../base/limits.js'
 import { inAudience, matches } from '../../../model/audience.js'
-import { type Moment, readHealth, runsWantedProgram } from '../../../model/health.js'
+import { type Moment, readDoubtful, readHealth, runsWantedProgram } from '../../../model/health.js'
 import { currentRun, readProcess, roleOf } from '../../../model/process.js'
 import { readPaths, readRecord } from '../../../model/read.js'
 import { readPlaced } from '../../../model/records/deploy.js'
@@ -45,7 +45,7 @@ export class SettlingProcesses {
     this.#followed = followed
   }
 
-  /** Time between two readings of the store. One of 10,000 processes takes about 100 ms. */
+  /** Time between two readings of the store. One of 10,000 processes takes about 40 ms. */
   get pauseMs(): number {
     return Math.max(limits.waitHealthMs, this.#counted.size / 10)
   }
@@ -66,7 +66,8 @@ export class SettlingProcesses {
 
   #judgeAll(readers: Readers): Map<string, Judged> {
     const { store } = this.#platform.member
-    const judge = judgeOf(store, this.#followed, this.#platform.quorum.moment())
+    const moment = this.#platform.quorum.moment()
+    const judge = judgeOf(store, this.#followed, moment)
     const judged = new Map<string, Judged>()
     for (const path of readers.keys()) this.#counted.add(path)
     const roles = new Set(Array.from(this.#counted, roleOf))
@@ -74,7 +75,10 @@ export class SettlingProcesses {
       // A healthy process that does not read the config is not concerned.
       if (isWanted || (!this.#counted.has(path) && judge(path, 0)?.is !== 'settled')) this.#counted.add(path)
     }
+    const doubtful = new Set([...roles].flatMap((role) => [...readDoubtful(store, role, moment)]))
     for (const path of this.#counted) {
+      // The ledger alone decides about a healthy reader that no agent runs.
+      if (readers.has(path) && !doubtful.has(path)) continue
       const one = judge(path, readers.get(path) ?? 0)
       if (one) judged.set(path, one)
     }
