@@ -177,6 +177,9 @@ class Problems implements Reconciler {
       }
       const { v, storeEpoch, sinceMs, suspects } = before
       const after = { v, storeEpoch, ...finding.problem, sinceMs, suspects }
+      // The readers at a silent member are still there.
+      if (after.config && before.config && unreachable.size > 0)
+        after.config = { ...after.config, of: Math.max(after.config.of, before.config.of) }
       const isDue = writtenAgoMs >= limits.problemRewriteMs || after.count !== before.count
       return isDue && after.rollout === before.rollout && !isDeepStrictEqual(after, before) ? write(after) : []
     })
