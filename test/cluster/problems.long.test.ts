@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { signal } from '../../agent/src/proc.js'
+import { limits } from '../../keeper/src/base/limits.js'
 import { batchesOf } from '../../keeper/src/base/lists.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { noCertificates, TestAuthority } from '../harness/certificates.js'
@@ -72,7 +73,7 @@ const probed = `require('node:http').createServer((_, answer) => {
 
 /** A deployment in which each case has a cluster and a source of its own, with the role `app`. */
 function sceneOf(members) {
-  const scene = { services: [] }
+  const scene = { services: [], applies: [] }
   beforeAll(async () => {
     const site = await Deployment.begin(members)
     Object.assign(scene, { site })
@@ -90,13 +91,14 @@ function sceneOf(members) {
   return scene
 }
 
-function caseOf({ site, services }, cluster) {
+function caseOf(scene, cluster) {
+  const { site, services } = scene
   const role = `${cluster}/app`
   const flag = join(site.folder, `${cluster}.flag`)
   const given = { cluster, isHungBy: flag }
   const keeper = async (...args) => {
     const ended = await site.keeper(...args, '--output', 'json')
-    expect(ended, args.join(' ')).toMatchObject({ code: 0 })
+    expect(ended, `${args.join(' ')}: ${ended.stderr}`).toMatchObject({ code: 0 })
     return ended.stdout
       .trim()
       .split('\n')
@@ -106,7 +108,11 @@ function caseOf({ site, services }, cluster) {
   const publish = async (files, ...flags) => {
     const texts = Object.entries(files).map(([name, value]) => [name, JSON.stringify(value)])
     const folder = await writeTree(join(site.folder, `config-${cluster}`), Object.fromEntries(texts))
-    return (await keeper('apply', folder, '--source', cluster, ...flags))[0].revision
+    // A keeper takes only a few directories at a time.
+    const before = scene.applies.at(-limits.appliesInFlightMax)
+    const applied = Promise.allSettled([before]).then(() => keeper('apply', folder, '--source', cluster, ...flags))
+    scene.applies.push(applied)
+    return (await applied)[0].revision
   }
   const one = {
     role,
@@ -300,17 +306,6 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
       },
     )
 
-    test('name keepers with different options', options, () => {
-      const { cluster } = scene.site
-      const restart = (wrap) => () => cluster.kill('n3', 'SIGTERM').then(() => cluster.start('n3', { wrap }))
-      return stage(
-        scene.displays,
-        [['disagreement']],
-        restart(['sh', '-c', 'exec "$@" --label env=other', 'sh']),
-        restart([]),
-      )
-    })
-
     test('name a silent keeper, and a lost quorum, which the timeline has afterwards', options, async () => {
       const { cluster } = scene.site
       const each = (act) => () => Promise.all(['n2', 'n3'].map(act))
@@ -333,6 +328,17 @@ describe.runIf(isLinux && hasPrometheus)('the page, status and Prometheus', () =
         .toMatch(
           /n3 does not answer · since.*n3 does not answer · ended.*no leader \(n\d, n\d not heard\) · since.*no leader.* ended/s,
         )
+    })
+
+    test('name keepers with different options', options, () => {
+      const { cluster } = scene.site
+      const restart = (wrap) => () => cluster.kill('n3', 'SIGTERM').then(() => cluster.start('n3', { wrap }))
+      return stage(
+        scene.displays,
+        [['disagreement']],
+        restart(['sh', '-c', 'exec "$@" --label env=other', 'sh']),
+        restart([]),
+      )
     })
   })
 

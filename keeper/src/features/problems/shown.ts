@@ -29,8 +29,11 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
   // Without a quorum, no silent keeper can be spared.
   for (const [path, one] of all.has('no-leader/') ? all : [])
     if (one.keeper) all.set(path, { ...one, keeper: { ...one.keeper, spare: -1 } })
-  const names = older.map(({ name }) => name).join(', ')
-  const reason = `these keepers run a release that reports no problems: ${names}. Upgrade them`
+  const names = older
+    .map(({ name }) => name)
+    .sort()
+    .join(', ')
+  const reason = `these keepers run a release that reports no problems: ${names}. Upgrade them.`
   return worstFirst([...all.values(), ...(names === '' ? [] : [problemOf('unread', names, { reason })])])
 }
 
