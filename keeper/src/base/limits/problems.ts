@@ -5,7 +5,7 @@ export const problemLimits = {
   problemProcessesMax: 20, // processes that a problem names; it counts all
   problemFlickerMs: 5_000, // time for which most conditions must last before a problem opens
   problemUnknownMs: 8_000, // the same for an unknown process, a vacant slot, a high error rate and a silent keeper
-  problemBehindMs: 20_000, // time after which a process that has not applied a revision is a problem
+  problemBehindMs: 15_000, // time after which a process that has not applied a revision is a problem
   problemStuckMs: 15_000, // time after which a rollout that waits for a repair is a problem
   problemErrorsPercent: 5, // error rate of a process above which it is a problem
   problemLostMs: 900_000, // time for which a process that fell silent and did not return is a problem
