@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { expect } from 'vitest'
 import type { Problem } from '../../keeper/src/model/records/problem.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { type KeeperProcess, until } from '../harness/keeper-process.js'
@@ -69,4 +70,31 @@ export class ProblemDisplays {
     this.#isOver = true
     await Promise.all([...this.#loops, this.#prometheus.end()])
   }
+}
+
+export const REACH_MS = 30_000
+
+/** All three displays name each kind with one beginning within 30 s of the cause, and none within 30 s of the cure. */
+export async function stage(
+  displays: ProblemDisplays,
+  problems: readonly (readonly [kind: string, role?: string])[],
+  cause: () => unknown,
+  cure: () => unknown,
+  begun = Date.now(),
+): Promise<void> {
+  const shown = () => problems.map(([kind, role = '']) => Object.values(displays.beginnings(kind, role)))
+  const within = (isRight: (times: number[]) => boolean) =>
+    until('', () => sleep(100).then(() => shown().every((one) => one.length === 3 && isRight(one))), REACH_MS).catch(
+      () => expect.fail(`${problems} is not ${isRight}: ${JSON.stringify(shown())}`),
+    )
+  await cause()
+  const caused = Date.now()
+  await within((times) => (times[0] ?? 0) >= begun - 1_000 && new Set(times).size === 1)
+  const named = Date.now()
+  await cure()
+  const cured = Date.now()
+  await within((times) => times.every((time) => time === 0))
+  console.log(
+    `${problems.map(([kind]) => kind)}: named after ${named - caused} ms, gone after ${Date.now() - cured} ms`,
+  )
 }

@@ -9,36 +9,16 @@ import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
 import { noCertificates, TestAuthority } from '../harness/certificates.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
-import { KeeperProcess, until, withFolder } from '../harness/keeper-process.js'
+import { KeeperProcess, withFolder } from '../harness/keeper-process.js'
 import { hasPrometheus } from '../harness/prometheus.js'
 import { ServiceProcess } from '../harness/service-process.js'
 import { mayMount, SmallDisk } from '../harness/small-disk.js'
 import { isLinux } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
-import { ProblemDisplays } from './problem-displays.js'
+import { ProblemDisplays, REACH_MS, stage } from './problem-displays.js'
 
-const REACH_MS = 30_000
 /** The scenes run side by side, and the tests of each one after the other. */
 const options = { timeout: 240_000, concurrent: false }
-
-/** All three displays name each kind with one beginning within 30 s of the cause, and none within 30 s of the cure. */
-async function stage(displays, problems, cause, cure, begun = Date.now()) {
-  const shown = () => problems.map(([kind, role = '']) => Object.values(displays.beginnings(kind, role)))
-  const within = (isRight) =>
-    until('', () => sleep(100).then(() => shown().every((one) => one.length === 3 && isRight(one))), REACH_MS).catch(
-      () => expect.fail(`${problems} is not ${isRight}: ${JSON.stringify(shown())}`),
-    )
-  await cause()
-  const caused = Date.now()
-  await within((times) => times[0] >= begun - 1_000 && new Set(times).size === 1)
-  const named = Date.now()
-  await cure()
-  const cured = Date.now()
-  await within((times) => times.every((time) => time === 0))
-  console.log(
-    `${problems.map(([kind]) => kind)}: named after ${named - caused} ms, gone after ${Date.now() - cured} ms`,
-  )
-}
 
 /** Runs in a process of its own. The config's `mode` tells it how to fail. */
 async function app({ keeper, say, given: { cluster, isHungBy } }) {

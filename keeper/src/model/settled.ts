@@ -8,7 +8,7 @@ import { currentRun, keysTrialOf, type Process } from './process.js'
 export interface Settling {
   /** `broken`: unhealthy with the change. `skipped`: nobody waits for it. `coming`: it may still settle. */
   readonly is: 'settled' | 'coming' | 'broken' | 'skipped'
-  /** For people: its health, or `scheduled`, or `outdated` while it runs the old program. */
+  /** For people: its health, or `not yet`, `scheduled`, or `outdated` while it runs the old program. */
   readonly state: string
   readonly reason: string
 }
@@ -30,7 +30,10 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
   if (placement?.job && !process.stopped) return { is: 'skipped', state: 'scheduled', reason: 'it is a job' }
   if (health.state === 'stopped') return as('skipped')
   if (health.state === 'unknown') return as(staysUnknown(health, change) ? 'skipped' : 'coming')
-  if (health.state === 'unhealthy') return as(failsWithChange(process, health, change) ? 'broken' : 'coming')
+  if (health.state === 'unhealthy')
+    return failsWithChange(process, health, change)
+      ? as('broken')
+      : { is: 'coming', state: 'not yet', reason: `the change may still cure it: ${health.reason}` }
   if (health.state === 'starting') return as('coming')
   if (change.isOutdated)
     return { is: 'coming', state: 'outdated', reason: 'it waits for its restart; keeper ps says for what' }

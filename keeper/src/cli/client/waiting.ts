@@ -4,6 +4,7 @@ import type { FollowRequest, FollowView__Output, UnsettledProcess__Output } from
 import type { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
+import { pathOf } from '../../model/process.js'
 import { roleOfFile } from '../../model/role.js'
 import { parseDuration, parseLabelOption } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
@@ -240,7 +241,9 @@ function unsettledLines(output: Output, { settling }: FollowView__Output): strin
   ]
 }
 
-function missingLines(output: Output, { missing, unreachableMembers }: FollowView__Output): string[] {
+function missingLines(output: Output, { settling, unreachableMembers, ...view }: FollowView__Output): string[] {
+  const named = new Set(settling?.unsettled.map(({ role, instance }) => `${role}/${instance}`))
+  const missing = view.missing.filter((row) => row.standing !== 'not yet' || !named.has(pathOf(row)))
   const shown = missing.slice(0, missingShown)
   const more = missing.length - shown.length
   return [

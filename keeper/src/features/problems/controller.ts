@@ -190,8 +190,8 @@ class Problems implements Reconciler {
     const { store } = this.#parts.platform.member
     const { kind, role, member, processes } = record
     if (kind === 'paused' || kind === 'brake' || kind === 'restored' || kind === 'reverted') return false
-    if (now.at - this.#opened.at < limits.problemNewLeaderMs) return true
     if (member !== undefined) return unreachable.has(member)
+    if (now.at - this.#opened.at < limits.problemNewLeaderMs) return true
     if (role === '') return false
     return processes.some((path) => {
       const state = this.#processes.healthOf(path)?.state
