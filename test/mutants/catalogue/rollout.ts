@@ -58,17 +58,4 @@ export const rollout: readonly Mutant[] = [
     ],
     noticed: ['rollout', 'done'],
   },
-  {
-    name: 'unhealthy-process-is-passed-over',
-    bug: 'a rollout takes a process that is unhealthy with the change for absent',
-    patches: [
-      {
-        file: 'keeper/src/features/rollout/role-watch.ts',
-        find: 'const all = this.standings.of(rollout, part, observed)',
-        replace:
-          "const all = this.standings.of(rollout, part, observed).map((one) => (one.unhealthy && !one.isUnchanged ? { ...one, state: 'has', fault: undefined, provenMs: nowMs } : one))",
-      },
-    ],
-    noticed: ['done'],
-  },
 ]

@@ -212,6 +212,8 @@ export class FleetWorld {
     })
     await restore(keepers, pick(random, archivist.saved), MEMBERS)
     await fleet.settle(() => keepers.unwell())
+    // Further harm would end the rooms before the keepers have heard from every agent.
+    if (random.unit() < 0.7) await fleet.pass(limits.claimMs + 5_000)
   }
 
   async #settleOnLowDisk(): Promise<void> {

@@ -33,9 +33,13 @@ export class RestoreChecker {
 
   /** The room has got SIGTERM. */
   terminated(room: DeployedRoom): void {
-    const fleet = this.#fleet
-    if (this.#survivors.delete(room) && !fleet.record('stopped', room.path))
-      fleet.fail('restore', `${room.service} runs ${room.program}, and is stopped without an order of the new keepers`)
+    const stopped = this.#fleet.record('stopped', room.path)
+    // An agent drains a room by a stop of its own.
+    if (this.#survivors.delete(room) && (!stopped || stopped.byAgent))
+      this.#fleet.fail(
+        'restore',
+        `${room.service} runs ${room.program}, and is stopped without an order of the new keepers`,
+      )
   }
 
   #isInPlace({ path, generation }: DeployedRoom): boolean {
@@ -44,14 +48,15 @@ export class RestoreChecker {
 
   #changed(room: DeployedRoom, { kind, type, path, kv, prevKv }: Change): void {
     if (path !== room.path) return
-    if (kind === 'stopped' || !room.isServing) this.#survivors.delete(room)
-    if (kind !== 'placement' || type !== 'put' || !prevKv || !room.isServing) return
+    const versions = kind === 'stopped' ? [type === 'put' ? kv : undefined, prevKv] : []
+    if (versions.some((one) => one && !decodeRecord('stopped', one.value).byAgent)) this.#survivors.delete(room)
+    if (kind !== 'placement' || type !== 'put' || !prevKv) return
     const [before, next] = [decodeRecord('placement', prevKv.value), decodeRecord('placement', kv.value)]
     // The keepers have given up a silent host.
     if (next.host === '') this.#survivors.delete(room)
     if (next.generation === before.generation || next.generation === room.generation) return
     this.#survivors.delete(room)
-    if (before.generation !== room.generation || before.host === '') return
+    if (!room.isServing || before.generation !== room.generation || before.host === '') return
     const fail = (why: string): void => this.#fleet.fail('restore', `${room.service} is restarted (${next.why}) ${why}`)
     if (this.#isForeign(room.program) && !this.#hasResumed()) fail('before keeper control resume')
     if (next.why.includes('another program') && next.program.command[1] === room.program) fail('with its own program')
