@@ -93,6 +93,16 @@ test('the end of a handler is reported until a keeper accepts the report', async
   expect(scene.calls('handlers.done')).toHaveLength(2)
 })
 
+test('an attempt that has failed and comes again is reported again, and does not run twice', async () => {
+  let runs = 0
+  await handle(() => {
+    throw new Error(`run ${++runs}`)
+  })
+  await scene.answer('handlers.done')
+  await scene.answer('handlers.serve', { ...fence, event }, true)
+  expect(scene.calls('handlers.done').map(({ body }) => body.reason)).toEqual(['run 1', 'run 1'])
+})
+
 test('an event whose handler was removed is not reported as done', async () => {
   scene.keeper.onEvent({ kind: 'slot.free' }, () => {})
   await scene.answer('handlers.serve', { ...fence, event }, true)

@@ -36,6 +36,16 @@ interface Handler {
   readonly run: (event: Sent) => unknown
 }
 
+/** The newest attempt of a task that came here. */
+interface Attempt {
+  readonly attempt: number
+  readonly id: string
+  /** The handlers that have done its event. */
+  readonly done: Set<Handler>
+  /** Resolves with why it failed; with undefined when it is done. */
+  readonly outcome: Promise<string | undefined>
+}
+
 export interface HandlersDeps {
   readonly runtime: Runtime
   readonly log: Logger
@@ -50,8 +60,8 @@ export class Handlers {
   readonly #deps: HandlersDeps
   readonly #strategies = new Map<string, Strategy>()
   readonly #handlers = new Set<Handler>()
-  /** Task → its attempt that runs here, and handlers that have done its event. */
-  readonly #running = new Map<string, { readonly attempt: number; readonly id: string; readonly done: Set<Handler> }>()
+  /** By task. */
+  readonly #running = new Map<string, Attempt>()
   /** Each resolves when its handlers have ended and the keepers know it. */
   readonly #inFlight = new Set<Promise<void>>()
   #refusal = ''
@@ -171,14 +181,13 @@ export class Handlers {
 
   async #handle(task: string, attempt: number, event: Sent): Promise<void> {
     const known = this.#running.get(task)
-    if (known?.attempt === attempt && known.id === event.id) return
     // What was done of this event is not done again after another handler of it failed.
     const done = known?.id === event.id ? known.done : new Set<Handler>()
-    this.#running.set(task, { attempt, id: event.id, done })
-    const due = [...this.#handlers].filter((handler) => !done.has(handler) && isFor(handler, event))
-    const failures = await Promise.all(due.map((handler) => this.#run(handler, task, attempt, event, done)))
-    // Another process may still handle an event whose handler was removed here.
-    const reason = due.length + done.size === 0 ? 'its handler was removed' : failures.find((one) => one !== undefined)
+    // An attempt that comes again is reported again: restored keepers have not heard of its end.
+    const isRepeated = known?.attempt === attempt && known.id === event.id
+    const outcome = isRepeated ? known.outcome : this.#runDue(task, attempt, event, done)
+    this.#running.set(task, { attempt, id: event.id, done, outcome })
+    const reason = await outcome
     await this.#deps
       .call(
         'handlers.done',
@@ -187,6 +196,13 @@ export class Handlers {
       )
       .catch(() => {})
     if (reason === undefined && this.#running.get(task)?.done === done) this.#running.delete(task)
+  }
+
+  async #runDue(task: string, attempt: number, event: Sent, done: Set<Handler>): Promise<string | undefined> {
+    const due = [...this.#handlers].filter((handler) => !done.has(handler) && isFor(handler, event))
+    const failures = await Promise.all(due.map((handler) => this.#run(handler, task, attempt, event, done)))
+    // Another process may still handle an event whose handler was removed here.
+    return due.length + done.size === 0 ? 'its handler was removed' : failures.find((one) => one !== undefined)
   }
 
   /** Why it failed; undefined when it is done. */
