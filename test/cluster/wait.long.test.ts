@@ -13,7 +13,7 @@ const programs = {
     const check = ({ fatal }) => { if (fatal) process.exit(3) }
     const config = await keeper.config(name)
     check(config.value)
-    config.onUpdate(() => check(config.value))`,
+    config.onUpdate(() => void setTimeout(() => check(config.value), 300))`,
 }
 const timeout = 120_000
 const all = ['--wait', '100%']
@@ -79,6 +79,8 @@ describe.concurrent('--wait', { timeout }, () => {
     expect(await shared.apply({ common: { fatal: true } }, ...all)).toEqual(ended(5, /web-\d .*unhealthy: .*code 3/))
     await expect.poll(() => healthOf('shared/web'), { timeout }).toEqual(['unhealthy', 'unhealthy'])
     expect(await shared.run('ps', 'shared/web')).toEqual(ended(0, /HEALTH[\s\S]*web-0 .*unhealthy.*code 3(?!.*code 3)/))
+    const ledger = async () => (await shared.run('ledger', 'shared/common')).text
+    await expect.poll(ledger, { timeout }).toMatch(/not counted: web-\d.* is unhealthy/)
     expect(await shared.run('undo', 'shared/common', ...all)).toEqual(ended(0, /2\/2 applied/))
     expect(await healthOf('shared/web')).toEqual(['healthy', 'healthy'])
   })

@@ -160,7 +160,8 @@ function ofRunning(
     if (isProxied(program) && !program.up && life?.state === 'active') return unchecked
     return { ...own, sinceMs: Math.max(own.sinceMs, run.sinceWallMs) }
   }
-  if (stray) return health('unknown', 'the restored keepers do not know it', run.sinceWallMs)
+  if (stray)
+    return health('unknown', 'the restored snapshot lacks its role: publish that again, or stop it', run.sinceWallMs)
   if (isProxied(program)) return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
   if (!run.hasJoined) return unchecked
   const endedMs = around.ended?.endedWallMs ?? 0

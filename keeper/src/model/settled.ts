@@ -8,7 +8,7 @@ import { currentRun, keysTrialOf, type Process } from './process.js'
 export interface Settling {
   /** `broken`: unhealthy with the change. `skipped`: nobody waits for it. `coming`: it may still settle. */
   readonly is: 'settled' | 'coming' | 'broken' | 'skipped'
-  /** For people: its health, or `not yet`, `scheduled`, or `outdated` while it runs the old program. */
+  /** For people: its health, or `not yet`, `rejected`, `scheduled`, or `outdated` while it runs the old program. */
   readonly state: string
   readonly reason: string
 }
@@ -16,6 +16,8 @@ export interface Settling {
 export interface SinceChange extends Moment {
   /** Unix time at which the change could reach the process; infinite while it cannot. */
   readonly reachedMs: number
+  /** Unix time at which it applied the changed configs; 0 if it has not, or reads none. */
+  readonly appliedMs: number
   /** The process has not been restarted for the change yet. */
   readonly isOutdated: boolean
   /** Of the role file, if the change includes that. */
@@ -39,10 +41,12 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
     return { is: 'coming', state: 'outdated', reason: 'it waits for its restart; keeper ps says for what' }
   const keys = change.program && keysTrialOf(process, change.program)
   if (keys?.isPending) return { is: 'coming', state: 'outdated', reason: 'its agent tries the new keys of its role' }
-  if (keys?.fault) return { is: 'broken', state: 'outdated', reason: keys.fault }
+  if (keys?.fault) return { is: 'broken', state: 'rejected', reason: keys.fault }
   // A program with the SDK is healthy from its join on, and may exit at its first config.
   const isNew = change.nowMs - (currentRun(process)?.sinceWallMs ?? 0) < limits.waitSteadyMs
-  return isNew ? { is: 'coming', state: 'starting', reason: 'it has just come up' } : as('settled')
+  if (isNew) return { is: 'coming', state: 'starting', reason: 'it has just come up' }
+  const mayDieOfIt = placement !== undefined && change.nowMs - change.appliedMs < limits.waitSteadyMs
+  return mayDieOfIt ? { is: 'coming', state: 'not yet', reason: 'it has just applied the change' } : as('settled')
 }
 
 /** With an agent that reports, `unknown` lasts only until the process is back or counts as hung. */

@@ -180,7 +180,7 @@ export const clientLimits = {
   applyWaitDefaultMs: 30_000, // `apply --wait` without `--timeout`
   applyWaitMaxMs: 3_600_000, // longest `--timeout`
   spreadMsMax: 3_600_000, // longest `--spread`
-  waitSteadyMs: 2_000, // time for which a process that an agent has started must stay up before `--wait` counts it
+  waitSteadyMs: 2_000, // time for which a process under an agent must stay up, after its start or a change, before `--wait` counts it
   waitCureMs: 20_000, // time that `--wait` gives a running, unhealthy process to recover with a change
   /** `--wait` reads health this often, and less often for more than 2,500 processes. */
   waitHealthMs: 250,

@@ -29,6 +29,8 @@ export const deployLimits = {
   curingChangesMax: 20,
   /** After a restore, a name that its host does not run starts there only when other hosts have had this time to claim it. */
   claimMs: 15_000,
+  /** A restart that a program asks for so soon after its claim is for the snapshot's configs. */
+  restoredFilesMs: 60_000,
   claimsPerTxn: 20,
   brakeWindowMs: 60_000,
 } as const

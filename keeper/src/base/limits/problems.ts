@@ -14,6 +14,8 @@ export const problemLimits = {
   suspectAgeMs: 3_600_000, // longest time from a change to a problem of which it is a suspect
   suspectAddedAgeMs: 180_000, // the same for a change that only added configs
   suspectChangeSetsMax: 200, // newest change sets among which suspects are looked for
+  /** From the first of three failed probes to the last. */
+  probeFailuresMs: 10_000,
   /** The leader looks this often while all is well, and otherwise. */
   problemCalmLookMs: 2_000,
   problemLookMs: 1_000,

@@ -11,7 +11,7 @@ import { parseSelector } from '../../model/selector.js'
 import type { Context } from './context.js'
 import { placementsOf } from './placements.js'
 
-type Asked = Pick<ListProcessesRequest, 'sessionsOnly' | 'withAgentUsage'> & { readonly target: string }
+type Asked = Pick<ListProcessesRequest, 'orOld' | 'sessionsOnly' | 'withAgentUsage'> & { readonly target: string }
 
 /** The keeper's list of processes, in the natural order of their names. */
 export async function listProcesses(context: Context, request: Asked): Promise<ProcessList__Output> {

@@ -36,6 +36,7 @@ export async function untilRestarted(
   context.output.error(
     oneLine(`${name} does not come up, and its agent tries on: ${faultOf(broken)} · keeper logs ${name}`),
   )
+  if (paths.size > 1) context.output.error('the other restarts stay ordered, and follow when it is up')
   return ExitCode.failed
 }
 

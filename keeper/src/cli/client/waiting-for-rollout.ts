@@ -86,9 +86,10 @@ async function isReached(context: Context, changed: Changed, wait: Wait, views: 
   return isForAll || (!changed.names.some(isRoleFile) && view?.enough === true)
 }
 
-/** A terminal gets one line that changes, a log one line for each step. */
+/** A terminal gets one line that changes, a log one line for each step and for each wait that needs a repair. */
 function showProgress(output: Output, views: Views, before: Views): void {
-  const stageOf = (view?: RolloutView__Output) => `${view?.step} ${view?.state} ${view?.braked}`
+  const stageOf = (view?: RolloutView__Output) =>
+    `${view?.step} ${view?.state} ${view?.braked} ${Boolean(view?.blockedMs)}`
   if (output.terminal) output.progress(views.map((view) => rolloutLine(output, view)).join(' | '))
   else if (!output.json)
     for (const [at, view] of views.entries())

@@ -1,7 +1,10 @@
 import type { LedgerRow__Output, LedgerView__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { withContext } from '../client/context.js'
-
+import { few } from '../../base/few.js'
+import { oneLine } from '../../base/one-line.js'
+import { pathOf } from '../../model/process.js'
+import { type Context, withContext } from '../client/context.js'
+import { listProcesses } from '../client/processes.js'
 import { following } from '../client/repeating.js'
 
 import { markOld } from '../output/old.js'
@@ -25,6 +28,7 @@ export function ledgerCommand(): Command {
           const view = await client.call<LedgerView__Output>('configs', 'Ledger', { ...request, orOld: true })
           markOld(output, view.oldSinceMs)
           printLedger(output, view)
+          if (name && !output.json) for (const line of await withoutRows(context, name, view)) output.line(line)
           return 0
         }
         let printed = ''
@@ -36,6 +40,32 @@ export function ledgerCommand(): Command {
         return 0
       }),
     )
+}
+
+/** A deployed process that hangs or crashes has no session, and so no row. Empty if the keepers do not tell this client. */
+async function withoutRows(context: Context, name: string, { rows }: LedgerView__Output): Promise<string[]> {
+  const roles = new Set(rows.map(({ cluster, role }) => `${cluster}/${role}`))
+  const listed = new Set(rows.map(pathOf))
+  // Without any row, nothing tells which roles read it.
+  const target = roles.size === 1 ? [...roles].join() : `cluster=${name.split('/')[0]}`
+  const { processes } = await listProcesses(context, { target, orOld: true }).catch(() => ({ processes: [] }))
+  const missing = processes.filter(
+    (one) =>
+      (roles.size === 0 || roles.has(one.role)) &&
+      !one.session &&
+      !listed.has(`${one.role}/${one.name}`) &&
+      (one.health?.state === 'unhealthy' || one.health?.state === 'unknown'),
+  )
+  const [first] = missing
+  if (!first) return []
+  const why = oneLine(`${first.name} is ${first.health?.state}: ${first.health?.reason}`)
+  return [
+    paint(
+      context.output,
+      'red',
+      `without a session, so not counted: ${few(missing.map(({ name }) => name))} · ${why} · keeper ps ${first.role}`,
+    ),
+  ]
 }
 
 /** `applied`, `applied (away)`, `waiting (in 12 s)`, `not yet (received)`: where a process stands. */

@@ -24,6 +24,7 @@ function world(zones, settings) {
     startMs: MINUTE,
     meantFor: () => release,
     isChangedSince: () => false,
+    isOnTrial: () => false,
     ...settings,
   }
   const names = deployedPaths(role.name, role.count).map((path) => ({ path }))
@@ -173,6 +174,18 @@ describe('the budget', () => {
     expect(step()).toEqual([])
     role.isRolloutPaused = false
     expect([step(), step()]).toEqual([[0, 1], []])
+  })
+
+  test('the files of a restored snapshot restart no process until control is resumed', () => {
+    const { fleet, names, step } = world('a', { count: 1 })
+    const { generation } = names[0].placement
+    names[0].placement.claimedWallMs = fleet.nowMs - 5_000
+    names[0].run.restartFor = 'r9 changes redis.conf'
+    step()
+    fleet.restore = {}
+    expect([step(), names[0].placement]).toMatchObject([[], { generation, isRestartHeld: true }])
+    fleet.restore = undefined
+    expect([step(), names[0].placement.generation > generation]).toEqual([[0], true])
   })
 
   test('a changed config ends a long backoff', () => {

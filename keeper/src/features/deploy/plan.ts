@@ -53,6 +53,8 @@ const nextGeneration = (placement: PlacementRecord, nowMs: number, why: string):
   wallMs: nowMs,
   why,
   restart: undefined,
+  claimedWallMs: undefined,
+  isRestartHeld: undefined,
 })
 
 /** Without its `deploy` a process runs on. Its name is forgotten when it has ended. */
@@ -230,6 +232,13 @@ class RolePlanner {
       this.#disruptions.push({ name, next: { ...next, ...release, job, keptRevision, stray: undefined } })
     } else if (!isOther && (release.revision !== placement.revision || isKept(placement)))
       this.#plan.steps.set(path, { ...placement, ...release, keptRevision: undefined, stray: undefined })
+    else if (
+      restartFor &&
+      this.#fleet.nowMs - (placement.claimedWallMs ?? Number.NEGATIVE_INFINITY) < limits.restoredFilesMs
+    )
+      this.#plan.steps.set(path, { ...placement, claimedWallMs: undefined, isRestartHeld: true })
+    else if (restartFor && placement.isRestartHeld && this.#fleet.restore && placement.restart === undefined)
+      this.#wait(name, `${restartFor}: it keeps the files that the restore found: keeper control resume`, true)
     else {
       const why = placement.restart ?? (isRolloutPaused ? undefined : restartFor) ?? this.#reasonToCure(name)
       if (why !== undefined) this.#disruptions.push({ name, next: this.#next(name, why) })

@@ -45,7 +45,11 @@ export async function adopt(actor: Actor, claimant: Claimant, follows: unknown):
         if (before && !isFromBeforeRestore(before, storeEpoch)) return false
         const isSame = before?.host === claimant.host && before.generation === order.generation
         const next = isSame ? before : placementOf(tx, claimant, order, roles.get(roleOf(order.path)))
-        writePlacement(tx, order.path, { ...next, storeEpoch })
+        writePlacement(tx, order.path, {
+          ...next,
+          storeEpoch,
+          claimedWallMs: order.program.onChange === 'restart' ? tx.wallMs : undefined,
+        })
         return !isSame && next.keptRevision !== undefined
       })
       if (kept.length > 0) hold(tx)
@@ -64,9 +68,9 @@ function placementOf(tx: Tx, { host, labels }: Claimant, order: Order, role: Rol
   return { ...found, ...(isWanted ? wanted : { program, revision, keptRevision: revision }) }
 }
 
-function hold(tx: Tx): void {
+export function hold(tx: Tx): void {
   if (tx.get('paused', 'restore')) return
-  const reason = 'processes run other programs than the restored snapshot wants: `keeper ps` names them'
+  const reason = 'processes run other programs or files than the restored snapshot wants: `keeper ps` names them'
   tx.set('paused', 'restore', { v: 1, author: 'keeper', reason, wallMs: tx.wallMs })
 }
 

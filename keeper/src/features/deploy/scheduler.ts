@@ -1,7 +1,7 @@
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { processKinds, roleOf } from '../../model/process.js'
-import { agentsSince, type HostRecord, isKept } from '../../model/records/deploy.js'
+import { agentsSince, type HostRecord, isKept, type PlacementRecord } from '../../model/records/deploy.js'
 import type { Reconciler, Scope } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Tx } from '../../runtime/transact.js'
@@ -11,6 +11,7 @@ import { FleetCache } from './fleet.js'
 import { brakeOf, changedHosts } from './hosts.js'
 import { type Plan, plan } from './plan.js'
 import { writePlacement } from './reports.js'
+import { hold } from './restore.js'
 
 /** Plans the roles that changed, and those that wait for a time. Its cache holds only what the store says. */
 export class Scheduler implements Reconciler {
@@ -98,11 +99,17 @@ function writePlan(tx: Tx, fleet: Fleet, { steps, lost }: Plan): void {
   for (const [name, host] of fleet.hosts)
     if (lost.has(name) && host.state !== 'lost') writeHost(tx, fleet, name, { ...host, state: 'lost' })
   for (const [path, next] of [...steps].slice(0, limits.placementsPerTxn)) writePlacement(tx, path, next)
+  const isHeldAnew = ([path, next]: [string, PlacementRecord | undefined]): boolean =>
+    next?.isRestartHeld === true && !tx.get('placement', path)?.isRestartHeld
+  if ([...steps].some(isHeldAnew)) hold(tx)
 }
 
 /** The hold after a restore ends by itself when no process is left that it keeps. */
 function writeRestore(tx: Tx, { restore, names }: Fleet): void {
-  const isNeeded = (): boolean => [...names.values()].flat().some(({ placement }) => placement && isKept(placement))
+  const isNeeded = (): boolean =>
+    [...names.values()]
+      .flat()
+      .some(({ placement, run }) => placement && (isKept(placement) || (placement.isRestartHeld && run?.restartFor)))
   if (!restore || !tx.isEmpty || isNeeded()) return
   tx.list('placement')
   tx.set('paused', 'restore', undefined)

@@ -209,7 +209,8 @@ function symptomsOf(process: Process, health: Health, { deploy }: RoleSpec): Sym
   const kind = kindOf(process, health)
   if (!kind) return []
   const role = roleOf(process.path)
-  const sinceMs = kind === 'crashing' ? loopSince(process, health.sinceMs) : health.sinceMs
+  const earlierMs = health.cause === 'probe' ? limits.probeFailuresMs : 0
+  const sinceMs = kind === 'crashing' ? loopSince(process, health.sinceMs) : health.sinceMs - earlierMs
   const facts = kind === 'not-running' && { facts: { wanted: deploy?.count ?? 0 } }
   return [{ kind, subject: role, role, process: process.path, reason: health.reason, sinceMs, ...facts }]
 }

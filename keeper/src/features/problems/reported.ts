@@ -3,6 +3,7 @@
 import { limits } from '../../base/limits.js'
 import type { Health } from '../../model/health.js'
 import { everything, readMemberName, readRecord } from '../../model/read.js'
+import { isKept } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordRange } from '../../model/records.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Report } from './member-reports.js'
@@ -24,7 +25,7 @@ export function reportedSymptoms(
       // Its health says more than its lost connection.
       if (state === 'stopped' || (kind === 'away' && (state === 'unhealthy' || state === 'starting'))) return []
       // A program takes its configs when it has started, or when its turn to restart has come.
-      if (kind === 'behind' && (state || readRecord(store, namespace, 'run', process)?.record.restartFor)) return []
+      if (kind === 'behind' && (state || isHeldBack(store, namespace, process))) return []
       if (!facts?.config) return [symptom]
       const config = `${namespace} ${subject}`
       // A program that reads by HTTP may have gone on at another member.
@@ -36,6 +37,13 @@ export function reportedSymptoms(
       return [{ ...symptom, facts: { config: { ...facts.config, of: of || (symptom.count ?? 1) } } }]
     })
   return { symptoms, counted: [...counted] }
+}
+
+/** It waits for its restart, or keeps its configs after a restore. */
+function isHeldBack(store: StoreReader, namespace: string, path: string): boolean {
+  const placement = readRecord(store, namespace, 'placement', path)?.record
+  const isRestored = placement !== undefined && isKept(placement)
+  return isRestored || readRecord(store, namespace, 'run', path)?.record.restartFor !== undefined
 }
 
 /** The time without a leader that ended with this leader's term, as the member that saw most of it reports it. */

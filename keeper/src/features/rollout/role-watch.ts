@@ -79,7 +79,7 @@ export class RoleWatch {
       ledSinceMs > rollout.record.wallMs && observed.moment.nowMs - ledSinceMs < limits.rolloutRecoveryMs
     const isExcused = nowMs < this.#excusedUntilMs || (isAfterOutage && observed.deployed.length > 0)
     if (isExcused) this.standings.excuse(all)
-    const awaited = alike ?? awaitedOf(part, observed, all)
+    const awaited = alike ?? awaitedOf(rollout, part, observed, all)
     const { goodMs, unproven } = this.#watch(part, named, have, awaited === undefined, nowMs)
     const hindrance: Hindrance | undefined =
       brake === undefined
@@ -173,6 +173,7 @@ function curesNothing(all: readonly Standing[]): string | undefined {
 
 /** What keeps the watch of the step from beginning. */
 function awaitedOf(
+  { revision }: Rollout,
   part: RoleRollout,
   { isComplete, fetching }: Observed,
   all: readonly Standing[],
@@ -182,7 +183,8 @@ function awaitedOf(
     return { why: `waits for the artefact on ${few(fetching.missing)}` }
   const [due, uncured] = [among(all, 'due'), among(all, 'uncured')]
   const asBefore =
-    uncured[0] && `${namesOf(uncured)} as unhealthy with the change as before: ${uncured[0].unhealthy?.reason}`
+    uncured[0] &&
+    `${namesOf(uncured)} as unhealthy with the change as before: ${uncured[0].unhealthy?.reason} · keeper undo r${revision} makes way for another change`
   const cause = due.map(causeOf).sort((a, b) => Number(b?.isBlocked ?? -1) - Number(a?.isBlocked ?? -1))[0]
   if (cause?.isBlocked) return { why: [cause.why, asBefore].filter(Boolean).join(' · '), isBlocked: true }
   if (due.length > 0) return { why: `waits for ${namesOf(due)}${cause ? ` · ${cause.why}` : ''}` }

@@ -55,6 +55,13 @@ const EXITS_MAX = 1
 /** A process that is unhealthy so was up once, and may still serve. */
 export const stillRuns = (cause: Cause | undefined): boolean => cause === 'probe' || cause === 'hung'
 
+/** Any restart cures a hang. A probe that fails for an outside reason makes the next process late. All else is a new fault. */
+function isAsBefore(before: Cause | undefined, cause: Cause | undefined, exits: number): boolean {
+  if (!stillRuns(before)) return !stillRuns(cause)
+  if (cause === undefined) return before === 'probe' || exits === 0
+  return cause === before || (before === 'probe' && cause === 'late')
+}
+
 /** Remembers what a leader has seen of each process. */
 export class Standings {
   readonly #dueSinceMs = new Map<string, number>()
@@ -100,8 +107,7 @@ export class Standings {
       }
       const exits = this.#exitsOf(instance, run, isProgram)
       const isUnchanged = run?.awaitsRestart === true
-      // To hang is new for a process that only crashed before.
-      const wasUnhealthy = causes.has(instance) && (stillRuns(causes.get(instance)) || !stillRuns(unhealthy?.cause))
+      const wasUnhealthy = causes.has(instance) && isAsBefore(causes.get(instance), unhealthy?.cause, exits)
       const isUnjoined = part.mustJoin === true && run?.health.reason === NOT_CHECKED
       const keys = part.names.includes(roleFileName(part.role)) ? run?.keys : undefined
       const fault =

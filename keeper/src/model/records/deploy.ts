@@ -59,6 +59,10 @@ export interface PlacementRecord {
   readonly storeEpoch?: number
   /** The label `deployed` of a process that ran something else than a restored snapshot wants. That process keeps its configs. */
   readonly keptRevision?: number | undefined
+  /** When its agent claimed it after a restore, if its program takes files by a restart. */
+  readonly claimedWallMs?: number | undefined
+  /** The snapshot's configs would restart it. That waits for `keeper control resume`. */
+  readonly isRestartHeld?: true | undefined
   /** The snapshot does not have this role on this host, so the agent's word gives the process no credential. */
   readonly stray?: true | undefined
 }

@@ -63,6 +63,14 @@ describe('a rollout', () => {
     expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2: pid/)
   })
 
+  test('of a version that crashes goes back, though its first process hung before', async () => {
+    const { fleet, room } = await open(file('v1'))
+    hang(room(2).service)
+    await fleet.pass(30_000)
+    await release(fleet, file('v2-crashes'))
+    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2: exited twice/)
+  })
+
   test('does not go back for the exits of a program that found no keeper', async () => {
     const { fleet, all } = await open(`start: 15s\n${file('v1')}`)
     await release(fleet, `start: 15s\n${file('v2')}`)
@@ -232,6 +240,7 @@ describe('a restore', () => {
     await restored()
     expect(state()).toBe('v2:2 v2:2 v2:2')
     expect((await listOf(fleet))[0].placement.reason).toContain('keeper control resume')
+    expect(fleet.records('problem').flatMap(({ record }) => (record.endedMs ? [] : record.kind))).toEqual(['restored'])
     await resume(fleet)
     await reach('v1:1 v2:2 v2:2')
     await reach('v1:1 v1:1 v2:2')

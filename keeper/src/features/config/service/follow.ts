@@ -161,6 +161,7 @@ function look(
     }
     unsettled.push([path, one])
     if (one.is === 'skipped') all.delete(path)
+    else if (one.state === 'rejected') all.set(path, 'rejected')
     else all.set(path, one.is === 'broken' ? 'unhealthy' : worse('not yet', standing as Standing))
   }
   const processes = [...all.values()]
@@ -272,7 +273,7 @@ function wireSettling({ unsettled, unknownRoles }: Look, ended: boolean): Settli
       .slice(0, max)
       .map(([path, { state, reason }]) => ({ role: roleOf(path), instance: instanceOf(path), state, reason }))
   return {
-    unhealthy: broken.length,
+    unhealthy: broken.filter(([, { state }]) => state === 'unhealthy').length,
     deploying: coming.filter(([, { isDeployed }]) => isDeployed).length,
     unsettled: wire([...broken, ...coming], ended ? limits.followMissingMax : 1),
     skipped: wire(skipped, ended ? limits.followMissingMax : 0),

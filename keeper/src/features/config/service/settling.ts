@@ -147,6 +147,7 @@ function judgeOf(
       ...moment,
       // A process that an agent has started got the change at its start.
       reachedMs: placement && placement.wallMs >= changedMs ? changedMs : reachedAt(live, changedMs, tookMs),
+      appliedMs: Number.isFinite(tookMs) ? tookMs : 0,
       isOutdated: deployedNow.has(name) ? !runsWantedProgram(process, role) : Boolean(currentRun(process)?.restartFor),
       program: deployedNow.has(name) ? role.deploy?.program : undefined,
       isHostAway:
