@@ -275,7 +275,7 @@ export class Client {
     this.#subscribed = this.configs.subscriptions()
     this.#subscriptionsChanged = false
     const subscriptions = [...this.#subscribed.keys()]
-    const held = this.configs.claims(subscriptions, this.#clusterId)
+    const held = this.configs.claims(subscriptions, this.#clusterId, this.#restoredEpoch)
     return { protocol: 1, features: FEATURES, sdk, identity, namespace, subscriptions, held, requestedTtlMs: ttlMs }
   }
 

@@ -238,6 +238,11 @@ describe('a restore', () => {
     await fleet.apply(version(2, roleFile('v2')))
     await fleet.rolloutsEnded()
     await restored()
+    // Each process says hello again, at another keeper.
+    for (const process of fleet.keepers.processes) {
+      process.crash('kill')
+      await fleet.pass(10_000)
+    }
     expect(state()).toBe('v2:2 v2:2 v2:2')
     expect((await listOf(fleet))[0].placement.reason).toContain('keeper control resume')
     expect(fleet.records('problem').flatMap(({ record }) => (record.endedMs ? [] : record.kind))).toEqual(['restored'])

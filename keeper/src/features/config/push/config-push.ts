@@ -4,9 +4,15 @@ import { type ClientFrame__Output, toSafe } from '@keeper/proto'
 import type { Reading } from '../../../http/metrics.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { SessionFeature } from '../../../session/feature.js'
-import { type CheckedHello, readHeld, TAKES_BRIEF, TAKES_DELTAS } from '../../../session/hub/hello.js'
+import { type CheckedHello, type Held, readHeld, TAKES_BRIEF, TAKES_DELTAS } from '../../../session/hub/hello.js'
 import type { Session } from '../../../session/stream/session.js'
-import type { LedgerChange, LedgerEntry, LedgerQuery, Subscribed } from '../../../session/types.js'
+import {
+  type LedgerChange,
+  type LedgerEntry,
+  type LedgerQuery,
+  State,
+  type Subscribed,
+} from '../../../session/types.js'
 import { applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import type { Readers } from '../ledger/http-readers.js'
@@ -25,6 +31,16 @@ export interface PushStats {
   readonly cachedBytes: number
   /** Acks that said nothing new: of a push never sent or overtaken, of another epoch, of a stream that is over. */
   readonly acksIgnored: number
+}
+
+const unnamedValue: Held = {
+  storeEpoch: 0,
+  revision: 0,
+  hash: 'unknown',
+  state: State.unknown,
+  reason: '',
+  atUnixMs: 0,
+  taken: undefined,
 }
 
 export class ConfigPush implements SessionFeature {
@@ -117,7 +133,10 @@ export class ConfigPush implements SessionFeature {
     const { clusterId } = this.#parts.member.status().identity
     // Revisions of another cluster's history say nothing here, not even where the bytes are the same.
     const isKnown = hello.clusterId === '' || hello.clusterId === clusterId || outbox.keepsConfigs
-    const held = isKnown ? hello.held : new Map<string, never>()
+    const held = new Map(isKnown ? hello.held : [])
+    // An SDK before 0.5.0 names the values from before a restore only in its first hello after it.
+    if (outbox.keepsConfigs && session.attachment > 1)
+      for (const name of hello.subscriptions) if (!held.has(name)) held.set(name, unnamedValue)
     const subscribed = subscribe(this.#parts, outbox, hello.subscriptions, held)
     this.#parts.ledger.changedAll()
     return subscribed
