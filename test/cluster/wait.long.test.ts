@@ -108,7 +108,7 @@ describe('--wait, when machines die', { timeout }, () => {
     const waiting = far.apply(roles, ...all)
     await site.until('far/alone', ({ pid }) => pid > 0)
     await site.cluster.kill(site.cluster.names[0], 'SIGKILL')
-    expect(await waiting).toEqual(ended(0, /4\/4 applied/))
+    expect(await waiting).toEqual(ended(0, /4\/4 applied\nnot checked: 4 processes/))
     await site.killAgent('far')
     await expect.poll(() => healthOf('far/alone'), { timeout }).toEqual(['unknown'])
     const changed = (role) => ({ [role]: { ...roles[role], stop: '9s' } })

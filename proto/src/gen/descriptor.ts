@@ -3697,6 +3697,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 6
+        },
+        "unchecked": {
+         "type": "uint32",
+         "id": 10
         }
        }
       },

@@ -209,6 +209,10 @@ function verdict(output: Output, view: FollowView__Output, all: FollowView__Outp
   if (output.json) output.value(plain({ ...view, missing, ...(all && { allProcesses: all.processes }) }))
   else output.line(view.processes === 0 && !view.settling?.skippedCount ? 'no process concerned' : summary(view))
   if (!output.json) for (const line of takenAdvice(view)) output.line(line)
+  if (!output.json && view.settling?.unchecked)
+    output.line(
+      `not checked: ${counted(view.settling.unchecked)}, only known to live; the SDK or deploy.up would tell more`,
+    )
   if (view.enough) return ExitCode.done
   if (!output.json)
     for (const line of [...unsettledLines(output, view), ...missingLines(output, view)]) output.error(line)

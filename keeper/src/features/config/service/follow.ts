@@ -4,6 +4,7 @@ import type { FollowRequest__Output, FollowView, LedgerRow, Settling, UnsettledP
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { inAudience, matches, variantFor } from '../../../model/audience.js'
+import { NOT_CHECKED } from '../../../model/health.js'
 import { instanceOf, pathOf, roleOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
@@ -113,6 +114,7 @@ interface Look extends Pick<Ledger, 'missing' | 'unreachable'> {
   /** The processes whose health keeps them from being applied, or that are skipped. */
   readonly unsettled: readonly (readonly [path: string, Judged])[]
   readonly unknownRoles: readonly string[]
+  readonly unchecked: number
   /** One for each applied process that is not known to run the change. */
   readonly taken: readonly Taken[]
   readonly enough: boolean
@@ -168,7 +170,8 @@ function look(
   const missing = ledger.missing.filter(({ entry }) => (all.get(processKey(entry)) ?? 'unhealthy') !== 'unhealthy')
   const unknownRoles = rolesUnknown(unsettled, all)
   const taken = [...ledger.weakest].flatMap(([path, word]) => (all.get(path) === 'applied' ? [word] : []))
-  const seen = { processes, taken, missing, unreachable: ledger.unreachable, unsettled, unknownRoles }
+  const unchecked = [...judged.values()].filter(({ is, reason }) => is === 'settled' && reason === NOT_CHECKED).length
+  const seen = { unchecked, processes, taken, missing, unreachable: ledger.unreachable, unsettled, unknownRoles }
   // After a rollout went back every process has what is live, but not the change.
   const rollout = readRollouts(context.member.store, wanted.namespace).find(
     ({ revision }) => revision === wanted.revision,
@@ -265,7 +268,7 @@ function wireView(
   }
 }
 
-function wireSettling({ unsettled, unknownRoles }: Look, ended: boolean): Settling {
+function wireSettling({ unsettled, unknownRoles, unchecked }: Look, ended: boolean): Settling {
   const those = (is: Judged['is']): Look['unsettled'] => unsettled.filter(([, one]) => one.is === is)
   const [broken, coming, skipped] = [those('broken'), those('coming'), those('skipped')]
   const wire = (some: Look['unsettled'], max: number): UnsettledProcess[] =>
@@ -278,6 +281,7 @@ function wireSettling({ unsettled, unknownRoles }: Look, ended: boolean): Settli
     unsettled: wire([...broken, ...coming], ended ? limits.followMissingMax : 1),
     skipped: wire(skipped, ended ? limits.followMissingMax : 0),
     skippedCount: skipped.length,
+    unchecked,
     unknownRoles: [...unknownRoles],
   }
 }

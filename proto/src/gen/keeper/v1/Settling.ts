@@ -9,6 +9,7 @@ export interface Settling {
   'skipped'?: (_keeper_v1_UnsettledProcess)[];
   'skippedCount'?: (number);
   'unknownRoles'?: (string)[];
+  'unchecked'?: (number);
 }
 
 export interface Settling__Output {
@@ -18,4 +19,5 @@ export interface Settling__Output {
   'skipped': (_keeper_v1_UnsettledProcess__Output)[];
   'skippedCount': (number);
   'unknownRoles': (string)[];
+  'unchecked': (number);
 }

@@ -1,11 +1,12 @@
+/** Shows that a busy machine opens no problem. It takes both cores, so it is no part of the tests. */
+
+import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { expect, onTestFinished, test } from 'vitest'
 import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
 
-/** It takes both cores from the tests beside it, so it runs only when asked for. */
-const spinMs = Number(process.env.KEEPER_SPIN_SECONDS ?? 0) * 1_000
+const seconds = Number(process.argv[2] ?? 600)
 
 const programs = {
   'srv/room.mjs': `import { Keeper } from '@keeper/sdk'
@@ -18,16 +19,18 @@ const roles = {
   web: { deploy: { count: 3, command: ['node', 'web.cjs'], ports: { http: '20700-20719' }, up: 'http/' } },
 }
 
-test.runIf(spinMs > 0)('no problem opens beside two spinning programs', { timeout: spinMs + 120_000 }, async () => {
-  const site = await Deployment.begin(3)
-  onTestFinished(() => site.end())
+const site = await Deployment.begin(3)
+try {
   await writeTree(site.folder, programs)
   await site.startAgent('h1')
-  expect(await site.apply(roles, '--wait', '100%')).toMatchObject({ code: 0 })
+  assert.equal((await site.apply(roles, '--wait', '100%')).code, 0)
   const spinners = [1, 2].map(() => spawn(process.execPath, ['-e', 'for (;;);']))
-  await sleep(spinMs)
+  await sleep(seconds * 1_000)
   for (const spinner of spinners) spinner.kill('SIGKILL')
   const { code, stdout } = await site.keeper('events', '--kind', 'problem', '--output', 'json')
-  expect([code, stdout.trim()]).toEqual([0, ''])
-  expect(await site.keeper('status', '--check')).toMatchObject({ code: 0 })
-})
+  assert.deepEqual([code, stdout.trim()], [0, ''])
+  assert.equal((await site.keeper('status', '--check')).code, 0)
+  console.log(`no problem opened in ${seconds} s beside two spinning programs`)
+} finally {
+  await site.end()
+}
