@@ -212,6 +212,15 @@ describe('the budget', () => {
     expect([step(), step()]).toEqual([restarted, []])
   })
 
+  test('restartAfter does not restart the first of a role that fails together', () => {
+    const { fleet, names, step } = world('a', { count: 3, restartAfterMs: 1_000 })
+    hang(names[0], fleet.nowMs - 3_000)
+    expect(step()).toEqual([])
+    hang(names[0])
+    for (const { run } of names.slice(1)) run.hasJoined = true
+    expect(step()).toEqual([])
+  })
+
   test('a holder of a slot restarts only when a restarted standby can take the slot', () => {
     const { names, step, obey, update } = world('a', { count: 3, away: 3, hasSlots: true })
     for (const at of [0, 1]) names[at].life = { state: 'active', epoch: 1 }

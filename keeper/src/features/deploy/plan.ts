@@ -91,7 +91,10 @@ class RolePlanner {
   plan(names: readonly Name[]): void {
     const wanted = names.slice(0, this.#role.count)
     for (const name of wanted) this.#healths.set(name, this.#healthOf(name))
-    const unhealthy = [...this.#healths.values()].filter(({ state }) => state === 'unhealthy').length
+    // Processes that hang together are found out one by one, and are unknown before that.
+    const unhealthy = [...this.#healths.values()].filter(
+      ({ state }) => state === 'unhealthy' || state === 'unknown',
+    ).length
     this.#areMostUnhealthy = wanted.length >= 3 && unhealthy > wanted.length / 2
     for (const name of names.slice(this.#role.count)) if (isPlaced(name)) this.#remove(name)
     for (const name of wanted) {
@@ -268,8 +271,11 @@ class RolePlanner {
     const trialMs = this.#role.isOnTrial(instanceOf(name.path))
       ? Math.max(this.#role.startMs, limits.launchMsMin) + limits.rolloutAlikeMs
       : 0
-    const leftMs = beganMs + Math.max(restartAfterMs, trialMs) - nowMs
-    if (this.#areMostUnhealthy) this.#wait(name, 'most of the role is unhealthy, so restartAfter restarts none')
+    // The probes of the others must have had their turn.
+    const othersMs = health.cause === 'probe' && this.#role.count >= 3 ? limits.rolloutAlikeMs : 0
+    const leftMs = beganMs + Math.max(restartAfterMs, trialMs, othersMs) - nowMs
+    if (this.#areMostUnhealthy)
+      this.#wait(name, 'most of the role is unhealthy or unknown, so restartAfter restarts none')
     else if (leftMs > 0) this.#wait(name, `restarts in ${Math.ceil(leftMs / 1_000)} s`)
     else return `unhealthy for ${restartAfterMs / 1_000} s: ${health.reason}`
     return undefined
