@@ -113,7 +113,13 @@ class RolePlanner {
     if (name.placement && isFromBeforeRestore(name.placement, this.#fleet.storeEpoch ?? 1))
       return { state: 'unknown', reason: 'its agent has not reported since the restore', sinceMs: 0 }
     const isUnjoined = this.#role.mustJoin && health.reason === NOT_CHECKED
-    return isUnjoined ? { ...health, state: 'starting', reason: 'it has not joined' } : health
+    if (!isUnjoined) return health
+    const isLate = this.#fleet.nowMs - health.sinceMs > this.#role.startMs
+    return {
+      ...health,
+      reason: 'it has not joined',
+      ...(isLate ? { state: 'unhealthy', cause: 'late' } : { state: 'starting' }),
+    }
   }
 
   #wait({ path }: Name, why: string, isBlocked = false): void {

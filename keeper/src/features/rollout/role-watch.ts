@@ -146,7 +146,7 @@ const among = (all: readonly Standing[], state: Standing['state']): Standing[] =
 
 const namesOf = (some: readonly Standing[]): string => few(some.map(({ instance }) => instance))
 
-/** Set while half of the unchanged processes have failed since the rollout began, as when their database is down. */
+/** Set while most of the unchanged processes have failed since the rollout began, as when their database is down. */
 function failingAlike({ record }: Rollout, { step }: RoleRollout, all: readonly Standing[]): Hindrance | undefined {
   const isRecent = ({ unhealthy }: Standing): boolean => (unhealthy?.sinceMs ?? 0) > record.wallMs
   const unchanged = all.filter((one) => one.isUnchanged && (!one.unhealthy || isRecent(one)))
@@ -154,7 +154,7 @@ function failingAlike({ record }: Rollout, { step }: RoleRollout, all: readonly 
   const isAlike = all.some(
     ({ isUnchanged, state, unhealthy, fault }) => !isUnchanged && state !== 'absent' && (unhealthy || fault),
   )
-  if (step === 0 || !isAlike || failing.length === 0 || failing.length < unchanged.length / 2) return undefined
+  if (step === 0 || !isAlike || failing.length <= unchanged.length / 2) return undefined
   return {
     why: `${namesOf(failing)} without the change ${failing.length > 1 ? 'fail' : 'fails'}, too: ${failing[0]?.unhealthy?.reason}`,
     isBlocked: true,

@@ -71,6 +71,16 @@ describe('a rollout', () => {
     expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-2: exited twice/)
   })
 
+  test('of a bad version goes back, though one of two unchanged processes hangs by chance', async () => {
+    const { fleet, room, reach } = await open(file('v1'), {
+      onStart: (one) => one.program === 'v2' && later(one, 2_000, hang),
+    })
+    await release(fleet, file('v2'))
+    await reach('v2:1 v1:1 v1:1')
+    hang(room(2).service)
+    expect(await fleet.rolloutsEnded()).toMatch(/^reverted room-0: pid/)
+  })
+
   test('does not go back for the exits of a program that found no keeper', async () => {
     const { fleet, all } = await open(`start: 15s\n${file('v1')}`)
     await release(fleet, `start: 15s\n${file('v2')}`)
