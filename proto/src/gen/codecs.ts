@@ -2044,6 +2044,10 @@ function readResultBatch(reader: WireReader, end: number): ResultBatch__Output {
 }
 
 function writeSample(writer: WireWriter, message: Sample): void {
+  if (message.stallAgoMs) {
+    writer.varint(message.stallAgoMs >>> 0)
+    writer.byte(48)
+  }
   if (message.stallUs) {
     writer.varint(message.stallUs >>> 0)
     writer.byte(40)
@@ -2069,6 +2073,7 @@ function readSample(reader: WireReader, end: number): Sample__Output {
   let lagUs = 0
   let metrics: Buffer = noBytes
   let stallUs = 0
+  let stallAgoMs = 0
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2077,11 +2082,12 @@ function readSample(reader: WireReader, end: number): Sample__Output {
       case 24: lagUs = reader.varint(); break
       case 34: metrics = reader.bytes(); break
       case 40: stallUs = reader.varint(); break
+      case 48: stallAgoMs = reader.varint(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { cpu, rssBytes, lagUs, metrics, stallUs } as Sample__Output
+  return { cpu, rssBytes, lagUs, metrics, stallUs, stallAgoMs } as Sample__Output
 }
 
 function writeServerFrame(writer: WireWriter, message: ServerFrame): void {

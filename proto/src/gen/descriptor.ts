@@ -1189,6 +1189,10 @@ export const descriptor: object = {
         "stallUs": {
          "type": "uint32",
          "id": 5
+        },
+        "stallAgoMs": {
+         "type": "uint32",
+         "id": 6
         }
        }
       },

@@ -17,9 +17,12 @@ export function processUsage(): { take(): Usage; close(): void } {
   let cpu = process.cpuUsage()
   let takenAt = now()
   let tickedAt = takenAt
+  let stalledAt = takenAt
   const tick = (): void => {
     const at = now()
-    delaysUs.record(Math.max(1, Math.round((at - tickedAt - resolutionMs) * 1_000)))
+    const delayUs = Math.max(1, Math.round((at - tickedAt - resolutionMs) * 1_000))
+    if (delayUs >= delaysUs.max) stalledAt = at
+    delaysUs.record(delayUs)
     tickedAt = at
   }
   const timer = setInterval(tick, resolutionMs).unref()
@@ -32,7 +35,7 @@ export function processUsage(): { take(): Usage; close(): void } {
       takenAt = tickedAt
       const [lagMs, stallMs] = [delaysUs.percentile(99) / 1_000, delaysUs.max / 1_000]
       delaysUs.reset()
-      return { cores, rssBytes: process.memoryUsage.rss(), lagMs, stallMs }
+      return { cores, rssBytes: process.memoryUsage.rss(), lagMs, stallMs, stallAgoMs: tickedAt - stalledAt }
     },
     close: () => clearInterval(timer),
   }

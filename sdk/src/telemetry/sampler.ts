@@ -12,6 +12,8 @@ export interface Usage {
   readonly lagMs: number
   /** The longest of those delays. Absent: the program has no event loop to measure. */
   readonly stallMs?: number
+  /** Since the end of that stall. */
+  readonly stallAgoMs?: number
 }
 
 export interface SamplerDeps {
@@ -81,7 +83,7 @@ export class Sampler {
             cpu: Math.round(cores * 1_000),
             rssBytes,
             lagUs: microseconds(lagMs),
-            ...(stallMs > 0 && { stallUs: microseconds(stallMs) }),
+            ...(stallMs > 0 && { stallUs: microseconds(stallMs), stallAgoMs: Math.round(usage.stallAgoMs ?? 0) }),
             ...(text !== '{}' && text.length <= limits.sampleBytesMax && { metrics: Buffer.from(text) }),
           },
         ],

@@ -8,6 +8,8 @@ export const telemetryLimits = {
   warmUpMs: 10_000,
   slowLagMs: 200,
   slowStallMs: 1_000, // stall of the event loop above which a process is slow
+  /** Stalls that are so far apart keep a problem open, though a sample between them is calm. */
+  stallGapMs: 13_000,
   slowBatchMs: 1_000,
   slowRepeatMs: 600_000,
   fencedShownMs: 86_400_000, // time for which `instances` and `ledger` list a fenced process

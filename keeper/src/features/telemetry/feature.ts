@@ -70,8 +70,15 @@ export function telemetryFeature(
       calls: { 'profile.part': captures.receive },
       frames: {
         telemetry(session, { telemetry }) {
-          for (const { cpu, rssBytes, lagUs, stallUs, metrics } of telemetry?.list ?? []) {
-            const sample = { cpu, rssBytes: toSafe(rssBytes), lagUs, stallUs, metrics: readReadings(metrics) }
+          for (const { cpu, rssBytes, lagUs, stallUs, stallAgoMs, metrics } of telemetry?.list ?? []) {
+            const sample = {
+              cpu,
+              rssBytes: toSafe(rssBytes),
+              lagUs,
+              stallUs,
+              stallAgoMs,
+              metrics: readReadings(metrics),
+            }
             samples.take(session, sample, configsOf(session))
           }
         },

@@ -20,8 +20,8 @@ interface Process {
   revisions: ReadonlyMap<string, number>
   /** The stall of the sample before the newest. A process that stalls every 11 s has samples without a stall. */
   earlierStallUs: number
-  /** The newest sample after the warm-up in which it was slow, with its monotonic time. */
-  slow?: (Pick<Sample, 'lagUs' | 'stallUs'> & { readonly at: number; readonly isRare: boolean }) | undefined
+  /** The newest sample after the warm-up in which it was slow, with its monotonic time. A calm sample ends it from `staysUntil` on. */
+  slow?: (Pick<Sample, 'lagUs' | 'stallUs'> & { readonly at: number; readonly staysUntil: number }) | undefined
 }
 
 /** Takes the samples of the processes at this member, and answers for the processes of all members. */
@@ -73,10 +73,10 @@ export class Samples {
     if (wasStarting(0)) return
     const { cluster, role, instance, version } = session.identity
     const { lagUs, stallUs } = sample
-    // Stalls that come often also raise the lag. Only rare ones leave a sample without a stall before their end.
-    const isRare = ![sample, known.slow].some((one) => one && isSlow({ lagUs: one.lagUs, stallUs: 0 }))
-    if (isSlow(sample)) known.slow = { lagUs, stallUs, at: clock.monotonic(), isRare }
-    else if (!known.slow?.isRare || !isSlow({ lagUs: 0, stallUs: known.earlierStallUs })) known.slow = undefined
+    const at = clock.monotonic()
+    const staysUntil = isSlow({ lagUs: 0, stallUs }) ? at - (sample.stallAgoMs ?? 0) + limits.stallGapMs : at
+    if (isSlow(sample)) known.slow = { lagUs, stallUs, at, staysUntil }
+    else if (at >= (known.slow?.staysUntil ?? 0)) known.slow = undefined
     this.slow.note({ namespace: session.namespace, role: `${cluster}/${role}`, instance, lagUs, stallUs })
     // A sample that spans two revisions would charge each with the cost of the other.
     for (const [name, revision] of revisions)

@@ -15,5 +15,7 @@ export interface Sample {
   readonly lagUs: number
   /** The longest of them; 0 from a process that does not measure it. */
   readonly stallUs: number
+  /** From the end of that stall to the sample. */
+  readonly stallAgoMs?: number
   readonly metrics: Readings
 }

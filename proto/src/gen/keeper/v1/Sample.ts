@@ -8,6 +8,7 @@ export interface Sample {
   'lagUs'?: (number);
   'metrics'?: (Buffer | Uint8Array | string);
   'stallUs'?: (number);
+  'stallAgoMs'?: (number);
 }
 
 export interface Sample__Output {
@@ -16,4 +17,5 @@ export interface Sample__Output {
   'lagUs': (number);
   'metrics': (Buffer);
   'stallUs': (number);
+  'stallAgoMs': (number);
 }
