@@ -41,7 +41,7 @@ async function app({ keeper, say, given: { cluster, isHungBy } }) {
   await take()
   keeper.errors(() => (config.value.mode === 'errors' ? 1 : 0))
   if (cluster === 'handler') keeper.onEvent({ kind: 'config.published' }, () => fail('handler'))
-  setInterval(() => config.value.mode === 'slow' && block(1_200), 4_000)
+  setInterval(() => config.value.mode === 'slow' && block(1_200), 2_000)
   keeper.run({ start: () => fail('start-failed') })
   say('serving')
 }
