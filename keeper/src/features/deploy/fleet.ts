@@ -7,7 +7,7 @@ import type { Process } from '../../model/process.js'
 import { currentRun, instanceOf, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'
 import type { LifeRecord, PausedRecord, StoppedRecord } from '../../model/records/control.js'
-import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
+import { AGENT_ROLE, type HostRecord, type PlacementRecord } from '../../model/records/deploy.js'
 import type { FinalStateRecord, ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { deployedPaths, roleDefaults, roleOfFile } from '../../model/role.js'
@@ -23,6 +23,11 @@ export interface Name extends Process {
   /** How its last session ended, while it has none. */
   readonly ended?: FinalStateRecord | undefined
 }
+
+export type Placed = Name & { readonly placement: PlacementRecord }
+
+/** Has the agent reported that no process of the name's generation runs or will run? */
+export const hasEnded = (name: Name): boolean => ['stopped', 'done'].includes(currentRun(name)?.state ?? '')
 
 export interface Fleet extends Moment {
   readonly hosts: ReadonlyMap<string, HostRecord>

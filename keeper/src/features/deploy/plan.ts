@@ -1,6 +1,5 @@
 /** The scheduler's decisions: from the fleet as it is to the next step of each name. Pure. */
 
-import { Cron } from 'croner'
 import { limits } from '../../base/limits.js'
 import { type Health, NOT_CHECKED } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
@@ -8,7 +7,8 @@ import type { PlacementRecord } from '../../model/records/deploy.js'
 import { isFromBeforeRestore, isKept, isSilent } from '../../model/records/deploy.js'
 import { programOf, roleDefaults } from '../../model/role.js'
 import { type Disruption, spend, type Wait } from './budget.js'
-import { type Fleet, healthIn, type Name } from './fleet.js'
+import { type Fleet, hasEnded, healthIn, type Name, type Placed } from './fleet.js'
+import { planJob } from './jobs.js'
 import { fits, type Role } from './roles.js'
 import { Spread } from './spread.js'
 
@@ -22,8 +22,6 @@ export interface Plan {
   /** Hosts that lose processes for their silence. */
   readonly lost: Set<string>
 }
-
-type Placed = Name & { readonly placement: PlacementRecord }
 
 /** Plans all roles, or `only` some. `listeningMs` is how long this leader has led: a silent host has had so long to reach it. */
 export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
@@ -43,8 +41,6 @@ export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY, only?
 }
 
 const isPlaced = (name: Name): name is Placed => name.placement !== undefined
-
-const hasEnded = (name: Name): boolean => ['stopped', 'done'].includes(currentRun(name)?.state ?? '')
 
 /** Generations follow the wall clock, so that they also differ after a name was removed and placed again. */
 const nextGeneration = (placement: PlacementRecord, nowMs: number, why: string): PlacementRecord => ({
@@ -211,7 +207,7 @@ class RolePlanner {
     else if (host?.state === 'no agent') this.#wait(name, `the agent of ${placement.host} is not there`)
     else if (host?.state !== 'up' || placement.leaving) return
     else if (!this.#hasWantedProgram(name) && this.#isHeld(name, 'it keeps the program that the restore found:')) return
-    else if (this.#role.schedule && placement.job) this.#keepJob(name, this.#role.schedule, placement.job)
+    else if (this.#role.schedule && placement.job) this.#keepJob(name)
     else if (!isAtHome && this.#spread.candidates.length > 0) {
       const why = host.drained ? `host ${placement.host} is drained` : `host ${placement.host} no longer fits its role`
       this.#disruptions.push({ name, next: { ...this.#next(name, why), leaving: true } })
@@ -287,47 +283,9 @@ class RolePlanner {
     return undefined
   }
 
-  /** A job is never interrupted. The firings during a run are skipped, and so are those while it is stopped. */
-  #keepJob(
-    name: Placed,
-    { cron, timeZone }: NonNullable<Role['schedule']>,
-    job: NonNullable<PlacementRecord['job']>,
-  ): void {
-    const { path, placement, stopped } = name
-    const { steps } = this.#plan
-    const afterWallMs = this.#fleet.nowMs
-    const release = this.#role.meantFor(instanceOf(path))
-    const rest = (): unknown =>
-      steps.set(path, { ...placement, restart: undefined, job: { isDue: false, afterWallMs } })
-    const firing = nextFiring(cron, timeZone, job.afterWallMs)
-    const isTime = !job.isDue && typeof firing === 'number' && firing <= afterWallMs
-    // A new schedule counts from now, or it would fire for a time that has passed.
-    if (release.revision !== placement.revision || isKept(placement))
-      steps.set(path, {
-        ...placement,
-        ...release,
-        keptRevision: undefined,
-        stray: undefined,
-        job: { ...job, afterWallMs },
-      })
-    else if ((isTime || placement.restart !== undefined) && !stopped)
-      steps.set(path, {
-        ...this.#next(name, placement.restart ?? 'its time has come'),
-        job: { isDue: true, afterWallMs },
-      })
-    else if (isTime || (job.isDue && hasEnded(name))) rest()
-    else if (!job.isDue)
-      this.#wait(name, typeof firing === 'number' ? `runs at ${new Date(firing).toISOString()}` : firing)
-  }
-}
-
-/** The time, or why there is none. */
-function nextFiring(cron: string, timezone: string, afterWallMs: number): number | string {
-  try {
-    return (
-      new Cron(cron, { mode: '5-part', timezone }).nextRun(new Date(afterWallMs))?.getTime() ?? 'deploy.at never fires'
-    )
-  } catch (thrown) {
-    return `deploy.at: ${(thrown as Error).message}`
+  #keepJob(name: Placed): void {
+    const { next, wait } = planJob(this.#fleet, this.#role, name, (why) => this.#next(name, why))
+    if (next) this.#plan.steps.set(name.path, next)
+    else if (wait) this.#wait(name, wait)
   }
 }
