@@ -42,6 +42,7 @@ const packageFolders: Record<string, readonly string[]> = {
   'prom-client': ['http'],
   preact: ['web'],
   'cross-spawn': ['cli'],
+  yauzl: ['cli/import/zip.ts'],
   commander: ['cli'],
   croner: ['features/config', 'features/control', 'features/deploy'],
   'jsonc-parser': ['features/config', 'cli'],
@@ -141,7 +142,7 @@ describe('the modules', () => {
     const table: Record<string, RegExp> = {
       sdk: /^(?:\.|node:|@keeper\/proto\/wire$)/,
       proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$)/,
-      agent: /^(?:\.|node:|@keeper\/sdk(?:\/host-lock)?$|tar$)/,
+      agent: /^(?:\.|node:|@keeper\/sdk(?:\/host-lock)?$|(?:tar|yauzl|https-proxy-agent|proxy-from-env)$)/,
     }
     // they are built into no package
     const ownTests = new Set(['sdk/src/testing/wire-server.ts'])

@@ -60,7 +60,7 @@ async function* items(
   const bases = new Map<string, ImportEntry>()
   for (const { file, app, name, cluster, extension } of wanted) {
     const path = [...(app ? [app] : []), cluster === base ? name : `${name}@idc=${cluster}`]
-    const entry = readOr(file, (bytes) => ({ path, bytes: namespaceText(bytes, extension), extension }))
+    const entry = await readOr(file, (bytes) => ({ path, bytes: namespaceText(bytes, extension), extension }))
     const id = `${app}/${name}.${extension}`
     const under = bases.get(id)
     if (cluster === base) bases.set(id, entry)

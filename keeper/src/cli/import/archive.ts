@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { basename, join, relative } from 'node:path'
 import { KeeperError } from '../../base/errors.js'
@@ -20,8 +19,8 @@ export async function openArchive(from: string): Promise<ArchivedFile[]> {
       { from },
     )
   const bytes = await readFile(from)
-  if (bytes.subarray(0, 2).toString('latin1') !== 'PK') return [{ path: basename(from), read: () => bytes }]
-  return readZip(bytes, limits.fileBytesMax).sort(byPath)
+  if (bytes.subarray(0, 2).toString('latin1') !== 'PK') return [{ path: basename(from), read: async () => bytes }]
+  return (await readZip(bytes, limits.fileBytesMax)).sort(byPath)
 }
 
 async function folderFiles(folder: string): Promise<ArchivedFile[]> {
@@ -29,16 +28,16 @@ async function folderFiles(folder: string): Promise<ArchivedFile[]> {
   return all
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
-    .map((file): ArchivedFile => ({ path: withSlashes(relative(folder, file)), read: () => readFileSync(file) }))
+    .map((file): ArchivedFile => ({ path: withSlashes(relative(folder, file)), read: () => readFile(file) }))
     .sort(byPath)
 }
 
 const byPath = (a: ArchivedFile, b: ArchivedFile): number => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0)
 
 /** What `use` makes of a file's bytes, or the reason why reading or using them failed. */
-export function readOr(file: ArchivedFile, use: (bytes: Buffer) => ImportEntry): ImportEntry {
+export async function readOr(file: ArchivedFile, use: (bytes: Buffer) => ImportEntry): Promise<ImportEntry> {
   try {
-    return use(file.read())
+    return use(await file.read())
   } catch (error) {
     return { path: file.path, reason: (error as Error).message }
   }

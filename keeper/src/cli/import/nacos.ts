@@ -17,13 +17,13 @@ export async function openNacos(from: string): Promise<ImportSource> {
 }
 
 async function* items(files: readonly ArchivedFile[]): AsyncIterable<ImportEntry> {
-  const types = typesOf(files.find(({ path }) => path === metadataFile))
+  const types = await typesOf(files.find(({ path }) => path === metadataFile))
   for (const file of files) {
     if (file.path === metadataFile || file.path === oldMetadataFile) continue
     const [group = '', ...rest] = file.path.split('/')
     const dataId = rest.join('/')
     const type = types.get(`${group}\0${dataId}`)
-    yield readOr(file, (bytes) => item([group, ...rest], bytes, type))
+    yield await readOr(file, (bytes) => item([group, ...rest], bytes, type))
   }
 }
 
@@ -34,10 +34,10 @@ const item = (path: readonly string[], bytes: Buffer, type: string | undefined):
   ...(type === undefined ? {} : { extension: type }),
 })
 
-function typesOf(file: ArchivedFile | undefined): Map<string, string> {
+async function typesOf(file: ArchivedFile | undefined): Promise<Map<string, string>> {
   const types = new Map<string, string>()
   if (!file) return types
-  const read: unknown = parseYaml(file.read().toString('utf8'), { schema: 'failsafe', logLevel: 'silent' })
+  const read: unknown = parseYaml((await file.read()).toString('utf8'), { schema: 'failsafe', logLevel: 'silent' })
   const list = (read as { metadata?: unknown } | null)?.metadata
   if (!Array.isArray(list)) return types
   for (const { group, dataId, type } of list as Record<string, unknown>[])

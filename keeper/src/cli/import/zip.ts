@@ -1,79 +1,44 @@
-import { inflateRawSync } from 'node:zlib'
+import { buffer } from 'node:stream/consumers'
+import { type Entry, fromBufferPromise, getFileNameLowLevel, type ZipFile } from 'yauzl'
 import { KeeperError } from '../../base/errors.js'
 
 /** A file of an archive, or of a folder. */
 export interface ArchivedFile {
   readonly path: string
-  /** Throws E_INVALID_ARGUMENT where it is damaged or larger than it says. */
-  read(): Buffer
+  /** Rejects E_INVALID_ARGUMENT where it is damaged or larger than it says. */
+  read(): Promise<Buffer>
 }
 
-const endMark = 0x06054b50
-const centralMark = 0x02014b50
-const localMark = 0x04034b50
-const endBytes = 22
-const commentBytesMax = 65_535
-const [stored, deflated] = [0, 8]
+const UTF8_FLAG = 0x800
 
-/** The files of a ZIP archive (APPNOTE 6.3, without encryption and ZIP64), by its central directory. Throws E_INVALID_ARGUMENT. */
-export function readZip(bytes: Buffer, fileBytesMax: number): ArchivedFile[] {
+/** The files of a ZIP archive. Rejects E_INVALID_ARGUMENT. */
+export async function readZip(bytes: Buffer, fileBytesMax: number): Promise<ArchivedFile[]> {
+  const files: ArchivedFile[] = []
   try {
-    return [...entries(bytes, fileBytesMax)]
+    // The library would refuse the whole archive for one odd name, and read names without the flag as CP437.
+    const zip = await fromBufferPromise(bytes, { decodeStrings: false })
+    for await (const entry of zip.eachEntry()) {
+      const path = getFileNameLowLevel(UTF8_FLAG, entry.fileNameRaw, entry.extraFields, false)
+      if (!path.endsWith('/')) files.push({ path, read: () => contentOf(zip, path, entry, fileBytesMax) })
+    }
   } catch (cause) {
     throw damaged('its directory cannot be read', cause)
   }
+  return files
 }
 
-function* entries(bytes: Buffer, fileBytesMax: number): Iterable<ArchivedFile> {
-  const end = endOf(bytes)
-  const count = bytes.readUInt16LE(end + 10)
-  let at = bytes.readUInt32LE(end + 16)
-  for (let left = count; left > 0; left--) {
-    if (bytes.readUInt32LE(at) !== centralMark) throw new RangeError(`no entry at ${at}`)
-    const nameBytes = bytes.readUInt16LE(at + 28)
-    const path = bytes.toString('utf8', at + 46, at + 46 + nameBytes).replaceAll('\\', '/')
-    const entry = {
-      method: bytes.readUInt16LE(at + 10),
-      compressed: bytes.readUInt32LE(at + 20),
-      size: bytes.readUInt32LE(at + 24),
-      local: bytes.readUInt32LE(at + 42),
-    }
-    if (!path.endsWith('/')) yield { path, read: () => contentOf(bytes, path, entry, fileBytesMax) }
-    at += 46 + nameBytes + bytes.readUInt16LE(at + 30) + bytes.readUInt16LE(at + 32)
-  }
-}
-
-function endOf(bytes: Buffer): number {
-  for (let at = bytes.length - endBytes; at >= Math.max(0, bytes.length - endBytes - commentBytesMax); at--)
-    if (bytes.readUInt32LE(at) === endMark) return at
-  throw new RangeError('no end of a central directory')
-}
-
-interface Entry {
-  readonly method: number
-  readonly compressed: number
-  readonly size: number
-  readonly local: number
-}
-
-function contentOf(
-  bytes: Buffer,
-  path: string,
-  { method, compressed, size, local }: Entry,
-  fileBytesMax: number,
-): Buffer {
+async function contentOf(zip: ZipFile, path: string, entry: Entry, fileBytesMax: number): Promise<Buffer> {
+  const { uncompressedSize: size, compressionMethod: method } = entry
   if (size > fileBytesMax) throw damaged(`${path} has ${size} bytes, at most ${fileBytesMax} are read`)
+  if (entry.isEncrypted()) throw damaged(`${path} is encrypted`)
+  if (!entry.canDecodeFileData())
+    throw damaged(`${path} is compressed by method ${method}; there are store and deflate`)
   try {
-    if (bytes.readUInt32LE(local) !== localMark) throw new RangeError(`no file at ${local}`)
-    const start = local + 30 + bytes.readUInt16LE(local + 26) + bytes.readUInt16LE(local + 28)
-    const raw = bytes.subarray(start, start + compressed)
-    if (method === stored) return raw
-    // What inflates to more than it says is a bomb.
-    if (method === deflated) return inflateRawSync(raw, { maxOutputLength: Math.max(1, size) })
+    // The stream fails when it inflates to more than the entry says.
+    return await buffer(await zip.openReadStreamPromise(entry))
   } catch (cause) {
     throw damaged(`${path} cannot be read`, cause)
   }
-  throw damaged(`${path} is compressed by method ${method}; there are store and deflate`)
 }
 
 const damaged = (why: string, cause?: unknown): KeeperError =>
