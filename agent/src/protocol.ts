@@ -45,6 +45,32 @@ export interface Holder {
   readonly state: 'joined' | 'ready' | 'busy'
 }
 
+/** The bounds of a job's run. */
+export interface JobRules {
+  /** Of each attempt. */
+  readonly timeoutMs?: number | undefined
+  /** So many attempts may follow a failed one. Default: no bound. */
+  readonly retries?: number | undefined
+  /** No retry begins later than this after the first attempt. It is no time of day, because the host's clock may be wrong. */
+  readonly retryForMs?: number | undefined
+}
+
+/** `unknown`: nobody saw the exit code. */
+export type JobResult = 'succeeded' | 'failed' | 'timed-out' | 'unknown'
+
+/** The run of a job, from its first attempt on this host. Times are those of the host. */
+export interface JobReport {
+  readonly attempts: number
+  readonly failures: number
+  readonly startedWallMs: number
+  /** When the newest attempt that has ended did so, and why. */
+  readonly endedWallMs?: number
+  readonly reason: string
+  readonly hasTimedOut?: boolean
+  /** Set with the state `done`. */
+  readonly result?: JobResult
+}
+
 /** What the keepers want of one name on this host. */
 export interface Order {
   /** `cluster/role/name` */
@@ -58,6 +84,8 @@ export interface Order {
   readonly revision: number
   /** Exit code 0 ends the generation. */
   readonly isJob: boolean
+  /** Keepers before 0.6.0 give none. */
+  readonly job?: JobRules
   readonly hasSlots: boolean
   readonly startMs: number
   readonly stopMs: number
@@ -112,6 +140,8 @@ export interface Report {
   readonly restarts: number
   /** The last few, oldest first. */
   readonly exits: readonly Exit[]
+  /** Of this generation. Agents before 0.6.0 give none. */
+  readonly job?: JobReport | undefined
   /** Why the process needs a restart to take a changed file. The keepers order it within `away`. */
   readonly restartFor?: string | undefined
   /** Of a program without the SDK: the newest revision of its role file whose keys the agent has tried. */

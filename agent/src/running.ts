@@ -21,7 +21,9 @@ export class Running {
   readonly gone: Promise<void>
   usage = { cores: 0, rssBytes: 0 }
   /** Set once the process has ended. The exit code of an adopted process is not known. */
-  exit: { readonly code?: number; readonly reason: string; readonly ageMs?: number } | undefined
+  exit:
+    | { readonly code?: number; readonly reason: string; readonly ageMs?: number; readonly isUnknown?: true }
+    | undefined
   /** Its age when it was first seen with a session. */
   joinedAtMs: number | undefined
   /** The time in which it could not come up, because the keepers were away. */
@@ -114,6 +116,7 @@ export class Running {
       reason: `${cause} after ${(this.ageMs / 1_000).toFixed(1)} s${memory}`,
       ageMs: Math.round(this.ageMs),
       ...(code !== undefined && { code }),
+      ...(this.#isAdopted && this.#killedFor === undefined && { isUnknown: true }),
     }
     this.#tellEnded()
   }

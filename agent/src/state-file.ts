@@ -24,8 +24,10 @@ export interface Saved {
   sdkCommand?: string
   /** By `keeper agent stop`. */
   isStoppedHere?: boolean
-  /** The generation of a job that has ended well. */
+  /** The generation of a job whose run has ended. */
   done?: number
+  /** A job's process may have started, and its end is not counted yet. */
+  isAttemptOpen?: true | undefined
   /** The keys of the versions that had a session here, newest first. Absent in the state of an earlier agent. */
   versions?: readonly string[]
   /** The version that has the folders of an earlier agent. */

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
+import { Job } from './job.js'
 import { claimSharedFolders, noteJoined } from './last-good.js'
 import { addressesOf, type Launch, versionOf } from './launch.js'
 import { limits } from './limits.js'
@@ -37,6 +38,7 @@ export class Supervisor {
   readonly #folder: string
   readonly #ports = new Ports()
   readonly #wakeups: Wakeups
+  readonly #job: Job
   #proxy: ProxySession | undefined
   #failures = 0
 
@@ -45,6 +47,7 @@ export class Supervisor {
     this.#machine = host.machine
     this.#wakeups = new Wakeups(host.machine)
     this.saved = saved
+    this.#job = new Job(saved, host.machine)
     claimSharedFolders(saved)
     this.#folder = folderOf(host.dataDir, saved.order.path)
     this.file = host.machine.openState(this.#folder, saved, host.tell)
@@ -85,8 +88,10 @@ export class Supervisor {
           restarts: 0,
           restartFor: undefined,
           keysFault: undefined,
+          job: undefined,
         })
       }
+      this.#job.review()
       const rest = this.#reasonToRest()
       if (rest) {
         this.#failures = 0
@@ -111,7 +116,7 @@ export class Supervisor {
     }
     // An earlier agent may have died between starting a process and saving its pid.
     if (this.#host.survivors.has(this.#folder)) await this.#machine.proc.killAll(this.#folder)
-    if (started) this.#ended(started.launch.order, { reason: 'ended while no agent ran' })
+    if (started) this.#ended(started.launch.order, { reason: 'ended while no agent ran', isUnknown: true })
   }
 
   #reasonToRest(): [RunState, string] | undefined {
@@ -157,6 +162,7 @@ export class Supervisor {
       })
       const launch = await this.#awaitTurn(prepared)
       const files = await this.#proxy?.starting()
+      await this.#job.starting(() => this.file.save())
       const child = await this.#machine.spawn(this.#host, launch, this.log)
       const pid = child.pid ?? 0
       this.saved.started = { id: this.#machine.proc.identify(pid), launch, files, wallMs: this.#machine.wallMs() }
@@ -172,7 +178,8 @@ export class Supervisor {
       if (!this.#holds(order) || this.#hasOtherKeys(order)) return
       this.#failures++
       if (this.saved.report.reason !== reasonOf(error)) this.#tell(reasonOf(error))
-      this.#say('failed', reasonOf(error))
+      this.#job.couldNotStart(reasonOf(error))
+      this.#say('failed', reasonOf(error), order.isJob ? {} : undefined)
     }
     if (this.#failures === 0) return
     const { monotonicMs } = this.#machine
@@ -231,7 +238,7 @@ export class Supervisor {
       if (stop) break
       await this.#keepProxy(running)
       if (this.saved.report.state !== 'running') await this.#checkUp(running)
-      await this.#wakeups.next(this.saved.report.state === 'running' ? undefined : limits.lookMs)
+      await this.#wakeups.next(this.saved.report.state === 'running' ? this.#job.leftMs(running.ageMs) : limits.lookMs)
     }
     if (stop) await this.#stop(running, stop)
     await running.gone
@@ -293,7 +300,7 @@ export class Supervisor {
       return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }
     // The slot of a program without the SDK ends with the agent that held it.
     if (isOver || (order.hasSlots && needsProxy(program) && !this.#proxy)) return { why: 'it is no longer active' }
-    return undefined
+    return this.#job.reasonToStop(ageMs)
   }
 
   async #checkUp(running: Running): Promise<void> {
@@ -329,6 +336,7 @@ export class Supervisor {
   }
 
   #ended({ isJob, generation }: Order, exit: NonNullable<Running['exit']>, stop?: Stop): void {
+    this.#job.ended(exit, stop)
     const { session, report } = this.saved
     const isDone = isJob && !stop && exit.code === 0
     const wasAsked = stop !== undefined && !stop.isFault

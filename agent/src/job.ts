@@ -1,0 +1,105 @@
+/** The run of a job: one generation of its name. The agent counts its attempts and ends it, so that this needs no keeper. */
+
+import { limits } from './limits.js'
+import type { Machine } from './machine.js'
+import type { JobReport, JobResult, JobRules } from './protocol.js'
+import type { Saved } from './state-file.js'
+
+/** How the process of an attempt ended. */
+export interface AttemptEnd {
+  readonly reason: string
+  readonly code?: number | undefined
+  /** Nobody saw the exit code, so the job may have done its work. */
+  readonly isUnknown?: boolean | undefined
+}
+
+const TIMED_OUT = 'it ran longer than its timeout of '
+
+/** Changes `saved.report.job` and `saved.done`, which the caller then saves and reports. Does nothing for a name that is no job. */
+export class Job {
+  readonly #saved: Saved
+  readonly #machine: Pick<Machine, 'wallMs'>
+
+  constructor(saved: Saved, machine: Pick<Machine, 'wallMs'>) {
+    this.#saved = saved
+    this.#machine = machine
+  }
+
+  /** Call it while no process runs. Ends a run that may have no further attempt. */
+  review(): void {
+    const { order, report, done, isAttemptOpen } = this.#saved
+    const { job } = report
+    this.#saved.isAttemptOpen = undefined
+    if (!job || !this.#rules || done === order.generation) return
+    const { retries = Number.POSITIVE_INFINITY, retryForMs = Number.POSITIVE_INFINITY } = this.#rules
+    if (isAttemptOpen) this.#end('unknown', 'its agent ended while it started the process')
+    else if (job.failures > retries || (job.failures > 0 && this.#machine.wallMs() >= job.startedWallMs + retryForMs))
+      this.#end(job.hasTimedOut ? 'timed-out' : 'failed', job.reason)
+  }
+
+  /** Counts an attempt. The state must be on disk before its process starts, or the next agent could repeat a finished job. */
+  async starting(save: () => Promise<void>): Promise<void> {
+    if (!this.#saved.order.isJob) return
+    this.#count()
+    this.#saved.isAttemptOpen = true
+    await save()
+  }
+
+  /** The attempt got no process. */
+  couldNotStart(reason: string): void {
+    if (!this.#saved.order.isJob) return
+    if (!this.#saved.isAttemptOpen) this.#count()
+    this.ended({ reason })
+  }
+
+  /** `stop` says why the agent ended the process. A stop that somebody asked for uses up no retry. */
+  ended({ reason, code, isUnknown }: AttemptEnd, stop?: { readonly why: string; readonly isFault?: boolean }): void {
+    this.#saved.isAttemptOpen = undefined
+    // An earlier agent counted no attempts.
+    if (!this.#saved.report.job && this.#rules) this.#count(this.#saved.started?.wallMs)
+    const { job } = this.#saved.report
+    if (!job) return
+    const why = stop?.why ?? reason
+    const hasTimedOut = why.startsWith(TIMED_OUT)
+    this.#update({ endedWallMs: this.#machine.wallMs(), reason: why, hasTimedOut })
+    if (!stop && code === 0) this.#end('succeeded', '')
+    else if (!stop && isUnknown && this.#rules) this.#end('unknown', reason)
+    else if (!stop || stop.isFault || hasTimedOut) this.#update({ failures: job.failures + 1 })
+    this.review()
+  }
+
+  /** The time that a process of this age has left; undefined without a timeout. */
+  leftMs(ageMs: number): number | undefined {
+    const timeoutMs = this.#rules?.timeoutMs
+    return timeoutMs === undefined ? undefined : Math.min(limits.tidyMs, Math.max(0, timeoutMs - ageMs))
+  }
+
+  /** Why a process of this age must stop. */
+  reasonToStop(ageMs: number): { readonly why: string; readonly isFault: true } | undefined {
+    const timeoutMs = this.#rules?.timeoutMs ?? Number.POSITIVE_INFINITY
+    return ageMs < timeoutMs ? undefined : { why: `${TIMED_OUT}${timeoutMs / 1_000} s`, isFault: true }
+  }
+
+  /** Older keepers give none: only exit code 0 ends their runs. */
+  get #rules(): JobRules | undefined {
+    const { order, report } = this.#saved
+    return order.generation === report.generation ? order.job : undefined
+  }
+
+  #count(startedWallMs = this.#machine.wallMs()): void {
+    const { report } = this.#saved
+    const job = report.job ?? { attempts: 0, failures: 0, startedWallMs, reason: '' }
+    this.#saved.report = { ...report, job: { ...job, attempts: job.attempts + 1 } }
+  }
+
+  #end(result: JobResult, reason: string): void {
+    this.#saved.done = this.#saved.report.generation
+    this.#update({ result, reason })
+  }
+
+  #update(more: Partial<JobReport>): void {
+    const { report } = this.#saved
+    const job = report.job && { ...report.job, ...more }
+    this.#saved.report = { ...report, job: job && { ...job, reason: job.reason.slice(0, limits.reasonChars) } }
+  }
+}
