@@ -64,6 +64,7 @@ export class Agent {
       allowed,
       survivors,
       artefacts: machine.openArtefacts(join(options.dataDir, 'artefacts'), allowed),
+      data: machine.openData(join(options.dataDir, 'data')),
       informed: new Promise((resolve) => {
         this.#tellInformed = resolve
       }),

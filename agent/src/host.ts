@@ -1,6 +1,7 @@
-import type { JoinOptions, Profile } from '@keeper/sdk'
+import type { FedConfigs, JoinOptions, Profile } from '@keeper/sdk'
 import type { AllowList } from './allow-list.js'
-import type { ArtefactFolder, Machine } from './machine.js'
+import type { ArtefactFolder, DataFolder, Machine } from './machine.js'
+import type { ProcessValues } from './protocol.js'
 
 export interface AgentOptions {
   /** The host's name among the keepers. */
@@ -15,7 +16,11 @@ export interface AgentOptions {
   /** How the agent reaches the keepers. Processes get the endpoints and the authority, never the agent's credentials. */
   readonly connection: Pick<JoinOptions, 'tls' | 'tokenFile'> & { readonly endpoints: readonly string[] }
   /** The text of a file for a config, or for the part of it at a JSON pointer. */
-  render(target: { name: string; pointer: string; file: string }, value: unknown): Promise<string>
+  render(
+    target: { name: string; pointer: string; file: string },
+    config: Pick<FedConfigs[string], 'value' | 'bytes'>,
+    own: ProcessValues,
+  ): Promise<string>
   /** A profile of a Go program. */
   profile(url: URL, seconds: number, signal: AbortSignal, heap?: object): Promise<Profile>
   /** A random token for a process. */
@@ -29,6 +34,7 @@ export interface Host extends AgentOptions {
   readonly machine: Machine
   readonly allowed: AllowList
   readonly artefacts: ArtefactFolder
+  readonly data: DataFolder
   /** The markers of the processes that lived when the agent started. */
   readonly survivors: ReadonlySet<string>
   /** Resolves when the keepers have sent their orders, or cannot be reached. Nothing starts before. */

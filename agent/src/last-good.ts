@@ -8,8 +8,8 @@ import type { Program } from './protocol.js'
 import type { Saved } from './state-file.js'
 
 /** Equal for two programs if the keepers restart no process for their difference. */
-export const keyOf = ({ command, artefact, env, ports, user, limits }: Program): string =>
-  hashOf(JSON.stringify([command, artefact, env, ports, user, limits])).slice(0, 16)
+export const keyOf = ({ command, artefact, env, ports, user, limits, data }: Program): string =>
+  hashOf(JSON.stringify([command, artefact, env, ports, user, limits, ...(data ? [data] : [])])).slice(0, 16)
 
 /** `kind` is `configs` for the agent's own session, or `state-USER` for KEEPER_STATE_DIR. */
 export function lastGoodFolder(folder: string, kind: string, saved: Saved, program: Program): string {

@@ -20,6 +20,8 @@ export interface Launch {
   readonly order: Order
   readonly user: User
   readonly cwd: string
+  /** Its lasting folder, if its role has `data`. */
+  readonly data?: string | undefined
   readonly ports: PortNumbers
   /** Its KEEPER_PROCESS, which its descendants inherit. */
   readonly marker: string
@@ -70,11 +72,12 @@ export function pprofUrl({ order, ports }: Launch): URL | undefined {
   return url
 }
 
-/** Fills in `{instance}` and `{ports.NAME}`. */
-export const expand = (text: string, { order, ports }: Launch): string =>
-  text.replace(/(?<!\$)\{(?:instance|ports\.(\w+))\}/g, (_all, port?: string) =>
-    String(port === undefined ? order.path.split('/')[2] : portNamed('command', port, ports)),
-  )
+/** Fills in `{instance}`, `{ports.NAME}` and, in a role that has one, `{data}`. */
+export const expand = (text: string, { order, ports, data }: Launch): string =>
+  text.replace(/(?<!\$)\{(?:instance|data|ports\.(\w+))\}/g, (all, port?: string) => {
+    if (all === '{data}') return data ?? all
+    return String(port === undefined ? order.path.split('/')[2] : portNamed('command', port, ports))
+  })
 
 const pairs = (map: object): string =>
   Object.entries(map)
@@ -102,6 +105,7 @@ export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
     ...Object.fromEntries(
       Object.entries(ports).map(([name, port]) => [`KEEPER_PORT_${name.toUpperCase()}`, `${port}`]),
     ),
+    ...(launch.data && { KEEPER_DATA_DIR: launch.data }),
     KEEPER_PROCESS: marker,
     KEEPER_CLUSTER: cluster,
     KEEPER_ROLE: role,

@@ -8,6 +8,7 @@ import { promisify } from 'node:util'
 import { type JoinOptions, Keeper } from '@keeper/sdk'
 import type { AllowList } from './allow-list.js'
 import { Artefacts } from './artefacts.js'
+import { DataFolders } from './data.js'
 import type { Host } from './host.js'
 import { type Launch, spawnProgram } from './launch.js'
 import { limits } from './limits.js'
@@ -24,6 +25,7 @@ export type Session = Pick<Keeper, 'call' | 'leave' | 'onConnection' | 'status'>
 export type ProgramLog = Pick<Log, 'open' | 'note' | 'trim' | 'read'>
 export type SavedFile = Pick<StateFile, 'save' | 'remove'>
 export type ArtefactFolder = Pick<Artefacts, 'fetch' | 'prune'>
+export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove'>
 
 export interface Machine {
   /** Of the agent's own process. */
@@ -40,6 +42,7 @@ export interface Machine {
   openState(folder: string, saved: Saved, tell: (line: string) => void): SavedFile
   openLog(file: string): ProgramLog
   openArtefacts(folder: string, allowed: AllowList): ArtefactFolder
+  openData(folder: string): DataFolder
   /** Makes a folder that only this user may read. Does nothing on a full disk. */
   makePrivateFolder(folder: string, uid: number): Promise<void>
   /** Removes the old folders below `parent` that are not in use. */
@@ -65,6 +68,7 @@ export const thisMachine: Machine = {
   openState: (folder, saved, tell) => new StateFile(folder, saved, tell),
   openLog: (file) => new Log(file),
   openArtefacts: (folder, allowed) => new Artefacts(folder, allowed),
+  openData: (folder) => new DataFolders(folder),
   makePrivateFolder: (folder, uid) =>
     mkdir(folder, { mode: 0o700 }).then(
       () => chown(folder, uid, -1),

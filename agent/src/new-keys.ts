@@ -70,7 +70,10 @@ async function exercise(trial: Trial, values: Readonly<Record<string, unknown>>)
   const missing = targetsOf(next).find(({ name }) => values[name] === undefined)
   if (missing) throw new Error(`deploy.render: there is no config ${missing.name} for this process`)
   const configs: FedConfigs = Object.fromEntries(
-    Object.entries(values).map(([name, value]) => [name, { value, isSecret: keeper.program.holdsSecrets(name) }]),
+    Object.entries(values).map(([name, value]) => [
+      name,
+      { value, bytes: keeper.program.bytesOf?.(name), isSecret: keeper.program.holdsSecrets(name) },
+    ]),
   )
   await (lacksOwnFolder(before, next) ? rules.render(configs) : files.tryOut(rules, configs, signal))
   pprofUrl(next)

@@ -1,5 +1,5 @@
 import { fsync } from 'node:fs'
-import type { FileHandle } from 'node:fs/promises'
+import { type FileHandle, open } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import { AgentError } from './errors.js'
 
@@ -11,3 +11,9 @@ export function requireLinux(platform: NodeJS.Platform = process.platform): void
 
 /** Makes an open file durable. `handle.sync()` would throw under Yarn's Plug'n'Play. */
 export const syncFile = ({ fd }: FileHandle): Promise<void> => promisify(fsync)(fd)
+
+/** Makes the entries of a folder survive a power failure. */
+export async function syncFolder(folder: string): Promise<void> {
+  const handle = await open(folder, 'r')
+  await syncFile(handle).finally(() => handle.close())
+}

@@ -31,6 +31,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   const cwd = await workingFolder(preparation)
   saved.ports = await freePorts(preparation)
   upTargetOf({ order, ports: saved.ports })
+  const data = order.program.data ? await host.data.open(order.path, user) : undefined
   // A crashed process gets the credential that it had, so that its restart waits for no keeper.
   if (saved.token === '') {
     saved.token = host.newToken()
@@ -42,7 +43,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   // On a full disk the process runs without the folder.
   await host.machine.makePrivateFolder(stateDir, user.uid)
   const needsKeepers = !hasJoinedBefore(saved, order.program)
-  return { order, user, cwd, ports: saved.ports, marker: folder, token: saved.token, stateDir, needsKeepers }
+  return { order, user, cwd, data, ports: saved.ports, marker: folder, token: saved.token, stateDir, needsKeepers }
 }
 
 async function workingFolder({ host, order, folder, saved, say, whileWanted }: Preparation): Promise<string> {

@@ -16,6 +16,8 @@ export interface Program {
   readonly command: readonly string[]
   readonly artefact?: Artefact
   readonly user?: string
+  /** It has a lasting folder, which pins it to its host. */
+  readonly data?: boolean
   readonly env?: Readonly<Record<string, string | number | boolean>>
   /** Name → a port, or a range as `9000-9099`. */
   readonly ports?: Readonly<Record<string, string | number>>
@@ -33,6 +35,13 @@ export interface Program {
   readonly version?: string
   readonly limits?: { readonly memory?: number; readonly openFiles?: number }
   readonly logs?: { readonly size?: number; readonly keep?: number }
+}
+
+/** What a rendered config may ask of its process, by `${ref:process#/…}`. */
+export interface ProcessValues {
+  readonly instance: string
+  readonly data: string | undefined
+  port(name: string): number | undefined
 }
 
 /** The live session that has a name. */

@@ -11,6 +11,7 @@ import type { Host } from './host.js'
 import { environmentOf, expand, type Launch, otherUser, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { confirmUp, endsProgram } from './probe.js'
+import type { ProcessValues } from './protocol.js'
 import type { Running, Started } from './running.js'
 
 /** The KEEPER_PROCESS of the checks of a name. */
@@ -21,6 +22,12 @@ export const targetsOf = (launch: Launch): { name: string; pointer: string; file
     const [name = '', pointer = ''] = what.split(/#(.*)/s)
     return { name, pointer, file: resolve(launch.cwd, expand(file, launch)) }
   })
+
+const valuesOf = ({ order, data, ports }: Launch): ProcessValues => ({
+  instance: order.path.split('/')[2] ?? '',
+  data,
+  port: (name) => (Object.hasOwn(ports, name) ? ports[name] : undefined),
+})
 
 export function rulesOf(host: Host, launch: Launch, running: () => Running | undefined): FileRules {
   const { onChange, check, signal: given } = launch.order.program
@@ -38,7 +45,7 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
       Promise.all(
         targetsOf(launch).map(async (one) => ({
           file: one.file,
-          text: await host.render(one, configs[one.name]?.value),
+          text: await host.render(one, configs[one.name] ?? { value: undefined }, valuesOf(launch)),
         })),
       ),
     write: (files) =>
@@ -77,7 +84,11 @@ export async function filesOnDisk(host: Host, { launch, wallMs }: Started): Prom
   return { started, told }
 }
 
-const foldersOf = (host: Host, { cwd }: Launch): string[] => [cwd, ...host.allowed.folders]
+const foldersOf = (host: Host, { cwd, data }: Launch): string[] => [
+  cwd,
+  ...(data ? [data] : []),
+  ...host.allowed.folders,
+]
 
 const cannotWrite =
   (files: readonly Rendering[]) =>

@@ -38,8 +38,9 @@ export interface Saved {
   refused?: { readonly generation: number; readonly program: Program; readonly kept: Program } | undefined
 }
 
-export const folderOf = (dataDir: string, path: string): string =>
-  join(dataDir, 'processes', path.replace(/[%,]/g, encodeURIComponent).replaceAll('/', ','))
+export const folderNameOf = (path: string): string => path.replace(/[%,]/g, encodeURIComponent).replaceAll('/', ',')
+
+export const folderOf = (dataDir: string, path: string): string => join(dataDir, 'processes', folderNameOf(path))
 
 export function newState(order: Order, sinceWallMs: number): Saved {
   const { path, generation } = order

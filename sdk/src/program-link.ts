@@ -13,6 +13,8 @@ export interface ProgramLink {
   feed(names: readonly string[], reader: ConfigReader): { readonly trouble: unknown }
   /** As `Config.status.secret`, for any config that the process follows. */
   holdsSecrets(name: string): boolean
+  /** The JSON of a config that the process follows, as the keeper wrote it. */
+  bytesOf?(name: string): Uint8Array | undefined
 }
 
 export function programLink(use: ClientUse): ProgramLink {
@@ -26,5 +28,6 @@ export function programLink(use: ClientUse): ProgramLink {
       return applier.feed
     },
     holdsSecrets: (name) => configs.entry(name)?.held?.secret === true,
+    bytesOf: (name) => configs.entry(name)?.held?.bytes,
   }
 }

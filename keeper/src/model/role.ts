@@ -99,10 +99,10 @@ function specOf(file: RoleFile): RoleSpec {
 
 function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
   if (!deploy || !Array.isArray(deploy.command)) return undefined
-  const { count = 1, place, restartAfter, at, timeZone = 'UTC', ...program } = deploy
+  const { count = 1, place, restartAfter, at, timeZone = 'UTC', data, ...program } = deploy
   const version = program.version !== undefined && { version: String(program.version) }
   return {
-    program: { ...program, command: program.command.map(String), ...version },
+    program: { ...program, ...(data === true && { data }), command: program.command.map(String), ...version },
     count: Math.min(count, limits.deployCountMax),
     hosts: place?.hosts ?? {},
     apart: place?.apart ?? ['zone', 'host'],
@@ -146,7 +146,7 @@ export const readRoleNames = (store: StoreReader): string[] =>
 export const isProxied = (program: Program | undefined): boolean =>
   (program?.up ?? program?.render ?? program?.pprof) !== undefined
 
-const restartingKeys: ReadonlySet<string> = new Set(['command', 'artefact', 'env', 'ports', 'user', 'limits'])
+const restartingKeys: ReadonlySet<string> = new Set(['command', 'artefact', 'env', 'ports', 'user', 'limits', 'data'])
 
 /** The part of a program whose change restarts processes, as text. */
 export const programOf = (program: Program | undefined): string =>

@@ -8,7 +8,10 @@ import type { ConfigSet } from './config-set.js'
 import type { Entry } from './entry.js'
 import { type Held, type Place, type Reported, wireState, withinFrame } from './held.js'
 
-export type FedConfigs = Readonly<Record<string, { readonly value: unknown; readonly isSecret: boolean }>>
+/** `bytes` is the JSON of the value, as the keeper wrote it. */
+export type FedConfigs = Readonly<
+  Record<string, { readonly value: unknown; readonly isSecret: boolean; readonly bytes?: Uint8Array | undefined }>
+>
 
 /** What is known of a program that got a config. Keepers count all three as applied, and show the word. */
 export type Taken = 'applied' | 'written' | 'signalled'
@@ -139,7 +142,9 @@ export class Feed {
   #configs(heldOf: (entry: Entry) => Held | undefined): FedConfigs | undefined {
     const all = this.#entries.flatMap((entry) => heldOf(entry) ?? [])
     if (all.length < this.#entries.length) return undefined
-    return Object.fromEntries(all.map(({ name, value, secret }) => [name, { value, isSecret: secret === true }]))
+    return Object.fromEntries(
+      all.map(({ name, value, bytes, secret }) => [name, { value, bytes, isSecret: secret === true }]),
+    )
   }
 
   #changed(entry: Entry, push?: Place): void {

@@ -33,6 +33,8 @@ export class AgentHost {
   agent: Service | undefined
   /** Stands in for the download and the check of an artefact. */
   fetch: (artefact: Artefact) => Promise<unknown> = async () => {}
+  /** The names that have a data folder here. */
+  readonly data = new Set<string>()
   readonly #program: Program
   readonly #token: string | undefined
   /** Folder → the text of its state file. */
@@ -107,6 +109,14 @@ export class AgentHost {
       },
       openLog: () => ({ open: () => undefined, note() {}, trim: async () => {}, read: notSimulated }),
       openArtefacts: () => ({ fetch: (artefact) => this.fetch(artefact).then(() => '/srv'), prune: async () => {} }),
+      openData: () => ({
+        list: async () => [...this.data].sort(),
+        open: async (path) => {
+          this.data.add(path)
+          return `/data/${path}`
+        },
+        remove: async (path) => void this.data.delete(path),
+      }),
       makePrivateFolder: async () => {},
       removeLeftovers: async () => {},
     }

@@ -104,7 +104,7 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
     connection: { endpoints, ...(tls && { tls }), tokenFile: options.tokenFile },
     newToken: () => `${TOKEN_PREFIX}${randomBytes(32).toString('base64url')}`,
     // Only programs without the SDK need these modules.
-    render: async (target, value) => (await import('../exec/targets.js')).rendered(target, value),
+    render: async (...asked) => (await import('../exec/targets.js')).rendered(...asked),
     profile: async (...asked) => (await import('../exec/go-profile.js')).goProfile(...asked),
     tell: (line) => (output.json ? output.value({ unixMs: Date.now(), message: line }) : output.line(oneLine(line))),
   }

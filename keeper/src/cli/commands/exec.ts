@@ -147,7 +147,7 @@ async function supervise(
 ): Promise<number> {
   const wait = { timeoutMs, ...(signal && { signal }) }
   let hasFiles = false
-  const written = supervisor.keepFiles(keeper.program).then(() => {
+  const written = supervisor.keepFiles(keeper.program, keeper.self.name).then(() => {
     hasFiles = true
   })
   // These calls say why a config does not come.

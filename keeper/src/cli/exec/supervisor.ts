@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ConfigFiles, confirmUp, endsProgram, type FileRules, Prober, type ProbeTarget } from '@keeper/agent/programs'
 import type { ConfigReader, ProgramLink } from '@keeper/sdk'
 import { Child, type ChildOptions } from './child.js'
-import { rendered, type Target, withDraft, writeAll } from './targets.js'
+import { renderedByExec, type Target, withDraft, writeAll } from './targets.js'
 import { untilUp } from './up.js'
 
 export interface SupervisorOptions {
@@ -126,8 +126,8 @@ export class Supervisor {
   }
 
   /** Hands the configs to the command from now on. Resolves when the first files are written. */
-  async keepFiles(program: ProgramLink): Promise<void> {
-    const reader = this.#files.readerFor(this.#rules())
+  async keepFiles(program: ProgramLink, instance: string): Promise<void> {
+    const reader = this.#files.readerFor(this.#rules(instance))
     const apply: ConfigReader['apply'] = (configs, context) => {
       this.#revision = context.revision
       this.#hasFailed = false
@@ -153,7 +153,7 @@ export class Supervisor {
     return this.#hasFailed
   }
 
-  #rules(): FileRules {
+  #rules(instance: string): FileRules {
     const { targets, mode, onChange, check, signal: name, up } = this.#options
     return {
       onChange,
@@ -161,7 +161,7 @@ export class Supervisor {
       render: async (configs) =>
         targets.map((target) => ({
           file: target.file,
-          text: rendered(target, configs[target.name]?.value),
+          text: renderedByExec(target, configs[target.name] ?? { value: undefined }, instance),
           isSecret: configs[target.name]?.isSecret ?? false,
         })),
       write: (files) => writeAll(files, mode),

@@ -2,11 +2,15 @@ import { randomBytes } from 'node:crypto'
 import { constants, type Stats } from 'node:fs'
 import { type FileHandle, lstat, open, readlink, realpath, rename, rm, stat, unlink, writeFile } from 'node:fs/promises'
 import { basename, dirname, extname, join, resolve } from 'node:path'
+import type { ProcessValues } from '@keeper/agent'
 import type { Rendering } from '@keeper/agent/programs'
+import type { FedConfigs } from '@keeper/sdk'
 import { KeeperError } from '../../base/errors.js'
 import { syncFile } from '../../base/platform.js'
 import { printFormatOf, printValue } from '../../features/config/compile/formats/print.js'
+import { type Lacks, withProcessValues } from '../../features/config/compile/refs/process.js'
 import type { Json } from '../../features/config/compile/text/json.js'
+import { PROCESS_MARK } from '../../model/records/deploy.js'
 import { atPointer } from '../input/arguments.js'
 
 /** One file that is kept current. */
@@ -48,12 +52,39 @@ export async function checkTargets(targets: readonly Target[]): Promise<void> {
   }
 }
 
-/** What the file shall hold. Throws E_NOT_FOUND where the value has nothing at the pointer. */
-export function rendered(target: Target, value: unknown): string {
-  const part = atPointer(value, target.pointer)
-  if (part === undefined)
+type Config = Pick<FedConfigs[string], 'value' | 'bytes'>
+
+const underAgent: Lacks = {
+  data: 'its role has no data folder: add `data: true` to deploy',
+  port: (name) => `deploy.ports has no port named ${name}`,
+}
+
+const underExec: Lacks = {
+  data: 'set KEEPER_DATA_DIR for keeper exec',
+  port: (name) => `set KEEPER_PORT_${name.toUpperCase()} for keeper exec`,
+}
+
+/**
+ * What the file shall hold. Throws E_NOT_FOUND where the value has nothing at the pointer, and E_INVALID_ARGUMENT where it asks for
+ * a value that the process lacks.
+ */
+export function rendered(target: Target, { value, bytes }: Config, own: ProcessValues, lacks = underAgent): string {
+  const partOf = (whole: unknown): Json => {
+    const part = atPointer(whole, target.pointer)
+    if (part !== undefined) return part as Json
     throw new KeeperError('E_NOT_FOUND', `${target.name} has nothing at ${target.pointer} for ${target.file}`)
-  return printValue(printFormatOf(target.file), part as Json)
+  }
+  const asks = bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(PROCESS_MARK)
+  return printValue(printFormatOf(target.file), asks ? withProcessValues(bytes, partOf, own, lacks) : partOf(value))
+}
+
+/** As `rendered`, for `keeper exec`. It takes the folder and the ports from the variables that an agent would set. */
+export function renderedByExec(target: Target, config: Config, instance: string, env = process.env): string {
+  const ports = (name: string): number | undefined => {
+    const text = env[`KEEPER_PORT_${name.toUpperCase()}`] ?? ''
+    return /^\d{1,5}$/.test(text) ? Number(text) : undefined
+  }
+  return rendered(target, config, { instance, data: env.KEEPER_DATA_DIR || undefined, port: ports }, underExec)
 }
 
 /** A text that is on the disk, beside the file that it is for. */

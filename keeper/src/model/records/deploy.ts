@@ -17,6 +17,9 @@ export const AGENT_ROLE = '_keeper/agent'
 /** An agent gives each process this label: the revision of the role file that it starts the process from. */
 export const DEPLOYED_LABEL = 'deployed'
 
+/** A config with this text asks for a value of the process that it is rendered for. */
+export const PROCESS_MARK = '${ref:process#'
+
 /** `/default/host/<name>`: a host whose agent has joined. It stays while names are placed on it. */
 export interface HostRecord {
   readonly v: 1

@@ -107,11 +107,19 @@ function namesIn(value: Json, found = new Set<string>()): ReadonlySet<string> {
 
 /** Bytes that end in blanks. Placeholders within the text of a secret are not replaced. */
 function filled(value: Json, secrets: ReadonlyMap<string, Opened>): Pick<Filled, 'bytes' | 'hash'> {
+  // Every reader of JSON takes the escape for `$`. By it an agent knows that a secret asks nothing of its process.
+  const jsonOf = (name: string): string =>
+    JSON.stringify(secrets.get(name)?.text ?? '')
+      .slice(1, -1)
+      .replace(/\$(?=\{ref:process)/g, '\\u0024')
+  // A mark that no value has keeps the place of each secret while the rest is written.
+  const place = `<${createHash('sha256').update(JSON.stringify(value)).digest('hex')}>`
   const text = JSON.stringify(value, (_key, part: Json) =>
-    typeof part === 'string'
-      ? part.replace(secretPlaceholder, (_all, name: string) => secrets.get(name)?.text ?? '')
-      : part,
+    typeof part === 'string' ? part.replace(secretPlaceholder, `${place}$1${place}`) : part,
   )
+    .split(place)
+    .map((piece, at) => (at % 2 === 0 ? piece : jsonOf(piece)))
+    .join('')
   const salts = [...secrets.values()].map(({ salt }) => salt).join()
   const bytes = encodeText(text + blanksOf(createHash('sha256').update(salts).digest()))
   return { bytes, hash: createHash('sha256').update(bytes).digest('hex') }

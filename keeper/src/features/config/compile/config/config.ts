@@ -6,7 +6,7 @@ import { locate } from '../formats/locate.js'
 import { audienceText } from '../overlays/audience.js'
 import { combinations } from '../overlays/combinations.js'
 import { mergePatch } from '../overlays/overlays.js'
-import { hasSecret, secretsOf } from '../refs/placeholders.js'
+import { isCertain, secretsOf } from '../refs/placeholders.js'
 import type { BoundRefs, Resolved } from '../refs/resolve.js'
 import type { SchemaFault } from '../schema/messages.js'
 import type { ConfigSchema, SchemaCompiler } from '../schema/schema.js'
@@ -133,7 +133,7 @@ class Variants {
   #checked(schema: ConfigSchema, draft: Json, set: readonly number[], resolved?: Resolved): Json {
     const { value, faults } = schema.check(draft)
     const known = faults
-      .filter((fault) => fault.rule === 'schema/type' || !hasSecret(at(value, fault.pointer)))
+      .filter((fault) => isCertain(fault, at(value, fault.pointer)))
       .flatMap((fault) => (resolved ? this.#throughRef(fault, resolved, set) : fault))
     if (known.length === 0) known.push(...deployFaults(this.#reader.group.name, value))
     this.#findings.push(...this.#blame(set, known))

@@ -4,7 +4,7 @@ import { diffValues } from '../diff/diff.js'
 import { locate } from '../formats/locate.js'
 import { parseYaml } from '../formats/yaml.js'
 import { mergePatch } from '../overlays/overlays.js'
-import { hasSecret } from '../refs/placeholders.js'
+import { isCertain } from '../refs/placeholders.js'
 import { type ConfigSchema, SchemaCompiler } from '../schema/schema.js'
 import { canonicalText } from '../text/canonical.js'
 import { type Finding, inFile, type Remark } from '../text/finding.js'
@@ -102,10 +102,7 @@ class TestRunner {
     const schema = file && this.#schemas.compile(sourceText(file.bytes)).schema
     if (!schema) return { value }
     const checked = schema.check(copy(value))
-    // The secret is not known here, but it is always text.
-    const faults = checked.faults.filter(
-      ({ rule, pointer }) => rule === 'schema/type' || !hasSecret(at(checked.value, pointer)),
-    )
+    const faults = checked.faults.filter((fault) => isCertain(fault, at(checked.value, fault.pointer)))
     return faults.length > 0 ? { errors: faults } : { value: checked.value }
   }
 }

@@ -23,18 +23,29 @@ export interface Secret {
   readonly name: string
 }
 
+/** `${ref:process#/ports/http}`: stays in the value. It is filled in when a file is rendered for a process. */
+export interface ProcessRef {
+  readonly kind: 'process'
+  readonly text: string
+  readonly at: number
+  readonly pointer: string
+}
+
+export type Placeholder = Ref | Secret | ProcessRef
+
 const placeholder = /\$\{(ref|secret):([^{}]*)\}/g
 const opened = /\$\{(ref|secret):/g
 
 /** The placeholders of a string, in order; any other `${…}` is left alone. */
-export function placeholdersIn(text: string): (Ref | Secret)[] {
+export function placeholdersIn(text: string): Placeholder[] {
   if (!text.includes('${')) return []
-  return [...text.matchAll(placeholder)].map((match): Ref | Secret => {
+  return [...text.matchAll(placeholder)].map((match): Placeholder => {
     const [all, kind, body = ''] = match
     if (kind === 'secret') return { kind: 'secret', text: all, at: match.index, name: body }
     const hash = body.indexOf('#')
     const name = hash < 0 ? body : body.slice(0, hash)
-    return { kind: 'ref', text: all, at: match.index, name, pointer: hash < 0 ? '' : body.slice(hash + 1) }
+    const found = { text: all, at: match.index, pointer: hash < 0 ? '' : body.slice(hash + 1) }
+    return name === 'process' ? { kind: 'process', ...found } : { kind: 'ref', name, ...found }
   })
 }
 
@@ -53,8 +64,9 @@ export function eachTemplate(value: Json, visit: (text: string, pointer: string)
 export function placeholderProblems(text: string, pointer: string): Remark[] {
   const found = placeholdersIn(text)
   const remarks = found.flatMap((one): Remark[] => {
-    const message = one.kind === 'ref' ? refProblem(one) : secretProblem(one)
-    return message ? [{ rule: `${one.kind}/syntax`, pointer, message }] : []
+    const message =
+      one.kind === 'ref' ? refProblem(one) : one.kind === 'secret' ? secretProblem(one) : processProblem(one)
+    return message ? [{ rule: `${one.kind === 'secret' ? 'secret' : 'ref'}/syntax`, pointer, message }] : []
   })
   if ([...text.matchAll(opened)].length > found.length)
     remarks.push({ rule: 'ref/syntax', pointer, message: 'a \u0024{ref:…} or \u0024{secret:…} without its }' })
@@ -72,9 +84,21 @@ function refProblem({ text, name, pointer }: Ref): string | undefined {
 const secretProblem = ({ text, name }: Secret): string | undefined =>
   isSecretName(name) ? undefined : `${text}: a secret’s name has letters, digits, and . _ - / between them`
 
-/** Does the value contain a secret? The compiler does not know secrets, so it cannot check their form. */
-export const hasSecret = (value: Json | undefined): boolean =>
-  typeof value === 'string' && placeholdersIn(value).some(({ kind }) => kind === 'secret')
+const processProblem = ({ text, pointer }: ProcessRef): string | undefined =>
+  /^\/(?:data|instance|ports\/[a-z]\w{0,31})$/.test(pointer)
+    ? undefined
+    : `${text}: a process has /data, /instance and /ports/NAME, e.g. \${ref:process#/ports/http}`
+
+/**
+ * Is a schema's complaint about a value certain? The compiler knows neither secrets nor the values of a process. It knows only their
+ * type: text, or a number for a port that stands alone.
+ */
+export function isCertain({ rule, message }: Pick<Remark, 'rule' | 'message'>, value: Json | undefined): boolean {
+  const late = typeof value === 'string' ? placeholdersIn(value).find(({ kind }) => kind !== 'ref') : undefined
+  if (!late) return true
+  const isPort = late.kind === 'process' && late.text === value && late.pointer.startsWith('/ports/')
+  return rule === 'schema/type' && !(isPort && /^expected [^,]*(?:integer|number)/.test(message))
+}
 
 /** Checked before a pointer is made, because a list may have 100,000 words. */
 const mayHave = (value: Json): boolean => (typeof value === 'string' ? value.includes('${') : typeof value === 'object')
@@ -84,8 +108,7 @@ export function secretsOf(values: readonly Json[]): SecretUse[] {
   const found = new Map<string, Set<string>>()
   for (const value of values)
     eachTemplate(value, (text, pointer) => {
-      for (const { kind, name } of placeholdersIn(text)) {
-        if (kind !== 'secret') continue
+      for (const { name } of placeholdersIn(text).filter((one) => one.kind === 'secret')) {
         const pointers = found.get(name) ?? new Set()
         found.set(name, pointers.add(pointer))
       }

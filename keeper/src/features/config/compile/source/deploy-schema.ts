@@ -1,7 +1,7 @@
 import type { Program } from '@keeper/agent'
 import { Cron } from 'croner'
 import { limits } from '../../../../base/limits.js'
-import { secretsOf } from '../refs/placeholders.js'
+import { eachTemplate, placeholdersIn, secretsOf } from '../refs/placeholders.js'
 import type { SchemaFault } from '../schema/messages.js'
 import { at, type Json } from '../text/json.js'
 
@@ -59,6 +59,7 @@ export const deployProperties = {
         },
       ),
       user: text('Default: the only --allow-user of the agent.'),
+      data: { type: 'boolean', description: 'Each process gets {data}, a lasting folder, and stays on its host.' },
       place: object('Where the processes run.', {
         hosts: map('Labels that a host must have.', '.', { type: ['string', 'number', 'boolean'] }, limits.labelsMax),
         apart: { type: 'array', items: { type: 'string' }, maxItems: 8, description: 'Default: [zone, host].' },
@@ -149,6 +150,10 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     refuse('', `deploy has more than ${limits.programBytesMax} bytes`)
   for (const pointer of secretsOf([deploy]).flatMap(({ pointers }) => pointers))
     refuse(pointer, 'a secret may not stand in deploy: put it into a config that the process reads')
+  eachTemplate(deploy, (text, pointer) => {
+    if (placeholdersIn(text).some(({ kind }) => kind === 'process'))
+      refuse(pointer, 'in deploy, write {data}, {instance} or {ports.NAME}')
+  })
   for (const [port, range] of Object.entries(ports)) {
     const [first = 0, last = first] = String(range).split('-').map(Number)
     if (first > last || last > 65_535) refuse(`/ports/${port}`, `expected a rising range up to 65535, got ${range}`)

@@ -1,0 +1,44 @@
+/** `${ref:process#/ports/http}`: a value that only the host knows. It stays in the config until a file is rendered from it. */
+
+import { randomUUID } from 'node:crypto'
+import type { ProcessValues } from '@keeper/agent'
+import { decodeText } from '../../../../base/codec.js'
+import { KeeperError } from '../../../../base/errors.js'
+import type { Json } from '../text/json.js'
+import { type ProcessRef, placeholdersIn } from './placeholders.js'
+
+/** Why a process lacks a value, by who runs it. */
+export interface Lacks {
+  readonly data: string
+  port(name: string): string
+}
+
+/**
+ * The value of a config with what it asks of its process. `partOf` picks the part that is rendered, because another part may be
+ * for a role with other ports. Throws E_INVALID_ARGUMENT for a value that the process lacks.
+ */
+export function withProcessValues(
+  bytes: Uint8Array,
+  partOf: (value: unknown) => Json,
+  values: ProcessValues,
+  lacks: Lacks,
+): Json {
+  // The keeper writes the `$` of such a placeholder as an escape where it is the text of a secret.
+  const dollar = randomUUID()
+  const masked = decodeText(bytes).replace(/\\(?:u0024|.)/g, (escaped) => (escaped.length > 2 ? dollar : escaped))
+  const lookUp = ({ text, pointer }: ProcessRef): string | number => {
+    const [, key, port = ''] = pointer.split('/')
+    const found = key === 'instance' ? values.instance : key === 'data' ? values.data : values.port(port)
+    if (found !== undefined) return found
+    throw new KeeperError('E_INVALID_ARGUMENT', `${text}: ${key === 'data' ? lacks.data : lacks.port(port)}`)
+  }
+  const fill = (text: string): string | number => {
+    const refs = placeholdersIn(text).filter((one) => one.kind === 'process')
+    if (refs[0]?.text === text) return lookUp(refs[0])
+    const ends = [0, ...refs.map(({ at, text }) => at + text.length)]
+    const pieces = refs.map((ref, index) => text.slice(ends[index], ref.at) + lookUp(ref))
+    return [...pieces, text.slice(ends.at(-1))].join('').replaceAll(dollar, '$$')
+  }
+  const part = JSON.stringify(partOf(JSON.parse(masked)))
+  return JSON.parse(part, (_key, value: Json) => (typeof value === 'string' ? fill(value) : value))
+}
