@@ -34,6 +34,7 @@ const long = [
 /** The agent needs Linux, and so do the tests that start one. */
 const linuxOnly = [
   'agent/src/!(platform).test.ts',
+  'agent/src/install/*.test.ts',
   'test/cluster/agent*.test.ts',
   'examples/{deployment,push-cluster}/*.long.test.ts',
 ]
@@ -45,6 +46,7 @@ export default defineConfig({
     alias: [
       { find: '@keeper/proto/wire', replacement: source('./proto/src/wire.ts') },
       { find: '@keeper/proto', replacement: source('./proto/src/index.ts') },
+      { find: '@keeper/agent/wanted', replacement: source('./agent/src/wanted.ts') },
       { find: '@keeper/sdk/testing', replacement: source('./sdk/src/testing/index.ts') },
       { find: '@keeper/sdk/host-lock', replacement: source('./sdk/src/edge/host-lock.ts') },
       { find: '@keeper/sdk', replacement: source('./sdk/src/index.ts') },

@@ -142,7 +142,7 @@ describe('the modules', () => {
     const table: Record<string, RegExp> = {
       sdk: /^(?:\.|node:|@keeper\/proto\/wire$)/,
       proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$)/,
-      agent: /^(?:\.|node:|@keeper\/sdk(?:\/host-lock)?$|(?:tar|yauzl|https-proxy-agent|proxy-from-env)$)/,
+      agent: /^(?:\.|node:|@keeper\/sdk(?:\/host-lock)?$|(?:tar|yauzl|https-proxy-agent)$)/,
     }
     // they are built into no package
     const ownTests = new Set(['sdk/src/testing/wire-server.ts'])

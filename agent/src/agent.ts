@@ -8,6 +8,7 @@ import { limits } from './limits.js'
 import { Link } from './link.js'
 import { type LocalProcess, type LocalRequest, serveLocally } from './local.js'
 import { type Machine, thisMachine } from './machine.js'
+import { closeDataFolder } from './own-files.js'
 import { requireLinux } from './platform.js'
 import { readMarkers } from './proc.js'
 import type {
@@ -15,15 +16,18 @@ import type {
   Fetched,
   Following,
   Inventory,
+  LoginAnswer,
   Message,
   Order,
   Question,
   Report,
   Reports,
   Used,
+  WantedArtefact,
 } from './protocol.js'
 import { folderOf, newState, type Saved } from './state-file.js'
 import { Supervisor } from './supervisor.js'
+import { isSameArtefact, wantedBy } from './wanted.js'
 
 /**
  * Runs an agent until `signal` aborts. The caller must then end the process: the programs run on, and the next agent adopts
@@ -41,6 +45,11 @@ export async function runAgent(options: AgentOptions, signal: AbortSignal): Prom
   const dataDir = await realpath(options.dataDir)
   const agent = new Agent({ ...options, dataDir }, thisMachine, allowed, await readMarkers())
   await serveLocally(options.dataDir, (request) => agent.answer(request))
+  await closeDataFolder(
+    dataDir,
+    allowed,
+    thisMachine.readStates(dataDir, () => {}),
+  ).catch((error: unknown) => options.tell(`cannot set the modes in --data-dir: ${reasonOf(error)}`))
   await Promise.race([agent.run(), stopped]).finally(() => agent.close())
 }
 
@@ -63,7 +72,9 @@ export class Agent {
       machine,
       allowed,
       survivors,
-      artefacts: machine.openArtefacts(join(options.dataDir, 'artefacts'), allowed),
+      artefacts: machine.openArtefacts(join(options.dataDir, 'artefacts'), allowed, (artefact) =>
+        this.#login(artefact),
+      ),
       data: machine.openData(join(options.dataDir, 'data')),
       informed: new Promise((resolve) => {
         this.#tellInformed = resolve
@@ -171,19 +182,28 @@ export class Agent {
     for (const [path, supervisor] of this.#supervisors)
       if (!paths.has(path))
         supervisor.dismiss(inventory.roles.some((role) => path.startsWith(`${role}/`)) ? 'stop' : 'leave')
-    this.#fetched = this.#fetched.filter(({ artefact }) => inventory.fetch.some((one) => isSame(one, artefact)))
+    this.#fetched = this.#fetched.filter(({ artefact }) => inventory.fetch.some((one) => isSameArtefact(one, artefact)))
     for (const artefact of inventory.fetch) void this.#fetchAhead(artefact)
     this.#tellInformed()
     void this.#report()
   }
 
-  async #fetchAhead(artefact: Artefact): Promise<void> {
+  async #login({ from, login }: Artefact): Promise<string> {
+    const answer = await this.#link.ask<LoginAnswer>('agent.login', { from, login }, undefined, limits.awayMs)
+    if (answer?.login !== undefined) return answer.login
+    throw new Error(`cannot get its login: ${answer?.error ?? 'no keeper of 0.6.0 or later answers'}`)
+  }
+
+  async #fetchAhead(artefact: WantedArtefact): Promise<void> {
     const outcome = await this.#host.artefacts.fetch(artefact).then(
       () => ({}),
       (error: unknown) => ({ error: reasonOf(error).slice(0, limits.reasonChars) }),
     )
-    if (!this.#inventory?.fetch.some((one) => isSame(one, artefact))) return
-    this.#fetched = [...this.#fetched.filter((one) => !isSame(one.artefact, artefact)), { artefact, ...outcome }]
+    if (!this.#inventory?.fetch.some((one) => isSameArtefact(one, artefact))) return
+    this.#fetched = [
+      ...this.#fetched.filter((one) => !isSameArtefact(one.artefact, artefact)),
+      { artefact, isForUser: artefact.staysFile !== undefined, ...outcome },
+    ]
     await this.#report()
   }
 
@@ -235,11 +255,12 @@ export class Agent {
     if (!this.#inventory) return
     const { artefacts, dataDir, machine } = this.#host
     const orders = [...this.#supervisors.values()].flatMap(({ saved }) => [saved.order, saved.started?.launch.order])
-    await artefacts.prune([...this.#inventory.fetch, ...orders.flatMap((order) => order?.program.artefact ?? [])])
+    await artefacts.prune([
+      ...this.#inventory.fetch,
+      ...orders.flatMap((order) => (order && wantedBy(order.program)) ?? []),
+    ])
     await machine.removeLeftovers(join(dataDir, 'processes'), (folder) =>
       [...this.#supervisors.keys()].some((path) => folderOf(dataDir, path) === folder),
     )
   }
 }
-
-const isSame = (a: Artefact, b: Artefact): boolean => a.from === b.from && a.sha256 === b.sha256

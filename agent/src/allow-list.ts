@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process'
-import { constants } from 'node:fs'
-import { type FileHandle, open, readlink, realpath, stat } from 'node:fs/promises'
+import { realpath, stat } from 'node:fs/promises'
 import { userInfo } from 'node:os'
+import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
-import { AgentError, codeOf } from './errors.js'
+import { AgentError } from './errors.js'
 
 export interface User {
   readonly name: string
@@ -59,21 +59,23 @@ export function allowedUser({ users }: AllowList, wanted: string | undefined): U
 }
 
 /** The path of what is open, which no rename and no link can change. */
-export const pathOf = ({ fd }: FileHandle): string => `/proc/self/fd/${fd}`
+export const pathOf = ({ fd }: { readonly fd: number }): string => `/proc/self/fd/${fd}`
 
-/**
- * Opens a file or folder that lies below one of `folders`. It checks again what it has opened, because a program may swap a
- * folder for a link while an agent that is root follows the path.
- */
-export async function openBelow(folders: readonly string[], path: string): Promise<FileHandle> {
-  const isBelow = (real: string): boolean => folders.some((one) => one === '/' || `${real}/`.startsWith(`${one}/`))
-  const outside = new Error(`${path} is not below an --allow-dir of this agent`)
-  const real = await realpath(path).catch((error: unknown) => {
-    throw codeOf(error) === 'ENOENT' ? new Error(`${path} does not exist`) : error
-  })
-  if (!isBelow(real)) throw outside
-  const handle = await open(real, constants.O_RDONLY | constants.O_NONBLOCK)
-  if (isBelow(await readlink(pathOf(handle)))) return handle
-  await handle.close()
-  throw outside
+/** Is `path` this folder, or in it? Both are absolute, and without links. */
+export const isBelow = (folder: string, path: string): boolean => folder === '/' || `${path}/`.startsWith(`${folder}/`)
+
+/** The folders that an agent makes in its data folder. */
+const agentFolders = ['processes', 'artefacts', 'private', 'data']
+
+/** Why no role may name this path, which is without links. The data folder counts even below an allowed folder. */
+export function whyOutOfReach(folders: readonly string[], dataDir: string, path: string): string | undefined {
+  const above = folders.filter((folder) => isBelow(folder, path))
+  const isAgents =
+    agentFolders.some((name) => isBelow(join(dataDir, name), path)) ||
+    (isBelow(dataDir, path) && !above.some((folder) => isBelow(dataDir, folder)))
+  if (above.length === 0) return 'is not below an --allow-dir of this agent'
+  return isAgents ? "is in the agent's --data-dir, where a role reaches only its own files" : undefined
 }
+
+/** The path by which a program in `cwd` reaches `path`. It needs no right to the folders above its own. */
+export const pathFrom = (cwd: string, path: string): string => (isBelow(cwd, path) ? `./${relative(cwd, path)}` : path)

@@ -1,218 +1,164 @@
-import { createHash } from 'node:crypto'
-import { createWriteStream, existsSync } from 'node:fs'
-import { type FileHandle, mkdir, open, readdir, rename, rm, stat, statfs, utimes } from 'node:fs/promises'
-import { basename, join, resolve } from 'node:path'
-import { pipeline } from 'node:stream/promises'
-import type { ReadEntry } from 'tar'
-import { type AllowList, openBelow, pathOf } from './allow-list.js'
+import { createHash, randomUUID } from 'node:crypto'
+import { existsSync, lstatSync } from 'node:fs'
+import { chmod, chown, mkdir, readdir, rename, stat, utimes } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { type AllowList, allowedUser, type User } from './allow-list.js'
+import { idsOf, removeTree } from './as-user.js'
 import { reasonOf } from './errors.js'
+import { formatOf } from './install/formats.js'
+import { runInstaller } from './installer.js'
 import { limits } from './limits.js'
-import { syncFile } from './platform.js'
-import type { Artefact } from './protocol.js'
+import type { Artefact, WantedArtefact } from './protocol.js'
+import { fileNameOf } from './wanted.js'
 
-const isUrl = (from: string): boolean => /^[a-z]+:\/\//i.test(from)
+/** Asks the keepers for the login of an artefact, with its secrets. Rejects with a reason for people. */
+export type AskLogin = (artefact: Artefact) => Promise<string>
 
-/** `room-1.8.2.tar.gz` of a path or a URL. */
-export const fileNameOf = ({ from }: Artefact): string => basename(isUrl(from) ? from.replace(/[?#].*/s, '') : from)
+type OnProgress = (text: string) => void
 
-function folderNameOf(artefact: Artefact): string {
-  const hash = createHash('sha256').update(`${artefact.from}\n${artefact.sha256}`).digest('hex')
-  return `${fileNameOf(artefact)
-    .replace(/[^\w.-]/g, '_')
-    .slice(0, 80)}-${hash.slice(0, 16)}`
+function nameOf(artefact: Artefact, ...more: unknown[]): string {
+  const hash = createHash('sha256').update([artefact.from, String(artefact.sha256), ...more].join('\n'))
+  const readable = fileNameOf(artefact).replace(/[^\w.-]/g, '_')
+  return `${readable.slice(0, 80)}-${hash.digest('hex').slice(0, 16)}`
 }
 
-/** The artefacts of a host, each in a folder of its own. A folder appears whole, with its sum checked, or not at all. */
+/** Agents up to 0.5.0 made one copy for all users, which each could read. */
+const sharedNameOf = (artefact: Artefact): string => nameOf(artefact)
+const isSharedName = (name: string): boolean => /-[0-9a-f]{16}$/.test(name)
+
+const ownNameOf = (artefact: WantedArtefact, { uid }: User): string =>
+  `${nameOf(artefact, artefact.login, artefact.staysFile === true)}.${uid}`
+
+/**
+ * The artefacts of a host: a folder for each artefact and user. A folder appears whole, with its sum checked, or not at all.
+ * It belongs to its user, whose mode keeps others out. The files in it belong to the agent.
+ */
 export class Artefacts {
   readonly #folder: string
   readonly #allowed: AllowList
-  readonly #fetching = new Map<string, Promise<void>>()
+  readonly #askLogin: AskLogin
+  readonly #fetching = new Map<string, { readonly done: Promise<void>; readonly listeners: Set<OnProgress> }>()
   #pruning: Promise<void> = Promise.resolve()
 
-  constructor(folder: string, allowed: AllowList) {
+  /** `folder` lies in the agent's data folder. */
+  constructor(folder: string, allowed: AllowList, askLogin: AskLogin) {
     this.#folder = folder
     this.#allowed = allowed
+    this.#askLogin = askLogin
   }
 
-  /** Resolves with the artefact's folder. Rejects with a reason for people. */
-  async fetch(artefact: Artefact): Promise<string> {
-    await this.#pruning
-    const name = folderNameOf(artefact)
-    const folder = join(this.#folder, name)
-    if (!this.#fetching.has(name) && !existsSync(folder))
-      this.#fetching.set(
-        name,
-        this.#install(artefact, folder).finally(() => this.#fetching.delete(name)),
-      )
-    await this.#fetching.get(name)
-    return folder
+  /** Resolves with the folder of the artefact for its user. Rejects with a reason for people. */
+  async fetch(artefact: WantedArtefact, onProgress?: OnProgress): Promise<string> {
+    const [first, ...others] = usersOf(this.#allowed, artefact)
+    return others.reduce(
+      (before, user) => before.catch(() => this.#fetch(artefact, user, onProgress)),
+      this.#fetch(artefact, first, onProgress),
+    )
   }
 
   /** Removes the artefacts that are not `used`, except those that were used last. Never rejects. */
-  prune(used: readonly Artefact[]): Promise<void> {
-    this.#pruning = this.#pruning.then(() => this.#prune(new Set(used.map(folderNameOf)))).catch(() => {})
+  prune(used: readonly WantedArtefact[]): Promise<void> {
+    const names = used.flatMap((one) => [
+      sharedNameOf(one),
+      ...possibleUsers(this.#allowed, one).map((user) => ownNameOf(one, user)),
+    ])
+    this.#pruning = this.#pruning.then(() => this.#prune(new Set(names))).catch(() => {})
     return this.#pruning
   }
 
+  async #fetch(artefact: WantedArtefact, user: User, onProgress: OnProgress | undefined): Promise<string> {
+    await this.#pruning
+    const name = ownNameOf(artefact, user)
+    const [own, shared] = [join(this.#folder, name), join(this.#folder, sharedNameOf(artefact))]
+    if (existsSync(own)) return own
+    const found = lstatSync(shared, { throwIfNoEntry: false })
+    const hasShared = found !== undefined && (found.uid === user.uid || (found.mode & 0o001) !== 0)
+    if (hasShared && !isPacked(shared, artefact)) return shared
+    let fetching = this.#fetching.get(name)
+    if (!fetching) {
+      const listeners = new Set<OnProgress>()
+      const done = this.#install(artefact, user, own, listeners).finally(() => this.#fetching.delete(name))
+      fetching = { done, listeners }
+      this.#fetching.set(name, fetching)
+    }
+    if (onProgress) fetching.listeners.add(onProgress)
+    return fetching.done.then(
+      () => own,
+      (error: unknown) => (hasShared ? shared : Promise.reject(error)),
+    )
+  }
+
   async #prune(used: ReadonlySet<string>): Promise<void> {
-    if (this.#fetching.size > 0) return
     const spare: { path: string; usedMs: number }[] = []
     for (const name of await readdir(this.#folder)) {
       const path = join(this.#folder, name)
+      if ([...this.#fetching.keys()].some((one) => name.startsWith(one))) continue
       if (used.has(name)) await utimes(path, new Date(), new Date())
-      else if (name.endsWith('.part')) await remove(path)
+      else if (name.endsWith('.part')) await removeTree(path)
       else spare.push({ path, usedMs: (await stat(path)).mtimeMs })
     }
     for (const { path } of spare.sort((a, b) => b.usedMs - a.usedMs).slice(limits.spareArtefacts)) {
       await rename(path, `${path}.part`)
-      await remove(`${path}.part`)
+      await removeTree(`${path}.part`)
     }
   }
 
-  async #install(artefact: Artefact, folder: string): Promise<void> {
-    const work = `${folder}.part`
-    const [copy, unpacked] = [join(work, 'copy'), join(work, 'unpacked')]
-    const name = fileNameOf(artefact)
+  async #install(artefact: WantedArtefact, user: User, to: string, listeners: Set<OnProgress>): Promise<void> {
+    // The installer of an agent that was killed may still be writing into its own folder.
+    const work = `${to}.${randomUUID().slice(0, 8)}.part`
+    const named = (text: string): string => `artefact ${fileNameOf(artefact)}: ${text}`
     try {
-      await remove(work)
-      await mkdir(copy, { recursive: true })
-      const room = await roomIn(work)
-      const { sum, isFolder } = await this.#copy(artefact, copy, room)
-      if (artefact.sha256 !== undefined && sum !== artefact.sha256.toLowerCase())
-        throw new Error(`its sha256 is ${sum}, not ${artefact.sha256}`)
-      const isArchive = !isFolder && /\.(?:tar|tar\.gz|tgz)$/i.test(name)
-      if (isArchive) await unpack(join(copy, name), unpacked, room)
-      await syncAll(isArchive ? unpacked : copy)
-      await rename(isArchive ? unpacked : copy, folder)
+      await mkdir(this.#folder, { recursive: true, mode: 0o711 })
+      const login = artefact.login === undefined ? undefined : await this.#askLogin(artefact)
+      const place = { folders: this.#allowed.folders, dataDir: dirname(this.#folder), work }
+      const job = { artefact, user, login, stallMs: limits.stallMs, ...place }
+      const { folder, isPublic } = await runInstaller(job, (text) => {
+        for (const listener of listeners) listener(named(text))
+      })
+      // A daemon that starts as root may hand its work to another user, as nginx does.
+      if (!(isPublic && user.uid === 0)) await giveTo(user, folder)
+      await rename(folder, to)
     } catch (cause) {
-      throw new Error(`artefact ${name}: ${reasonOf(cause)}`, { cause })
+      throw new Error(named(reasonOf(cause)), { cause })
     } finally {
-      await remove(work)
+      await removeTree(work)
     }
   }
-
-  async #copy(artefact: Artefact, to: string, room: Room): Promise<{ sum: string; isFolder: boolean }> {
-    const file = join(to, fileNameOf(artefact))
-    if (isUrl(artefact.from)) return { sum: await save(await download(artefact), file, 0o755, room), isFolder: false }
-    const { folders } = this.#allowed
-    const source = await openBelow(folders, resolve(folders[0], artefact.from))
-    try {
-      const found = await source.stat()
-      if (found.isFile()) return { sum: await save(source.createReadStream(), file, 0o755, room), isFolder: false }
-      if (!found.isDirectory()) throw new Error('it is neither a file nor a folder')
-      return { sum: await this.#copyFolder(source, to, room), isFolder: true }
-    } finally {
-      await source.close()
-    }
-  }
-
-  /** The sum of a folder is that of `sha256sum`'s lines for its files, in the order of their paths' bytes. */
-  async #copyFolder(source: FileHandle, to: string, room: Room): Promise<string> {
-    const sums: { path: Buffer; sum: string }[] = []
-    const folders = ['.']
-    for (const folder of folders)
-      for (const entry of await readdir(`${pathOf(source)}/${folder}`, { withFileTypes: true })) {
-        const path = `${folder}/${entry.name}`
-        room(0, 1)
-        if (entry.isDirectory()) {
-          await mkdir(join(to, path))
-          folders.push(path)
-          continue
-        }
-        if (!entry.isFile()) throw noFile(path)
-        const file = await openBelow(this.#allowed.folders, join(pathOf(source), path))
-        const mode = modeOf((await file.stat()).mode)
-        sums.push({ path: Buffer.from(path), sum: await save(file.createReadStream(), join(to, path), mode, room) })
-      }
-    const lines = sums.sort((a, b) => a.path.compare(b.path)).map(({ path, sum }) => `${sum}  ${path}\n`)
-    return createHash('sha256').update(lines.join('')).digest('hex')
-  }
 }
 
-const remove = (path: string): Promise<void> => rm(path, { recursive: true, force: true })
-
-const noFile = (path: string): Error =>
-  new Error(`${path} is a link or a special file: pack the artefact with tar --dereference --hard-dereference`)
-
-/** Every user may read, only the agent may write, and nothing is setuid. */
-const modeOf = (mode: number): number => (mode & 0o111 ? 0o755 : 0o644)
-
-/** Counts what an artefact is about to take. Throws when that is too much. */
-type Room = (bytes: number, files: number) => void
-
-async function roomIn(folder: string): Promise<Room> {
-  const { bavail, bsize } = await statfs(folder)
-  const taken = { bytes: 0, files: 0 }
-  return (bytes, files) => {
-    taken.bytes += bytes + files * bsize
-    taken.files += files
-    if (taken.files > limits.artefactFilesMax) throw new Error(`it has more than ${limits.artefactFilesMax} files`)
-    if (taken.bytes > limits.artefactBytesMax) throw new Error(`it takes more than ${limits.artefactBytesMax} bytes`)
-    if (taken.bytes > bavail * bsize - limits.freeBytesMin) throw new Error('the disk is too full for it')
-  }
+async function giveTo(user: User, folder: string): Promise<void> {
+  await chmod(folder, idsOf(user) ? 0o500 : 0o700)
+  await chown(folder, user.uid, -1)
 }
 
-async function download({ from, sha256 }: Artefact): Promise<AsyncIterable<Uint8Array>> {
-  if (!from.startsWith('https://') || sha256 === undefined) throw new Error('a URL needs https and a sha256')
-  const answer = await fetch(from, { signal: AbortSignal.timeout(limits.fetchMs) })
-  if (answer.ok && answer.body) return answer.body
-  await answer.body?.cancel()
-  throw new Error(`the server answers ${answer.status}`)
+/** Keepers up to 0.5.0 do not say whose artefact is to be fetched ahead. The start of a process always does. */
+const usersOf = (allowed: AllowList, { user, staysFile }: WantedArtefact): [User, ...User[]] =>
+  staysFile === undefined ? (allowed.users as [User, ...User[]]) : [allowedUser(allowed, user)]
+
+const possibleUsers = ({ users }: AllowList, { user }: WantedArtefact): User[] =>
+  users.filter(({ name }) => user === undefined || name === user)
+
+/** An earlier agent unpacked by the name alone. */
+function isPacked(shared: string, artefact: WantedArtefact): boolean {
+  const file = join(shared, fileNameOf(artefact))
+  return !artefact.staysFile && lstatSync(file, { throwIfNoEntry: false })?.isFile() === true && !!formatOf(file)
 }
 
-/** Resolves with the SHA-256 of what it wrote. */
-async function save(source: AsyncIterable<Uint8Array>, file: string, mode: number, room: Room): Promise<string> {
-  const hash = createHash('sha256')
-  async function* counted(): AsyncGenerator<Uint8Array> {
-    for await (const chunk of source) {
-      room(chunk.length, 0)
-      hash.update(chunk)
-      yield chunk
-    }
+/**
+ * Closes the copies that an earlier agent left open to all users. A copy goes to the user whose processes have it, because they
+ * may run in it and its source may be gone. One that root or several users have stays open until it is pruned.
+ */
+export async function closeSharedCopies(
+  folder: string,
+  allowed: AllowList,
+  used: readonly WantedArtefact[],
+): Promise<void> {
+  for (const name of (await readdir(folder)).filter(isSharedName)) {
+    const path = join(folder, name)
+    if (((await stat(path)).mode & 0o001) === 0) continue
+    const users = used.flatMap((one) => (sharedNameOf(one) === name ? possibleUsers(allowed, one) : []))
+    const [owner, other] = new Set(users.length > 0 ? users : allowed.users)
+    if (owner && !other && owner.uid !== 0) await giveTo(owner, path)
+    else if (users.length === 0) await chmod(path, 0o700)
   }
-  await pipeline(counted, createWriteStream(file, { mode }))
-  return hash.digest('hex')
-}
-
-async function unpack(file: string, to: string, room: Room): Promise<void> {
-  const { extract } = await import('tar')
-  let refusal: unknown
-  const check = (entry: ReadEntry): void => {
-    const { path, type, size, mode = 0 } = entry
-    if (path.startsWith('/') || path.split('/').includes('..')) throw new Error(`${path} leaves the artefact's folder`)
-    if (type !== 'File' && type !== 'OldFile' && type !== 'Directory') throw noFile(path)
-    room(size, 1)
-    entry.mode = type === 'Directory' ? 0o755 : modeOf(mode)
-  }
-  await mkdir(to)
-  await extract({
-    file,
-    cwd: to,
-    strict: true,
-    preserveOwner: false,
-    // An error that a filter throws would be uncaught.
-    filter(_path, entry) {
-      try {
-        if (!refusal) check(entry as ReadEntry)
-      } catch (error) {
-        refusal = error
-      }
-      return !refusal
-    },
-  }).catch((error: unknown) => {
-    refusal ??= error
-  })
-  if (refusal) throw refusal
-}
-
-/** After a loss of power, a folder under its final name must not have empty files. */
-async function syncAll(folder: string): Promise<void> {
-  const paths = await readdir(folder, { recursive: true })
-  const syncing = async (): Promise<void> => {
-    for (let path = paths.pop(); path !== undefined; path = paths.pop()) {
-      const handle = await open(join(folder, path))
-      await syncFile(handle).finally(() => handle.close())
-    }
-  }
-  await Promise.all([syncing(), syncing()])
 }

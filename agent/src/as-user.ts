@@ -1,16 +1,48 @@
 /** Asks the kernel what the user of a role may do, by a child process of that user. The agent never changes its own user. */
 
-import { spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { promisify } from 'node:util'
 import type { User } from './allow-list.js'
+import { limits } from './limits.js'
 
 /** The options of `spawn` for a user. Undefined for the agent's own user. */
 export const idsOf = ({ uid, gid }: User): Pick<User, 'uid' | 'gid'> | undefined =>
   uid === process.getuid?.() ? undefined : { uid, gid }
 
-/** May the user execute this file, or enter this folder? A relative path begins at `cwd`, as it does for a program there. */
-export async function mayExecute(user: User, cwd: string, path: string): Promise<boolean> {
-  const child = spawn('/bin/sh', ['-c', 'test -x "$1"', 'sh', path], { cwd, env: {}, stdio: 'ignore', ...idsOf(user) })
-  const [code] = await once(child, 'exit')
-  return code === 0
+/** Runs a fixed shell script with `path` as `$1` and `descriptor` as 3. Resolves with why it failed, or with undefined. */
+export async function runAs(
+  user: User,
+  cwd: string,
+  script: string,
+  { path = '', descriptor }: { readonly path?: string; readonly descriptor?: number },
+): Promise<string | undefined> {
+  const child = spawn('/bin/sh', ['-c', script, 'sh', path], {
+    cwd,
+    env: { PATH: process.env.PATH },
+    stdio: ['ignore', 'ignore', 'pipe', descriptor ?? 'ignore'],
+    ...idsOf(user),
+  })
+  let said = ''
+  child.stderr?.on('data', (chunk: Buffer) => {
+    said = (said + chunk).slice(0, limits.reasonChars)
+  })
+  const [code, signal] = await once(child, 'close')
+  return code === 0 ? undefined : said.split('\n')[0] || `it ended with ${signal ?? `exit code ${code}`}`
+}
+
+/** May the user execute this file? A relative path begins at `cwd`, as it does for a program there. */
+export const mayExecute = async (user: User, cwd: string, path: string): Promise<boolean> =>
+  (await runAs(user, cwd, 'test -x "$1"', { path })) === undefined
+
+/** May the user enter the open folder by this path? One call of the kernel decides, so no rename meanwhile can deceive it. */
+export const mayEnter = async (user: User, cwd: string, path: string, descriptor: number): Promise<boolean> =>
+  (await runAs(user, cwd, 'test "$1/." -ef /proc/self/fd/3', { path, descriptor })) === undefined
+
+/** For a folder that a program's user can change. Unlike Node's, this rm follows no link that appears meanwhile. */
+export async function removeTree(folder: string): Promise<void> {
+  const remove = (): Promise<unknown> => promisify(execFile)('rm', ['-rf', '--', folder])
+  // An agent that is not root cannot empty a folder that a program made read-only.
+  if (process.getuid?.() === 0) await remove()
+  else await remove().catch(() => promisify(execFile)('chmod', ['-R', 'u+rwX', '--', folder]).then(remove))
 }

@@ -6,7 +6,6 @@ import { closeSync, fchownSync } from 'node:fs'
 import { isIPv6 } from 'node:net'
 import { resolve } from 'node:path'
 import type { User } from './allow-list.js'
-import { fileNameOf } from './artefacts.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { limits } from './limits.js'
@@ -14,6 +13,7 @@ import type { ProgramLog } from './machine.js'
 import { type PortNumbers, portNamed } from './ports.js'
 import type { ProbeTarget } from './probe.js'
 import type { Order, Program } from './protocol.js'
+import { fileNameOf } from './wanted.js'
 
 /** All that was chosen for one start of a process. */
 export interface Launch {

@@ -63,7 +63,23 @@ export const limits = {
   artefactFilesMax: 500_000,
   /** An artefact leaves so much of the disk free. */
   freeBytesMin: 64 * MiB,
+  freeFilesMin: 1_000,
+  /** After so many bytes an installer asks the disk again for its free space. */
+  diskLookBytes: 4 * MiB,
+  /** A path in an artefact, and the target of a link. */
+  linkCharsMax: 4_095,
+  /** For one try to copy, download and unpack. */
   fetchMs: 30 * 60_000,
+  /** A download without data for so long is given up. */
+  stallMs: 30_000,
+  fetchTries: 5,
+  /** The wait before the second try. It doubles. */
+  fetchRetryMs: 1_000,
+  redirectsMax: 20,
+  /** A download reports its progress so often. */
+  progressMs: 5_000,
+  /** Installers that run at a time: for each server, and for local artefacts. */
+  installersMax: 4,
   /** Artefacts that no process uses, kept for going back. */
   spareArtefacts: 5,
   /** The logs of a name that left the host stay for so long. */

@@ -1,13 +1,12 @@
 /** The clock, processes, files and connections that an agent uses. The simulator hands in its own. */
 
-import { execFile } from 'node:child_process'
 import { chown, mkdir, readdir, stat } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { type JoinOptions, Keeper } from '@keeper/sdk'
 import type { AllowList } from './allow-list.js'
-import { Artefacts } from './artefacts.js'
+import { Artefacts, type AskLogin } from './artefacts.js'
+import { removeTree } from './as-user.js'
 import { DataFolders } from './data.js'
 import type { Host } from './host.js'
 import { type Launch, spawnProgram } from './launch.js'
@@ -41,7 +40,7 @@ export interface Machine {
   readStates(dataDir: string, tell: (line: string) => void): Saved[]
   openState(folder: string, saved: Saved, tell: (line: string) => void): SavedFile
   openLog(file: string): ProgramLog
-  openArtefacts(folder: string, allowed: AllowList): ArtefactFolder
+  openArtefacts(folder: string, allowed: AllowList, askLogin: AskLogin): ArtefactFolder
   openData(folder: string): DataFolder
   /** Makes a folder that only this user may read. Does nothing on a full disk. */
   makePrivateFolder(folder: string, uid: number): Promise<void>
@@ -67,7 +66,7 @@ export const thisMachine: Machine = {
   readStates,
   openState: (folder, saved, tell) => new StateFile(folder, saved, tell),
   openLog: (file) => new Log(file),
-  openArtefacts: (folder, allowed) => new Artefacts(folder, allowed),
+  openArtefacts: (folder, allowed, askLogin) => new Artefacts(folder, allowed, askLogin),
   openData: (folder) => new DataFolders(folder),
   makePrivateFolder: (folder, uid) =>
     mkdir(folder, { mode: 0o700 }).then(
@@ -79,8 +78,7 @@ export const thisMachine: Machine = {
       const folder = join(parent, name)
       if (isUsed(folder)) continue
       const isOld = Date.now() - (await stat(folder)).mtimeMs > ageMs
-      // The program's user owns a part of the folder. Unlike Node's, this rm follows no link that appears meanwhile.
-      if (isOld && !isUsed(folder)) await promisify(execFile)('rm', ['-rf', '--', folder])
+      if (isOld && !isUsed(folder)) await removeTree(folder)
     }
   },
 }

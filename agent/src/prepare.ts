@@ -1,15 +1,14 @@
-import { constants } from 'node:fs'
-import { cp, rm } from 'node:fs/promises'
-import { join } from 'node:path'
-import { allowedUser } from './allow-list.js'
+import { allowedUser, type User } from './allow-list.js'
 import type { Host } from './host.js'
 import { hasJoinedBefore, lastGoodFolder, removeOldFolders } from './last-good.js'
 import { type Launch, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { sleep } from './machine.js'
+import { makeWorkFolder } from './own-files.js'
 import { isFree, type PortNumbers, type Ports } from './ports.js'
 import type { Order, RunState } from './protocol.js'
 import type { Saved } from './state-file.js'
+import { wantedBy } from './wanted.js'
 
 export interface Preparation {
   readonly host: Host
@@ -28,7 +27,7 @@ export interface Preparation {
 export async function prepare(preparation: Preparation): Promise<Launch> {
   const { host, order, folder, saved, whileWanted } = preparation
   const user = allowedUser(host.allowed, order.program.user)
-  const cwd = await workingFolder(preparation)
+  const cwd = await workingFolder(preparation, user)
   saved.ports = await freePorts(preparation)
   upTargetOf({ order, ports: saved.ports })
   const data = order.program.data ? await host.data.open(order.path, user) : undefined
@@ -46,17 +45,23 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   return { order, user, cwd, data, ports: saved.ports, marker: folder, token: saved.token, stateDir, needsKeepers }
 }
 
-async function workingFolder({ host, order, folder, saved, say, whileWanted }: Preparation): Promise<string> {
-  const { artefact, render } = order.program
+async function workingFolder(
+  { host, order, folder, saved, say, whileWanted }: Preparation,
+  user: User,
+): Promise<string> {
+  const artefact = wantedBy(order.program)
   if (!artefact) return host.allowed.folders[0]
   if (saved.report.state === 'placed') say('fetching')
-  const shared = await whileWanted(host.artefacts.fetch(artefact))
-  if (!render) return shared
+  let isWaiting = true
+  // A name that has failed keeps its reason, because each report is a write of the keepers.
+  const onProgress = (text: string): void => {
+    if (isWaiting && saved.report.state !== 'failed') say('fetching', text)
+  }
+  const shared = await whileWanted(host.artefacts.fetch(artefact, onProgress)).finally(() => {
+    isWaiting = false
+  })
   // Two processes of a role may have different values in their files.
-  const own = join(folder, 'work')
-  await rm(own, { recursive: true, force: true })
-  await cp(shared, own, { recursive: true, mode: constants.COPYFILE_FICLONE })
-  return own
+  return order.program.render ? makeWorkFolder(shared, folder, user) : shared
 }
 
 /** Waits for the ports that the name had, and takes others when they stay taken. */

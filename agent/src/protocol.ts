@@ -3,9 +3,24 @@
 type Texts = Readonly<Record<string, string>>
 
 export interface Artefact {
-  /** A file, a folder or a tar archive below an allowed folder, or an https URL. */
+  /** A file, a folder or an archive below an allowed folder, or an https URL. */
   readonly from: string
   readonly sha256?: string
+  /** For a URL. It names its secrets, whose values an agent gets by `agent.login`. */
+  readonly login?: string
+}
+
+/** An artefact, and what its program needs of it. Keepers up to 0.5.0 send neither field. */
+export interface WantedArtefact extends Artefact {
+  readonly user?: string
+  /** The program opens the file itself, so it is not unpacked. */
+  readonly staysFile?: boolean
+}
+
+/** The answer to `agent.login`. */
+export interface LoginAnswer {
+  readonly login?: string
+  readonly error?: string
 }
 
 /** How a program without the SDK takes a changed file. */
@@ -163,7 +178,9 @@ export interface Report {
 
 /** An artefact that was fetched ahead of its rollout. */
 export interface Fetched {
-  readonly artefact: Artefact
+  readonly artefact: WantedArtefact
+  /** The outcome is that of `artefact.user`. An agent up to 0.5.0 has one outcome for all users. */
+  readonly isForUser?: boolean
   /** Absent: it is there, and its sum is right. */
   readonly error?: string
 }
@@ -204,7 +221,7 @@ export interface Inventory {
   readonly paths: readonly string[]
   /** The roles that the keepers deploy. A process of another role is left running. */
   readonly roles: readonly string[]
-  readonly fetch: readonly Artefact[]
+  readonly fetch: readonly WantedArtefact[]
 }
 
 /** One part of the answer to `agent.follow`. The inventory follows the orders that it names. */

@@ -1,15 +1,18 @@
 /** The files of a program under an agent, as the keys of its `deploy` describe them. */
 
 import { randomUUID } from 'node:crypto'
-import { type FileHandle, open, rename, rm } from 'node:fs/promises'
+import { constants, lstatSync, renameSync } from 'node:fs'
+import { type FileHandle, open, readlink, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { openBelow, pathOf } from './allow-list.js'
+import { isBelow, pathFrom, pathOf, whyOutOfReach } from './allow-list.js'
+import { idsOf, mayEnter } from './as-user.js'
 import { type FileRules, hashOf, type ProgramFiles, type Rendering } from './config-files.js'
-import { reasonOf } from './errors.js'
+import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
-import { environmentOf, expand, type Launch, otherUser, upTargetOf } from './launch.js'
+import { environmentOf, expand, type Launch, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
+import { workFolderOf } from './own-files.js'
 import { confirmUp, endsProgram } from './probe.js'
 import type { ProcessValues } from './protocol.js'
 import type { Running, Started } from './running.js'
@@ -38,7 +41,7 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
       command: check.map((word) => expand(String(word), launch)),
       cwd: launch.cwd,
       env: environmentOf(host, launch),
-      user: otherUser(launch.user),
+      user: idsOf(launch.user),
       marker: checkMarkerOf(launch.marker),
     },
     render: (configs) =>
@@ -50,7 +53,13 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
       ),
     write: (files) =>
       withDrafts(host, launch, files, async (drafts) => {
-        for (const { from, to } of drafts) await rename(from, to).catch(cannotWrite(files))
+        try {
+          // Nothing waits between the two steps, so no other role of this agent can make its file there meanwhile.
+          for (const draft of drafts) requireReplaceable(launch, draft)
+          for (const { from, to } of drafts) renameSync(from, to)
+        } catch (error) {
+          cannotWrite(files)(error)
+        }
       }),
     withDraft: (one, use) =>
       withDrafts(host, launch, [one], ([draft]) => use(join(dirname(one.file), basename(draft?.from ?? '')))),
@@ -72,7 +81,10 @@ export async function filesOnDisk(host: Host, { launch, wallMs }: Started): Prom
   const [started, told]: [Record<string, string>, Record<string, string>] = [{}, {}]
   const { signal, onChange } = launch.order.program
   for (const { file } of targetsOf(launch)) {
-    const handle = await openBelow(foldersOf(host, launch), file).catch(() => undefined)
+    const folder = (await openFolder(host, launch, file).catch(() => undefined))?.handle
+    const flags = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW
+    const handle = folder && (await open(join(pathOf(folder), basename(file)), flags).catch(() => undefined))
+    await folder?.close()
     const stats = await handle?.stat()
     if (handle && stats?.isFile() && stats.size <= limits.renderedBytesMax) {
       const hash = hashOf(await handle.readFile('utf8'))
@@ -84,11 +96,41 @@ export async function filesOnDisk(host: Host, { launch, wallMs }: Started): Prom
   return { started, told }
 }
 
-const foldersOf = (host: Host, { cwd, data }: Launch): string[] => [
-  cwd,
-  ...(data ? [data] : []),
-  ...host.allowed.folders,
-]
+/** The folder of a target, open. It checks what it has opened, because a program may swap a folder for a link meanwhile. */
+async function openFolder(host: Host, launch: Launch, file: string): Promise<Folder> {
+  const { user, data, stateDir, marker } = launch
+  const { folders } = host.allowed
+  const path = dirname(file)
+  const handle = await open(path, constants.O_RDONLY | constants.O_DIRECTORY).catch((error: unknown) => {
+    throw codeOf(error) === 'ENOENT' ? new Error(`${path} does not exist`) : error
+  })
+  try {
+    const real = await readlink(pathOf(handle))
+    const own = [workFolderOf(marker), stateDir, data].find((one) => one && isBelow(one, real))
+    const refusal = own ? undefined : whyOutOfReach(folders, host.dataDir, real)
+    if (refusal) throw new Error(`${path} ${refusal}`)
+    const cwd = own ?? folders[0]
+    if (idsOf(user) && !(await mayEnter(user, cwd, pathFrom(cwd, real), handle.fd)))
+      throw new Error(`user ${user.name} may not enter ${path}`)
+    return { handle, isWork: own === workFolderOf(marker) }
+  } catch (error) {
+    await handle.close()
+    throw error
+  }
+}
+
+interface Folder {
+  readonly handle: FileHandle
+  /** It is in the copy of the artefact that the process has for itself. An earlier agent kept those files as its own. */
+  readonly isWork: boolean
+}
+
+function requireReplaceable({ user }: Launch, { folder, to }: Draft): void {
+  const found = lstatSync(to, { throwIfNoEntry: false })
+  if (found?.isDirectory()) throw new Error(`${basename(to)} is a folder`)
+  if (found && found.uid !== user.uid && !folder.isWork)
+    throw new Error(`${basename(to)} belongs to uid ${found.uid}: remove it, or give it to user ${user.name}`)
+}
 
 const cannotWrite =
   (files: readonly Rendering[]) =>
@@ -97,7 +139,7 @@ const cannotWrite =
   }
 
 interface Draft {
-  readonly folder: FileHandle
+  readonly folder: Folder
   readonly from: string
   readonly to: string
 }
@@ -111,10 +153,12 @@ async function withDrafts<Result>(
 ): Promise<Result> {
   const drafts: Draft[] = []
   const write = async ({ file, text }: Rendering): Promise<void> => {
-    const folder = await openBelow(foldersOf(host, launch), dirname(file))
+    const folder = await openFolder(host, launch, file)
     // A check may tell the format by the extension.
-    const from = join(pathOf(folder), `.keeper-${randomUUID()}-${basename(file).slice(-50)}`)
-    drafts.push({ folder, from, to: join(pathOf(folder), basename(file)) })
+    const from = join(pathOf(folder.handle), `.keeper-${randomUUID()}-${basename(file).slice(-50)}`)
+    const draft = { folder, from, to: join(pathOf(folder.handle), basename(file)) }
+    drafts.push(draft)
+    requireReplaceable(launch, draft)
     const handle = await open(from, 'wx', 0o600)
     await Promise.all([handle.writeFile(text), handle.chown(launch.user.uid, -1)]).finally(() => handle.close())
   }
@@ -122,6 +166,6 @@ async function withDrafts<Result>(
     for (const one of files) await write(one).catch(cannotWrite(files))
     return await use(drafts)
   } finally {
-    for (const { folder, from } of drafts) await rm(from, { force: true }).finally(() => folder.close())
+    for (const { folder, from } of drafts) await rm(from, { force: true }).finally(() => folder.handle.close())
   }
 }

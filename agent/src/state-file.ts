@@ -115,7 +115,7 @@ export class StateFile {
     if (this.#isRemoved) return
     const draft = join(this.#folder, 'state.new')
     try {
-      mkdirSync(this.#folder, { recursive: true })
+      mkdirSync(this.#folder, { recursive: true, mode: 0o711 })
       await writeFile(draft, JSON.stringify(this.#saved), { mode: 0o600, flush: true })
       if (!this.#isRemoved) renameSync(draft, join(this.#folder, 'state.json'))
       this.#retry = undefined

@@ -100,7 +100,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     ...(options.sealingKeys && { keys: options.sealingKeys }),
     requireOpenable: () => agreement.requireOpenable(),
   })
-  const deploy = deployFeature(platform)
+  const deploy = deployFeature(platform, config.fillSecrets)
   const control = controlFeature(platform, (author, reason): Promise<void> => rollout.liftBrakes(author, reason))
   const rollout = rolloutFeature(platform, {
     configs: config.forRollouts,

@@ -239,6 +239,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'call agent.follow': { needs: ['agent'] },
   'call agent.report': { needs: ['agent'] },
   'call agent.drain': { needs: ['agent'] },
+  'call agent.login': { needs: ['agent'] },
   'call agent.answer': { needs: ['agent'] },
   'call lock.acquire': lock,
   'call lock.release': joined,

@@ -21,6 +21,7 @@ import { undoCheck } from './plan/undo-check.js'
 import { Publisher } from './publish/publisher.js'
 import { ConfigPush } from './push/config-push.js'
 import type { ConfigPushOptions } from './push/parts.js'
+import { SecretValues } from './push/secret-values.js'
 import { changeMetrics } from './service/change-metrics.js'
 import { changesService } from './service/changes-service.js'
 import { configsService } from './service/configs-service.js'
@@ -53,6 +54,8 @@ export interface ConfigFeature extends Feature {
   readonly ledger: ConfigPush['ledger']
   readonly onLedgerChange: ConfigPush['onLedgerChange']
   readonly forRollouts: RolloutConfigs
+  /** A text of a role file with its secrets. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
+  fillSecrets(text: string): string
   readonly forProblems: Pick<ProblemSources, 'unapplied' | 'sessionsOf' | 'readerRows' | 'canUndo'>
   /** The directory that this member watches, if it has one. */
   watched(): readonly SourceState[]
@@ -118,6 +121,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
       ...changeMetrics({ ...platform, push, publisher }),
     ],
     status: configStatus(context),
+    fillSecrets: (text) => new SecretValues(platform.member.store, sealingKeys).fillText(DEFAULT_NAMESPACE, text),
     ledger: (query) => push.ledger(query),
     onLedgerChange: (listener) => push.onLedgerChange(listener),
     onPublished: (listener) => published.add(listener),

@@ -10,6 +10,7 @@ import type { Session } from '../../session/stream/session.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Deployments } from '../rollout/types.js'
 import { readHosts } from './fleet.js'
+import { type FillSecrets, loginFor } from './logins.js'
 import { sendOrders } from './orders.js'
 import { Questions } from './questions.js'
 import { drain, takeReports } from './reports.js'
@@ -24,7 +25,7 @@ export interface DeployFeature extends Feature {
 }
 
 /** Places the processes of roles on hosts, and tells their agents. */
-export function deployFeature(platform: Platform): DeployFeature {
+export function deployFeature(platform: Platform, fillSecrets: FillSecrets): DeployFeature {
   const { member } = platform
   const questions = new Questions(platform)
   const scheduler = new Leading('scheduler', Scheduler.watches, (scope) => new Scheduler(platform, scope))
@@ -63,6 +64,7 @@ export function deployFeature(platform: Platform): DeployFeature {
         },
         'agent.report': (session, body) => takeReports(platform, hostOf(session), session, body),
         'agent.drain': (session, body, { signal }) => drain(platform, hostOf(session), body, signal),
+        'agent.login': (session, body) => loginFor(platform, fillSecrets, hostOf(session), body),
         'agent.answer': (session, body) => questions.answered(hostOf(session), body),
       },
     },

@@ -1,6 +1,7 @@
 /** Roles with `deploy`, as the scheduler sees them during and between rollouts. */
 
-import type { Artefact, Program } from '@keeper/agent'
+import type { Program, WantedArtefact } from '@keeper/agent'
+import { wantedBy } from '@keeper/agent/wanted'
 import { limits } from '../../base/limits.js'
 import { within } from '../../model/audience.js'
 import { everything, readRecord, type Stored } from '../../model/read.js'
@@ -26,8 +27,8 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   /** An operator paused its rollout: no further process stops for it. */
   readonly isRolloutPaused: boolean
   /** During a rollout: the artefact that comes, and the one that may come back. */
-  readonly coming: Artefact | undefined
-  readonly going: Artefact | undefined
+  readonly coming: WantedArtefact | undefined
+  readonly going: WantedArtefact | undefined
   /** What the rollout wants an instance to run. */
   meantFor(instance: string): Release
   /** Has an instance had its turn in a rollout that has not ended? */
@@ -58,8 +59,8 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     startMs,
     stopMs,
     isRolloutPaused: running?.part.paused !== undefined,
-    coming: before && newest.program.artefact,
-    going: before?.program.artefact,
+    coming: before && wantedBy(newest.program),
+    going: before && wantedBy(before.program),
     meantFor: (instance) => (before && files.meantFor(instance)?.modRevision === before.revision ? before : newest),
     isOnTrial: (instance) => running?.rollout.hasTurn(name, instance) === true,
     mustJoin: running?.part.mustJoin === true,

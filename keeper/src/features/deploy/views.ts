@@ -1,5 +1,6 @@
 /** The fleet as the command line and rollouts see it. */
 
+import { isOutcomeFor } from '@keeper/agent/wanted'
 import type { HostsResponse, PlacementView } from '@keeper/proto'
 import { currentRun, instanceOf, isUnmanaged, keysTrialOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
@@ -83,12 +84,12 @@ export function deployments({ member, quorum }: Platform, waitOf: (path: string)
       const role = readDeployedRole(member.store, roleName)
       const missing: string[] = []
       if (!role?.coming) return { missing }
-      const { from, sha256 } = role.coming
+      const { coming } = role
       const used = new Set(namesOf(role).map(({ placement }) => placement?.host))
       for (const [name, host] of readHosts(member.store)) {
         if (host.state !== 'up' || !used.has(name)) continue
         const all = readRecord(member.store, namespace, 'fetched', name)?.record.artefacts
-        const fetched = all?.find(({ artefact }) => artefact.from === from && artefact.sha256 === sha256)
+        const fetched = all?.find((one) => isOutcomeFor(coming, one))
         if (fetched?.error !== undefined) return { missing: [name], fault: `${name}: ${fetched.error}` }
         if (!fetched) missing.push(name)
       }

@@ -1,4 +1,4 @@
-/** Puts secrets into values, for the processes that may have them. Secrets are opened nowhere else. */
+/** Puts secrets into values, for the processes and agents that may have them. Secrets are opened nowhere else. */
 
 import { createHash } from 'node:crypto'
 import { decodeText, encodeText } from '../../../base/codec.js'
@@ -57,6 +57,11 @@ export class SecretValues {
     } catch (thrown) {
       return { ...nothing, error: asKeeperError(thrown) }
     }
+  }
+
+  /** Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
+  fillText(namespace: string, text: string): string {
+    return text.replace(secretPlaceholder, (_all, name: string) => this.#open(namespace, name).text)
   }
 
   /** `text` without the bytes of the secrets `names`, as they are and as JSON, URLs and base64 write them. */

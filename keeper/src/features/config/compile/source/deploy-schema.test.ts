@@ -4,6 +4,15 @@ import { told } from '../testing/effective.js'
 const check = (deploy) =>
   told({ '_keeper/roles/push/room.json': JSON.stringify({ away: '10%', deploy: { command: ['room', 1], ...deploy } }) })
 
+const remote = { from: 'https://127.0.0.1/room.tgz', sha256: 'a'.repeat(64) }
+
+test('a login from a secret is taken, and one in the URL gets a warning that does not repeat it', () => {
+  expect(check({ artefact: { ...remote, login: 'ci:${secret:ci}' } })).toEqual([])
+  const found = check({ artefact: { ...remote, from: 'https://ci:hunter2@127.0.0.1/room.tgz' } })
+  expect(found).toEqual([expect.stringMatching(/warning.*see the login in this URL/)])
+  expect(found.join()).not.toContain('hunter2')
+})
+
 test('a deploy with units, ranges and a schedule is taken', () => {
   expect(
     check({
@@ -24,6 +33,9 @@ test.each([
   [{ env: { PASSWORD: '${secret:redis}' } }, 'a secret may not stand in deploy'],
   [{ env: { A: 'a'.repeat(20_000), B: 'b'.repeat(20_000) } }, 'more than 32768 bytes'],
   [{ artefact: { from: 'https://127.0.0.1/room.tgz' } }, 'sha256'],
+  [{ artefact: { ...remote, login: 'ci:hunter2' } }, 'keeper secret put'],
+  [{ artefact: { from: 'room.tgz', login: '${secret:ci}' } }, 'a login is for an https URL'],
+  [{ artefact: { ...remote, from: 'https://127.0.0.1/room.tgz?${secret:ci}' } }, 'name it in artefact.login'],
   [{ ports: { tcp: '9099-9000' } }, 'rising range'],
   [{ up: 'admin/healthz' }, 'no port named admin'],
   [{ at: '61 * * * *' }, '/deploy/at'],

@@ -1,4 +1,4 @@
-import type { Program } from '@keeper/agent'
+import type { Artefact, Program } from '@keeper/agent'
 import { Cron } from 'croner'
 import { limits } from '../../../../base/limits.js'
 import { eachTemplate, placeholdersIn, secretsOf } from '../refs/placeholders.js'
@@ -46,11 +46,9 @@ export const deployProperties = {
       artefact: object(
         'The files of the program. Without it the command runs in the first --allow-dir.',
         {
-          from: text(
-            'A file, folder or tar archive below an --allow-dir, or an https URL.',
-            '^(?:https://.|(?!\\w+://).)',
-          ),
+          from: text('A file, folder or archive below an --allow-dir, or an https URL.', '^(?:https://.|(?!\\w+://).)'),
           sha256: text('Required for a URL.', '^[0-9a-fA-F]{64}$'),
+          login: text('For a URL: USER:PASSWORD or a token, from a secret.'),
         },
         {
           required: ['from'],
@@ -149,7 +147,10 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   if (JSON.stringify(deploy).length > limits.programBytesMax)
     refuse('', `deploy has more than ${limits.programBytesMax} bytes`)
   for (const pointer of secretsOf([deploy]).flatMap(({ pointers }) => pointers))
-    refuse(pointer, 'a secret may not stand in deploy: put it into a config that the process reads')
+    if (pointer === '/artefact/from') refuse(pointer, 'a secret may not stand in the URL: name it in artefact.login')
+    else if (pointer !== '/artefact/login')
+      refuse(pointer, 'a secret may not stand in deploy: put it into a config that the process reads')
+  faults.push(...loginFaults((deploy as Partial<Program>).artefact))
   eachTemplate(deploy, (text, pointer) => {
     if (placeholdersIn(text).some(({ kind }) => kind === 'process'))
       refuse(pointer, 'in deploy, write {data}, {instance} or {ports.NAME}')
@@ -171,6 +172,29 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     refuse('/at', (thrown as Error).message.replace(/^Cron\w+: /, ''))
   }
   return faults
+}
+
+function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<SchemaFault> {
+  const fault = (key: string, message: string): SchemaFault => ({
+    rule: 'role/deploy',
+    pointer: `/deploy/artefact/${key}`,
+    message,
+    schemaPointer: '',
+    isContainer: false,
+  })
+  const example = 'login: USER:\u0024{secret:NAME}'
+  if (login !== undefined && !from.startsWith('https://')) yield fault('login', 'a login is for an https URL')
+  else if (login !== undefined && secretsOf([login]).length === 0)
+    yield fault(
+      'login',
+      `all readers of the role would see this login: store it by keeper secret put, and write ${example}`,
+    )
+  // Releases have accepted such a URL, so it is no error.
+  if (/^https:\/\/[^/]*@/.test(from))
+    yield {
+      ...fault('from', `all readers of the role see the login in this URL: write ${example}`),
+      severity: 'warning',
+    }
 }
 
 /** Keys about rendered files that no agent could follow, each with its pointer. */

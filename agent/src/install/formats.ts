@@ -1,0 +1,37 @@
+/** Tells the format of a file by its first bytes. */
+
+import { closeSync, openSync, readSync } from 'node:fs'
+
+export const TAR_BLOCK_BYTES = 512
+
+/** The first bytes, in hex. The parallel `pzstd` begins with a frame to skip. */
+const marks = {
+  zip: /^504b(?:0304|0506|0708)/,
+  gzip: /^1f8b08/,
+  xz: /^fd377a585a00/,
+  bzip2: /^425a683[1-9]314159265359/,
+  zstd: /^(?:28b52ffd|5.2a4d18)/,
+  '7z': /^377abcaf271c/,
+  rar: /^526172211a07/,
+} as const
+
+export type Format = keyof typeof marks | 'tar'
+
+/** Old tar formats have no mark, but each header has the sum of its bytes. */
+export function isTarHeader(block: Buffer): boolean {
+  if (block.length < TAR_BLOCK_BYTES) return false
+  const header = Buffer.from(block.subarray(0, TAR_BLOCK_BYTES))
+  const stated = Number.parseInt(header.toString('latin1', 148, 156), 8)
+  return stated === header.fill(' ', 148, 156).reduce((sum, byte) => sum + byte, 0)
+}
+
+export function formatOf(file: string): Format | undefined {
+  const [descriptor, head] = [openSync(file, 'r'), Buffer.alloc(TAR_BLOCK_BYTES)]
+  try {
+    readSync(descriptor, head)
+  } finally {
+    closeSync(descriptor)
+  }
+  const hex = head.toString('hex', 0, 16)
+  return isTarHeader(head) ? 'tar' : (Object.keys(marks) as (keyof typeof marks)[]).find((one) => marks[one].test(hex))
+}

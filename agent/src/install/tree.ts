@@ -1,0 +1,219 @@
+/** Writes the files of an artefact. Symbolic links are made last, so nothing is ever written through one. */
+
+import { createHash } from 'node:crypto'
+import {
+  closeSync,
+  futimesSync,
+  linkSync,
+  mkdirSync,
+  openSync,
+  statfsSync,
+  symlinkSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { open } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { limits } from '../limits.js'
+import { syncFile } from '../platform.js'
+
+/** Linux follows so many links in one path. */
+const HOPS_MAX = 40
+
+/** Counts what an artefact takes. Its methods throw when that is too much. */
+export class Room {
+  readonly #folder: string
+  readonly #blockBytes: number
+  #bytes = 0
+  #files = 0
+  /** Others write to the disk too, so it is asked again at this count of bytes. */
+  #lookAtBytes = 0
+
+  constructor(folder: string) {
+    this.#folder = folder
+    this.#blockBytes = statfsSync(folder).bsize
+  }
+
+  /** Would so much more fit? */
+  expect(bytes: number, files: number): void {
+    const more = this.#withinLimits(bytes, files)
+    const { bavail, bsize, ffree, files: inodes } = statfsSync(this.#folder)
+    // Some file systems have no fixed number of inodes, and say 0.
+    if (more > bavail * bsize - limits.freeBytesMin || (inodes > 0 && files > ffree - limits.freeFilesMin))
+      throw new Error('the disk is too full for it')
+  }
+
+  take(bytes: number, files: number): void {
+    const more = this.#withinLimits(bytes, files)
+    if (this.#bytes + more > this.#lookAtBytes) {
+      this.expect(bytes, files)
+      this.#lookAtBytes = this.#bytes + more + limits.diskLookBytes
+    }
+    this.#bytes += more
+    this.#files += files
+  }
+
+  #withinLimits(bytes: number, files: number): number {
+    const more = bytes + files * this.#blockBytes
+    if (this.#files + files > limits.artefactFilesMax)
+      throw new Error(`it has more than ${limits.artefactFilesMax} files`)
+    if (this.#bytes + more > limits.artefactBytesMax)
+      throw new Error(`it takes more than ${limits.artefactBytesMax} bytes`)
+    return more
+  }
+}
+
+export interface FileWriter {
+  write(chunk: Uint8Array): void
+  end(): void
+}
+
+export interface FileFacts {
+  readonly mode: number
+  readonly mtime?: Date | undefined
+}
+
+type Entry = 'folder' | 'file' | { readonly target: string }
+
+/** Its methods take the paths of an archive as they are, and throw with a reason for people. */
+export class Tree {
+  readonly root: string
+  readonly room: Room
+  /** By the path without `.` and empty parts. The root is `.`. */
+  readonly #entries = new Map<string, Entry>([['.', 'folder']])
+
+  constructor(root: string, room: Room) {
+    this.root = root
+    this.room = room
+    mkdirSync(root, 0o755)
+  }
+
+  has(path: string): boolean {
+    return this.#entries.has(inside(path))
+  }
+
+  folder(given: string): void {
+    const path = inside(given)
+    const before = this.#entries.get(path)
+    if (before === 'folder') return
+    if (before) throw clash(path, before)
+    mkdirSync(this.#add(path, 'folder'), 0o755)
+  }
+
+  /** Nothing is setuid, and only the agent may write. The mode of the root decides who reads. */
+  file(path: string, { mode, mtime }: FileFacts): FileWriter {
+    const descriptor = openSync(this.#add(inside(path), 'file'), 'wx', mode & 0o111 ? 0o755 : 0o644)
+    return {
+      write: (chunk) => {
+        this.room.take(chunk.length, 0)
+        writeFileSync(descriptor, chunk)
+      },
+      end() {
+        // Python compares the times of its compiled files, and web servers send them.
+        if (mtime && mtime.getTime() > 0) futimesSync(descriptor, mtime, mtime)
+        closeSync(descriptor)
+      },
+    }
+  }
+
+  /** Resolves with the SHA-256 of what it wrote. */
+  async save(path: string, facts: FileFacts, source: AsyncIterable<Uint8Array>): Promise<string> {
+    const [file, hash] = [this.file(path, facts), createHash('sha256')]
+    try {
+      for await (const chunk of source) {
+        hash.update(chunk)
+        file.write(chunk)
+      }
+    } finally {
+      file.end()
+    }
+    return hash.digest('hex')
+  }
+
+  link(path: string, target: string): void {
+    if (target === '' || target.length > limits.linkCharsMax) throw new Error(`the link ${path} has no valid target`)
+    this.#add(inside(path), { target })
+  }
+
+  /** `to` is the path of an earlier entry. */
+  hardLink(path: string, to: string): void {
+    if (leaves(to)) throw new Error(`the hard link ${path} leads out of the artefact, to ${to}`)
+    const found = this.#entries.get(inside(to))
+    if (!found || found === 'folder') throw new Error(`the hard link ${path} names ${to}, which is no file before it`)
+    // tar writes a file that is listed twice as a link to itself.
+    if (inside(path) === inside(to)) return
+    const at = this.#add(inside(path), found)
+    if (found === 'file') linkSync(join(this.root, inside(to)), at)
+  }
+
+  /** Checks and makes the symbolic links, then syncs: after a loss of power an artefact must not have empty files. */
+  async finish(): Promise<void> {
+    const paths: string[] = []
+    for (const [path, entry] of this.#entries)
+      if (typeof entry === 'string') paths.push(path)
+      else this.#requireInside(path)
+    for (const [path, entry] of this.#entries)
+      if (typeof entry !== 'string') symlinkSync(entry.target, join(this.root, path))
+    const syncing = async (): Promise<void> => {
+      for (let path = paths.pop(); path !== undefined; path = paths.pop()) {
+        const handle = await open(join(this.root, path))
+        await syncFile(handle).finally(() => handle.close())
+      }
+    }
+    await Promise.all([syncing(), syncing(), syncing(), syncing()])
+  }
+
+  /** Returns where the entry goes. A later entry of an archive replaces an earlier one. */
+  #add(path: string, entry: Entry): string {
+    const before = this.#entries.get(path)
+    if (before === 'folder') throw clash(path, entry)
+    if (path.length > limits.linkCharsMax) throw new Error(`the path ${path.slice(0, 100)}… is too long`)
+    this.folder(dirname(path))
+    this.room.take(0, 1)
+    if (before === 'file') unlinkSync(join(this.root, path))
+    this.#entries.set(path, entry)
+    return join(this.root, path)
+  }
+
+  /** Follows a link as the kernel will, part by part and through other links. */
+  #requireInside(link: string): void {
+    const [at, ahead] = [[] as string[], link.split('/').reverse()]
+    const through: string[] = []
+    for (let part = ahead.pop(); part !== undefined; part = ahead.pop()) {
+      if (part === '..' && at.pop() === undefined) throw leadsOut(link, through)
+      if (part === '..' || part === '.' || part === '') continue
+      const entry = this.#entries.get([...at, part].join('/'))
+      if (typeof entry !== 'object') at.push(part)
+      else {
+        if (through.push(entry.target) > HOPS_MAX) throw new Error(`the link ${link} leads in a circle`)
+        if (entry.target.startsWith('/')) throw leadsOut(link, through)
+        ahead.push(...entry.target.split('/').reverse())
+      }
+    }
+  }
+}
+
+const leaves = (path: string): boolean => path.startsWith('/') || path.split('/').includes('..')
+
+function inside(path: string): string {
+  if (leaves(path)) throw new Error(`${path} leaves the artefact's folder`)
+  return join(path, '.')
+}
+
+function leadsOut(link: string, through: readonly string[]): Error {
+  const cure = /(?:^|\/)bin\/python[\d.]*$/.test(link)
+    ? 'make the venv with python3 -m venv --copies'
+    : 'pack the file itself, or a relative link to a file inside'
+  const way = through.length > 3 ? [through[0], '…', through.at(-1)] : through
+  return new Error(`the link ${link} leads out of the artefact (${way.join(' → ')}): ${cure}`)
+}
+
+const clash = (path: string, other: Entry): Error =>
+  new Error(
+    typeof other === 'string'
+      ? `${path} is both a file and a folder`
+      : `${path} is a link to ${other.target}, and the archive has files below it`,
+  )
+
+export const specialFile = (path: string): Error =>
+  new Error(`${path} is a device, a socket or a pipe: leave it out of the artefact`)

@@ -1,0 +1,185 @@
+/** Reads tar and zip archives into a tree. Each is measured first, so that one beyond a limit takes no room on the disk. */
+
+import { isUtf8 } from 'node:buffer'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { closeSync, createReadStream, openSync } from 'node:fs'
+import { text } from 'node:stream/consumers'
+import { crc32, createGunzip } from 'node:zlib'
+import { Parser, type ReadEntry } from 'tar'
+import { type Entry, getFileNameLowLevel, openPromise, type ZipFile } from 'yauzl'
+import type { User } from '../allow-list.js'
+import { idsOf } from '../as-user.js'
+import { codeOf, reasonOf } from '../errors.js'
+import { limits } from '../limits.js'
+import { type Format, isTarHeader, TAR_BLOCK_BYTES } from './formats.js'
+import { specialFile, type Tree } from './tree.js'
+
+export interface Archive {
+  readonly file: string
+  readonly format: Format
+  /** Programs that decompress run as this user. */
+  readonly user: User
+}
+
+const CHUNK_BYTES = 256 * 1024
+
+/** Resolves with false for a compressed file that holds no tar archive. Rejects with a reason for people. */
+export async function unpack(archive: Archive, tree: Tree): Promise<boolean> {
+  const { format, file } = archive
+  if (format === '7z' || format === 'rar') throw new Error(`it is a ${format} archive: pack it with tar or zip`)
+  if (format === 'zip') return unzip(file, tree).then(() => true)
+  if (!(await holdsTar(archive))) return false
+  const total = { bytes: 0, files: 0 }
+  await readTar(archive, ({ size }) => {
+    total.bytes += size
+    tree.room.expect(total.bytes, ++total.files)
+  })
+  await readTar(archive, (entry) => addEntry(entry, tree))
+  return true
+}
+
+const damaged = (cause: unknown): Error =>
+  new Error(`the archive is damaged or cut short: ${reasonOf(cause)}`, { cause })
+
+async function* decompressed({ file, format, user }: Archive): AsyncGenerator<Buffer> {
+  if (format === 'tar' || format === 'gzip') {
+    const bytes = createReadStream(file, { highWaterMark: CHUNK_BYTES })
+    const plain = format === 'tar' ? bytes : bytes.pipe(createGunzip({ chunkSize: CHUNK_BYTES }))
+    bytes.on('error', (error) => plain.destroy(error))
+    try {
+      return yield* plain
+    } catch (cause) {
+      throw damaged(cause)
+    } finally {
+      bytes.destroy()
+    }
+  }
+  // As with tar itself, the host's program of that name does it: Node 20 has none of these formats.
+  const input = openSync(file, 'r')
+  const child = spawn(format, ['-dc'], {
+    stdio: [input, 'pipe', 'pipe'],
+    env: { PATH: process.env.PATH },
+    ...idsOf(user),
+  })
+  closeSync(input)
+  await once(child, 'spawn').catch((cause: unknown) => {
+    throw ['ENOENT', 'EACCES'].includes(codeOf(cause))
+      ? new Error(`it is compressed by ${format}, which is not in the agent's PATH: install it, or use gzip`)
+      : cause
+  })
+  const ended = Promise.all([once(child, 'close'), child.stderr && text(child.stderr)])
+  try {
+    if (child.stdout) yield* child.stdout
+    const [[code], said] = await ended
+    if (code !== 0) throw damaged(said?.trim().split('\n')[0] || `${format} failed`)
+  } finally {
+    child.kill('SIGKILL')
+  }
+}
+
+async function holdsTar(archive: Archive): Promise<boolean> {
+  let head = Buffer.alloc(0)
+  for await (const chunk of decompressed(archive)) {
+    head = Buffer.concat([head, chunk])
+    if (head.length >= TAR_BLOCK_BYTES) break
+  }
+  return isTarHeader(head)
+}
+
+/** `take` may listen for the data of its entry. The parser works within `write`, so what `take` throws ends the reading. */
+async function readTar(archive: Archive, take: (entry: ReadEntry) => void): Promise<void> {
+  const parser = new Parser({
+    onwarn(_code, message) {
+      throw damaged(message)
+    },
+    onReadEntry(entry) {
+      take(entry)
+      entry.resume()
+    },
+  })
+  parser.on('ignoredEntry', ({ path, type }: ReadEntry) => {
+    const cure = type === 'SparseFile' ? ': pack it without --sparse' : ''
+    if (type !== 'TapeVolumeHeader') throw new Error(`${path} is a tar entry of the type ${type}${cure}`)
+  })
+  let [bytes, isOver] = [0, false]
+  parser.on('eof', () => {
+    isOver = true
+  })
+  // It reads on behind the last entry, because the checksum of the compression stands at the end.
+  for await (const chunk of decompressed(archive)) {
+    bytes += chunk.length
+    if (bytes > limits.artefactBytesMax) throw new Error(`it takes more than ${limits.artefactBytesMax} bytes`)
+    if (!isOver) parser.write(chunk)
+  }
+  if (!isOver && bytes % TAR_BLOCK_BYTES !== 0) throw damaged('it ends within a block')
+  parser.end()
+}
+
+function addEntry(entry: ReadEntry, tree: Tree): void {
+  const { path, type, linkpath = '', mode = 0, mtime } = entry
+  if (/(?:^|\/)GNUSparseFile\.\d+\//.test(path)) throw new Error(`${path} is a sparse file: pack it without --sparse`)
+  if (type === 'Directory' || type === 'GNUDumpDir') tree.folder(path)
+  else if (type === 'SymbolicLink') tree.link(path, linkpath)
+  else if (type === 'Link') tree.hardLink(path, linkpath)
+  else if (type === 'File' || type === 'OldFile' || type === 'ContiguousFile') {
+    const file = tree.file(path, { mode, mtime })
+    entry.on('end', file.end).on('data', file.write)
+  } else throw specialFile(path)
+}
+
+const UTF8_FLAG = 0x800
+const [TYPE_BITS, TYPE_FILE, TYPE_FOLDER, TYPE_LINK] = [0o170000, 0o100000, 0o040000, 0o120000]
+/** The systems that put a Unix mode into an entry. */
+const unixMakers: readonly number[] = [3, 19]
+
+async function unzip(file: string, tree: Tree): Promise<void> {
+  const zip = await openPromise(file, { decodeStrings: false, autoClose: false }).catch((cause: unknown) => {
+    throw damaged(cause)
+  })
+  try {
+    tree.room.expect(0, zip.entryCount)
+    const entries: Entry[] = []
+    try {
+      for await (const entry of zip.eachEntry()) entries.push(entry)
+    } catch (cause) {
+      throw damaged(cause)
+    }
+    const bytes = entries.reduce((sum, { uncompressedSize }) => sum + uncompressedSize, 0)
+    tree.room.expect(bytes, entries.length)
+    for (const entry of entries) await addZipEntry(zip, entry, tree)
+  } finally {
+    zip.close()
+  }
+}
+
+async function addZipEntry(zip: ZipFile, entry: Entry, tree: Tree): Promise<void> {
+  // Info-ZIP and macOS write UTF-8 without saying so.
+  const flags = isUtf8(entry.fileNameRaw) ? UTF8_FLAG : 0
+  const path = getFileNameLowLevel(flags, entry.fileNameRaw, entry.extraFields, false)
+  // An archive from Windows does not say which files are programs.
+  const mode = (unixMakers.includes(entry.versionMadeBy >> 8) && entry.externalFileAttributes >>> 16) || 0o755
+  const type = mode & TYPE_BITS
+  if (path.endsWith('/') || type === TYPE_FOLDER) return tree.folder(path)
+  if (entry.isEncrypted()) throw new Error(`${path} is encrypted: pack it without a password`)
+  if (!entry.canDecodeFileData())
+    throw new Error(`${path} is compressed by zip's method ${entry.compressionMethod}: pack it with deflate`)
+  if (type === TYPE_LINK)
+    return tree.link(path, entry.uncompressedSize > limits.linkCharsMax ? '' : await text(contentOf(zip, entry, path)))
+  if (type !== TYPE_FILE && type !== 0) throw specialFile(path)
+  await tree.save(path, { mode, mtime: entry.getLastModDate() }, contentOf(zip, entry, path))
+}
+
+/** The library checks the size of an entry, but not its checksum. */
+async function* contentOf(zip: ZipFile, entry: Entry, path: string): AsyncGenerator<Buffer> {
+  let sum = 0
+  try {
+    for await (const chunk of await zip.openReadStreamPromise(entry)) {
+      sum = crc32(chunk, sum)
+      yield chunk
+    }
+  } catch (cause) {
+    throw damaged(`${path}: ${reasonOf(cause)}`)
+  }
+  if (sum !== entry.crc32) throw damaged(`${path} has a wrong checksum`)
+}

@@ -1,0 +1,58 @@
+/** The modes of the agent's data folder, and the copy of an artefact that one process has for itself. */
+
+import { chmod, chown, lstat, mkdir, open, readdir, stat } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { AllowList, User } from './allow-list.js'
+import { closeSharedCopies } from './artefacts.js'
+import { removeTree, runAs } from './as-user.js'
+import { reasonOf } from './errors.js'
+import { folderOf, type Saved } from './state-file.js'
+import { wantedBy } from './wanted.js'
+
+export const workFolderOf = (nameFolder: string): string => join(nameFolder, 'work')
+
+/** Copies an artefact into the folder of a name. The user does it, because the user can change the artefact's folder meanwhile. */
+export async function makeWorkFolder(artefact: string, nameFolder: string, user: User): Promise<string> {
+  const work = workFolderOf(nameFolder)
+  const from = await open(artefact)
+  try {
+    await removeTree(work)
+    await mkdir(nameFolder, { recursive: true, mode: 0o711 })
+    await mkdir(work, 0o700)
+    await chown(work, user.uid, user.gid)
+    const failure = await runAs(user, work, 'cp -a /proc/self/fd/3/. .', { descriptor: from.fd })
+    if (failure) throw new Error(/No space left/.test(failure) ? 'the disk is full' : failure)
+    await chmod(work, ((await from.stat()).mode & 0o755) | 0o700)
+    // The open copy of an earlier agent gives no reason to open this one.
+    if (user.uid !== 0) await chmod(work, 0o700)
+    return work
+  } catch (cause) {
+    await removeTree(work)
+    throw new Error(`cannot copy the artefact for this process: ${reasonOf(cause)}`, { cause })
+  } finally {
+    await from.close()
+  }
+}
+
+/** Lets users pass through the agent's folders, but list none. It also closes what an earlier agent left open. */
+export async function closeDataFolder(dataDir: string, allowed: AllowList, states: readonly Saved[]): Promise<void> {
+  const [processes, artefacts] = [join(dataDir, 'processes'), join(dataDir, 'artefacts')]
+  await mkdir(artefacts, { recursive: true })
+  for (const folder of [processes, artefacts]) await chmod(folder, 0o711)
+  const launches = new Map(states.map(({ order, started }) => [folderOf(dataDir, order.path), started?.launch]))
+  for (const folder of (await readdir(processes)).map((name) => join(processes, name))) {
+    if (!(await stat(folder)).isDirectory()) continue
+    await chmod(folder, 0o711)
+    for (const name of await readdir(folder)) if (/^log(?:\.\d+)?$/.test(name)) await chmod(join(folder, name), 0o600)
+    const [work, launch] = [workFolderOf(folder), launches.get(folder)]
+    if (!(await lstat(work).catch(() => undefined))?.isDirectory() || launch?.user.uid === 0) continue
+    if (launch?.cwd === work) await chown(work, launch.user.uid, -1)
+    await chmod(work, 0o700)
+  }
+  const programs = states.flatMap(({ order, started }) => [order.program, started?.launch.order.program ?? []].flat())
+  await closeSharedCopies(
+    artefacts,
+    allowed,
+    programs.flatMap((program) => wantedBy(program) ?? []),
+  )
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { fileNameOf, isOutcomeFor, wantedBy } from './wanted.js'
+
+test.each([
+  ['app.jar', { command: ['java', '-cp', '*', 'Main'] }, true],
+  ['https://files.example/download?v=2', { command: ['java', '-jar', 'download'] }, true],
+  ['app.zip', { command: ['python3', './app.zip'] }, true],
+  ['app.zip', { command: ['python3', 'app.zip/tool'] }, true],
+  ['a+b.txz', { command: ['sh', '-c', 'tar xf a+b.txz -C /tmp; exec /tmp/run'] }, true],
+  ['app.zip', { command: ['python3', '-m', 'app'], env: { PYTHONPATH: 'lib:app.zip' } }, true],
+  ['app.zip', { command: ['node', 'app.js', 'my-app.zip'] }, false],
+  ['https://files.example/app', { command: ['./app'] }, false],
+  ['https://files.example/app', { command: ['node', 'app/main.js', 'app.js'] }, false],
+  ['app.tgz', { command: ['./run', '--version=app.tgz'] }, false],
+])('%s with %j stays a file: %s', (from, program, staysFile) => {
+  expect(wantedBy({ ...program, artefact: { from } })?.staysFile).toBe(staysFile)
+})
+
+test.each(['https://ci:pass@files.example', 'https://ci:pa#s@s@files.example/?pass', '/srv/files.example/'])(
+  'the name of %s has no login',
+  (from) => expect(fileNameOf({ from })).toBe('files.example'),
+)
+
+test('the outcome for another user counts only from an agent that has one for all users', () => {
+  const [wanted, artefact] = ['push', 'billing'].map((user) => ({ from: 'app', user, staysFile: false }))
+  expect([true, false].map((isForUser) => isOutcomeFor(wanted, { artefact, isForUser }))).toEqual([false, true])
+})

@@ -1,0 +1,37 @@
+/** What a program needs of its artefact. The keepers use it too, for the artefacts that agents fetch ahead of a rollout. */
+
+import type { Artefact, Fetched, Program, WantedArtefact } from './protocol.js'
+
+export const isUrl = (from: string): boolean => /^[a-z]+:\/\//i.test(from)
+
+/** `room-1.8.2.tar.gz` of a path or a URL. It never has a part of the URL's login or query. */
+export function fileNameOf({ from }: Artefact): string {
+  const path = isUrl(from) ? from.replace(/^(\w+:\/\/)[^/]*@/, '$1').replace(/[?#].*/s, '') : from
+  return path.split('/').findLast((part) => part !== '') ?? ''
+}
+
+/** A file with such a name must be an archive, and only its content is kept. */
+export const isTarName = (name: string): boolean => /\.(?:tar|tar\.gz|tgz)$/i.test(name)
+
+/** Zip files that a runtime opens itself. */
+const packageNames = /\.(?:[jwe]ar|[hj]pi|whl|egg|pyz|pex|phar)$/i
+
+export function wantedBy({ artefact, user, command, check = [], env = {} }: Program): WantedArtefact | undefined {
+  if (!artefact) return undefined
+  const name = fileNameOf(artefact)
+  // `./app` as the program and `app/main.js` name what is inside an archive `app`.
+
+  const words = [...command.slice(1), ...check, ...Object.values(env)].map(String)
+  const mention = new RegExp(
+    `(?<![\\w.-])${name.replace(/[^\w]/g, '\\$&')}(?![\\w.-]${name.includes('.') ? '' : '|/'})`,
+  )
+  const staysFile = !isTarName(name) && (packageNames.test(name) || words.some((word) => mention.test(word)))
+  return { ...artefact, ...(user !== undefined && { user }), staysFile }
+}
+
+export const isSameArtefact = (a: WantedArtefact, b: WantedArtefact): boolean =>
+  (['from', 'sha256', 'login', 'user', 'staysFile'] as const).every((key) => a[key] === b[key])
+
+/** Does this report of an agent say whether it has the artefact? */
+export const isOutcomeFor = (wanted: WantedArtefact, { artefact, isForUser }: Fetched): boolean =>
+  isForUser ? isSameArtefact(artefact, wanted) : artefact.from === wanted.from && artefact.sha256 === wanted.sha256
