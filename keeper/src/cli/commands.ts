@@ -41,6 +41,7 @@ const entries: readonly Entry[] = [
     load: async () => (await import('./commands/processes.js')).processCommands(),
   },
   one('logs', async () => (await import('./commands/logs.js')).logsCommand()),
+  one('runs', async () => (await import('./commands/runs.js')).runsCommand()),
   one('host', async () => (await import('./commands/host.js')).hostCommand()),
   one('agent', async () => (await import('./commands/agent.js')).agentCommand()),
   one('profile', async () => (await import('./commands/profile.js')).profileCommand()),

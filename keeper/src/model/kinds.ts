@@ -123,6 +123,17 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   },
   placement: { whenFull: 'allow', retention: 'The scheduler deletes it when its role no longer has the name.' },
   run: { whenFull: 'allow', retention: 'It goes with its placement.' },
+  // Each new record of a name also deletes those beyond `jobRunsKept`.
+  jobrun: {
+    whenFull: 'allow',
+    retention: [
+      {
+        unused: (store) => (_run, path) => !hasRecord(store, 'placement', path.slice(0, path.lastIndexOf('/'))),
+        keptMs: limits.removedJobKeptMs,
+      },
+      { keptMax: limits.jobRunsMax },
+    ],
+  },
   slot: {
     whenFull: 'allow',
     retention: [

@@ -32,6 +32,7 @@ import type {
   TaskRecord,
 } from './records/control.js'
 import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
+import type { JobRunRecord } from './records/jobs.js'
 import type { ProblemRecord } from './records/problem.js'
 import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
@@ -121,6 +122,7 @@ export interface RecordTypes {
   host: HostRecord
   placement: PlacementRecord
   run: RunRecord
+  jobrun: JobRunRecord
   fetched: FetchedRecord
   life: LifeRecord
   slot: SlotRecord

@@ -20,6 +20,16 @@ export const roleOfFile = (config: string): string | undefined =>
 /** `3`, `10%` or `zone=bj,rack=7`. */
 export type RolloutStep = number | string
 
+/** When a job runs, and the bounds of a run. */
+export interface Schedule {
+  readonly cron: string
+  readonly timeZone: string
+  /** Of each attempt. */
+  readonly timeoutMs?: number | undefined
+  /** Undefined: until the next firing. */
+  readonly retries?: number | undefined
+}
+
 export interface DeploySpec {
   readonly program: Program
   readonly count: number
@@ -30,7 +40,7 @@ export interface DeploySpec {
   /** An agent restarts a process that has been unhealthy so long; undefined: never. */
   readonly restartAfterMs: number | undefined
   /** Set for a job. */
-  readonly schedule: { readonly cron: string; readonly timeZone: string } | undefined
+  readonly schedule: Schedule | undefined
 }
 
 export interface RoleSpec {
@@ -70,6 +80,8 @@ interface RoleFile {
     readonly restartAfter?: number
     readonly at?: string
     readonly timeZone?: string
+    readonly timeout?: number
+    readonly retries?: number
   }
 }
 
@@ -99,7 +111,7 @@ function specOf(file: RoleFile): RoleSpec {
 
 function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
   if (!deploy || !Array.isArray(deploy.command)) return undefined
-  const { count = 1, place, restartAfter, at, timeZone = 'UTC', data, ...program } = deploy
+  const { count = 1, place, restartAfter, at, timeZone = 'UTC', timeout, retries, data, ...program } = deploy
   const version = program.version !== undefined && { version: String(program.version) }
   return {
     program: { ...program, ...(data === true && { data }), command: program.command.map(String), ...version },
@@ -108,7 +120,7 @@ function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
     apart: place?.apart ?? ['zone', 'host'],
     hostLostMs: place?.hostLost ?? roleDefaults.hostLostMs,
     restartAfterMs: restartAfter,
-    schedule: at === undefined ? undefined : { cron: at, timeZone },
+    schedule: at === undefined ? undefined : { cron: at, timeZone, timeoutMs: timeout, retries },
   }
 }
 

@@ -4561,6 +4561,10 @@ export const descriptor: object = {
         "Logs": {
          "requestType": "LogsRequest",
          "responseType": "LogsResponse"
+        },
+        "Runs": {
+         "requestType": "RunsRequest",
+         "responseType": "RunsResponse"
         }
        }
       },
@@ -4820,6 +4824,83 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 1
+        }
+       }
+      },
+      "RunsRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        },
+        "limit": {
+         "type": "uint32",
+         "id": 3
+        }
+       }
+      },
+      "RunsResponse": {
+       "fields": {
+        "runs": {
+         "rule": "repeated",
+         "type": "JobRun",
+         "id": 1
+        },
+        "more": {
+         "type": "uint32",
+         "id": 2
+        }
+       }
+      },
+      "JobRun": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "firingMs": {
+         "type": "uint64",
+         "id": 3
+        },
+        "cause": {
+         "type": "string",
+         "id": 4
+        },
+        "host": {
+         "type": "string",
+         "id": 5
+        },
+        "attempts": {
+         "type": "uint32",
+         "id": 6
+        },
+        "startedMs": {
+         "type": "uint64",
+         "id": 7
+        },
+        "endedMs": {
+         "type": "uint64",
+         "id": 8
+        },
+        "result": {
+         "type": "string",
+         "id": 9
+        },
+        "reason": {
+         "type": "string",
+         "id": 10
+        },
+        "skipped": {
+         "type": "uint32",
+         "id": 11
         }
        }
       },

@@ -58,6 +58,7 @@ import type { HostsResponse as _keeper_v1_HostsResponse, HostsResponse__Output a
 import type { InstanceView as _keeper_v1_InstanceView, InstanceView__Output as _keeper_v1_InstanceView__Output } from './keeper/v1/InstanceView.js';
 import type { InstancesRequest as _keeper_v1_InstancesRequest, InstancesRequest__Output as _keeper_v1_InstancesRequest__Output } from './keeper/v1/InstancesRequest.js';
 import type { InstancesResponse as _keeper_v1_InstancesResponse, InstancesResponse__Output as _keeper_v1_InstancesResponse__Output } from './keeper/v1/InstancesResponse.js';
+import type { JobRun as _keeper_v1_JobRun, JobRun__Output as _keeper_v1_JobRun__Output } from './keeper/v1/JobRun.js';
 import type { KeptProfileRequest as _keeper_v1_KeptProfileRequest, KeptProfileRequest__Output as _keeper_v1_KeptProfileRequest__Output } from './keeper/v1/KeptProfileRequest.js';
 import type { KeptProfileResponse as _keeper_v1_KeptProfileResponse, KeptProfileResponse__Output as _keeper_v1_KeptProfileResponse__Output } from './keeper/v1/KeptProfileResponse.js';
 import type { KeptProfileView as _keeper_v1_KeptProfileView, KeptProfileView__Output as _keeper_v1_KeptProfileView__Output } from './keeper/v1/KeptProfileView.js';
@@ -147,6 +148,8 @@ import type { RolloutView as _keeper_v1_RolloutView, RolloutView__Output as _kee
 import type { RolloutsClient as _keeper_v1_RolloutsClient, RolloutsDefinition as _keeper_v1_RolloutsDefinition } from './keeper/v1/Rollouts.js';
 import type { RolloutsRequest as _keeper_v1_RolloutsRequest, RolloutsRequest__Output as _keeper_v1_RolloutsRequest__Output } from './keeper/v1/RolloutsRequest.js';
 import type { RunCommandRequest as _keeper_v1_RunCommandRequest, RunCommandRequest__Output as _keeper_v1_RunCommandRequest__Output } from './keeper/v1/RunCommandRequest.js';
+import type { RunsRequest as _keeper_v1_RunsRequest, RunsRequest__Output as _keeper_v1_RunsRequest__Output } from './keeper/v1/RunsRequest.js';
+import type { RunsResponse as _keeper_v1_RunsResponse, RunsResponse__Output as _keeper_v1_RunsResponse__Output } from './keeper/v1/RunsResponse.js';
 import type { Sample as _keeper_v1_Sample, Sample__Output as _keeper_v1_Sample__Output } from './keeper/v1/Sample.js';
 import type { SaveSnapshotRequest as _keeper_v1_SaveSnapshotRequest, SaveSnapshotRequest__Output as _keeper_v1_SaveSnapshotRequest__Output } from './keeper/v1/SaveSnapshotRequest.js';
 import type { SeriesPoint as _keeper_v1_SeriesPoint, SeriesPoint__Output as _keeper_v1_SeriesPoint__Output } from './keeper/v1/SeriesPoint.js';
@@ -246,6 +249,7 @@ export interface ProtoGrpcType {
       InstanceView: MessageTypeDefinition<_keeper_v1_InstanceView, _keeper_v1_InstanceView__Output>
       InstancesRequest: MessageTypeDefinition<_keeper_v1_InstancesRequest, _keeper_v1_InstancesRequest__Output>
       InstancesResponse: MessageTypeDefinition<_keeper_v1_InstancesResponse, _keeper_v1_InstancesResponse__Output>
+      JobRun: MessageTypeDefinition<_keeper_v1_JobRun, _keeper_v1_JobRun__Output>
       KeptProfileRequest: MessageTypeDefinition<_keeper_v1_KeptProfileRequest, _keeper_v1_KeptProfileRequest__Output>
       KeptProfileResponse: MessageTypeDefinition<_keeper_v1_KeptProfileResponse, _keeper_v1_KeptProfileResponse__Output>
       KeptProfileView: MessageTypeDefinition<_keeper_v1_KeptProfileView, _keeper_v1_KeptProfileView__Output>
@@ -336,6 +340,8 @@ export interface ProtoGrpcType {
       Rollouts: SubtypeConstructor<typeof grpc.Client, _keeper_v1_RolloutsClient> & { service: _keeper_v1_RolloutsDefinition }
       RolloutsRequest: MessageTypeDefinition<_keeper_v1_RolloutsRequest, _keeper_v1_RolloutsRequest__Output>
       RunCommandRequest: MessageTypeDefinition<_keeper_v1_RunCommandRequest, _keeper_v1_RunCommandRequest__Output>
+      RunsRequest: MessageTypeDefinition<_keeper_v1_RunsRequest, _keeper_v1_RunsRequest__Output>
+      RunsResponse: MessageTypeDefinition<_keeper_v1_RunsResponse, _keeper_v1_RunsResponse__Output>
       Sample: MessageTypeDefinition<_keeper_v1_Sample, _keeper_v1_Sample__Output>
       SaveSnapshotRequest: MessageTypeDefinition<_keeper_v1_SaveSnapshotRequest, _keeper_v1_SaveSnapshotRequest__Output>
       SeriesPoint: MessageTypeDefinition<_keeper_v1_SeriesPoint, _keeper_v1_SeriesPoint__Output>

@@ -32,5 +32,16 @@ export const deployLimits = {
   /** A restart that a program asks for so soon after its claim is for the snapshot's configs. */
   restoredFilesMs: 60_000,
   claimsPerTxn: 20,
+  jobRunsKept: 50, // runs that `keeper runs` has of each name of a job
+  jobRunsMax: 20_000, // runs that it has of all jobs together
+  jobRunsListedMax: 1_000, // rows of one `keeper runs`
+  removedJobKeptMs: 7 * 86_400_000, // time for which it has the runs of a job that was removed
+  jobRetriesMax: 1_000, // `deploy.retries`
+  jobReasonChars: 500,
+  /** A firing waits so long for the attempt in flight of a run that has failed before. Then it is skipped. */
+  jobGraceMs: 30_000,
+  /** The scheduler counts so many missed firings of a name in one round. */
+  firingsPerStep: 100,
+  firingsKeptMax: 20_000,
   brakeWindowMs: 60_000,
 } as const

@@ -1,7 +1,8 @@
 /** How `keeper restart` waits. */
 
-import type { PlacementView__Output, ProcessHealth__Output } from '@keeper/proto'
-import { ExitCode } from '../../base/errors.js'
+import type { PlacementView__Output, ProcessHealth__Output, RunsResponse__Output } from '@keeper/proto'
+import { asKeeperError, ExitCode } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import type { Context } from './context.js'
 import { untilFinished } from './placements.js'
@@ -21,22 +22,44 @@ export async function untilRestarted(
   timeoutMs: number | undefined,
 ): Promise<number> {
   let broken: Restarting | undefined
+  const ended = new Set<string>()
   const unfinished = async (): Promise<PlacementView__Output[]> => {
-    const left = (await listProcesses(context, { target })).processes
-      .flatMap(({ role, name, placement: placed, health }) =>
+    const all = (await listProcesses(context, { target })).processes.flatMap(
+      ({ role, name, placement: placed, health }) =>
         placed && paths.has(`${role}/${name}`) ? [{ placed, health }] : [],
-      )
-      .filter((one) => one.placed.restartDue || !isBack(one))
+    )
+    for (const { placed } of all) if (placed.state === 'scheduled') ended.add(`${placed.role}/${placed.name}`)
+    const left = all.filter((one) => one.placed.restartDue || !isBack(one))
     broken = left.find((one) => !one.placed.restartDue && faultOf(one) !== undefined)
     return broken ? [] : left.map(({ placed }) => placed)
   }
   const code = await untilFinished(context, unfinished, timeoutMs)
-  if (!broken) return code
+  if (!broken) return code === ExitCode.done ? exitCodeOfJobs(context, target, ended) : code
   const { name } = broken.placed
   context.output.error(
     oneLine(`${name} does not come up, and its agent tries on: ${faultOf(broken)} · keeper logs ${name}`),
   )
   if (paths.size > 1) context.output.error('the other restarts stay ordered, and follow when it is up')
+  return ExitCode.failed
+}
+
+/** A job that is scheduled again has run, but perhaps not well. An older keeper cannot tell. */
+async function exitCodeOfJobs(
+  { client, namespace, output }: Context,
+  target: string,
+  ended: ReadonlySet<string>,
+): Promise<number> {
+  if (ended.size === 0) return ExitCode.done
+  const request = { namespace, target, limit: limits.jobRunsListedMax }
+  const { runs } = await client.call<RunsResponse__Output>('deploy', 'Runs', request).catch((thrown: unknown) => {
+    if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
+    return { runs: [] }
+  })
+  const failed = [...ended]
+    .map((path) => runs.find(({ role, name, result }) => `${role}/${name}` === path && result !== 'skipped'))
+    .find((run) => run && ['failed', 'timed-out', 'unknown'].includes(run.result))
+  if (!failed) return ExitCode.done
+  output.error(oneLine(`the run of ${failed.name} did not succeed: ${failed.reason} · keeper logs ${failed.name}`))
   return ExitCode.failed
 }
 

@@ -207,6 +207,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Deploy.Hosts': reader,
   'Deploy.ChangeHost': everywhere('command'),
   'Deploy.Placements': reader,
+  'Deploy.Runs': reader,
   'Deploy.Restart': onTarget('command'),
   'Deploy.Logs': onTarget('read'),
   'Telemetry.Usage': listing('processes', 'role'),

@@ -1,45 +1,253 @@
-/** The scheduler's decisions about jobs: when a run begins and ends. Pure. */
+/** The scheduler's decisions about jobs: when a run begins, moves and ends, and which firings get none. Pure. */
 
+import type { JobRules } from '@keeper/agent'
 import { Cron } from 'croner'
-import { instanceOf } from '../../model/process.js'
-import { isKept, type PlacementRecord } from '../../model/records/deploy.js'
+import { limits } from '../../base/limits.js'
+import { attemptsHere, attemptsOf, endOf, runOf } from '../../model/job.js'
+import { currentRun, instanceOf } from '../../model/process.js'
+import { isFromBeforeRestore, isKept, type PlacementRecord } from '../../model/records/deploy.js'
+import type { JobFault, JobRunRecord, JobState } from '../../model/records/jobs.js'
+import type { Schedule } from '../../model/role.js'
 import { type Fleet, hasEnded, type Placed } from './fleet.js'
 import type { Role } from './roles.js'
 
+/** What the planner of the role knows of a name. */
+export interface JobPlace {
+  /** Its host still takes it. */
+  readonly isAtHome: boolean
+  /** Has its host been silent for `hostLost`? */
+  isLost(): boolean
+  /** Why no host takes it. */
+  lack(): string
+  nextGeneration(why: string): PlacementRecord
+}
+
 /** The next placement of a job, or why it waits. */
 export interface JobStep {
-  readonly next?: PlacementRecord
-  readonly wait?: string
+  readonly next?: PlacementRecord | undefined
+  readonly wait?: string | undefined
 }
 
-/** A job is never interrupted. The firings during a run are skipped, and so are those while it is stopped. */
-export function planJob(
-  { nowMs: afterWallMs }: Fleet,
-  role: Role,
-  name: Placed,
-  nextGeneration: (why: string) => PlacementRecord,
-): JobStep {
-  const { path, placement, stopped } = name
-  const { job } = placement
-  if (!job || !role.schedule) return {}
-  const release = role.meantFor(instanceOf(path))
-  const firing = nextFiring(role.schedule.cron, role.schedule.timeZone, job.afterWallMs)
-  const isTime = !job.isDue && typeof firing === 'number' && firing <= afterWallMs
-  // A new schedule counts from now, or it would fire for a time that has passed.
-  if (release.revision !== placement.revision || isKept(placement))
-    return {
-      next: { ...placement, ...release, keptRevision: undefined, stray: undefined, job: { ...job, afterWallMs } },
-    }
-  if ((isTime || placement.restart !== undefined) && !stopped)
-    return { next: { ...nextGeneration(placement.restart ?? 'its time has come'), job: { isDue: true, afterWallMs } } }
-  if (isTime || (job.isDue && hasEnded(name)))
-    return { next: { ...placement, restart: undefined, job: { isDue: false, afterWallMs } } }
-  if (job.isDue) return {}
-  return { wait: typeof firing === 'number' ? `runs at ${new Date(firing).toISOString()}` : firing }
+const textOf = ({ cron, timeZone }: Schedule): string => `${cron} ${timeZone}`
+
+/** The `job` of a new placement. A snapshot does not know which firings have had their run since. */
+export function jobFor(
+  { nowMs, storeEpoch = 1 }: Fleet,
+  { schedule }: Role,
+  before?: PlacementRecord,
+): JobState | undefined {
+  const known = before && !isFromBeforeRestore(before, storeEpoch) ? before.job : undefined
+  return schedule && (known ?? { isDue: false, afterWallMs: nowMs, at: textOf(schedule) })
 }
+
+/** The step that the run of a job takes, with or without a host. Empty if the name is no job. */
+export function planJob(fleet: Fleet, role: Role, name: Placed, place: JobPlace): JobStep {
+  const { placement } = name
+  const { job } = placement
+  if (!job || !role.schedule || placement.leaving || isFromBeforeRestore(placement, fleet.storeEpoch ?? 1)) return {}
+  return new JobPlanner(fleet, role, role.schedule, name, job, place).step()
+}
+
+/** What is left of the bounds of a run for the agent of its host. */
+export function jobRulesOf({ job, wallMs }: PlacementRecord, role: Role | undefined): JobRules {
+  const { timeoutMs, retries } = role?.schedule ?? {}
+  const { untilWallMs, earlier } = job?.run ?? {}
+  return {
+    timeoutMs,
+    retries: retries && Math.max(0, retries - (earlier?.failures ?? 0)),
+    retryForMs: untilWallMs && untilWallMs - wallMs,
+  }
+}
+
+class JobPlanner {
+  readonly #fleet: Fleet
+  readonly #role: Role
+  readonly #schedule: Schedule
+  readonly #name: Placed
+  readonly #job: JobState
+  readonly #place: JobPlace
+
+  constructor(fleet: Fleet, role: Role, schedule: Schedule, name: Placed, job: JobState, place: JobPlace) {
+    this.#fleet = fleet
+    this.#role = role
+    this.#schedule = schedule
+    this.#name = name
+    this.#job = job
+    this.#place = place
+  }
+
+  step(): JobStep {
+    const { placement, path } = this.#name
+    const { nowMs, restore } = this.#fleet
+    const job = this.#job
+    const release = this.#role.meantFor(instanceOf(path))
+    const isNewFile = release.revision !== placement.revision || isKept(placement)
+    const at = textOf(this.#schedule)
+    // A new schedule counts from now, or it would fire for a time that has passed.
+    if (job.at !== undefined ? job.at !== at : isNewFile) {
+      const run = job.run && { ...job.run, untilWallMs: undefined }
+      return { next: this.#with({ at, afterWallMs: nowMs, run }) }
+    }
+    const isHeld = restore !== undefined && isKept(placement) && job.isDue
+    if (isNewFile && !isHeld) return { next: { ...placement, ...release, keptRevision: undefined, stray: undefined } }
+    return job.isDue ? { next: this.#duringRun(), wait: this.#waitOfRun() } : this.#betweenRuns()
+  }
+
+  #betweenRuns(): JobStep {
+    const { placement, stopped } = this.#name
+    const { nowMs, hosts } = this.#fleet
+    // It moves first.
+    if (placement.host !== '' && (hosts.get(placement.host)?.state !== 'up' || !this.#place.isAtHome)) return {}
+    const { passed, next } = this.#firings(nowMs)
+    const [firing] = passed
+    if (stopped && firing)
+      return { next: { ...this.#skip(passed, `stopped by ${stopped.author}`), restart: undefined } }
+    if (passed.length > 1) return { next: this.#skip(passed.slice(0, -1), 'the keepers were down or paused') }
+    if (stopped || (!firing && placement.restart === undefined)) {
+      const wait = typeof next === 'number' ? `runs at ${new Date(next).toISOString()}` : next
+      const { fault } = this.#job
+      return { wait: fault?.kind === 'job-failed' ? `${wait} · its last run failed: ${fault.reason}` : wait }
+    }
+    const untilWallMs = typeof next === 'number' ? next : undefined
+    const run = { firingWallMs: firing ?? nowMs, cause: firing ? undefined : placement.restart, untilWallMs }
+    const job = { ...this.#job, isDue: true, afterWallMs: firing ?? this.#job.afterWallMs, run, skipped: undefined }
+    return { next: { ...this.#place.nextGeneration(run.cause ?? 'its time has come'), job } }
+  }
+
+  /** An attempt is never interrupted, but by `keeper stop`, `keeper restart` and its timeout. */
+  #duringRun(): PlacementRecord | undefined {
+    const name = this.#name
+    const { placement, stopped } = name
+    const { nowMs, ledSinceMs, hosts } = this.#fleet
+    if (placement.host === '') return this.#withoutHost()
+    const run = runOf(placement)
+    const isFailing = attemptsHere(name).failures > 0
+    // A firing replaces a run that only fails, so it waits a moment for the attempt in flight.
+    const { passed } = this.#firings(this.#busyUntilMs() - (isFailing ? limits.jobGraceMs : 0))
+    // After an outage of the keepers the run may be over, and its report still on its way.
+    const isReportOld = !hasEnded(name) && nowMs - ledSinceMs < limits.jobGraceMs
+    if (passed.length > 0 && !isReportOld) return this.#skipOverdue(passed)
+    if (hasEnded(name)) return this.#ended()
+    if (!hosts.has(placement.host) || this.#place.isLost())
+      return { ...this.#end('unknown', `host ${placement.host} was lost, so nobody saw its end`), host: '' }
+    if (hosts.get(placement.host)?.state !== 'up') return undefined
+    if (placement.restart !== undefined && !stopped) return this.#end('stopped', placement.restart)
+    if (!isFailing || run.closing) return undefined
+    const closing = this.#firings(nowMs).passed.length > 0 ? 'firing' : this.#place.isAtHome ? undefined : 'move'
+    return closing && this.#with({ run: { ...run, closing } })
+  }
+
+  #waitOfRun(): string | undefined {
+    const { placement } = this.#name
+    const host = this.#fleet.hosts.get(placement.host)
+    return host?.state === 'up' && !this.#place.isAtHome
+      ? `it leaves ${placement.host} when its attempt has ended`
+      : undefined
+  }
+
+  /** Until when the run kept its name busy, by the keepers' clock. They may learn of its end much later. */
+  #busyUntilMs(): number {
+    const { nowMs } = this.#fleet
+    const { startedWallMs, endedWallMs } = attemptsHere(this.#name)
+    if (!hasEnded(this.#name) || startedWallMs === undefined || endedWallMs === undefined) return nowMs
+    return Math.min(nowMs, this.#name.placement.wallMs + endedWallMs - startedWallMs)
+  }
+
+  #withoutHost(): PlacementRecord | undefined {
+    const { placement, stopped } = this.#name
+    if (stopped) return this.#end('stopped', `stopped by ${stopped.author}`)
+    if (this.#firings(this.#fleet.nowMs).passed.length === 0 && placement.restart === undefined) return undefined
+    return this.#end('failed', attemptsOf(this.#name).reason || `it could not start: ${this.#place.lack()}`)
+  }
+
+  /** The agent has reported that no further attempt begins. */
+  #ended(): PlacementRecord {
+    const name = this.#name
+    const { placement } = name
+    const { state, reason = '', job: counted } = currentRun(name) ?? {}
+    if (state === 'done') return this.#end(counted?.result ?? 'succeeded', counted?.reason ?? '')
+    // The words of `keeper stop` and of `keeper agent stop`.
+    if (name.stopped || reason.startsWith('stopped ')) return this.#end('stopped', reason)
+    const run = runOf(placement)
+    const attempts = attemptsOf(name)
+    if (run.closing === 'move') {
+      const earlier = { ...attempts, host: placement.host }
+      return { ...this.#with({ run: { ...run, closing: undefined, earlier } }), host: '' }
+    }
+    return this.#end(attempts.hasTimedOut ? 'timed-out' : 'failed', (run.closing && attempts.reason) || reason)
+  }
+
+  #end(result: JobRunRecord['result'], reason: string): PlacementRecord {
+    const last = endOf(this.#name, result, reason, this.#fleet.nowMs)
+    const { restart } = this.#name.placement
+    return {
+      ...this.#with({ isDue: false, run: undefined, last, skipped: undefined, fault: this.#faultAfter(last) }),
+      restart: this.#name.stopped ? undefined : restart,
+    }
+  }
+
+  #faultAfter({ result, reason, firingWallMs }: JobRunRecord): JobFault | undefined {
+    const { fault } = this.#job
+    if (result === 'succeeded') return undefined
+    const attempts = attemptsOf(this.#name)
+    // To stop a run cures nothing.
+    if (result === 'stopped' && attempts.failures === 0) return fault
+    const sinceWallMs = fault?.sinceWallMs ?? Math.max(firingWallMs, this.#busyUntilMs())
+    return { kind: 'job-failed', reason: result === 'stopped' ? attempts.reason : reason, sinceWallMs }
+  }
+
+  #skipOverdue(firings: readonly number[]): PlacementRecord {
+    const reason = `the run of ${new Date(runOf(this.#name.placement).firingWallMs).toISOString()} had not ended`
+    const sinceWallMs = this.#job.fault?.sinceWallMs ?? firings[0] ?? 0
+    return this.#skip(firings, reason, { kind: 'job-overdue', reason: `firings are skipped: ${reason}`, sinceWallMs })
+  }
+
+  /** Firings in a row with one reason share a record, so that they do not push the runs out. */
+  #skip(firings: readonly number[], reason: string, fault = this.#job.fault): PlacementRecord {
+    const [first = 0, last = first] = [firings[0], firings.at(-1)]
+    const before = this.#job.skipped?.reason === reason ? this.#job.skipped : undefined
+    const skipped: JobRunRecord = {
+      v: 1,
+      firingWallMs: before?.firingWallMs ?? first,
+      host: '',
+      attempts: 0,
+      endedWallMs: last,
+      result: 'skipped',
+      reason,
+      skipped: (before?.skipped ?? 0) + firings.length,
+    }
+    return this.#with({ afterWallMs: last, skipped, fault })
+  }
+
+  #with(more: Partial<JobState>): PlacementRecord {
+    return { ...this.#name.placement, job: { ...this.#job, ...more } }
+  }
+
+  /** The oldest firings up to a time that have had no run, and the one after them or why there is none. */
+  #firings(untilMs: number): { passed: number[]; next: number | string } {
+    const passed: number[] = []
+    let next = nextFiring(this.#schedule, this.#job.afterWallMs)
+    while (typeof next === 'number' && next <= untilMs && passed.length < limits.firingsPerStep) {
+      passed.push(next)
+      next = nextFiring(this.#schedule, next)
+    }
+    return { passed, next }
+  }
+}
+
+/** A round asks for each name of each job, and all names of a role ask the same. */
+const firings = new Map<string, number | string>()
 
 /** The time, or why there is none. */
-function nextFiring(cron: string, timezone: string, afterWallMs: number): number | string {
+function nextFiring(schedule: Schedule, afterWallMs: number): number | string {
+  const key = `${textOf(schedule)} ${afterWallMs}`
+  const known = firings.get(key) ?? computeFiring(schedule, afterWallMs)
+  if (firings.size >= limits.firingsKeptMax) firings.clear()
+  firings.set(key, known)
+  return known
+}
+
+function computeFiring({ cron, timeZone: timezone }: Schedule, afterWallMs: number): number | string {
   try {
     return (
       new Cron(cron, { mode: '5-part', timezone }).nextRun(new Date(afterWallMs))?.getTime() ?? 'deploy.at never fires'

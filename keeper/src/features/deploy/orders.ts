@@ -14,6 +14,7 @@ import type { Actor } from '../../runtime/transact.js'
 import type { CallStream } from '../../session/stream/calls.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Name, readName } from './fleet.js'
+import { jobRulesOf } from './jobs.js'
 import { adopt, type Claimant, confirm, unclaimed } from './restore.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
 
@@ -90,6 +91,7 @@ function orderOf({ path, placement, holder, stopped }: Name, role: Role | undefi
     program,
     revision,
     ...settings,
+    ...(job && { job: jobRulesOf(placement, role) }),
     ...(storeEpoch && { storeEpoch }),
     ...wishOf(placement, stopped, role),
     ...(holder && { holder }),
@@ -108,5 +110,6 @@ function wishOf(
     }
   if (leaving) return { want: 'stop', why }
   if (job && !job.isDue) return { want: 'stop', why: 'it waits for its time' }
+  if (job?.run?.closing) return { want: 'leave', why: 'its run gets no further attempt on this host' }
   return role ? { want: 'run', why } : { want: 'leave', why: 'its role has no deploy' }
 }

@@ -8,7 +8,7 @@ import { isFromBeforeRestore, isKept, isSilent } from '../../model/records/deplo
 import { programOf, roleDefaults } from '../../model/role.js'
 import { type Disruption, spend, type Wait } from './budget.js'
 import { type Fleet, hasEnded, healthIn, type Name, type Placed } from './fleet.js'
-import { planJob } from './jobs.js'
+import { jobFor, planJob } from './jobs.js'
 import { fits, type Role } from './roles.js'
 import { Spread } from './spread.js'
 
@@ -94,6 +94,7 @@ class RolePlanner {
     this.#areMostUnhealthy = wanted.length >= 3 && unhealthy > wanted.length / 2
     for (const name of names.slice(this.#role.count)) if (isPlaced(name)) this.#remove(name)
     for (const name of wanted) {
+      if (isPlaced(name) && this.#stepsAsJob(name)) continue
       if (isPlaced(name) && this.#fleet.hosts.has(name.placement.host)) this.#keep(name)
       // Each choice looks at every host, and must not hold up the leader: the next round goes on.
       else if (this.#plan.steps.size < limits.placementsPerTxn) this.#place(name)
@@ -145,7 +146,11 @@ class RolePlanner {
       !placement.leaving &&
       !this.#isHeld(name, `the restored snapshot does not know it: keeper stop ${instanceOf(path)}, or`)
     )
-      this.#plan.steps.set(path, { ...this.#next(name, 'the count is smaller'), leaving: true })
+      this.#plan.steps.set(path, {
+        ...this.#next(name, 'the count is smaller'),
+        leaving: true,
+        job: jobFor(this.#fleet, this.#role),
+      })
   }
 
   #place(name: Name): void {
@@ -160,7 +165,7 @@ class RolePlanner {
     const host = isSettling ? '' : this.#spread.take(holder?.machine)
     if (host === '') this.#wait(name, isSettling ? 'waits a moment for more agents' : this.#spread.lack)
     if (host === placement?.host) return
-    const job = this.#role.schedule && (placement?.job ?? { isDue: false, afterWallMs: nowMs })
+    const job = jobFor(this.#fleet, this.#role, placement)
     const generation = Math.max((placement?.generation ?? 0) + 1, nowMs)
     const release = this.#role.meantFor(instanceOf(path))
     this.#plan.steps.set(path, {
@@ -207,7 +212,7 @@ class RolePlanner {
     else if (host?.state === 'no agent') this.#wait(name, `the agent of ${placement.host} is not there`)
     else if (host?.state !== 'up' || placement.leaving) return
     else if (!this.#hasWantedProgram(name) && this.#isHeld(name, 'it keeps the program that the restore found:')) return
-    else if (this.#role.schedule && placement.job) this.#keepJob(name)
+    else if (this.#role.schedule && placement.job) return
     else if (!isAtHome && this.#spread.candidates.length > 0) {
       const why = host.drained ? `host ${placement.host} is drained` : `host ${placement.host} no longer fits its role`
       this.#disruptions.push({ name, next: { ...this.#next(name, why), leaving: true } })
@@ -225,10 +230,10 @@ class RolePlanner {
 
   #update(name: Placed): void {
     const { path, placement } = name
-    const { schedule, isRolloutPaused } = this.#role
+    const { isRolloutPaused } = this.#role
     const release = this.#role.meantFor(instanceOf(path))
     const isOther = !this.#hasWantedProgram(name)
-    const job = schedule && { isDue: false, afterWallMs: this.#fleet.nowMs }
+    const job = jobFor(this.#fleet, this.#role)
     const restartFor = currentRun(name)?.restartFor
     if (isOther && !isRolloutPaused) {
       // The process that ends keeps its configs to the last.
@@ -283,9 +288,19 @@ class RolePlanner {
     return undefined
   }
 
-  #keepJob(name: Placed): void {
-    const { next, wait } = planJob(this.#fleet, this.#role, name, (why) => this.#next(name, why))
+  /** Has the run of a job taken a step? Otherwise the rules for all names apply. */
+  #stepsAsJob(name: Placed): boolean {
+    if (!name.placement.job) return false
+    const host = this.#fleet.hosts.get(name.placement.host)
+    const { next, wait } = planJob(this.#fleet, this.#role, name, {
+      isAtHome: host !== undefined && fits(this.#role, name.placement.host, host),
+      isLost: () => this.#isLost(name),
+      lack: () => this.#spread.lack,
+      nextGeneration: (why) => this.#next(name, why),
+    })
+    this.#plan.watched.add(this.#role.name)
     if (next) this.#plan.steps.set(name.path, next)
     else if (wait) this.#wait(name, wait)
+    return next !== undefined
   }
 }

@@ -1,7 +1,7 @@
 /** `agent.report` and `agent.drain`. An agent is heard only about the names that are placed on its own host. */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Fetched, Report, RunState } from '@keeper/agent'
+import type { Fetched, JobReport, JobResult, Report, RunState } from '@keeper/agent'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
@@ -14,6 +14,7 @@ import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import type { Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
+import { writeJobRuns } from './job-runs.js'
 
 type Body = Readonly<Record<string, unknown>>
 
@@ -45,6 +46,7 @@ export function writePlacement(tx: Tx, path: string, next: PlacementRecord | und
   const before = tx.get('placement', path)
   const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
   tx.set('placement', path, next)
+  if (before?.job) writeJobRuns(tx, path, before, next)
   if (next?.host !== before?.host) {
     // The report and the credential belong to the host that the name leaves.
     tx.set('run', path, undefined)
@@ -161,6 +163,13 @@ const states: readonly RunState[] = [
   'done',
 ]
 
+const jobResults: readonly JobResult[] = ['succeeded', 'failed', 'timed-out', 'unknown']
+
+const isJobReport = (job: JobReport): boolean =>
+  isText(job?.reason) &&
+  [job.attempts, job.failures, job.startedWallMs, job.endedWallMs ?? 0].every(isCount) &&
+  jobResults.includes(job.result ?? 'unknown')
+
 const isReport = (one: Report): boolean =>
   states.includes(one.state) &&
   [
@@ -174,6 +183,7 @@ const isReport = (one: Report): boolean =>
   ].every(isText) &&
   [one.generation, one.sinceWallMs, one.pid, one.restarts, one.revision ?? 0].every(isCount) &&
   /^(?:[0-9a-f]{64})?$/.test(one.credential) &&
+  (one.job === undefined || isJobReport(one.job)) &&
   one.addresses instanceof Object &&
   Object.values(one.addresses).every(isText) &&
   Array.isArray(one.exits) &&

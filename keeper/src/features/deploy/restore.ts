@@ -83,7 +83,7 @@ export async function confirm(actor: Actor, host: string, paths: readonly string
         const before = tx.get('placement', path)
         if (before?.host !== host || !isFromBeforeRestore(before, storeEpoch)) continue
         const job = before.job && { isDue: false, afterWallMs: tx.wallMs }
-        writePlacement(tx, path, { ...before, job, storeEpoch })
+        writePlacement(tx, path, { ...before, job, storeEpoch, ...(job && { restart: undefined }) })
       }
     })
 }

@@ -8,6 +8,7 @@ import type {
   PlacementsResponse,
   PlacementView,
   RestartRequest__Output,
+  RunsRequest__Output,
 } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -22,6 +23,7 @@ import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import { readFleet, readName } from './fleet.js'
+import { listRuns } from './job-runs.js'
 import { plan } from './plan.js'
 import type { Questions } from './questions.js'
 import { readDeployedRoles } from './roles.js'
@@ -46,6 +48,7 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
     Hosts: reading(() => hostsView(readFleet(member.store, quorum.moment()))),
     Placements: reading(placements),
     Logs: reading(logs),
+    Runs: reading((_context, request: RunsRequest__Output, { rights }) => listRuns(member.store, request, rights)),
     ChangeHost: calls.unary((request, caller) => once(context, changeHost, request, caller)),
     Restart: calls.unary((request, caller) => once(context, restart, request, caller)),
   }

@@ -66,7 +66,9 @@ function stateOf({ placement, run, holder, stopped }: Name, hosts: Fleet['hosts'
   const host = hosts.get(placement?.host ?? '')
   if (!host) return 'unplaced'
   if (isSilent(host) || (host.state === 'no agent' && !holder)) return 'unknown'
-  if (run?.state === 'done' || (placement?.job?.isDue === false && !stopped)) return 'scheduled'
+  if (placement?.job?.isDue === false && !stopped) return 'scheduled'
+  // A job is scheduled again when the end of its run is on record.
+  if (run?.state === 'done') return placement?.job?.isDue ? 'stopping' : 'scheduled'
   return run?.state ?? 'placed'
 }
 

@@ -22,6 +22,7 @@ const delays: Partial<Record<ProblemKind, number>> = {
   restored: 0,
   reverted: 0,
   'rollout-stuck': 0,
+  'job-failed': limits.problemCuredMs,
   rejected: limits.problemCuredMs,
   failed: limits.problemCuredMs,
   unknown: limits.problemUnknownMs,

@@ -3,11 +3,13 @@
 import { limits } from '../../base/limits.js'
 import type { Health, Moment } from '../../model/health.js'
 import { readHealth } from '../../model/health.js'
+import { jobFaultOf } from '../../model/job.js'
 import { kindsByCause } from '../../model/problems/list.js'
 import type { Process } from '../../model/process.js'
 import { currentRun, instanceOf, keysTrialOf, processKinds, readProcess, roleOf } from '../../model/process.js'
 import { readPaths, readRecord } from '../../model/read.js'
 import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
+import { jobRunsSince } from '../../model/records/jobs.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
@@ -42,6 +44,8 @@ export class ProcessSymptoms {
   readonly #ended = new Map<string, Ended>()
   /** Processes whose agent tried the keys of a new role file, and kept the old ones. */
   readonly #refusals = new Map<string, Symptom>()
+  /** Jobs with a run in progress, or whose last run was not good. */
+  readonly #jobs = new Map<string, Process>()
   readonly #vacant = new Map<string, readonly number[]>()
   #health = new Map<string, Health>()
 
@@ -122,7 +126,17 @@ export class ProcessSymptoms {
         this.#ended.delete(process)
       }
     }
-    return [...symptoms, ...this.#refusals.values(), ...this.#ofSlots(roleAt)]
+    return [...symptoms, ...this.#refusals.values(), ...this.#ofSlots(roleAt), ...this.#ofJobs(roleAt, moment)]
+  }
+
+  #ofJobs(roleAt: (path: string) => RoleSpec, { nowMs }: Moment): Symptom[] {
+    if (this.#store.clusterVersion() < jobRunsSince) return []
+    return [...this.#jobs].flatMap(([process, job]) => {
+      const fault = jobFaultOf(job, roleAt(process).startMs, nowMs)
+      if (!fault) return []
+      const { kind, reason, sinceWallMs: sinceMs } = fault
+      return { kind, subject: roleOf(process), role: roleOf(process), process, reason, sinceMs }
+    })
   }
 
   #read(path: string, role: RoleSpec, moment: Moment): void {
@@ -134,6 +148,8 @@ export class ProcessSymptoms {
     const isThere = live !== undefined || placement !== undefined || isWanted(path, role)
     if (isThere && readHealth(this.#store, process, moment, role).state !== 'healthy') this.#unwell.set(path, process)
     else this.#unwell.delete(path)
+    if (placement?.job?.isDue || placement?.job?.fault) this.#jobs.set(path, process)
+    else this.#jobs.delete(path)
     const refusal = refusalOf(process, role)
     if (refusal) this.#refusals.set(path, refusal)
     else this.#refusals.delete(path)

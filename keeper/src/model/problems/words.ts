@@ -53,6 +53,10 @@ const ofConfig = (phrase: string, { count, config, subject }: Problem): Sentence
 ]
 
 const restartAfter: Sentence = ['With {0} in the role file, an agent restarts it.', { name: 'deploy.restartAfter' }]
+const afterGoodRun: Sentence = [
+  'This ends with the next good run, which {0} begins at once.',
+  { name: 'keeper restart' },
+]
 const resume = ['keeper', 'control', 'resume']
 
 const isOfRoleFile = ({ subject }: Problem): boolean => subject.startsWith('_keeper/')
@@ -189,6 +193,21 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
         { config: problem.subject },
       ],
     ],
+  }),
+  'job-failed': (problem) => ({
+    title: ofRole('The job {1} has failed|{0} jobs of {2} have failed', problem),
+    detail: [withReason(problem)],
+    advice: [
+      afterGoodRun,
+      ['Read its output with {0}. These are its runs:', { name: `keeper logs ${first(problem)}` }],
+    ],
+    command: ['keeper', 'runs', problem.subject],
+  }),
+  'job-overdue': (problem) => ({
+    title: ofRole('The job {1} is overdue|{0} jobs of {2} are overdue', problem),
+    detail: [withReason(problem)],
+    advice: [afterGoodRun, ['With {0} in the role file, an agent ends a run that hangs.', { name: 'deploy.timeout' }]],
+    command: ['keeper', 'runs', problem.subject],
   }),
   reverted: ({ subject, reason }) => ({
     title: ['The rollout of {0} went back', subject],

@@ -5,6 +5,7 @@ import type { StoreReader } from '../../store/types.js'
 import { readRecord, readRecords } from '../read.js'
 import { DEFAULT_NAMESPACE } from '../records.js'
 import type { Verdict } from './config.js'
+import type { JobState } from './jobs.js'
 
 type Labels = Readonly<Record<string, string>>
 
@@ -54,8 +55,7 @@ export interface PlacementRecord {
   readonly leaving?: true | undefined
   /** An operator asked for a restart that has not begun: who and why. */
   readonly restart?: string | undefined
-  /** `isDue` holds from a firing to exit code 0. The next firing is the first after `afterWallMs`. */
-  readonly job?: { readonly isDue: boolean; readonly afterWallMs: number } | undefined
+  readonly job?: JobState | undefined
   /** The generation before ended in a crash loop. */
   readonly wasCrashing?: true | undefined
   /** The epoch of the store that wrote it. Default: 1. */

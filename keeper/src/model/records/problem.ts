@@ -16,6 +16,8 @@ export const problemKinds = [
   'slow',
   'failed',
   'rejected',
+  'job-failed',
+  'job-overdue',
   'reverted',
   'rollout-stuck',
   'keeper-silent',

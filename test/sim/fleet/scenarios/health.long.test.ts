@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { Archivist, restore } from '../../archivist.js'
-import { MEMBERS } from '../keeper.js'
 import { ROLE_FILE, version } from '../room.js'
 import { open, roleFile } from './deployed.js'
+import { backUp } from './scene.js'
 
 const FOR_EVER = 86_400_000
 const file = (program, count = 3, { watch = '10s', more = '', steps = '[1]' } = {}) =>
@@ -213,21 +212,6 @@ test('a config that cures a crash loop does not wait for the backoff', async () 
 })
 
 describe('a restore', () => {
-  /** Saves a snapshot. The result loses all keepers, and goes on from it. */
-  async function backUp(fleet) {
-    const { keepers } = fleet
-    const acknowledged = () => ({ userRevision: 0, systemRevision: 0 })
-    const over = () => archivist.saved.length > 0
-    const archivist = new Archivist({ keepers, random: keepers.random, everyMs: 100, acknowledged, over })
-    await fleet.awaited(archivist.run())
-    return async () => {
-      for (const process of keepers.processes) process.depart()
-      await fleet.pass(1_000)
-      await restore(keepers, archivist.saved[0], MEMBERS)
-      await fleet.settle(() => keepers.unwell())
-      await fleet.pass(40_000)
-    }
-  }
   const resume = (fleet) => fleet.ask('operations', 'SetPaused', { paused: false })
 
   test('stops no process that has restarted or moved since the snapshot', async () => {

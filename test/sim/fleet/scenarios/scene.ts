@@ -1,7 +1,9 @@
 /** What the scripted scenarios share. */
 
 import type { ApplyHeader, PublishResult__Output, services } from '@keeper/proto'
+import { Archivist, restore } from '../../archivist.js'
 import { Fleet } from '../fleet.js'
+import { MEMBERS } from '../keeper.js'
 import type { Files } from '../operator.js'
 import { Room } from '../room.js'
 
@@ -51,4 +53,20 @@ export async function openScene(files: Files, seed = 1): Promise<Scene> {
   await scene.start()
   await scene.apply(files)
   return scene
+}
+
+/** Saves a snapshot. The result loses all keepers, and goes on from it. */
+export async function backUp(fleet: Scene): Promise<() => Promise<void>> {
+  const { keepers } = fleet
+  const acknowledged = () => ({ userRevision: 0, systemRevision: 0 })
+  const over = () => archivist.saved.length > 0
+  const archivist = new Archivist({ keepers, random: keepers.random, everyMs: 100, acknowledged, over })
+  await fleet.awaited(archivist.run())
+  return async () => {
+    for (const process of keepers.processes) process.depart()
+    await fleet.pass(1_000)
+    await restore(keepers, archivist.saved[0] as Parameters<typeof restore>[1], MEMBERS)
+    await fleet.settle(() => keepers.unwell())
+    await fleet.pass(40_000)
+  }
 }

@@ -12,6 +12,8 @@ import type { PlacementsRequest as _keeper_v1_PlacementsRequest, PlacementsReque
 import type { PlacementsResponse as _keeper_v1_PlacementsResponse, PlacementsResponse__Output as _keeper_v1_PlacementsResponse__Output } from '../../keeper/v1/PlacementsResponse.js';
 import type { RestartRequest as _keeper_v1_RestartRequest, RestartRequest__Output as _keeper_v1_RestartRequest__Output } from '../../keeper/v1/RestartRequest.js';
 import type { RestartResponse as _keeper_v1_RestartResponse, RestartResponse__Output as _keeper_v1_RestartResponse__Output } from '../../keeper/v1/RestartResponse.js';
+import type { RunsRequest as _keeper_v1_RunsRequest, RunsRequest__Output as _keeper_v1_RunsRequest__Output } from '../../keeper/v1/RunsRequest.js';
+import type { RunsResponse as _keeper_v1_RunsResponse, RunsResponse__Output as _keeper_v1_RunsResponse__Output } from '../../keeper/v1/RunsResponse.js';
 
 export interface DeployClient extends grpc.Client {
   ChangeHost(argument: _keeper_v1_ChangeHostRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
@@ -59,6 +61,15 @@ export interface DeployClient extends grpc.Client {
   restart(argument: _keeper_v1_RestartRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
   restart(argument: _keeper_v1_RestartRequest, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
   
+  Runs(argument: _keeper_v1_RunsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RunsResponse__Output>): grpc.ClientUnaryCall;
+  Runs(argument: _keeper_v1_RunsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_RunsResponse__Output>): grpc.ClientUnaryCall;
+  Runs(argument: _keeper_v1_RunsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RunsResponse__Output>): grpc.ClientUnaryCall;
+  Runs(argument: _keeper_v1_RunsRequest, callback: grpc.requestCallback<_keeper_v1_RunsResponse__Output>): grpc.ClientUnaryCall;
+  runs(argument: _keeper_v1_RunsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RunsResponse__Output>): grpc.ClientUnaryCall;
+  runs(argument: _keeper_v1_RunsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_RunsResponse__Output>): grpc.ClientUnaryCall;
+  runs(argument: _keeper_v1_RunsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RunsResponse__Output>): grpc.ClientUnaryCall;
+  runs(argument: _keeper_v1_RunsRequest, callback: grpc.requestCallback<_keeper_v1_RunsResponse__Output>): grpc.ClientUnaryCall;
+  
 }
 
 export interface DeployHandlers extends grpc.UntypedServiceImplementation {
@@ -72,6 +83,8 @@ export interface DeployHandlers extends grpc.UntypedServiceImplementation {
   
   Restart: grpc.handleUnaryCall<_keeper_v1_RestartRequest__Output, _keeper_v1_RestartResponse>;
   
+  Runs: grpc.handleUnaryCall<_keeper_v1_RunsRequest__Output, _keeper_v1_RunsResponse>;
+  
 }
 
 export interface DeployDefinition extends grpc.ServiceDefinition {
@@ -80,4 +93,5 @@ export interface DeployDefinition extends grpc.ServiceDefinition {
   Logs: MethodDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsResponse, _keeper_v1_LogsRequest__Output, _keeper_v1_LogsResponse__Output>
   Placements: MethodDefinition<_keeper_v1_PlacementsRequest, _keeper_v1_PlacementsResponse, _keeper_v1_PlacementsRequest__Output, _keeper_v1_PlacementsResponse__Output>
   Restart: MethodDefinition<_keeper_v1_RestartRequest, _keeper_v1_RestartResponse, _keeper_v1_RestartRequest__Output, _keeper_v1_RestartResponse__Output>
+  Runs: MethodDefinition<_keeper_v1_RunsRequest, _keeper_v1_RunsResponse, _keeper_v1_RunsRequest__Output, _keeper_v1_RunsResponse__Output>
 }

@@ -116,6 +116,18 @@ export const deployProperties = {
       }),
       at: text('Makes the role a job: a cron expression of five fields.', '^\\S+(?: +\\S+){4}$'),
       timeZone: text('Of `at`. Default: UTC.'),
+      timeout: {
+        type: 'integer',
+        unit: 'ms',
+        minimum: 1_000,
+        description: 'An attempt of a job that runs longer is stopped, and has failed. Default: none.',
+      },
+      retries: {
+        type: 'integer',
+        minimum: 0,
+        maximum: limits.jobRetriesMax,
+        description: 'How many more attempts a job gets after a failed one. Default: until the next firing.',
+      },
     },
     { required: ['command'] },
   ),
@@ -165,6 +177,8 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   ])
     if (port !== undefined && !Object.hasOwn(ports, port)) refuse(`/${key}`, `deploy.ports has no port named ${port}`)
   for (const [pointer, message] of fileFaults(deploy as Partial<Program>)) refuse(pointer, message)
+  for (const key of ['timeout', 'retries'])
+    if (!cron && at(deploy, `/${key}`) !== undefined) refuse(`/${key}`, `${key} is about a job: add deploy.at`)
   try {
     if (cron && !new Cron(cron, { mode: '5-part', timezone: timeZone }).nextRun(new Date(0)))
       refuse('/at', 'it never fires')

@@ -1,0 +1,54 @@
+import type { JobRun__Output, RunsResponse__Output } from '@keeper/proto'
+import { Command } from 'commander'
+import { ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { oneLine } from '../../base/one-line.js'
+import { type Context, withContext } from '../client/context.js'
+import { table } from '../output/output.js'
+
+/** `keeper runs`. */
+export const runsCommand = (): Command =>
+  new Command('runs')
+    .description('the runs of jobs, newest first: host, attempts and result, and the firings that were skipped')
+    .argument('[target]', 'a role (shop/bill), one of its names (bill-0) or labels; default: all jobs')
+    .option('-n, --limit <number>', 'so many rows at most', '20')
+    .addHelpText('after', '\nExamples:\n  keeper runs shop/bill\n  keeper runs bill-0 --limit 1 --output json')
+    .action(withContext<{ limit: string }, [string | undefined]>(list))
+
+async function list(
+  { client, namespace, output }: Context,
+  [target = '']: [string | undefined],
+  options: { limit: string },
+): Promise<number> {
+  const limit = Number(options.limit)
+  if (!/^[1-9]\d*$/.test(options.limit) || limit > limits.jobRunsListedMax) {
+    const expected = `a whole number from 1 to ${limits.jobRunsListedMax}`
+    throw new KeeperError('E_INVALID_ARGUMENT', `--limit: expected ${expected}, got "${options.limit}"`)
+  }
+  const { runs, more } = await client.call<RunsResponse__Output>('deploy', 'Runs', { namespace, target, limit })
+  if (output.json) {
+    for (const run of runs)
+      output.value({
+        ...run,
+        firingMs: Number(run.firingMs),
+        startedMs: Number(run.startedMs),
+        endedMs: Number(run.endedMs),
+      })
+    return ExitCode.done
+  }
+  const head = ['FIRING', 'NAME', 'HOST', 'ATTEMPTS', 'START', 'END', 'RESULT', 'REASON']
+  output.line(table(head, runs.map(rowOf), `no runs yet: \`keeper ps${target && ` ${target}`}\` shows the next firing`))
+  if (more > 0) output.line(`${more} older ${more === 1 ? 'row' : 'rows'}: raise --limit`)
+  return ExitCode.done
+}
+
+const timeOf = (wallMs: string): string => `${new Date(Number(wallMs)).toISOString().slice(0, 19)}Z`
+
+function rowOf({ firingMs, name, host, attempts, startedMs, endedMs, ...run }: JobRun__Output): string[] {
+  const firing = timeOf(firingMs)
+  const brief = (wallMs: string): string =>
+    wallMs === '0' || run.skipped === 1 ? '-' : timeOf(wallMs).replace(firing.slice(0, 11), '')
+  const result = run.skipped > 1 ? `skipped ${run.skipped}` : run.result
+  const reason = oneLine([run.reason, run.cause && `(${run.cause})`].filter(Boolean).join(' '))
+  return [firing, name, host || '-', String(attempts), brief(startedMs), brief(endedMs), result, reason]
+}

@@ -1,0 +1,93 @@
+/** The records of the runs of jobs: how they are written, and `keeper runs`. */
+
+import type { JobRun, RunsRequest__Output, RunsResponse } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { attemptsOf, endOf } from '../../model/job.js'
+import { currentRun, instanceOf, type Process, readProcess, roleOf } from '../../model/process.js'
+import { readPaths, readRecord, readRecords } from '../../model/read.js'
+import type { PlacementRecord } from '../../model/records/deploy.js'
+import { type JobRunRecord, jobRunsSince } from '../../model/records/jobs.js'
+import { DEFAULT_NAMESPACE as namespace, recordKey } from '../../model/records.js'
+import { readRole } from '../../model/role.js'
+import { selectPlaced } from '../../model/selector.js'
+import type { Tx } from '../../runtime/transact.js'
+import type { Rights } from '../../session/rights.js'
+import { versionTooLow } from '../../store/commands/cluster-version.js'
+import type { StoreReader } from '../../store/types.js'
+
+/** Records what ends with this change of a placement, and deletes the name's oldest records. */
+export function writeJobRuns(tx: Tx, path: string, before: PlacementRecord, next: PlacementRecord | undefined): void {
+  if (tx.store.clusterVersion() < jobRunsSince) return
+  const records = (['last', 'skipped'] as const).flatMap((key) =>
+    JSON.stringify(next?.job?.[key]) === JSON.stringify(before.job?.[key]) ? [] : (next?.job?.[key] ?? []),
+  )
+  const isRestore = next !== undefined && next.storeEpoch !== before.storeEpoch
+  const goesOn = next?.job?.isDue === true && !(isRestore && next.generation !== before.generation)
+  // The planner of jobs ends a run itself. Here its name is removed, or a restore has found it over.
+  if (before.job?.isDue && !goesOn && records.length === 0) {
+    const name = { path, placement: before, run: readRecord(tx.store, namespace, 'run', path)?.record }
+    records.push(
+      isRestore
+        ? endOf(name, 'unknown', 'the restored snapshot does not have its end', tx.wallMs)
+        : currentRun(name)?.state === 'done'
+          ? endOf(name, name.run?.job?.result ?? 'succeeded', name.run?.job?.reason ?? '', tx.wallMs)
+          : endOf(name, 'stopped', 'its role file no longer has this job', tx.wallMs),
+    )
+  }
+  if (records.length === 0) return
+  const written = new Map(records.map((one) => [`${path}/${String(one.firingWallMs).padStart(15, '0')}`, one]))
+  for (const [key, record] of written) tx.put(recordKey(namespace, 'jobrun', key), 'jobrun', record)
+  const others = readPaths(tx.store, namespace, 'jobrun', path).filter((key) => !written.has(key))
+  for (const key of others.slice(0, written.size - limits.jobRunsKept)) tx.delete(recordKey(namespace, 'jobrun', key))
+}
+
+/** The newest runs of the jobs that a target means and the client may read. Throws E_NOT_FOUND, E_UNSUPPORTED. */
+export function listRuns(store: StoreReader, { target, limit }: RunsRequest__Output, rights: Rights): RunsResponse {
+  if (store.clusterVersion() < jobRunsSince) throw versionTooLow(store.clusterVersion(), jobRunsSince)
+  const named = new Set(target === '' ? [] : selectPlaced(store, target))
+  const isMeant = (path: string): boolean =>
+    rights.may('read', path) &&
+    (target === '' || named.has(path) || [path, roleOf(path), instanceOf(path)].includes(target))
+  const nameOf = (key: string): string => key.slice(0, key.lastIndexOf('/'))
+  const jobs = readRecords(store, namespace, 'placement').flatMap(({ path, record }) => (record.job ? path : []))
+  const paths = [...new Set([...jobs, ...readPaths(store, namespace, 'jobrun').map(nameOf)])].filter(isMeant)
+  const isUnplacedJob = (): boolean => rights.may('read', target) && !!readRole(store, target).deploy?.schedule
+  if (paths.length === 0 && target !== '' && !isUnplacedJob())
+    throw new KeeperError(
+      'E_NOT_FOUND',
+      `there is no job ${target}: a job is a role with deploy.at, and \`keeper ps\` lists it`,
+    )
+  const all = paths
+    .flatMap((path) => [
+      ...inProgress(readProcess(store, path)),
+      ...readRecords(store, namespace, 'jobrun', path).map(({ record }) => wireRun(path, record)),
+    ])
+    .sort((a, b) => Number(b.firingMs) - Number(a.firingMs))
+  const runs = all.slice(0, Math.min(limit || limits.jobRunsKept, limits.jobRunsListedMax))
+  return { runs, more: all.length - runs.length }
+}
+
+function inProgress({ path, placement, run }: Process): JobRun[] {
+  if (!placement?.job?.isDue) return []
+  const name = { path, placement, run }
+  const { attempts, failures, reason } = attemptsOf(name)
+  const report = currentRun(name)
+  const result = report?.pid ? 'running' : failures > 0 ? 'retrying' : attempts > 0 ? 'running' : 'pending'
+  const why = reason || (placement.host === '' ? 'no host takes it' : (report?.reason ?? ''))
+  return [{ ...wireRun(path, endOf(name, 'unknown', why, 0)), result, endedMs: 0 }]
+}
+
+const wireRun = (path: string, record: JobRunRecord): JobRun => ({
+  role: roleOf(path),
+  name: instanceOf(path),
+  firingMs: record.firingWallMs,
+  cause: record.cause ?? '',
+  host: record.host,
+  attempts: record.attempts,
+  startedMs: record.startedWallMs ?? 0,
+  endedMs: record.endedWallMs ?? 0,
+  result: record.result,
+  reason: record.reason,
+  skipped: record.skipped ?? 0,
+})

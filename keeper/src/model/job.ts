@@ -1,0 +1,78 @@
+/** What the store says of a job's run in progress. The scheduler, `keeper runs` and the list of problems all ask here. */
+
+import { limits } from '../base/limits.js'
+import { currentRun, type Process } from './process.js'
+import type { PlacementRecord } from './records/deploy.js'
+import type { Attempts, JobFault, JobRunRecord, RunInProgress } from './records/jobs.js'
+
+type Job = Pick<Process, 'path' | 'run'> & { readonly placement: PlacementRecord }
+
+/** An older leader and a restore record no firing. The generation follows the wall clock, and so tells when the run began. */
+export const runOf = ({ job, generation, wallMs }: PlacementRecord): RunInProgress =>
+  job?.run ?? { firingWallMs: Math.min(generation, wallMs) }
+
+/** The attempts of the run in progress, on all its hosts. */
+export function attemptsOf(name: Job): Attempts {
+  const { earlier } = runOf(name.placement)
+  const here = attemptsHere(name)
+  if (!earlier || here.attempts === 0) return earlier ?? here
+  return {
+    ...here,
+    attempts: earlier.attempts + here.attempts,
+    failures: earlier.failures + here.failures,
+    startedWallMs: earlier.startedWallMs,
+  }
+}
+
+/** The attempts on the present host. An agent before 0.6.0 counts only exits. */
+export function attemptsHere(name: Job): Attempts {
+  const report = currentRun(name)
+  if (!report || report.job) return report?.job ?? { attempts: 0, failures: 0, reason: '' }
+  const { state, restarts, pid, exits, reason } = report
+  const failures = restarts + Number(state === 'failed')
+  const attempts = failures + Number(pid > 0 || state === 'done')
+  const exit = restarts > 0 || state === 'done' ? exits.at(-1) : undefined
+  return {
+    attempts,
+    failures,
+    startedWallMs: attempts > 0 ? name.placement.wallMs : undefined,
+    reason: state === 'failed' ? reason : (exit?.reason ?? ''),
+  }
+}
+
+/** The record of the run in progress, if it ends at `nowMs`. */
+export function endOf(name: Job, result: JobRunRecord['result'], reason: string, nowMs: number): JobRunRecord {
+  const { firingWallMs, cause, earlier } = runOf(name.placement)
+  const { attempts, startedWallMs, endedWallMs } = attemptsOf(name)
+  const isCut = (currentRun(name)?.pid ?? 0) > 0
+  return {
+    v: 1,
+    firingWallMs,
+    cause,
+    host: name.placement.host || (earlier?.host ?? ''),
+    attempts,
+    startedWallMs,
+    endedWallMs: (!isCut && endedWallMs) || nowMs,
+    result,
+    reason: reason.slice(0, limits.jobReasonChars),
+  }
+}
+
+/** What is wrong with a job; `startMs` is the time that its role allows for a start. A stopped job has no fault. */
+export function jobFaultOf(
+  { placement, stopped, ...rest }: Process,
+  startMs: number,
+  nowMs: number,
+): JobFault | undefined {
+  if (!placement?.job || (stopped && !stopped.byAgent)) return undefined
+  const { isDue, fault } = placement.job
+  if (!isDue || fault) return fault
+  const name = { ...rest, placement }
+  const { attempts, failures, reason, hasTimedOut } = attemptsOf(name)
+  const sinceWallMs = runOf(placement).firingWallMs
+  // A daily run that is retried until its next firing would otherwise fail unnoticed for a day.
+  if (failures > 1 || (failures > 0 && hasTimedOut)) return { kind: 'job-failed', reason, sinceWallMs }
+  if (attempts > 0 || (placement.host !== '' && nowMs - placement.wallMs <= startMs)) return undefined
+  const why = placement.host === '' ? 'no host takes it' : currentRun(name)?.reason || `waits for ${placement.host}`
+  return { kind: 'job-overdue', reason: `its run has not started: ${why}`, sinceWallMs }
+}
