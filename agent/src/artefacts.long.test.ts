@@ -179,7 +179,7 @@ describe.runIf(isRoot)('an agent that is root', () => {
       const hash = createHash('sha256').update(`${from}\nundefined`).digest('hex').slice(0, 16)
       return fs.mkdirSync(at(`srv/agent/artefacts/${from}-${hash}`), { recursive: true })
     })
-    await closeSharedCopies(at('srv/agent/artefacts'), allowed, [{ from: 'v2.tgz', user: 'daemon' }])
+    await closeSharedCopies(at('srv/agent/artefacts'), allowed, [{ from: 'v2.tgz', user: 'daemon', staysFile: false }])
     expect(await fetch('v2.tgz', { user: 'daemon' })).toBe(copy)
     await expect(fetch('v2.tgz')).rejects.toThrow('does not exist')
     expect([mayRead('daemon', copy), mayRead('nobody', copy), mayRead('nobody', spare)]).toEqual([true, false, false])

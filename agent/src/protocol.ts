@@ -14,7 +14,7 @@ export interface Artefact {
 export interface WantedArtefact extends Artefact {
   readonly user?: string
   /** The program opens the file itself, so it is not unpacked. */
-  readonly staysFile?: boolean
+  readonly staysFile: boolean | undefined
 }
 
 /** The answer to `agent.login`. */

@@ -15,6 +15,7 @@ import { KeeperProcess, until } from '../harness/keeper-process.js'
 const accessFile = `
 - { who: 'token:admin', may: [all] }
 - { who: 'token:ci', may: [read, publish], on: [push/] }
+- { who: 'token:ci', may: [deploy], on: [push/gate] }
 - { who: 'token:writer', may: [publish], on: [push/] }
 - { who: 'token:oncall*', may: [read, undo, command], on: [push/] }
 - { who: 'token:jobs', may: [join], as: push/job }
@@ -176,6 +177,9 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
     expect(await refusal('push', { 'other/api.yaml': 'a: 1' })).toContain('lacks the permission publish on other/api')
     expect(await refusal('push', { '_keeper/roles/push/room.yaml': 'slots: 1' })).toContain('deploy on push/room')
     expect(await refusal('push', { 'push/job.yaml': `a: \${secret:hidden-db}` })).toContain('the secret hidden-db')
+    const artefact = { from: 'https://127.0.0.1/gate', sha256: 'a'.repeat(64), login: `\${secret:hidden-db}` }
+    const gate = JSON.stringify({ deploy: { command: ['./gate'], artefact } })
+    expect(await refusal('push', { '_keeper/roles/push/gate.json': gate })).toContain('the secret hidden-db')
     expect(await refusal('access', {})).toMatch(/E_PERMISSION|E_NOT_OWNER/)
     const { revision } = await as('ci').call<{ revision: string }>('configs', 'Get', { name: 'push/room' })
     const edit = await as('ci').stream('changes', 'Edit')

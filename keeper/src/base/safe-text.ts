@@ -14,3 +14,9 @@ export function shellWord(text: string): string {
   if (/^[\w./:@,-][\w./:@=,-]*$/.test(text)) return text
   return `'${text.replaceAll("'", "'\\''").replace(invisible, (char) => `'$'${escapedBytes(char)}''`)}'`
 }
+
+/** A changed value for a summary, which may go into the log of a build. The URL of an artefact loses its login. */
+export const shownValue = (pointer: string, json: string): string =>
+  /^(?:\/deploy(?:\/artefact(?:\/from)?)?)?$/.test(pointer)
+    ? json.replace(/((?:^|"from":)"https:\/\/)[^/"]*@/, '$1***@')
+    : json

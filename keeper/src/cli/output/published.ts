@@ -1,6 +1,7 @@
 import type { Diagnostic__Output, LedgerView__Output, PublishResult__Output } from '@keeper/proto'
 import { ExitCode, errorKinds, isErrorCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
+import { shownValue } from '../../base/safe-text.js'
 import { type Output, paint } from './output.js'
 import { plain } from './plain.js'
 import { wayOf } from './rollout-view.js'
@@ -32,8 +33,16 @@ export function printDiagnostics(output: Output, diagnostics: readonly Diagnosti
 }
 
 /** `/maxConnections 1000 → 2000`, long values cut. */
-export const pathChange = (change: { pointer: string; beforeJson: string; afterJson: string }): string =>
-  `${change.pointer || '/'} ${cut(change.beforeJson) || '(none)'} → ${cut(change.afterJson) || '(gone)'}`
+export const pathChange = ({
+  pointer,
+  beforeJson,
+  afterJson,
+}: {
+  pointer: string
+  beforeJson: string
+  afterJson: string
+}): string =>
+  `${pointer || '/'} ${cut(shownValue(pointer, beforeJson)) || '(none)'} → ${cut(shownValue(pointer, afterJson)) || '(gone)'}`
 
 export const cut = (text: string): string => (text.length > 60 ? `${text.slice(0, 57)}…` : text)
 

@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact'
+import { shownValue } from '../../base/safe-text.js'
 import type { Health, PathChange, TimelineEvent } from '../../features/console/types.js'
 import { useDetail } from '../api.js'
 import { person, t } from '../words.js'
@@ -20,7 +21,10 @@ const short = (json: string): string => (json.length > 40 ? `${json.slice(0, 40)
 
 /** The first of `total` changed values. */
 export function pathList(paths: readonly PathChange[], total?: number): VNode {
-  const texts = paths.map((path) => `${path.pointer} ${short(path.beforeJson)} → ${short(path.afterJson)}`)
+  const texts = paths.map(
+    ({ pointer, beforeJson, afterJson }) =>
+      `${pointer} ${short(shownValue(pointer, beforeJson))} → ${short(shownValue(pointer, afterJson))}`,
+  )
   return (
     <span class="m paths">
       {some(
