@@ -40,6 +40,7 @@ const entries: readonly Entry[] = [
     names: ['ps', 'stop', 'start', 'restart', 'discover'],
     load: async () => (await import('./commands/processes.js')).processCommands(),
   },
+  one('scale', async () => (await import('./commands/scale.js')).scaleCommand()),
   one('logs', async () => (await import('./commands/logs.js')).logsCommand()),
   one('runs', async () => (await import('./commands/runs.js')).runsCommand()),
   one('host', async () => (await import('./commands/host.js')).hostCommand()),

@@ -1,11 +1,10 @@
-import type { Diagnostic__Output, EditHeader, EditRequest, PublishResult__Output } from '@keeper/proto'
+import type { Diagnostic__Output, EditHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { decodeSource } from '../../features/config/compile/text/text.js'
 import { type Context, withContext } from '../client/context.js'
 import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
-import { newRequestId, untilAnswered } from '../client/repeating.js'
-import { pieces, telling } from '../client/send-tree.js'
+import { sendEdit } from '../client/send-edit.js'
 import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { Draft } from '../files/editor.js'
@@ -85,9 +84,11 @@ async function editUntilTaken(
     })
     if (text === original || text.trim() === '') return nothingDone(context, draft, text)
     if (problems.length > 0 && text === before) return givenUp(context, draft, text)
-    const result = await send(context, header, { path: file.path, bytes: Buffer.from(text) }).catch(async (error) => {
-      throw await withPlace(error, draft, text)
-    })
+    const result = await sendEdit(context, header, { path: file.path, bytes: Buffer.from(text) }).catch(
+      async (error) => {
+        throw await withPlace(error, draft, text)
+      },
+    )
     if (result.ok) {
       await draft.discard()
       return result
@@ -149,42 +150,4 @@ function utf8({ path, bytes }: LiveText): string {
 async function fetchLive({ client, namespace }: Context, name: string): Promise<{ live: string }> {
   const planned = await client.call<{ toRevision: string }>('changes', 'Diff', { namespace, name })
   return { live: planned.toRevision }
-}
-
-async function send(
-  context: Context,
-  header: EditHeader,
-  file: { readonly path: string; readonly bytes: Uint8Array },
-): Promise<PublishResult__Output> {
-  const { output, signal } = context
-  const requestId = newRequestId()
-  const once = (reached: () => void) => sendOnce(context, header, file, requestId, reached)
-  return await untilAnswered(once, { client: context.client, signal, onRepeat: telling(output) })
-}
-
-async function sendOnce(
-  { client, signal }: Context,
-  header: EditHeader,
-  file: { readonly path: string; readonly bytes: Uint8Array },
-  requestId: string,
-  reached: () => void,
-): Promise<PublishResult__Output> {
-  // An older keeper refuses GuardedEdit. In Edit it would ignore the guard.
-  const method = header.maxAffected === undefined ? 'Edit' : 'GuardedEdit'
-  const stream = await client.stream<EditRequest, PublishResult__Output>('changes', method, requestId)
-  reached()
-  const stop = () => stream.cancel()
-  signal.addEventListener('abort', stop)
-  const write = async () => {
-    await stream.write({ header })
-    for (const piece of pieces(file)) await stream.write({ file: piece })
-    stream.end()
-  }
-  write().catch(() => {})
-  try {
-    for await (const result of stream) return result
-  } finally {
-    signal.removeEventListener('abort', stop)
-  }
-  throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
 }

@@ -154,6 +154,8 @@ export interface ChangeSetPlan {
   readonly wantsReaders?: boolean
   /** Blobs to write before the step. */
   readonly blobsNeeded: readonly string[]
+  /** Those of them that the plan has made itself. */
+  readonly blobs?: ReadonlyMap<string, Uint8Array>
   /** Why it is refused: E_INVALID_CONFIG, E_NOT_OWNER, E_TAKEN_OVER, E_STALE_SOURCE, E_TOO_LARGE; empty when it may be proposed. */
   readonly problems: readonly KeeperError[]
 }

@@ -1,6 +1,6 @@
 /** `agent.follow`: what the keepers want of a host, at first in full and then at each change. */
 
-import type { Inventory, Message, Order } from '@keeper/agent'
+import type { Inventory, Message, Order, Program } from '@keeper/agent'
 import { encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
@@ -88,7 +88,7 @@ function orderOf({ path, placement, holder, stopped }: Name, role: Role | undefi
   return {
     path,
     generation,
-    program,
+    program: role ? withLogsOf(role, program) : program,
     revision,
     ...settings,
     ...(job && { job: jobRulesOf(placement, role) }),
@@ -96,6 +96,12 @@ function orderOf({ path, placement, holder, stopped }: Name, role: Role | undefi
     ...wishOf(placement, stopped, role),
     ...(holder && { holder }),
   }
+}
+
+/** `logs` holds at once, also for a process that waits for its turn in a rollout. */
+function withLogsOf({ program: { logs } }: Role, program: Program): Program {
+  const { logs: _own, ...rest } = program
+  return logs ? { ...program, logs } : rest
 }
 
 function wishOf(

@@ -27,8 +27,10 @@ export interface Observed {
   /** Why the brake of the agents is on. */
   readonly brake: string | undefined
   /** What the log says of a process without a stream: its session lives, it said goodbye, or neither. */
-  fateOf(instance: string): 'alive' | 'left' | 'lost'
+  fateOf(instance: string): Fate
 }
+
+type Fate = 'alive' | 'left' | 'lost'
 
 export interface Standing {
   readonly instance: string
@@ -95,7 +97,11 @@ export class Standings {
       if (report && report.state !== 'old' && !report.isUnchanged) this.#concerned.add(instance)
       const isProgram = part.restarts !== undefined && run !== undefined
       const isConcerned = isProgram || named.has(instance) || this.#concerned.has(instance)
-      const { isAbsent, isSilent } = presenceOf(isProgram ? undefined : report, run, () => observed.fateOf(instance))
+      // A smaller `count` has removed the name.
+      const isRemoved = part.restarts !== undefined && deployed.size > 0 && !run
+      const fateOf = (): Fate =>
+        isRemoved && observed.fateOf(instance) === 'lost' ? 'left' : observed.fateOf(instance)
+      const { isAbsent, isSilent } = presenceOf(isProgram ? undefined : report, run, fateOf)
       const agentMs = provenMsOf(observed.agents.get(run?.host ?? ''), observed)
       const provenMs = report ? provenMsOf(report, observed) : agentMs
       const base = { instance, isSilent: isSilent && isConcerned, unhealthy, run, provenMs, errors: report?.errors }
@@ -184,7 +190,7 @@ export class Standings {
 function presenceOf(
   report: Report | undefined,
   run: DeployedProcess | undefined,
-  fateOf: () => ReturnType<Observed['fateOf']>,
+  fateOf: () => Fate,
 ): { isAbsent: boolean; isSilent: boolean } {
   if (run?.reachable || report) return { isAbsent: false, isSilent: false }
   if (run) return { isAbsent: true, isSilent: run.host !== '' }

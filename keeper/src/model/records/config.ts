@@ -60,6 +60,8 @@ export interface ConfigRecord {
   readonly spreadMs?: number
   /** Set if a rollout brings it: the revision that processes have before their turn; 0 for a new config. */
   readonly stagedFrom?: number
+  /** That rollout, if it is not the one of `changeSet`: operating keys of a role file have changed during it. */
+  readonly stagedBy?: { readonly id: string; readonly revision: number }
   readonly changeSet: string
 }
 

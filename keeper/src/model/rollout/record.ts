@@ -165,11 +165,14 @@ export interface Staged {
   readonly before: Stored<ConfigRecord> | undefined
 }
 
+/** The id of the rollout that brings a config with `stagedFrom`. */
+export const rolloutIdOf = ({ stagedBy, changeSet }: ConfigRecord): string => stagedBy?.id ?? changeSet
+
 /** Undefined for a config that reached everybody at once. */
 export function stagedOf(store: StoreReader, namespace: string, newest: ConfigRecord | undefined): Staged | undefined {
   if (newest?.stagedFrom === undefined) return undefined
-  const rollout = readRollout(store, namespace, newest.changeSet)
-  // The history always keeps the revision before the newest.
+  const rollout = readRollout(store, namespace, rolloutIdOf(newest))
+  // The history always keeps this revision.
   const history = readRecord(store, namespace, 'history', newest.name, revisionSuffix(newest.stagedFrom))
   return rollout && { rollout, before: history && { record: history.record.config, modRevision: newest.stagedFrom } }
 }

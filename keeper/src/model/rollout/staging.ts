@@ -21,6 +21,8 @@ type Labels = Readonly<Record<string, string>>
 export interface Draft {
   readonly record: ConfigRecord
   readonly before: Stored<ConfigRecord> | undefined
+  /** Set by `markOperating`: it holds at once, and stays in the rollout that brings the file. */
+  readonly operating?: Pick<ConfigRecord, 'stagedFrom' | 'stagedBy'>
 }
 
 /** The part of the store that staging reads. */
@@ -77,16 +79,17 @@ export function planStaging(
   change: Change,
   { approved, beside }: { readonly approved?: Verdict; readonly beside?: boolean },
 ): Staging {
-  const changes = roleChanges(view, change)
+  const drafts = change.drafts.filter(({ operating }) => !operating)
+  const changes = roleChanges(view, { ...change, drafts })
   const running = view.rollouts().filter(({ record }) => !record.ended)
-  const ahead = running.filter((rollout) => isAhead(rollout, change.drafts))
+  const ahead = running.filter((rollout) => isAhead(rollout, drafts))
   const planned = changes.flatMap((one) => rolloutOf(view, one, change.processes) ?? [])
   const isAtOnce = beside === true && ahead.length > 0
   const roles = isAtOnce ? planned.flatMap((part) => (part.restarts ? { ...part, turns: [[]], step: 1 } : [])) : planned
   const guards = [
     ...ahead.map(behindGuard),
     ...holdGuards(changes, change.heldDrafts),
-    ...changes.flatMap(shrinkGuards),
+    ...(drafts.length < change.drafts.length ? deployGuards(view, change) : changes.flatMap(shrinkGuards)),
   ]
   const problems = [
     ...(approved ? onTheirWay(running, change.drafts) : []),
@@ -248,7 +251,10 @@ export const deployGuards = (view: StagingView, change: Pick<Change, 'drafts' | 
 /** E_ROLLING_OUT for each of the rollouts that brings a name of the drafts. */
 export function onTheirWay(rollouts: readonly Rollout[], drafts: readonly Draft[]): KeeperError[] {
   return rollouts.flatMap((rollout) => {
-    const names = sharedNames(rollout, drafts)
+    const names = sharedNames(
+      rollout,
+      drafts.filter(({ operating }) => !operating),
+    )
     if (names.length === 0) return []
     const message = `${titleOf(rollout)} changes ${few(names)}, too: \`keeper undo r${rollout.revision}\` first`
     return [new KeeperError('E_ROLLING_OUT', message, { names: names.slice(0, 100), revision: rollout.revision })]

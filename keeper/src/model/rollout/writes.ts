@@ -25,7 +25,7 @@ export function writeBeginning(
 ): void {
   const { namespace } = view
   // The access file counts at once and does not go back, or a process that refuses a config could open the cluster.
-  const names = drafts.map(({ record }) => record.name).filter((name) => name !== ACCESS_CONFIG)
+  const names = drafts.flatMap(({ record: { name }, operating }) => (operating || name === ACCESS_CONFIG ? [] : name))
   writes.expectUnwritten(recordRange(namespace, 'rollout'), view.revision)
   writes.put(recordKey(namespace, 'rollout', id), 'rollout', {
     v: 1,

@@ -5,6 +5,7 @@
 
 import type { ConfigRecord, ParkedIntervention, PendingRecord, Verdict } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
+import { markOperating } from '../../../model/rollout/operating.js'
 import type { Rollout } from '../../../model/rollout/record.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { deployGuards, onTheirWay } from '../../../model/rollout/staging.js'
@@ -21,19 +22,21 @@ import { carryRevisions } from './variants.js'
 
 /**
  * The plan that writes `drafts` and sets the holds; empty without drafts. `blobs` has the values that the store
- * lacks. No guard stops the undo of a rollout under way. Every other change of its names is refused.
+ * lacks. No guard stops the undo of a rollout under way. Every other change of its names is refused, but for
+ * the operating keys of a role file.
  */
 export function planIntervention(
   view: PublishView,
-  drafts: readonly Draft[],
+  wanted: readonly Draft[],
   intervention: ParkedIntervention,
   options: PublishOptions,
   blobs: ReadonlyMap<string, Uint8Array> = new Map<string, Uint8Array>(),
 ): ChangeSetPlan {
-  const writes = new Writes()
-  if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options)
   const running = view.rollouts().filter(({ record }) => !record.ended)
   const undone = running.find(({ record }) => record.id === intervention.undoes)
+  const drafts = undone ? wanted : markOperating(view, { drafts: wanted, blobs })
+  const writes = new Writes()
+  if (drafts.length > 0) writeIntervention(writes, view, drafts, intervention, options)
   if (undone) writeWayBack(writes, view, undone, drafts, options)
   const { puts, deletes, compares } = writes
   const processes = drafts.length > 0 ? view.processes() : []

@@ -3,6 +3,7 @@ import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
 import type { ConfigRecord, SourceRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
+import { markOperating } from '../../../model/rollout/operating.js'
 import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
 import { planStaging } from '../../../model/rollout/staging.js'
 import { writeBeginning } from '../../../model/rollout/writes.js'
@@ -44,8 +45,8 @@ export function planChangeSet(
     ...staleProblems(view, source?.record, proposal, options),
   ]
   if (problems.length > 0) return refused(...problems)
-  const { drafts } = proposal
-  const change = { ...proposal, processes: drafts.length > 0 ? view.processes() : [], blobs: output.blobs }
+  const drafts = markOperating(view, { drafts: proposal.drafts, blobs: output.blobs })
+  const change = { ...proposal, drafts, processes: drafts.length > 0 ? view.processes() : [], blobs: output.blobs }
   const staging = planStaging(view, change, options)
   if (staging.problems.length > 0) return refused(...staging.problems)
   const writes = new Writes()

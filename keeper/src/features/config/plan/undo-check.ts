@@ -2,6 +2,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { everything } from '../../../model/read.js'
 import { recordRange } from '../../../model/records.js'
+import { markOperating } from '../../../model/rollout/operating.js'
 import { onTheirWay } from '../../../model/rollout/staging.js'
 import type { StoreReader } from '../../../store/types.js'
 import { viewOf } from '../records/view.js'
@@ -27,9 +28,9 @@ export function undoCheck(store: StoreReader): (namespace: string, revision: num
 function hasDrafts(store: StoreReader, namespace: string, revision: number): boolean {
   const view = viewOf(store, namespace)
   try {
-    const { id, drafts } = undoDrafts(view, `r${revision}`, '')
+    const { id, drafts, blobs } = undoDrafts(view, `r${revision}`, '')
     const others = view.rollouts().filter(({ record }) => !record.ended && record.id !== id)
-    return drafts.length > 0 && onTheirWay(others, drafts).length === 0
+    return drafts.length > 0 && onTheirWay(others, markOperating(view, { drafts, blobs })).length === 0
   } catch (thrown) {
     if (thrown instanceof KeeperError) return false
     throw thrown

@@ -8,6 +8,7 @@ import type { Draft } from '../../../model/rollout/staging.js'
 import { digestOf } from '../records/digest.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { planIntervention } from './intervention.js'
+import { withOperatingKeys } from './operating-keys.js'
 import { removedRecord } from './plan.js'
 import { requireBlobs, restored } from './rollback.js'
 
@@ -17,19 +18,24 @@ import { requireBlobs, restored } from './rollback.js'
  * too short, E_MOVED if a name changed since.
  */
 export function planUndo(view: PublishView, changeSet: string, options: PublishOptions): ChangeSetPlan {
-  const { id, drafts } = undoDrafts(view, changeSet, options.changeSet)
+  const { id, drafts, blobs } = undoDrafts(view, changeSet, options.changeSet)
   const holds = drafts.map(({ record }) => record.name)
-  return planIntervention(view, drafts, { holds, undoes: id }, options)
+  return { ...planIntervention(view, drafts, { holds, undoes: id }, options, blobs), blobs }
 }
 
-/** The id of a change set, and the configs that its undo with the id `undoId` would write. Throws as `planUndo`. */
-export function undoDrafts(view: PublishView, changeSet: string, undoId: string): { id: string; drafts: Draft[] } {
+/** The id of a change set, and the configs and new blobs that its undo with the id `undoId` would write. Throws as `planUndo`. */
+export function undoDrafts(
+  view: PublishView,
+  changeSet: string,
+  undoId: string,
+): { id: string; drafts: Draft[]; blobs: ReadonlyMap<string, Uint8Array> } {
   const target = findChangeSet(view, changeSet)
   const { id, names, removed } = target.record
   const rollout = view.rollouts().find(({ record }) => record.id === id && !record.ended)
   const all = (rollout?.record.names ?? [...names, ...removed]).toSorted()
   requireUnmoved(view, target, all)
-  return { id, drafts: all.flatMap((name) => draftOf(view, target, name, undoId)) }
+  const blobs = new Map<string, Uint8Array>()
+  return { id, drafts: all.flatMap((name) => draftOf(view, target, name, undoId, blobs)), blobs }
 }
 
 /**
@@ -107,22 +113,35 @@ function requireUnmoved(view: PublishView, target: Stored<ChangeSetRecord>, name
   throw new KeeperError('E_MOVED', message, { names: moved.slice(0, 100) })
 }
 
-/** True if live has the content that the change set wrote. A later change that was undone does not matter. */
+/**
+ * True if live has the content that the change set wrote. A later change that was undone does not matter, and
+ * neither do operating keys that changed during its rollout.
+ */
 function isAsLeft(view: PublishView, revision: number, name: string): boolean {
   const live = view.config(name)
   const left = view.historyAt(name, revision)?.config
-  return live !== undefined && left !== undefined && contentOf(live.record) === contentOf(left)
+  if (!live || !left) return false
+  return live.record.stagedBy?.revision === revision || contentOf(live.record) === contentOf(left)
 }
 
 const contentOf = (record: ConfigRecord): string => (record.removed ? '' : digestOf(record))
 
-function draftOf(view: PublishView, target: Stored<ChangeSetRecord>, name: string, changeSet: string): Draft[] {
+function draftOf(
+  view: PublishView,
+  target: Stored<ChangeSetRecord>,
+  name: string,
+  changeSet: string,
+  blobs: Map<string, Uint8Array>,
+): Draft[] {
   const live = view.config(name)
   if (!live) return []
   const old = recordBefore(view, target, name)
-  const record = old ? restored(old, live, changeSet) : removedRecord(live.record, changeSet)
+  if (old && contentOf(old) !== contentOf(live.record)) requireBlobs(view, old, `before r${target.modRevision}`)
+  const brought = live.record.stagedBy && view.historyAt(name, target.modRevision)?.config
+  const wanted =
+    old && !old.removed && brought ? withOperatingKeys(view, { old, brought, live: live.record }, blobs) : old
+  const record = wanted ? restored(wanted, live, changeSet) : removedRecord(live.record, changeSet)
   if (contentOf(record) === contentOf(live.record)) return []
-  requireBlobs(view, record, `before r${target.modRevision}`)
   return [{ record, before: live }]
 }
 

@@ -123,7 +123,8 @@ export class ChangeSetWriter {
     const readers = first.wantsReaders ? await this.#options.readers() : []
     const plan = readers.length > 0 ? await step.plan({ ...view, readers }) : first
     const [problem] = plan.problems
-    const blob = (hash: string): Uint8Array | undefined => step.blobs().get(hash) ?? view.blob(hash)
+    const blob = (hash: string): Uint8Array | undefined =>
+      step.blobs().get(hash) ?? plan.blobs?.get(hash) ?? view.blob(hash)
     const resized = slotWarnings(
       view,
       plan.drafts.map(({ record }) => record),
@@ -247,7 +248,7 @@ const sharesEntry = (plan: ChangeSetPlan, blobs: readonly Blob[]): boolean =>
 
 const blobsOf = (step: Step, plan: ChangeSetPlan): Blob[] =>
   plan.blobsNeeded.map((hash) => {
-    const bytes = step.blobs().get(hash)
+    const bytes = step.blobs().get(hash) ?? plan.blobs?.get(hash)
     if (!bytes) throw new KeeperError('E_INTERNAL', `the compile names ${hash} and does not give it`)
     return { hash, bytes }
   })

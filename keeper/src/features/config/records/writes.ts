@@ -4,6 +4,7 @@ import { limits } from '../../../base/limits.js'
 import { DOOMED_KEY } from '../../../model/doomed.js'
 import type { ConfigRecord, HoldRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
+import { revisionsNeededBy } from '../../../model/rollout/operating.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import type { Writes } from '../../../model/writes.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
@@ -116,13 +117,14 @@ function writeDraft(
   const history = { v: 1, config: record, author, reason, source, wallMs, action, ...approvedBy(options) } as const
   writes.put(recordKey(view.namespace, 'history', record.name, ''), 'history', history, true)
   for (const revision of surplus(view, record.name, before?.record))
-    writes.delete(historyKey(view.namespace, record.name, revision))
+    if (!revisionsNeededBy(record).includes(revision)) writes.delete(historyKey(view.namespace, record.name, revision))
 }
 
 /** The delivery is that of this change set, not that of an old revision. */
-function withDelivery({ record, before }: Draft, { spreadMs = 0 }: PublishOptions, staged: boolean): Draft {
-  const { spreadMs: _spread, stagedFrom: _staged, ...content } = record
-  const delivery = { ...(spreadMs > 0 && { spreadMs }), ...(staged && { stagedFrom: before?.modRevision ?? 0 }) }
+function withDelivery({ record, before, operating }: Draft, { spreadMs = 0 }: PublishOptions, staged: boolean): Draft {
+  const { spreadMs: _spread, stagedFrom: _staged, stagedBy: _by, ...content } = record
+  const staging = operating ?? (staged && { stagedFrom: before?.modRevision ?? 0 })
+  const delivery = { ...(spreadMs > 0 && { spreadMs }), ...staging }
   return { record: { ...content, ...delivery }, before }
 }
 

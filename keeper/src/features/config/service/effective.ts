@@ -8,7 +8,7 @@ import { readInstances, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { labelsOf } from '../../../model/records/process.js'
 import { recordKey } from '../../../model/records.js'
-import { meantConfig } from '../../../model/rollout/record.js'
+import { meantConfig, rolloutIdOf } from '../../../model/rollout/record.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Platform } from '../../feature.js'
 import { historyAt, historyRevisions } from '../records/view.js'
@@ -111,7 +111,7 @@ export function watchEffective(
   const followRollout = () => {
     const record = readRecord(member.store, namespace, 'config', name)?.record
     if (record?.stagedFrom === undefined) return undefined
-    return systemKeys.listen(recordKey(namespace, 'rollout', record.changeSet), changed)
+    return systemKeys.listen(recordKey(namespace, 'rollout', rolloutIdOf(record)), changed)
   }
   let stopRollout = followRollout()
   const stopConfig = systemKeys.listen(recordKey(namespace, 'config', name), () => {

@@ -1,8 +1,10 @@
 import { type Clock, delay, type MonotonicMs, type WallMs } from '../../../base/clock.js'
 import { encodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
-import { everything, readNamespaces, readRecords } from '../../../model/read.js'
+import { everything, readNamespaces, readRecord, readRecords } from '../../../model/read.js'
 import { decodeRecord, recordKey, recordPath, recordRange } from '../../../model/records.js'
+import { roleOfFile } from '../../../model/role.js'
+import { revisionsNeededBy } from '../../../model/rollout/operating.js'
 import type { Controller, Reconciler, Scope } from '../../../runtime/controller.js'
 import type { Actor, Tx } from '../../../runtime/transact.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
@@ -102,11 +104,7 @@ const keptMin = 2
  * may be empty. A record is as young as the revisions before it and the next one, because the clock may have been behind
  * when it was written.
  */
-function* oldHistory(
-  store: Pick<StoreReader, 'range'>,
-  namespace: string,
-  agreedMs: number,
-): Generator<readonly Uint8Array[]> {
+function* oldHistory(store: StoreReader, namespace: string, agreedMs: number): Generator<readonly Uint8Array[]> {
   const range = recordRange(namespace, 'history')
   let key = range.key
   /** The newest records of the current name so far, oldest first. */
@@ -123,7 +121,7 @@ function* oldHistory(
       if (!behind) continue
       for (const { value } of [behind, newest[0] ?? behind])
         newestWallMs = Math.max(newestWallMs, decodeRecord('history', value).wallMs)
-      if (newestWallMs < agreedMs - limits.historyAgeMs) old.push(behind.key)
+      if (newestWallMs < agreedMs - limits.historyAgeMs && !isNeeded(store, namespace, behind)) old.push(behind.key)
     }
     yield old
     const last = kvs.at(-1)
@@ -131,6 +129,10 @@ function* oldHistory(
     key = Buffer.concat([last.key, encodeText('\0')])
   }
 }
+
+const isNeeded = (store: StoreReader, namespace: string, history: KeyValue): boolean =>
+  roleOfFile(nameOf(history)) !== undefined &&
+  revisionsNeededBy(readRecord(store, namespace, 'config', nameOf(history))?.record).includes(history.modRevision)
 
 /** The config name in a history key, which ends with the revision. */
 function nameOf({ key }: KeyValue): string {

@@ -16,6 +16,7 @@ const once = <Library>(name: string): (() => Library) => {
 }
 
 export const yaml = once<typeof import('yaml')>('yaml')
+export const jsonc = once<typeof import('jsonc-parser')>('jsonc-parser')
 export const toml = once<typeof import('smol-toml')>('smol-toml')
 export const properties = once<typeof import('dot-properties')>('dot-properties')
 export const ajvDraft07 = once<typeof import('ajv')>('ajv')

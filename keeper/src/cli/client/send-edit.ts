@@ -1,0 +1,44 @@
+import type { EditHeader, EditRequest, PublishResult__Output } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import type { Context } from './context.js'
+import { newRequestId, untilAnswered } from './repeating.js'
+import { pieces, telling } from './send-tree.js'
+
+/** Sends the new text of one file of a live config, until a keeper has answered. */
+export async function sendEdit(
+  context: Context,
+  header: EditHeader,
+  file: { readonly path: string; readonly bytes: Uint8Array },
+): Promise<PublishResult__Output> {
+  const { output, signal } = context
+  const requestId = newRequestId()
+  const once = (reached: () => void) => sendOnce(context, header, file, requestId, reached)
+  return await untilAnswered(once, { client: context.client, signal, onRepeat: telling(output) })
+}
+
+async function sendOnce(
+  { client, signal }: Context,
+  header: EditHeader,
+  file: { readonly path: string; readonly bytes: Uint8Array },
+  requestId: string,
+  reached: () => void,
+): Promise<PublishResult__Output> {
+  // An older keeper refuses GuardedEdit. In Edit it would ignore the guard.
+  const method = header.maxAffected === undefined ? 'Edit' : 'GuardedEdit'
+  const stream = await client.stream<EditRequest, PublishResult__Output>('changes', method, requestId)
+  reached()
+  const stop = () => stream.cancel()
+  signal.addEventListener('abort', stop)
+  const write = async () => {
+    await stream.write({ header })
+    for (const piece of pieces(file)) await stream.write({ file: piece })
+    stream.end()
+  }
+  write().catch(() => {})
+  try {
+    for await (const result of stream) return result
+  } finally {
+    signal.removeEventListener('abort', stop)
+  }
+  throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
+}

@@ -1,0 +1,90 @@
+import type { EditHeader } from '@keeper/proto'
+import { Command } from 'commander'
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { formatOf, parseConfig } from '../../features/config/compile/formats/parse.js'
+import { setInText } from '../../features/config/compile/formats/set-value.js'
+import { at } from '../../features/config/compile/text/json.js'
+import { sourceText } from '../../features/config/compile/text/text.js'
+import { roleFileName } from '../../model/role.js'
+import { type Context, withContext } from '../client/context.js'
+import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
+import { sendEdit } from '../client/send-edit.js'
+import { parseSpread, parseWait, type WaitOptions, waitForProcesses, waitOptions } from '../client/waiting.js'
+import { waitForPublished } from '../client/waiting-for-rollout.js'
+import { authorOf } from '../input/author.js'
+import { printPublished } from '../output/published.js'
+
+interface Options extends WaitOptions {
+  reason?: string
+}
+
+/** `keeper scale`: an edit of `deploy.count` in a live role file. */
+export function scaleCommand(): Command {
+  const command = new Command('scale')
+    .description('set deploy.count of a role, also during a rollout; an `edit`, so the role file is held')
+    .argument('<role>', 'cluster/role, e.g. push/room')
+    .argument('<count>', 'how many processes; a smaller count waits for `keeper approve`')
+    .option('--reason <text>', 'why, for the history')
+  return waitOptions(command)
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper scale push/room 40 --reason "the final starts at eight"\n  keeper release _keeper/roles/push/room     once the source has the count, too',
+    )
+    .action(withContext<Options, [string, string]>(scale))
+}
+
+async function scale(context: Context, [role, given]: [string, string], options: Options): Promise<number> {
+  const { output, namespace } = context
+  const count = Number(given)
+  if (!/^\d+$/.test(given) || count > limits.deployCountMax)
+    throw invalid(`count: expected a whole number from 0 to ${limits.deployCountMax}, got "${given}"`)
+  const wait = parseWait(options, output)
+  const name = roleFileName(role)
+  const file = await fetchRoleFile(context, role)
+  const text = withCount(file, role, count)
+  if (text === undefined) {
+    if (output.json) output.value({ changed: false })
+    else output.line(`the count of ${role} is ${count} already: nothing was done`)
+    return wait ? waitForProcesses(context, { names: [name], revision: 0, isTold: true }, wait) : ExitCode.done
+  }
+  const reason = options.reason ?? `scale to ${count}`
+  const header: EditHeader = { namespace, name, baseRevision: file.revision, author: await authorOf(), reason }
+  const result = await sendEdit(
+    context,
+    { ...header, spreadMs: parseSpread(options) },
+    { ...file, bytes: Buffer.from(text) },
+  )
+  const code = printPublished(output, result)
+  if (result.changed || result.parked) {
+    const say = output.json ? output.error : output.line
+    const held = result.changed ? 'is held' : 'will be held'
+    say.call(output, `${name} ${held}: \`keeper apply\` leaves the file as it is, also a new version in it`)
+    say.call(output, `put count: ${count} into ${file.path} of your source, then run \`keeper release ${name}\``)
+  }
+  return code === ExitCode.done && wait && result.changed ? waitForPublished(context, result, wait) : code
+}
+
+const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+
+async function fetchRoleFile(context: Context, role: string): Promise<LiveText> {
+  if (!/^[^/]+\/[^/]+$/.test(role)) throw invalid(`role: expected cluster/role, such as push/room, got "${role}"`)
+  const files = await fetchFiles(context, [roleFileName(role)]).catch((thrown: unknown) => {
+    if (asKeeperError(thrown).code !== 'E_NOT_FOUND') throw thrown
+    return []
+  })
+  const file = baseOf(roleFileName(role), files)
+  if (!file) throw new KeeperError('E_NOT_FOUND', `${role} has no role file: \`keeper ps\` lists the roles`)
+  return file
+}
+
+/** Undefined if the file has this count. */
+function withCount({ path, bytes }: LiveText, role: string, count: number): string | undefined {
+  const [format = 'yaml', text] = [formatOf(path), sourceText(bytes)]
+  const { value = {} } = parseConfig(format, text)
+  if (!at(value, '/deploy')) throw invalid(`${path} has no deploy, so no agent runs ${role}`)
+  if (String(at(value, '/deploy/count') ?? 1) === String(count)) return undefined
+  const edited = setInText(format, text, ['deploy', 'count'], count)
+  if (edited !== undefined) return edited
+  throw invalid(`deploy.count of ${path} cannot be changed alone: \`keeper edit ${roleFileName(role)}\` opens the file`)
+}

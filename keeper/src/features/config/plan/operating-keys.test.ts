@@ -1,0 +1,69 @@
+import { expect, test, vi } from 'vitest'
+import { limits } from '../../../base/limits.js'
+import { scopeOf } from '../../../runtime/testing/scope.js'
+import { surplusEvents } from '../../timeline/timeline.js'
+import { digestOf } from '../records/digest.js'
+import { historyRevisions, viewOf } from '../records/view.js'
+import { longClock } from '../testing/long-clock.js'
+import { compiled, makeShop } from '../testing/shop.js'
+import { Sweeper } from '../upkeep/sweeper.js'
+import { liveFiles } from './edit.js'
+
+const NAME = '_keeper/roles/push/room'
+const yaml = (program, count) => ({ [`${NAME}.yaml`]: `deploy: { command: [${program}], count: ${count} } # rooms\n` })
+
+/** A shop in which the second of two role files is on its way. */
+async function rollingOut(first, second, clusterVersion = 9) {
+  const shop = makeShop()
+  vi.spyOn(shop.member.store, 'clusterVersion').mockReturnValue(clusterVersion)
+  await shop.publish(first)
+  const { changeSet } = await shop.publish(second)
+  return { shop, undo: () => shop.publisher.undo({ changeSet, author: 'ops', reason: '' }) }
+}
+
+const toml = (program, more) => ({ [`${NAME}.toml`]: `[deploy]\ncommand = ["${program}"]\n${more}` })
+
+test.each([
+  ['YAML', yaml('a', 3), yaml('b', 3), yaml('b', 5), 'yaml'],
+  ['TOML', toml('a', ''), toml('b', ''), toml('b', 'count = 5'), 'toml'],
+  [
+    'TOML that takes no such edit',
+    toml('a', ''),
+    toml('b', ''),
+    toml('b', 'count = 5\nplace.apart = ["rack"]'),
+    'json',
+  ],
+])('the way back writes a file that compiles to its value: %s', async (_, first, second, scaled, extension) => {
+  const { shop, undo } = await rollingOut(first, second)
+  await shop.publish(scaled)
+  await undo()
+  const view = viewOf(shop.member.store, 'default')
+  const [{ path, bytes }] = liveFiles(view)
+  expect([path, shop.value(NAME).deploy]).toMatchObject([`${NAME}.${extension}`, { command: ['a'], count: 5 }])
+  expect(digestOf(compiled({ [path]: Buffer.from(bytes).toString() }).configs[0])).toBe(
+    digestOf(view.config(NAME).record),
+  )
+})
+
+test('a count that came with the rollout goes back with it', async () => {
+  const { shop, undo } = await rollingOut(yaml('a', 3), yaml('b', 5))
+  await shop.publish({ [`${NAME}.yaml`]: 'away: 2\ndeploy: { command: [b], count: 5 }' })
+  await undo()
+  expect(shop.value(NAME)).toEqual({ away: 2, deploy: { command: ['a'], count: 3 } })
+})
+
+test('the history keeps the revisions that a rollout needs, however old they are', async () => {
+  const { shop, undo } = await rollingOut(yaml('a', 3), yaml('b', 3))
+  for (const count of [4, 5, 6]) await shop.publish(yaml('b', count))
+  const clock = longClock({ aheadMs: 2 * limits.historyAgeMs })
+  const sweeper = new Sweeper({ member: shop.member, clock, surplusEvents })
+  for (const _ of [1, 2]) await sweeper.historyRound(scopeOf(shop.member))
+  expect(historyRevisions(shop.member.store, 'default', NAME)).toHaveLength(4)
+  await undo()
+  expect(shop.value(NAME).deploy).toEqual({ command: ['a'], count: 6 })
+})
+
+test('a count waits for the rollout while an older keeper is a member', async () => {
+  const { shop } = await rollingOut(yaml('a', 3), yaml('b', 3), 8)
+  expect((await shop.publish(yaml('b', 5))).parked.guards).toMatchObject([{ kind: 'rollout' }])
+})

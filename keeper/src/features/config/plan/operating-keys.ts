@@ -1,0 +1,63 @@
+/** A rollout that goes back leaves the role file the operating keys that were changed meanwhile, such as a higher `count`. */
+
+import { isDeepStrictEqual } from 'node:util'
+import { decodeText, encodeText } from '../../../base/codec.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
+import { formatOf } from '../compile/formats/parse.js'
+import { setInText, withValue } from '../compile/formats/set-value.js'
+import { canonicalJson, sha256 } from '../compile/text/canonical.js'
+import { below, isObject, type Json } from '../compile/text/json.js'
+import { sourceText } from '../compile/text/text.js'
+import type { PublishView } from '../types.js'
+
+type Edit = readonly [path: readonly string[], value: Json | undefined]
+
+/** The revisions of a role file: before its rollout, as the rollout brought it, and as it is live. */
+export interface Revisions {
+  readonly old: ConfigRecord
+  readonly brought: ConfigRecord
+  readonly live: ConfigRecord
+}
+
+/**
+ * `old` with the keys in which `live` differs from `brought`. Its text has them too, because `keeper edit` compiles the texts
+ * again. Adds the new value and text to `blobs`.
+ */
+export function withOperatingKeys(
+  view: Pick<PublishView, 'blob'>,
+  { old, brought, live }: Revisions,
+  blobs: Map<string, Uint8Array>,
+): ConfigRecord {
+  const bytesOf = (hash = ''): Uint8Array => view.blob(hash) ?? encodeText('{}')
+  const valueIn = ({ variants }: ConfigRecord): Json => JSON.parse(decodeText(bytesOf(variants[0]?.hash)))
+  const [before, from, to] = [valueIn(old), valueIn(brought), valueIn(live)]
+  const edits = [
+    ...differences([], from, to).filter(([[key]]) => key !== 'deploy'),
+    ...(below(before, 'deploy') ? differences(['deploy'], below(from, 'deploy'), below(to, 'deploy')) : []),
+  ]
+  if (edits.length === 0) return old
+  const add = (bytes: Uint8Array): string => {
+    blobs.set(sha256(bytes), bytes)
+    return sha256(bytes)
+  }
+  const value = edits.reduce((all, [path, inner]) => withValue(all, path, inner), before)
+  const files = old.files.map((file) => {
+    const format = formatOf(file.path)
+    if (!format || file.path.slice(0, file.path.lastIndexOf('.')) !== old.name) return file
+    const text = edits.reduce<string | undefined>(
+      (all, [path, inner]) => all && setInText(format, all, path, inner),
+      sourceText(bytesOf(file.hash)),
+    )
+    if (text !== undefined) return { ...file, hash: add(encodeText(text)) }
+    return { path: `${old.name}.json`, hash: add(encodeText(`${JSON.stringify(value, undefined, 2)}\n`)) }
+  })
+  const variants = old.variants.map((one, at) => (at === 0 ? { ...one, hash: add(canonicalJson(value)) } : one))
+  return { ...old, variants, files }
+}
+
+function differences(path: readonly string[], from: Json | undefined, to: Json | undefined): Edit[] {
+  const keys = new Set([from, to].flatMap((one) => (isObject(one) ? Object.keys(one) : [])))
+  return [...keys].flatMap((key): Edit[] =>
+    isDeepStrictEqual(below(from, key), below(to, key)) ? [] : [[[...path, key], below(to, key)]],
+  )
+}
