@@ -1,7 +1,9 @@
 import { once } from 'node:events'
 import { mkdir, realpath } from 'node:fs/promises'
 import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { type AllowList, readAllowList } from './allow-list.js'
+import { withDefaultUser } from './default-user.js'
 import { AgentError, reasonOf } from './errors.js'
 import type { AgentOptions, Host } from './host.js'
 import { limits } from './limits.js'
@@ -12,7 +14,9 @@ import { closeDataFolder } from './own-files.js'
 import { requireLinux } from './platform.js'
 import { readMarkers } from './proc.js'
 import type {
+  Ability,
   Artefact,
+  Feature,
   Fetched,
   Following,
   Inventory,
@@ -27,7 +31,10 @@ import type {
 } from './protocol.js'
 import { folderOf, newState, type Saved } from './state-file.js'
 import { Supervisor } from './supervisor.js'
+import { Trials } from './trials.js'
 import { isSameArtefact, wantedBy } from './wanted.js'
+
+const features: readonly Feature[] = ['trials', 'data', 'process-values']
 
 /**
  * Runs an agent until `signal` aborts. The caller must then end the process: the programs run on, and the next agent adopts
@@ -43,7 +50,12 @@ export async function runAgent(options: AgentOptions, signal: AbortSignal): Prom
     throw new AgentError('E_INVALID_ARGUMENT', `--data-dir: ${reasonOf(error)}`)
   })
   const dataDir = await realpath(options.dataDir)
-  const agent = new Agent({ ...options, dataDir }, thisMachine, allowed, await readMarkers())
+  const agent = new Agent(
+    { ...options, dataDir },
+    thisMachine,
+    await withDefaultUser(allowed, dataDir),
+    await readMarkers(),
+  )
   await serveLocally(options.dataDir, (request) => agent.answer(request))
   await closeDataFolder(
     dataDir,
@@ -58,10 +70,12 @@ export class Agent {
   readonly #host: Host
   readonly #link: Link
   readonly #supervisors = new Map<string, Supervisor>()
+  readonly #trials: Trials
   #inventory: Inventory | undefined
+  #ability: Ability | undefined
   #fetched: readonly Fetched[] = []
-  /** The reports and the list of artefacts that the keepers have. */
-  #reported = new WeakSet<Report | readonly Fetched[]>()
+  /** The reports, lists and ability that the keepers have. */
+  #reported = new WeakSet<object>()
   #reporting: Promise<void> = Promise.resolve()
   #tellInformed: () => void = () => {}
 
@@ -82,6 +96,7 @@ export class Agent {
       drain: (request, signal) => this.#link.ask('agent.drain', request, signal, limits.awayMs),
       report: () => this.#report(),
     }
+    this.#trials = new Trials(this.#host)
   }
 
   run(): Promise<never> {
@@ -89,13 +104,14 @@ export class Agent {
     for (const saved of machine.readStates(dataDir, tell)) this.#supervise(saved)
     this.#every(limits.lookMs, () => this.#look())
     this.#every(limits.tidyMs, () => void this.#tidy().catch(() => {}))
+    this.#every(limits.dataFoldersMs, () => void this.#report())
     machine.setTimer(limits.firstOrdersMs, () => {
       if (!this.#inventory) tell(`no orders from ${connection.endpoints.join(', ')} yet: following the saved ones`)
       this.#tellInformed()
     })
     const onStream = (): Following => {
       this.#reported = new WeakSet()
-      return { follows: this.#followed() }
+      return { follows: this.#followed(), features }
     }
     return this.#link.follow(onStream, (message) => this.#take(message))
   }
@@ -108,6 +124,8 @@ export class Agent {
   /** Answers the keepers, and the command line on this host. */
   async answer(request: Question | LocalRequest): Promise<unknown> {
     if (request.kind === 'usage') return this.#usage()
+    if (request.kind === 'delete-data') await this.#deleteData(request.path)
+    if (request.kind === 'delete-data' || request.kind === 'report') return this.#report().then(() => true)
     if (request.kind === 'ps') {
       const usage = await this.#usage()
       return this.#reports().map(
@@ -120,6 +138,14 @@ export class Agent {
     await supervisor.file.save()
     if (request.kind === 'stop') await supervisor.running?.gone
     return supervisor.saved.order
+  }
+
+  async #deleteData(path: string): Promise<void> {
+    const { saved, isDismissed } = this.#supervisors.get(path) ?? {}
+    if (saved?.started?.launch.data || (saved?.order.program.data && !isDismissed))
+      throw new Error(`${path} still uses its data folder on ${this.#host.name}`)
+    await this.#host.data.remove(path)
+    this.#host.tell(`${path}: its data folder is deleted`)
   }
 
   #every(intervalMs: number, work: () => void): void {
@@ -184,6 +210,7 @@ export class Agent {
         supervisor.dismiss(inventory.roles.some((role) => path.startsWith(`${role}/`)) ? 'stop' : 'leave')
     this.#fetched = this.#fetched.filter(({ artefact }) => inventory.fetch.some((one) => isSameArtefact(one, artefact)))
     for (const artefact of inventory.fetch) void this.#fetchAhead(artefact)
+    this.#trials.follow(inventory.trials ?? [])
     this.#tellInformed()
     void this.#report()
   }
@@ -232,15 +259,36 @@ export class Agent {
 
   /** Without keepers it gives up: their next stream begins with an inventory, and all is reported again. */
   async #sendReports(): Promise<void> {
+    await this.#readAbility()
     while (this.#inventory) {
       const [reported, fetched] = [this.#reported, this.#fetched]
       const runs = this.#reports()
         .filter((one) => !reported.has(one))
         .slice(0, limits.reportsPerCall)
-      if (runs.length === 0 && reported.has(fetched)) return
-      if (!(await this.#link.ask<true>('agent.report', { runs, fetched } satisfies Reports))) return
-      for (const one of [...runs, fetched]) reported.add(one)
+      const isNews = (one: object): boolean => this.#inventory?.trials !== undefined && !reported.has(one)
+      const news = {
+        ...(this.#ability && isNews(this.#ability) && { ability: this.#ability }),
+        ...(isNews(this.#trials.results) && { trials: this.#trials.results }),
+      }
+      const all = [...runs, fetched, ...Object.values(news)]
+      if (all.every((one) => reported.has(one))) return
+      if (!(await this.#link.ask<true>('agent.report', { runs, fetched, ...news } satisfies Reports))) return
+      for (const one of all) reported.add(one)
     }
+  }
+
+  /** An operator may copy a data folder here at any time. */
+  async #readAbility(): Promise<void> {
+    const { allowed, machine, data } = this.#host
+    const ability: Ability = {
+      features,
+      users: [...new Set(allowed.users.map(({ name }) => name))],
+      defaultUser: allowed.defaultUser,
+      folders: allowed.folders,
+      memoryBytes: this.#ability?.memoryBytes ?? machine.memoryBytes(),
+      data: (await data.list().catch(() => this.#ability?.data ?? [])).slice(0, limits.dataFoldersMax),
+    }
+    if (!isDeepStrictEqual(ability, this.#ability)) this.#ability = ability
   }
 
   #look(): void {
@@ -258,7 +306,9 @@ export class Agent {
     await artefacts.prune([
       ...this.#inventory.fetch,
       ...orders.flatMap((order) => (order && wantedBy(order.program)) ?? []),
+      ...this.#trials.programs.flatMap((program) => wantedBy(program) ?? []),
     ])
+    await this.#host.data.sweep()
     await machine.removeLeftovers(join(dataDir, 'processes'), (folder) =>
       [...this.#supervisors.keys()].some((path) => folderOf(dataDir, path) === folder),
     )

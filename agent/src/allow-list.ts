@@ -15,6 +15,8 @@ export interface User {
 /** What the owner of a host permits, whatever the keepers ask for. */
 export interface AllowList {
   readonly users: readonly User[]
+  /** Of roles without `deploy.user`: the user that is or was the only one. */
+  readonly defaultUser?: string
   /** Without symbolic links. The first is the working folder of programs without an artefact. */
   readonly folders: readonly [string, ...string[]]
 }
@@ -50,7 +52,7 @@ async function lookUp(name: string): Promise<User> {
 }
 
 /** The user that a program runs as. Throws for one that is not allowed. */
-export function allowedUser({ users }: AllowList, wanted: string | undefined): User {
+export function allowedUser({ users, defaultUser }: AllowList, wanted = defaultUser): User {
   const names = users.map(({ name }) => name).join(', ')
   if (wanted === undefined && users.length > 1) throw new Error(`deploy.user is missing: this agent allows ${names}`)
   const user = users.find(({ name }) => wanted === undefined || name === wanted)

@@ -1,15 +1,20 @@
 /** The lasting folders of names with `deploy.data`: `data/<cluster>,<role>,<name>`. Only `keeper data delete` removes one. */
 
 import { execFile } from 'node:child_process'
-import { chmod, chown, mkdir, readdir, realpath, stat } from 'node:fs/promises'
+import { randomUUID } from 'node:crypto'
+import { chmod, chown, mkdir, readdir, realpath, rename, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type { User } from './allow-list.js'
+import { removeTree } from './as-user.js'
 import { codeOf, reasonOf } from './errors.js'
 import { syncFolder } from './platform.js'
 import { folderNameOf } from './state-file.js'
 
 const run = promisify(execFile)
+
+/** No cluster of a deployed role begins with `_`. */
+const DELETED = '_deleted-'
 
 export class DataFolders {
   readonly #parent: string
@@ -50,8 +55,18 @@ export class DataFolders {
     }
   }
 
-  /** Unlike Node's, this rm follows no link that appears meanwhile. */
+  /** The folder is gone at once. Its files go in the background, which takes long for a large one. */
   async remove(path: string): Promise<void> {
-    await run('rm', ['-rf', '--', join(this.#parent, folderNameOf(path))])
+    const folder = join(this.#parent, folderNameOf(path))
+    if (!(await this.list()).includes(path)) return
+    await rename(folder, join(this.#parent, `${DELETED}${randomUUID()}`))
+    await syncFolder(this.#parent)
+    void this.sweep()
+  }
+
+  /** Removes the files of deleted folders. Never rejects. */
+  async sweep(): Promise<void> {
+    for (const name of await readdir(this.#parent).catch(() => []))
+      if (name.startsWith(DELETED)) await removeTree(join(this.#parent, name)).catch(() => {})
   }
 }

@@ -47,6 +47,12 @@ export const limits = {
   /** A start waits so long for the keepers to store its credential. */
   credentialMs: 10_000,
   retryMs: 500,
+  /** A trial is repeated at least so often, unless it downloads. */
+  trialMsMax: 5_000,
+  takenPortsMax: 2_000,
+  /** The agent looks so often for data folders that an operator has copied or removed. */
+  dataFoldersMs: 5_000,
+  dataFoldersMax: 2_000,
   tidyMs: 60_000,
   reportsPerCall: 100,
   /** The orders that an agent names when it connects. */

@@ -1,17 +1,19 @@
 /** The clock, processes, files and connections that an agent uses. The simulator hands in its own. */
 
 import { chown, mkdir, readdir, stat } from 'node:fs/promises'
-import { hostname } from 'node:os'
+import { hostname, totalmem } from 'node:os'
 import { join } from 'node:path'
 import { type JoinOptions, Keeper } from '@keeper/sdk'
 import type { AllowList } from './allow-list.js'
 import { Artefacts, type AskLogin } from './artefacts.js'
 import { removeTree } from './as-user.js'
+import { whyNotRunnable } from './command.js'
 import { DataFolders } from './data.js'
 import type { Host } from './host.js'
 import { type Launch, spawnProgram } from './launch.js'
 import { limits } from './limits.js'
 import { Log } from './log.js'
+import { listeningPorts } from './ports.js'
 import * as proc from './proc.js'
 import { readStates, type Saved, StateFile } from './state-file.js'
 
@@ -24,13 +26,17 @@ export type Session = Pick<Keeper, 'call' | 'leave' | 'onConnection' | 'status'>
 export type ProgramLog = Pick<Log, 'open' | 'note' | 'trim' | 'read'>
 export type SavedFile = Pick<StateFile, 'save' | 'remove'>
 export type ArtefactFolder = Pick<Artefacts, 'fetch' | 'prune'>
-export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove'>
+export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'>
 
 export interface Machine {
   /** Of the agent's own process. */
   readonly pid: number
   readonly proc: Omit<typeof proc, 'readMarkers'>
   hostname(): string
+  /** Of the machine, or of the agent's container if that has less. */
+  memoryBytes(): number
+  listeningPorts(): Promise<number[]>
+  readonly whyNotRunnable: typeof whyNotRunnable
   monotonicMs(): number
   wallMs(): number
   /** Returns how to cancel the timer. */
@@ -55,6 +61,9 @@ export const thisMachine: Machine = {
   pid: process.pid,
   proc,
   hostname,
+  memoryBytes: () => Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY),
+  listeningPorts,
+  whyNotRunnable,
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
   setTimer(delayMs, fire) {

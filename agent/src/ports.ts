@@ -1,5 +1,7 @@
+import { open } from 'node:fs/promises'
 import { createServer, type ListenOptions, type Server } from 'node:net'
 import { type HostLock, takeHostLock } from '@keeper/sdk/host-lock'
+import { rangeOf } from './port-range.js'
 import type { Program } from './protocol.js'
 
 export type PortNumbers = Readonly<Record<string, number>>
@@ -15,6 +17,28 @@ export async function isFree(port: number): Promise<boolean> {
   const server = await listen({ port })
   if (server) await new Promise((resolve) => server.close(resolve))
   return server !== undefined
+}
+
+const LISTEN = '0A'
+
+/** The TCP ports on which some program listens, in rising order. To bind them instead could take one from a starting process. */
+export async function listeningPorts(): Promise<number[]> {
+  const ports = new Set<number>()
+  for (const table of ['tcp', 'tcp6']) {
+    const file = await open(`/proc/net/${table}`).catch(() => undefined)
+    try {
+      for await (const line of file?.readLines() ?? []) {
+        const [, port, state] = /^ *\d+: \w+:(\w+) \S+ (\w+)/.exec(line) ?? []
+        if (port === undefined) continue
+        // The kernel lists the listeners first, and a host may have a million connections.
+        if (state !== LISTEN) break
+        ports.add(Number.parseInt(port, 16))
+      }
+    } finally {
+      await file?.close()
+    }
+  }
+  return [...ports].sort((a, b) => a - b)
 }
 
 /**
@@ -35,7 +59,7 @@ export class Ports {
     const chosen: Record<string, number> = {}
     const isNew = (port: number): boolean => !Object.values(chosen).includes(port)
     for (const [name, range] of Object.entries(ranges)) {
-      const [first = 0, last = first] = String(range).split('-').map(Number)
+      const [first, last] = rangeOf(range)
       if (!(first >= 1 && first <= last && last <= 65_535))
         throw new Error(`ports.${name}: ${range} is no range of ports`)
       const old = former[name] ?? 0

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { allowedUser, type User } from './allow-list.js'
 import type { Host } from './host.js'
 import { hasJoinedBefore, lastGoodFolder, removeOldFolders } from './last-good.js'
@@ -7,7 +8,7 @@ import { sleep } from './machine.js'
 import { makeWorkFolder } from './own-files.js'
 import { isFree, type PortNumbers, type Ports } from './ports.js'
 import type { Order, RunState } from './protocol.js'
-import type { Saved } from './state-file.js'
+import { folderNameOf, type Saved } from './state-file.js'
 import { wantedBy } from './wanted.js'
 
 export interface Preparation {
@@ -30,7 +31,7 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   const cwd = await workingFolder(preparation, user)
   saved.ports = await freePorts(preparation)
   upTargetOf({ order, ports: saved.ports })
-  const data = order.program.data ? await host.data.open(order.path, user) : undefined
+  const data = await dataFolder(preparation, user)
   // A crashed process gets the credential that it had, so that its restart waits for no keeper.
   if (saved.token === '') {
     saved.token = host.newToken()
@@ -62,6 +63,20 @@ async function workingFolder(
   })
   // Two processes of a role may have different values in their files.
   return order.program.render ? makeWorkFolder(shared, folder, user) : shared
+}
+
+/** An empty folder in the place of a lost one would hide the loss. */
+async function dataFolder({ host, order }: Preparation, user: User): Promise<string | undefined> {
+  const { path, program, pin } = order
+  if (!program.data) return undefined
+  if (!pin) throw new Error('the keepers have not pinned it to this host: deploy.data needs keepers of 0.6.0 or later')
+  if (pin === 'made' && !(await host.data.list()).includes(path)) {
+    const folder = join(host.dataDir, 'data', folderNameOf(path))
+    throw new Error(
+      `its data folder ${folder} is missing: put it back, or keeper data move ${path.split('/')[2]} --empty`,
+    )
+  }
+  return host.data.open(path, user)
 }
 
 /** Waits for the ports that the name had, and takes others when they stay taken. */

@@ -116,6 +116,8 @@ export interface Order {
   /** The cause of a stop or of the new generation, for people. */
   readonly why: string
   readonly holder?: Holder
+  /** The keepers have pinned the name to this host. `made`: its data folder must be there already. */
+  readonly pin?: 'new' | 'made'
   /** Of the keepers that gave it, if they were restored from a snapshot. */
   readonly storeEpoch?: number
 }
@@ -123,6 +125,39 @@ export interface Order {
 /** The body of `agent.follow`. Restored keepers learn from it what runs. */
 export interface Following {
   readonly follows: readonly Order[]
+  /** An agent from before 0.6.0 names none. */
+  readonly features?: readonly Feature[]
+}
+
+/** `trials`: it answers them. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. */
+export type Feature = 'trials' | 'data' | 'process-values'
+
+/** What a host can run. */
+export interface Ability {
+  readonly features: readonly Feature[]
+  readonly users: readonly string[]
+  /** Of a role without `deploy.user`. */
+  readonly defaultUser?: string | undefined
+  readonly folders: readonly string[]
+  readonly memoryBytes: number
+  /** The names that have a data folder here. */
+  readonly data: readonly string[]
+}
+
+/** Could this program start here? */
+export interface Trial {
+  readonly id: string
+  readonly program: Program
+}
+
+export interface TrialResult {
+  readonly id: string
+  /** Why the user or the artefact is not to be had. */
+  readonly fault?: string
+  /** Why the command or the check cannot start. */
+  readonly commandFault?: string
+  /** The ports of its ranges on which some program listens. */
+  readonly taken: readonly number[]
 }
 
 export type RunState =
@@ -189,6 +224,9 @@ export interface Fetched {
 export interface Reports {
   readonly runs: readonly Report[]
   readonly fetched?: readonly Fetched[]
+  /** Each only when it has changed, and when the inventory has `trials`. */
+  readonly ability?: Ability
+  readonly trials?: readonly TrialResult[]
 }
 
 /** What a process and its children use. */
@@ -213,8 +251,12 @@ export interface LogPage {
   readonly more: boolean
 }
 
-/** `usage` is answered with path → `Used`. */
-export type Question = LogQuestion | { readonly kind: 'usage' }
+/** `usage` is answered with path → `Used`. `report` and `delete-data` are answered when the keepers know the data folders. */
+export type Question =
+  | LogQuestion
+  | { readonly kind: 'usage' }
+  | { readonly kind: 'report' }
+  | { readonly kind: 'delete-data'; readonly path: string }
 
 /** All that a host shall have. */
 export interface Inventory {
@@ -222,6 +264,8 @@ export interface Inventory {
   /** The roles that the keepers deploy. A process of another role is left running. */
   readonly roles: readonly string[]
   readonly fetch: readonly WantedArtefact[]
+  /** Absent while a keeper is from before 0.6.0. */
+  readonly trials?: readonly Trial[]
 }
 
 /** One part of the answer to `agent.follow`. The inventory follows the orders that it names. */

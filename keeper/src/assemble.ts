@@ -92,7 +92,10 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     hub,
     compiler: host.compiler,
     surplusEvents,
-    checkChange: access.checkChange,
+    checkChange(change): readonly string[] {
+      deploy.checkChange(change)
+      return access.checkChange(change)
+    },
     refusedHere: () => agreement.notCommon(),
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
   })

@@ -61,10 +61,15 @@ export class Deployment {
   }
 
   /** Resolves when the agent has its orders, or follows the saved ones. */
-  async startAgent(name: string, extra: readonly string[] = [], env: Record<string, string> = {}): Promise<void> {
+  async startAgent(
+    name: string,
+    extra: readonly string[] = [],
+    env: Record<string, string> = {},
+    program = this.#program,
+  ): Promise<void> {
     const allowed = ['--allow-user', userInfo().username, '--allow-dir', join(this.folder, 'srv')]
     const args = ['agent', '--name', name, '--data-dir', join(this.folder, name), ...allowed, ...extra]
-    const agent = spawn(process.execPath, [this.#program, ...args], {
+    const agent = spawn(process.execPath, [program, ...args], {
       env: { ...process.env, ...this.env, ...env },
     })
     this.agents.set(name, agent)

@@ -8,28 +8,25 @@ import { describeReleases, eventually, outputOf } from './site.js'
 /** Its second attempt succeeds. */
 const bill = { deploy: { at: '0 0 29 2 *', command: ['sh', '-c', 'echo x >> tried; test $(wc -l < tried) = 2'] } }
 
-describeReleases(
-  (_release, built) => {
-    test.each(['agent', 'keepers'])('a job is retried until it succeeds, with its %s', async (older) => {
-      const site = await Deployment.begin(
-        1,
-        older === 'agent' ? { clients: built().folder } : { keepers: built().program },
-      )
-      onTestFinished(() => site.end())
-      const tried = () => readFile(join(site.folder, 'srv/tried'), 'utf8').catch(() => '')
-      await site.startAgent('h1')
-      outputOf(await site.apply({ bill }))
-      await site.until('bill-0', ({ state }) => state === 'scheduled')
-      outputOf(await site.keeper('restart', 'bill-0'))
-      await expect.poll(tried, eventually).toBe('x\nx\n')
-      await site.until('bill-0', ({ reason }) => reason.startsWith('runs at'))
-      expect(await tried()).toBe('x\nx\n')
-      if (older === 'keepers') expect((await site.keeper('runs')).stderr).toContain('E_UNSUPPORTED')
-      else
-        expect(await site.client.call('deploy', 'Runs', {})).toMatchObject({
-          runs: [{ result: 'succeeded', attempts: 2, host: 'h1' }],
-        })
-    })
-  },
-  releases.slice(-1),
-)
+describeReleases((_release, built) => {
+  test.each(['agent', 'keepers'])('a job is retried until it succeeds, with its %s', async (older) => {
+    const site = await Deployment.begin(
+      1,
+      older === 'agent' ? { clients: built().folder } : { keepers: built().program },
+    )
+    onTestFinished(() => site.end())
+    const tried = () => readFile(join(site.folder, 'srv/tried'), 'utf8').catch(() => '')
+    await site.startAgent('h1')
+    outputOf(await site.apply({ bill }))
+    await site.until('bill-0', ({ state }) => state === 'scheduled')
+    outputOf(await site.keeper('restart', 'bill-0'))
+    await expect.poll(tried, eventually).toBe('x\nx\n')
+    await site.until('bill-0', ({ reason }) => reason.startsWith('runs at'))
+    expect(await tried()).toBe('x\nx\n')
+    if (older === 'keepers') expect((await site.keeper('runs')).stderr).toContain('E_UNSUPPORTED')
+    else
+      expect(await site.client.call('deploy', 'Runs', {})).toMatchObject({
+        runs: [{ result: 'succeeded', attempts: 2, host: 'h1' }],
+      })
+  })
+}, releases.slice(-1))

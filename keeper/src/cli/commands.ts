@@ -44,6 +44,7 @@ const entries: readonly Entry[] = [
   one('logs', async () => (await import('./commands/logs.js')).logsCommand()),
   one('runs', async () => (await import('./commands/runs.js')).runsCommand()),
   one('host', async () => (await import('./commands/host.js')).hostCommand()),
+  one('data', async () => (await import('./commands/data.js')).dataCommand()),
   one('agent', async () => (await import('./commands/agent.js')).agentCommand()),
   one('profile', async () => (await import('./commands/profile.js')).profileCommand()),
   one('control', async () => (await import('./commands/control.js')).controlCommand()),

@@ -60,7 +60,11 @@ const isListed = (record: FinalStateRecord, nowMs: number): boolean =>
 
 function emptyHosts(isDrained: boolean): Required<Sweep<HostRecord>>['unused'] {
   return (store) => {
-    const used = new Set(readRecords(store, DEFAULT_NAMESPACE, 'placement').map(({ record }) => record.host))
+    const used = new Set(
+      (['placement', 'pin'] as const).flatMap((kind) =>
+        readRecords(store, DEFAULT_NAMESPACE, kind).map(({ record }) => record.host),
+      ),
+    )
     return (host, name) => isSilent(host) && !used.has(name) && (host.drained !== undefined) === isDrained
   }
 }
@@ -73,6 +77,11 @@ function deleteBelow(writes: Writes, kind: RecordKind, deleted: readonly Deleted
 function namesInUse(store: StoreReader): Set<string> {
   const paths = (['instance', 'placement'] as const).flatMap((kind) => readPaths(store, DEFAULT_NAMESPACE, kind))
   return new Set([...paths, ...paths.map(roleOf)])
+}
+
+const withItsHost: KindPolicy<unknown> = {
+  whenFull: 'allow',
+  retention: [{ unused: (store) => (_record, host) => !hasRecord(store, 'host', host), keptMs: limits.sweepAllMs }],
 }
 
 export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind]> } = {
@@ -117,9 +126,12 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
       { unused: emptyHosts(true), keptMax: limits.emptyHostsKeptMax },
     ],
   },
-  fetched: {
+  fetched: withItsHost,
+  ability: withItsHost,
+  trial: { whenFull: 'allow', retention: 'The scheduler deletes it when no name waits for it.' },
+  pin: {
     whenFull: 'allow',
-    retention: [{ unused: (store) => (_record, host) => !hasRecord(store, 'host', host), keptMs: limits.sweepAllMs }],
+    retention: 'One for each name that a role with `data` has had; `keeper data delete` deletes it.',
   },
   placement: { whenFull: 'allow', retention: 'The scheduler deletes it when its role no longer has the name.' },
   run: { whenFull: 'allow', retention: 'It goes with its placement.' },

@@ -81,3 +81,9 @@ export const readConfigs = (store: StoreReader, namespace: string): Stored<Confi
 
 export const readInstances = (store: StoreReader, namespace: string): InstanceRecord[] =>
   readRecords(store, namespace, 'instance').map(({ record }) => record)
+
+/** The members that have said that they do not understand a cluster version. */
+export const readOlderMembers = (store: StoreReader, since: number): string[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'member').flatMap(({ record: { name, version, format, wanted } }) =>
+    wanted !== 'removed' && version !== '' && format < since ? [name] : [],
+  )

@@ -33,6 +33,7 @@ import type {
 } from './records/control.js'
 import type { FetchedRecord, HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
 import type { JobRunRecord } from './records/jobs.js'
+import type { AbilityRecord, PinRecord, TrialRecord } from './records/placing.js'
 import type { ProblemRecord } from './records/problem.js'
 import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
@@ -124,6 +125,9 @@ export interface RecordTypes {
   run: RunRecord
   jobrun: JobRunRecord
   fetched: FetchedRecord
+  ability: AbilityRecord
+  trial: TrialRecord
+  pin: PinRecord
   life: LifeRecord
   slot: SlotRecord
   stopped: StoppedRecord

@@ -4565,6 +4565,14 @@ export const descriptor: object = {
         "Runs": {
          "requestType": "RunsRequest",
          "responseType": "RunsResponse"
+        },
+        "DataFolders": {
+         "requestType": "DataFoldersRequest",
+         "responseType": "DataFoldersResponse"
+        },
+        "ChangeData": {
+         "requestType": "ChangeDataRequest",
+         "responseType": "ChangeDataResponse"
         }
        }
       },
@@ -4631,6 +4639,20 @@ export const descriptor: object = {
         "drainedReason": {
          "type": "string",
          "id": 9
+        },
+        "users": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 10
+        },
+        "folders": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 11
+        },
+        "memoryBytes": {
+         "type": "uint64",
+         "id": 12
         }
        }
       },
@@ -4763,6 +4785,10 @@ export const descriptor: object = {
         "usage": {
          "type": "PlacementUsage",
          "id": 15
+        },
+        "dataHost": {
+         "type": "string",
+         "id": 20
         }
        }
       },
@@ -4936,6 +4962,107 @@ export const descriptor: object = {
         },
         "more": {
          "type": "bool",
+         "id": 3
+        }
+       }
+      },
+      "DataFoldersRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "after": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "DataFoldersResponse": {
+       "fields": {
+        "folders": {
+         "rule": "repeated",
+         "type": "DataFolderView",
+         "id": 1
+        },
+        "next": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "DataFolderView": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "host": {
+         "type": "string",
+         "id": 3
+        },
+        "state": {
+         "type": "string",
+         "id": 4
+        },
+        "hostState": {
+         "type": "string",
+         "id": 5
+        }
+       }
+      },
+      "ChangeDataRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "action": {
+         "type": "string",
+         "id": 3
+        },
+        "host": {
+         "type": "string",
+         "id": 4
+        },
+        "empty": {
+         "type": "bool",
+         "id": 5
+        },
+        "author": {
+         "type": "string",
+         "id": 6
+        },
+        "reason": {
+         "type": "string",
+         "id": 7
+        },
+        "dryRun": {
+         "type": "bool",
+         "id": 8
+        }
+       }
+      },
+      "ChangeDataResponse": {
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        },
+        "from": {
+         "type": "string",
+         "id": 2
+        },
+        "to": {
+         "type": "string",
          "id": 3
         }
        }

@@ -21,8 +21,6 @@ export interface Invocation {
 
 export type Program = (service: Service, invocation: Invocation) => Promise<unknown>
 
-const allowed: AllowList = { users: [{ name: 'app', uid: 1_000, gid: 1_000, home: '/' }], folders: ['/srv'] }
-
 const notSimulated = (): never => {
   throw new Error('the simulator has no programs without the SDK, and no logs')
 }
@@ -33,6 +31,8 @@ export class AgentHost {
   agent: Service | undefined
   /** Stands in for the download and the check of an artefact. */
   fetch: (artefact: Artefact) => Promise<unknown> = async () => {}
+  /** The `--allow-user` of the next agent. The first is that of roles without a user. */
+  users = ['app']
   /** The names that have a data folder here. */
   readonly data = new Set<string>()
   readonly #program: Program
@@ -66,6 +66,8 @@ export class AgentHost {
       newToken: () => Buffer.from(fleet.keepers.random.bytes(16)).toString('hex'),
       tell: (line) => service.note(line),
     }
+    const users = this.users.map((user) => ({ name: user, uid: 1_000, gid: 1_000, home: '/' }))
+    const allowed: AllowList = { users, defaultUser: this.users[0] ?? '', folders: ['/srv'] }
     const survivors = new Set([...this.#children.values()].map(({ marker }) => marker))
     this.agent = service
     new Agent(options, this.#machine(service), allowed, survivors).run().catch((error: Error) => {
@@ -90,6 +92,9 @@ export class AgentHost {
       pid: agent.pid,
       proc: this.#proc(),
       hostname: () => this.computer.name,
+      memoryBytes: () => 2 ** 34,
+      listeningPorts: async () => [],
+      whyNotRunnable: async () => undefined,
       monotonicMs: clock.monotonic,
       wallMs: clock.wall,
       setTimer: clock.setTimer,
@@ -116,6 +121,7 @@ export class AgentHost {
           return `/data/${path}`
         },
         remove: async (path) => void this.data.delete(path),
+        sweep: async () => {},
       }),
       makePrivateFolder: async () => {},
       removeLeftovers: async () => {},

@@ -32,6 +32,16 @@ export const deployLimits = {
   /** A restart that a program asks for so soon after its claim is for the snapshot's configs. */
   restoredFilesMs: 60_000,
   claimsPerTxn: 20,
+  trialsPerTxn: 20,
+  abilityBytesMax: 768 * 1024,
+  dataFoldersPerPage: 2_000,
+  hostFaultsShownMax: 3,
+  /** A name without a process is placed on a host that has fetched its artefact for so long, and shows as `fetching`. */
+  trialPatienceMs: 10_000,
+  refusedMoveMs: 5_000, // time for which a process cannot start, before it leaves a host that fails its trial
+  failingMoveMs: 20_000, // time for which a process fails without a known cause, before it is tried on another host
+  exitsBeforeMove: 5,
+  failingMovesMax: 2, // hosts that a process leaves for one failure without a known cause
   jobRunsKept: 50, // runs that `keeper runs` has of each name of a job
   jobRunsMax: 20_000, // runs that it has of all jobs together
   jobRunsListedMax: 1_000, // rows of one `keeper runs`

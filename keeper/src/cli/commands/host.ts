@@ -1,6 +1,7 @@
-import type { HostsResponse__Output, HostView__Output } from '@keeper/proto'
+import type { HostsResponse__Output, HostView__Output, PlacementView__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { ExitCode } from '../../base/errors.js'
+import { ExitCode, KeeperError } from '../../base/errors.js'
+import { few } from '../../base/few.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
 import { placementsOf, untilFinished } from '../client/placements.js'
@@ -31,7 +32,7 @@ export const hostCommand = (): Command =>
     .addCommand(
       changeCommand(
         'drain',
-        'move its processes to other hosts within `away`; ends when it is empty',
+        'move its processes to other hosts within `away`; ends when it is empty, or fails when only processes with data run there',
         'takes no processes until `keeper host resume`',
       )
         .option('--no-wait', 'end at once; the keepers go on')
@@ -41,7 +42,7 @@ export const hostCommand = (): Command =>
     .addCommand(
       changeCommand(
         'forget',
-        'take a host without an agent off the list, and replace its processes at once',
+        'take a host without an agent off the list, and replace its processes at once, except those with data',
         'is forgotten',
       ),
     )
@@ -60,12 +61,34 @@ const changeCommand = (action: string, description: string, result: string): Com
         const { processes } = await client.call<{ processes: number }>('deploy', 'ChangeHost', request)
         if (output.json) output.value({ host: name, action, processes })
         else output.line(`${name} ${result}`)
-        if (!wait) return ExitCode.done
-        const code = await untilFinished(context, () => placementsOf(context, `host=${name}`), timeoutMs)
-        if (code === ExitCode.done && !output.json) output.line(`${name} is empty`)
-        return code
+        return wait ? awaitDrain(context, name, timeoutMs) : ExitCode.done
       }),
     )
+
+/** No wait moves a name that has its data on the host. */
+async function awaitDrain(context: Context, host: string, timeoutMs: number | undefined): Promise<number> {
+  let pinned: PlacementView__Output[] = []
+  const unfinished = async (): Promise<PlacementView__Output[]> => {
+    const all = await placementsOf(context, `host=${host}`)
+    pinned = all.filter(({ dataHost }) => dataHost === host)
+    return all.filter(({ dataHost }) => dataHost !== host)
+  }
+  const code = await untilFinished(context, unfinished, timeoutMs)
+  if (code !== ExitCode.done) return code
+  const namesOf = (some: readonly PlacementView__Output[]): string => few(some.map(({ name }) => name))
+  const running = pinned.filter(({ state }) => state !== 'stopped')
+  const one = running[0]?.name
+  if (one)
+    throw new KeeperError(
+      'E_CONFLICT',
+      `${host} is not empty: it has the data of ${namesOf(running)}. For maintenance: keeper stop ${one}. To leave for good: keeper data move ${one} --help`,
+    )
+  if (!context.output.json)
+    context.output.line(
+      pinned.length > 0 ? `${host} runs nothing, and keeps the data of ${namesOf(pinned)}` : `${host} is empty`,
+    )
+  return code
+}
 
 const drainedText = (host: HostView__Output): string =>
   host.drainedBy &&

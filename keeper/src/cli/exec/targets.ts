@@ -10,7 +10,7 @@ import { syncFile } from '../../base/platform.js'
 import { printFormatOf, printValue } from '../../features/config/compile/formats/print.js'
 import { type Lacks, withProcessValues } from '../../features/config/compile/refs/process.js'
 import type { Json } from '../../features/config/compile/text/json.js'
-import { PROCESS_MARK } from '../../model/records/deploy.js'
+import { hasProcessMark } from '../../model/records/deploy.js'
 import { atPointer } from '../input/arguments.js'
 
 /** One file that is kept current. */
@@ -74,8 +74,10 @@ export function rendered(target: Target, { value, bytes }: Config, own: ProcessV
     if (part !== undefined) return part as Json
     throw new KeeperError('E_NOT_FOUND', `${target.name} has nothing at ${target.pointer} for ${target.file}`)
   }
-  const asks = bytes && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(PROCESS_MARK)
-  return printValue(printFormatOf(target.file), asks ? withProcessValues(bytes, partOf, own, lacks) : partOf(value))
+  return printValue(
+    printFormatOf(target.file),
+    hasProcessMark(bytes) ? withProcessValues(bytes, partOf, own, lacks) : partOf(value),
+  )
 }
 
 /** As `rendered`, for `keeper exec`. It takes the folder and the ports from the variables that an agent would set. */

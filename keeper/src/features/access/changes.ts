@@ -1,7 +1,7 @@
 /** Checks change sets: the permission for each name in them, and that an access file leaves a way in. */
 
 import { KeeperError } from '../../base/errors.js'
-import { readConfigs, readRecords } from '../../model/read.js'
+import { readConfigs, readOlderMembers } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Rights } from '../../session/rights.js'
@@ -69,10 +69,7 @@ function requireSecrets(store: StoreReader, rights: Rights, { records, namespace
 
 function requireKnownToAll(store: StoreReader): void {
   if (store.clusterVersion() >= ACCESS_SINCE) return
-  const older = readRecords(store, DEFAULT_NAMESPACE, 'member').flatMap(
-    ({ record: { name, version, format, wanted } }) =>
-      wanted !== 'removed' && version !== '' && format < ACCESS_SINCE ? [name] : [],
-  )
+  const older = readOlderMembers(store, ACCESS_SINCE)
   if (older.length > 0) throw refused(`${older.join(', ')} would ignore it: upgrade every member first`)
   throw new KeeperError('E_UNAVAILABLE', `${ACCESS_CONFIG} waits until every member has said that it knows this file`)
 }

@@ -206,6 +206,8 @@ export const table: Readonly<Record<string, Rule>> = {
   'Operations.SetPaused': { ...listing('troubles', 'role'), ...everywhere('command') },
   'Deploy.Hosts': reader,
   'Deploy.ChangeHost': everywhere('command'),
+  'Deploy.DataFolders': reader,
+  'Deploy.ChangeData': everywhere('deploy'),
   'Deploy.Placements': reader,
   'Deploy.Runs': reader,
   'Deploy.Restart': onTarget('command'),

@@ -18,6 +18,8 @@ export interface Wait {
   readonly cause?: string
   /** Time alone does not end it. */
   readonly isBlocked?: boolean
+  /** Why no host can run the program that the name shall get. A rollout goes back for it. */
+  readonly fault?: string
 }
 
 const isServing = (name: Name): boolean => {

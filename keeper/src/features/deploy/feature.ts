@@ -7,8 +7,10 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { Leading } from '../../runtime/controller.js'
 import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
+import type { Change } from '../access/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Deployments } from '../rollout/types.js'
+import { requireDataKnown } from './data-service.js'
 import { readHosts } from './fleet.js'
 import { type FillSecrets, loginFor } from './logins.js'
 import { sendOrders } from './orders.js'
@@ -20,6 +22,8 @@ import { deployments } from './views.js'
 
 export interface DeployFeature extends Feature {
   readonly deployments: Deployments
+  /** Throws for a role that some member would run wrongly. */
+  checkChange(change: Change): void
   /** The deployed names of a target that the client may read. `withUsage` asks their agents. */
   placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
 }
@@ -39,6 +43,7 @@ export function deployFeature(platform: Platform, fillSecrets: FillSecrets): Dep
   }
   return {
     deployments: deployments(platform, (path) => scheduler.current?.waits.get(path)),
+    checkChange: (change) => requireDataKnown(member.store, change),
     async placements(target, rights, withUsage) {
       const views = placementViews(platform, target, rights)
       if (withUsage) await addUsage(questions, views)
@@ -55,12 +60,12 @@ export function deployFeature(platform: Platform, fillSecrets: FillSecrets): Dep
     ],
     sessions: {
       calls: {
-        'agent.follow'(session, { follows }, stream) {
+        'agent.follow'(session, following, stream) {
           const [host, hosts] = [hostOf(session), readHosts(member.store)]
           if (!hosts.has(host) && hosts.size >= limits.hostsMax)
             throw new KeeperError('E_TOO_MANY', `there are ${limits.hostsMax} hosts already: keeper host forget`)
           questions.attach(host, stream)
-          return sendOrders(platform, { host, labels: session.identity.labels }, follows, stream)
+          return sendOrders(platform, { host, labels: session.identity.labels }, following, stream)
         },
         'agent.report': (session, body) => takeReports(platform, hostOf(session), session, body),
         'agent.drain': (session, body, { signal }) => drain(platform, hostOf(session), body, signal),

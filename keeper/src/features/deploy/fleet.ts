@@ -8,8 +8,9 @@ import { currentRun, instanceOf, readProcess, roleOf } from '../../model/process
 import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'
 import type { LifeRecord, PausedRecord, StoppedRecord } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord, type PlacementRecord } from '../../model/records/deploy.js'
+import { type AbilityRecord, type PinRecord, roleOfTrial, type TrialRecord } from '../../model/records/placing.js'
 import type { FinalStateRecord, ProcessIdentity } from '../../model/records/process.js'
-import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { decodeRecord, DEFAULT_NAMESPACE as namespace, type RecordKind, type RecordTypes } from '../../model/records.js'
 import { deployedPaths, roleDefaults, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
@@ -20,6 +21,7 @@ export interface Name extends Process {
   readonly holder?: Holder | undefined
   /** By an operator. */
   readonly stopped?: StoppedRecord | undefined
+  readonly pin?: PinRecord | undefined
   /** How its last session ended, while it has none. */
   readonly ended?: FinalStateRecord | undefined
 }
@@ -31,6 +33,9 @@ export const hasEnded = (name: Name): boolean => ['stopped', 'done'].includes(cu
 
 export interface Fleet extends Moment {
   readonly hosts: ReadonlyMap<string, HostRecord>
+  /** By host. */
+  readonly abilities?: ReadonlyMap<string, AbilityRecord>
+  readonly trials?: ReadonlyMap<string, TrialRecord>
   /** The live agents, by host. */
   readonly agents: ReadonlyMap<string, ProcessIdentity>
   readonly roles: ReadonlyMap<string, Role>
@@ -43,8 +48,10 @@ export interface Fleet extends Moment {
   readonly restore: PausedRecord | undefined
 }
 
-export const readHosts = (store: StoreReader): Map<string, HostRecord> =>
-  new Map(readRecords(store, namespace, 'host').map(({ path, record }) => [path, record]))
+export const readAll = <Kind extends RecordKind>(store: StoreReader, kind: Kind): Map<string, RecordTypes[Kind]> =>
+  new Map(readRecords(store, namespace, kind).map(({ path, record }) => [path, record]))
+
+export const readHosts = (store: StoreReader): Map<string, HostRecord> => readAll(store, 'host')
 
 export const readBrake = (store: StoreReader): PausedRecord | undefined =>
   readRecord(store, namespace, 'paused', 'brake')?.record
@@ -60,6 +67,8 @@ export class FleetCache {
   #placed: ReadonlyMap<string, readonly string[]> | undefined
   #hosts: Fleet['hosts'] | undefined
   #agents: Fleet['agents'] | undefined
+  #abilities: Map<string, AbilityRecord> | undefined
+  #trials: Map<string, TrialRecord> | undefined
 
   constructor(store: StoreReader) {
     this.#store = store
@@ -68,7 +77,14 @@ export class FleetCache {
   /** Forgets what a change outdates. Gives the role that it concerns, `all`, or nothing. */
   changed({ kind, path, kv, prevKv }: RecordChange): { readonly role: string } | 'all' | undefined {
     const role = roleOf(path)
+    if (kind === 'trial') {
+      if (kv) this.#trials?.set(path, decodeRecord('trial', kv.value))
+      else this.#trials?.delete(path)
+      return { role: roleOfTrial(path) }
+    }
     if (kind === 'host') this.#hosts = undefined
+    else if (kind === 'ability' && kv) this.#abilities?.set(path, decodeRecord('ability', kv.value))
+    else if (kind === 'ability') this.#abilities?.delete(path)
     else if (kind === 'instance' && role === AGENT_ROLE) this.#agents = undefined
     else if (kind === 'config' && roleOfFile(path) === undefined) return undefined
     else if (kind === 'config' || kind === 'rollout' || (kind === 'stopped' && path === role)) {
@@ -90,6 +106,8 @@ export class FleetCache {
     this.#roles ??= readDeployedRoles(store)
     this.#placed ??= groupBy(readPaths(store, namespace, 'placement'), roleOf)
     this.#hosts ??= readHosts(store)
+    this.#abilities ??= readAll(store, 'ability')
+    this.#trials ??= readAll(store, 'trial')
     this.#agents ??= new Map(
       readRecords(store, namespace, 'instance', AGENT_ROLE).map(({ path, record }) => [
         instanceOf(path),
@@ -100,6 +118,8 @@ export class FleetCache {
     return {
       ...moment,
       hosts: this.#hosts,
+      abilities: this.#abilities,
+      trials: this.#trials,
       agents: this.#agents,
       roles: this.#roles,
       names: new Map(Array.from(roles, (role) => [role, this.#namesOf(role)])),
@@ -136,6 +156,7 @@ export function readName(store: StoreReader, path: string, role: Role | undefine
       state: holderState(life, role?.hasSlots === true),
     },
     stopped: stopped?.byAgent ? undefined : stopped,
+    pin: readRecord(store, namespace, 'pin', path)?.record,
     ended: live ? undefined : readRecord(store, namespace, 'lastword', path)?.record,
   }
 }

@@ -1,30 +1,32 @@
 /** `agent.follow`: what the keepers want of a host, at first in full and then at each change. */
 
-import type { Inventory, Message, Order, Program } from '@keeper/agent'
+import type { Following, Inventory, Message, Order, Program } from '@keeper/agent'
 import { encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
-import { readRecord, readRecords } from '../../model/read.js'
+import { hasRecord, readRecord, readRecords } from '../../model/read.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
+import { hostOfTrial, placingSince } from '../../model/records/placing.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { roleDefaults, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
-import type { Actor } from '../../runtime/transact.js'
+import { type Actor, bySystem, transact } from '../../runtime/transact.js'
 import type { CallStream } from '../../session/stream/calls.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Name, readName } from './fleet.js'
 import { jobRulesOf } from './jobs.js'
 import { adopt, type Claimant, confirm, unclaimed } from './restore.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
+import { trialsOf } from './trials.js'
 
-const watched = ['placement', 'instance', 'life', 'stopped', 'config', 'rollout', 'host'] as const
+const watched = ['placement', 'instance', 'life', 'stopped', 'config', 'rollout', 'host', 'trial', 'pin'] as const
 
 /** Sends until the stream ends. Only the newest order of a name counts, so a slow agent needs no queue. */
 export async function sendOrders(
   actor: Actor,
   claimant: Claimant,
-  follows: unknown,
+  { follows, features }: Partial<Record<keyof Following, unknown>>,
   stream: CallStream,
 ): Promise<void> {
   const { store } = actor.member
@@ -32,11 +34,16 @@ export async function sendOrders(
   const { signal } = stream
   // A member that lags behind must not take an agent back to older orders.
   await actor.member.linearizableRead({ signal })
+  const knowsData = Array.isArray(features) && features.includes('data')
+  // An older agent has taken the place of a newer one.
+  if (!knowsData && hasRecord(store, 'ability', host))
+    await transact(actor, bySystem, (tx) => tx.set('ability', host, undefined))
   await adopt(actor, claimant, follows)
   const claimsEndMs = actor.clock.monotonic() + limits.claimMs
   /** The names that are placed here; undefined until they are read. */
   let paths: Set<string> | undefined
   const concerns = ({ kind, path, kv }: RecordChange): boolean => {
+    if (kind === 'trial') return hostOfTrial(path) === host
     const wasHere = paths?.has(path)
     if (kind === '') paths = undefined
     else if (kind === 'placement' && kv && decodeRecord('placement', kv.value).host === host) paths?.add(path)
@@ -54,11 +61,21 @@ export async function sendOrders(
     const leftMs = claimsEndMs - actor.clock.monotonic()
     if (doubtful.length > 0 && leftMs > 0) againIn(leftMs)
     else if (doubtful.length > 0) await confirm(actor, host, doubtful)
-    const texts = messagesFor(store, host, [...paths], new Set(doubtful)).map((message) => JSON.stringify(message))
+    // No record changes when the last keeper is upgraded.
+    if (store.clusterVersion() < placingSince && doubtful.length === 0) againIn(limits.agentAnswerMs)
+    const texts = messagesFor(store, host, [...paths], new Set(doubtful)).map((message) =>
+      JSON.stringify(knowsData ? message : withoutData(message)),
+    )
     for (const text of texts) if (!sent.has(text) && !stream.send(encodeText(text))) await stream.writable()
     sent = new Set(texts)
   }
 }
+
+/** An older agent would start the program with the text `{data}` in the place of its folder. */
+const withoutData = ({ order, ...rest }: Message): Message =>
+  order?.program.data && order.want === 'run'
+    ? { order: { ...order, want: 'leave', why: 'its agent is older than 0.6.0, and knows no deploy.data' } }
+    : { ...rest, ...(order && { order }) }
 
 function messagesFor(
   store: StoreReader,
@@ -76,11 +93,16 @@ function messagesFor(
   const fetch = [...roles.values()]
     .filter((role) => here.has(role.name) || (host && fits(role, name, host)))
     .flatMap(({ coming, going }) => [coming ?? [], going ?? []].flat())
-  const inventory: Inventory = { paths, roles: [...roles.keys()], fetch }
+  const inventory: Inventory = {
+    paths,
+    roles: [...roles.keys()],
+    fetch,
+    ...(store.clusterVersion() >= placingSince && { trials: trialsOf(store, name) }),
+  }
   return [...orders.map((order) => ({ order })), { inventory }]
 }
 
-function orderOf({ path, placement, holder, stopped }: Name, role: Role | undefined): Order | undefined {
+function orderOf({ path, placement, holder, stopped, pin }: Name, role: Role | undefined): Order | undefined {
   if (!placement) return undefined
   const { generation, program, revision, job, storeEpoch } = placement
   const { startMs, stopMs } = role ?? roleDefaults
@@ -95,6 +117,7 @@ function orderOf({ path, placement, holder, stopped }: Name, role: Role | undefi
     ...(storeEpoch && { storeEpoch }),
     ...wishOf(placement, stopped, role),
     ...(holder && { holder }),
+    ...(program.data && pin?.host === placement.host && { pin: pin.isMade ? 'made' : 'new' }),
   }
 }
 

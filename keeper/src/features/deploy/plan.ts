@@ -1,5 +1,6 @@
 /** The scheduler's decisions: from the fleet as it is to the next step of each name. Pure. */
 
+import type { Program } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { type Health, NOT_CHECKED } from '../../model/health.js'
 import { currentRun, instanceOf } from '../../model/process.js'
@@ -7,10 +8,13 @@ import type { PlacementRecord } from '../../model/records/deploy.js'
 import { isFromBeforeRestore, isKept, isSilent } from '../../model/records/deploy.js'
 import { programOf, roleDefaults } from '../../model/role.js'
 import { type Disruption, spend, type Wait } from './budget.js'
+import { HostChecks } from './checks.js'
 import { type Fleet, hasEnded, healthIn, type Name, type Placed } from './fleet.js'
 import { jobFor, planJob } from './jobs.js'
-import { fits, type Role } from './roles.js'
-import { Spread } from './spread.js'
+import { Moves } from './moves.js'
+import { moveAdvice } from './pins.js'
+import type { Role } from './roles.js'
+import { type Load, loadsOf, Spread } from './spread.js'
 
 export interface Plan {
   /** Path → its next placement; undefined removes it. Any part of them may be written without the rest. */
@@ -21,18 +25,18 @@ export interface Plan {
   readonly watched: Set<string>
   /** Hosts that lose processes for their silence. */
   readonly lost: Set<string>
+  /** The trials that names wait for, by their path. */
+  readonly trials: ReadonlyMap<string, Program>
 }
 
 /** Plans all roles, or `only` some. `listeningMs` is how long this leader has led: a silent host has had so long to reach it. */
 export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
-  const result: Plan = { steps: new Map(), waits: new Map(), watched: new Set(), lost: new Set() }
-  const load = new Map<string, number>()
-  for (const { placement } of [...fleet.names.values()].flat())
-    if (placement) load.set(placement.host, (load.get(placement.host) ?? 0) + 1)
+  const [loads, checks] = [loadsOf(fleet), new HostChecks(fleet)]
+  const result: Plan = { steps: new Map(), waits: new Map(), watched: new Set(), lost: new Set(), trials: checks.asked }
   for (const [roleName, names] of fleet.names) {
     if (only && !only.has(roleName)) continue
     const role = fleet.roles.get(roleName)
-    if (role) new RolePlanner(fleet, role, new Spread(fleet, role, load), result, listeningMs).plan(names)
+    if (role) new RolePlanner(fleet, role, { loads, checks }, result, listeningMs).plan(names)
     else for (const name of names) if (isPlaced(name)) planAbandoned(fleet, name, result)
   }
   if (!fleet.isPaused) return result
@@ -64,10 +68,17 @@ function planAbandoned({ hosts, nowMs }: Fleet, name: Placed, { steps, waits }: 
     })
 }
 
+/** What the roles of one plan share. */
+interface Shared {
+  readonly loads: Map<string, Load>
+  readonly checks: HostChecks
+}
+
 class RolePlanner {
   readonly #fleet: Fleet
   readonly #role: Role
   readonly #spread: Spread
+  readonly #moves: Moves
   readonly #plan: Plan
   readonly #listeningMs: number
   readonly #disruptions: Disruption[] = []
@@ -76,10 +87,11 @@ class RolePlanner {
   /** Restarts cure nothing then: the cause lies outside, as a database that is down. */
   #areMostUnhealthy = false
 
-  constructor(fleet: Fleet, role: Role, spread: Spread, result: Plan, listeningMs: number) {
+  constructor(fleet: Fleet, role: Role, { loads, checks }: Shared, result: Plan, listeningMs: number) {
     this.#fleet = fleet
     this.#role = role
-    this.#spread = spread
+    this.#spread = new Spread(fleet, role, loads, checks)
+    this.#moves = new Moves(fleet, role, this.#spread, checks, listeningMs)
     this.#plan = result
     this.#listeningMs = listeningMs
   }
@@ -154,16 +166,11 @@ class RolePlanner {
   }
 
   #place(name: Name): void {
-    const { path, placement, holder } = name
+    const { path, placement } = name
     const { nowMs, storeEpoch = 1 } = this.#fleet
-    const isRecent = (wallMs: number, times = 1): boolean => Math.abs(nowMs - wallMs) < times * limits.hostSettleMs
-    const { candidates } = this.#spread
-    // One host that comes and goes must not delay placing for ever.
-    const isSettling =
-      candidates.some(([, host]) => isRecent(host.sinceWallMs)) &&
-      candidates.every(([, host]) => isRecent(host.sinceWallMs, 5))
-    const host = isSettling ? '' : this.#spread.take(holder?.machine)
-    if (host === '') this.#wait(name, isSettling ? 'waits a moment for more agents' : this.#spread.lack)
+    const choice = this.#moves.place(name)
+    const { host } = choice
+    if ('why' in choice) this.#wait(name, choice.why)
     if (host === placement?.host) return
     const job = jobFor(this.#fleet, this.#role, placement)
     const generation = Math.max((placement?.generation ?? 0) + 1, nowMs)
@@ -175,6 +182,7 @@ class RolePlanner {
       wallMs: nowMs,
       why: 'it was placed anew',
       ...release,
+      failedOn: programOf(release.program) === programOf(placement?.program) ? placement?.failedOn : undefined,
       job,
       ...(storeEpoch > 1 && { storeEpoch }),
     })
@@ -188,13 +196,14 @@ class RolePlanner {
     if (!host || !isSilent(host)) return false
     const { hostLostMs } = this.#role
     const graceMs = Math.min(hostLostMs, limits.sessionTtlMs) - this.#listeningMs
-    // To drain a silent host is to say that it will not be back.
-    const leftMs = host.drained ? 0 : Math.max(host.sinceWallMs + hostLostMs - nowMs, graceMs)
+    // To drain a silent host is to say that it will not be back. So it is to move the data of a name.
+    const isGivenUp = host.drained !== undefined || (this.#moves.pinOf(name) ?? placement.host) !== placement.host
+    const leftMs = isGivenUp ? 0 : Math.max(host.sinceWallMs + hostLostMs - nowMs, graceMs)
     const wait = (why: string): false => {
       this.#wait(name, `host ${placement.host} is silent: ${why}`)
       return false
     }
-    if (brake && !host.drained) return wait('the brake is on, so nothing is replaced')
+    if (brake && !isGivenUp) return wait('the brake is on, so nothing is replaced')
     if (leftMs > 0) return wait(`it is given up in ${Math.ceil(leftMs / 1_000)} s`)
     if (this.#spread.candidates.length === 0) return wait(this.#spread.lack)
     this.#plan.lost.add(placement.host)
@@ -205,20 +214,46 @@ class RolePlanner {
     const { path, placement } = name
     const { steps } = this.#plan
     const host = this.#fleet.hosts.get(placement.host)
-    const isAtHome = host !== undefined && fits(this.#role, placement.host, host)
-    const isIdleJobAstray = placement.job?.isDue === false && (host?.state !== 'up' || !isAtHome)
-    if (isIdleJobAstray || (placement.leaving && hasEnded(name)) || this.#isLost(name))
+    const whyLeave = this.#moves.whyLeave(name)
+    const isPinned = this.#moves.isPinnedHere(name)
+    const isIdleJobAstray =
+      placement.job?.isDue === false && ((host?.state !== 'up' && !isPinned) || !this.#moves.mayRunJob(name))
+    if (isPinned && isSilent(host))
+      this.#wait(name, `host ${placement.host} is silent, and has its data: start its agent, or ${moveAdvice(path)}`)
+    else if (isIdleJobAstray || (placement.leaving && hasEnded(name)) || this.#isLost(name))
       steps.set(path, { ...placement, host: '', leaving: undefined })
     else if (host?.state === 'no agent') this.#wait(name, `the agent of ${placement.host} is not there`)
     else if (host?.state !== 'up' || placement.leaving) return
     else if (!this.#hasWantedProgram(name) && this.#isHeld(name, 'it keeps the program that the restore found:')) return
     else if (this.#role.schedule && placement.job) return
-    else if (!isAtHome && this.#spread.candidates.length > 0) {
-      const why = host.drained ? `host ${placement.host} is drained` : `host ${placement.host} no longer fits its role`
-      this.#disruptions.push({ name, next: { ...this.#next(name, why), leaving: true } })
-    } else {
-      if (!isAtHome) this.#wait(name, `it cannot leave ${placement.host}: ${this.#spread.lack}`)
-      this.#update(name)
+    else if (whyLeave === undefined) this.#update(name)
+    else {
+      const choice = this.#moves.elsewhere(name)
+      if (!('why' in choice)) this.#move(name, { why: whyLeave, movesTo: choice.host })
+      else if (choice.isPending) this.#wait(name, `${whyLeave}: ${choice.why}`)
+      else {
+        this.#wait(name, `it cannot leave ${placement.host}: ${choice.why}`)
+        this.#update(name)
+      }
+    }
+  }
+
+  #move(name: Placed, { why, ...more }: Pick<PlacementRecord, 'why' | 'movesTo' | 'failedOn'>): void {
+    this.#disruptions.push({ name, next: { ...this.#next(name, why), ...more, leaving: true } })
+  }
+
+  /** Stops a process for `next` only if its host can start that, or another host can. */
+  #replace(name: Placed, next: PlacementRecord): void {
+    const { path, placement } = name
+    const verdict = this.#moves.check(name, next)
+    if (verdict.state === 'able') this.#disruptions.push({ name, next })
+    else if (verdict.state === 'pending') this.#wait(name, `${next.why}: waits for ${placement.host} to check it`)
+    else {
+      const fault = `${placement.host} cannot run r${next.revision}: ${verdict.why}`
+      const choice = this.#moves.elsewhere(name)
+      if (!('why' in choice)) this.#move(name, { why: fault, movesTo: choice.host })
+      else if (choice.isPending) this.#wait(name, `${fault} · ${choice.why}`)
+      else this.#plan.waits.set(path, { why: `${fault} · ${choice.why}`, isBlocked: true, fault })
     }
   }
 
@@ -239,7 +274,7 @@ class RolePlanner {
       // The process that ends keeps its configs to the last.
       const keptRevision = placement.keptRevision === release.revision ? undefined : placement.keptRevision
       const next = this.#next(name, `r${release.revision} has another program`)
-      this.#disruptions.push({ name, next: { ...next, ...release, job, keptRevision, stray: undefined } })
+      this.#replace(name, { ...next, ...release, job, keptRevision, stray: undefined, failedOn: undefined })
     } else if (!isOther && (release.revision !== placement.revision || isKept(placement)))
       this.#plan.steps.set(path, { ...placement, ...release, keptRevision: undefined, stray: undefined })
     else if (
@@ -251,10 +286,19 @@ class RolePlanner {
       this.#wait(name, `${restartFor}: it keeps the files that the restore found: keeper control resume`, true)
     else {
       const why = placement.restart ?? (isRolloutPaused ? undefined : restartFor) ?? this.#reasonToCure(name)
-      if (why !== undefined) this.#disruptions.push({ name, next: this.#next(name, why) })
+      if (why !== undefined) this.#replace(name, this.#next(name, why))
       else if (isOther) this.#wait(name, 'the rollout of its new program is paused')
       else if (restartFor) this.#wait(name, `${restartFor}: the rollout is paused`)
+      else this.#rescue(name)
     }
+  }
+
+  #rescue(name: Placed): void {
+    const rescue = this.#moves.rescue(name, this.#healths)
+    if (!rescue) return
+    this.#plan.watched.add(this.#role.name)
+    if ('why' in rescue) this.#move(name, rescue)
+    else if (rescue.wait) this.#wait(name, rescue.wait)
   }
 
   /** Why an unhealthy process is started anew: a change may have cured it, or `restartAfter` has passed. */
@@ -291,10 +335,9 @@ class RolePlanner {
   /** Has the run of a job taken a step? Otherwise the rules for all names apply. */
   #stepsAsJob(name: Placed): boolean {
     if (!name.placement.job) return false
-    const host = this.#fleet.hosts.get(name.placement.host)
     const { next, wait } = planJob(this.#fleet, this.#role, name, {
-      isAtHome: host !== undefined && fits(this.#role, name.placement.host, host),
-      isLost: () => this.#isLost(name),
+      isAtHome: this.#moves.mayRunJob(name),
+      isLost: () => !this.#moves.isPinnedHere(name) && this.#isLost(name),
       lack: () => this.#spread.lack,
       nextGeneration: (why) => this.#next(name, why),
     })

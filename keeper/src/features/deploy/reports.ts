@@ -1,12 +1,13 @@
 /** `agent.report` and `agent.drain`. An agent is heard only about the names that are placed on its own host. */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Fetched, JobReport, JobResult, Report, RunState } from '@keeper/agent'
+import type { Ability, Fetched, JobReport, JobResult, Report, RunState } from '@keeper/agent'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { PlacementRecord, RunRecord } from '../../model/records/deploy.js'
+import { placingSince } from '../../model/records/placing.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
@@ -15,6 +16,7 @@ import { bySystem, transact } from '../../runtime/transact.js'
 import type { Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
 import { writeJobRuns } from './job-runs.js'
+import { isAbility, isTrialResult, writeAbility, writeResults } from './trials.js'
 
 type Body = Readonly<Record<string, unknown>>
 
@@ -30,6 +32,8 @@ export async function takeReports(
 ): Promise<true> {
   const reports = new Map(listOf(body.runs, isReport).map((report) => [report.path, report]))
   const artefacts = listOf(body.fetched, isFetched)
+  const [results, ability] = [listOf(body.trials ?? [], isTrialResult), body.ability as Ability | undefined]
+  if (ability !== undefined && !isAbility(ability)) throw invalid()
   await transact(actor, bySystem, (tx) => {
     // A report that waited at another keeper must not replace a newer one, because an agent sends each report once.
     if (tx.get('session', String(from.id))?.attachment !== from.attachment)
@@ -37,6 +41,9 @@ export async function takeReports(
     for (const report of reports.values()) if (isPlacedOn(tx.store, host, report.path)) writeReport(tx, host, report)
     if (!isDeepStrictEqual(artefacts, readRecord(tx.store, namespace, 'fetched', host)?.record.artefacts ?? []))
       tx.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
+    writeResults(tx, host, results)
+    if (ability && tx.store.clusterVersion() >= placingSince)
+      writeAbility(tx, host, ability, actor.member.status().identity.storeEpoch)
   })
   return true
 }
@@ -47,6 +54,10 @@ export function writePlacement(tx: Tx, path: string, next: PlacementRecord | und
   const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
   tx.set('placement', path, next)
   if (before?.job) writeJobRuns(tx, path, before, next)
+  if (next?.host && next.program.data && !tx.get('pin', path)) {
+    const isMade = readRecord(tx.store, namespace, 'ability', next.host)?.record.data.includes(path)
+    tx.set('pin', path, { v: 1, host: next.host, ...(isMade && { isMade }) })
+  }
   if (next?.host !== before?.host) {
     // The report and the credential belong to the host that the name leaves.
     tx.set('run', path, undefined)

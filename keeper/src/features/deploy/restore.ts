@@ -45,6 +45,9 @@ export async function adopt(actor: Actor, claimant: Claimant, follows: unknown):
         if (before && !isFromBeforeRestore(before, storeEpoch)) return false
         const isSame = before?.host === claimant.host && before.generation === order.generation
         const next = isSame ? before : placementOf(tx, claimant, order, roles.get(roleOf(order.path)))
+        // The name may have moved with its data since the snapshot.
+        const pin = order.program.data && !next.stray && tx.get('pin', order.path)
+        if (pin && pin.host !== claimant.host) tx.set('pin', order.path, { v: 1, host: claimant.host })
         writePlacement(tx, order.path, {
           ...next,
           storeEpoch,

@@ -6,7 +6,7 @@ import { limits } from '../../base/limits.js'
 import { within } from '../../model/audience.js'
 import { everything, readRecord, type Stored } from '../../model/read.js'
 import type { ConfigRecord } from '../../model/records/config.js'
-import type { HostRecord } from '../../model/records/deploy.js'
+import { type HostRecord, hasProcessMark } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordRange } from '../../model/records.js'
 import type { DeploySpec, RoleSpec } from '../../model/role.js'
 import { decodeRole, readRoleNames } from '../../model/role.js'
@@ -26,6 +26,7 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   readonly hasSlots: boolean
   /** An operator paused its rollout: no further process stops for it. */
   readonly isRolloutPaused: boolean
+  readonly isRollingOut?: boolean
   /** During a rollout: the artefact that comes, and the one that may come back. */
   readonly coming: WantedArtefact | undefined
   readonly going: WantedArtefact | undefined
@@ -37,6 +38,8 @@ export interface Role extends DeploySpec, Pick<RoleSpec, 'away' | 'slots' | 'sta
   readonly mustJoin: boolean
   /** Has a change of the role's configs reached an instance after this time? */
   isChangedSince(instance: string, wallMs: number): boolean
+  /** Does a config that the program renders ask for a value of its process? */
+  asksForProcess?(program: Program): boolean
 }
 
 /** Undefined for a role without `deploy`. */
@@ -59,6 +62,8 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     startMs,
     stopMs,
     isRolloutPaused: running?.part.paused !== undefined,
+    isRollingOut: running !== undefined,
+    asksForProcess: (program) => asksForProcess(store, program),
     coming: before && wantedBy(newest.program),
     going: before && wantedBy(before.program),
     meantFor: (instance) => (before && files.meantFor(instance)?.modRevision === before.revision ? before : newest),
@@ -70,6 +75,13 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
           (running.part.stepWallMs ?? 0) > wallMs
         : isPublishedSince(store, name, wallMs),
   }
+}
+
+function asksForProcess(store: StoreReader, { render = {} }: Program): boolean {
+  const variants = Object.keys(render).flatMap(
+    (what) => readRecord(store, DEFAULT_NAMESPACE, 'config', what.split('#')[0] ?? '')?.record.variants ?? [],
+  )
+  return variants.some(({ hash }) => hasProcessMark(store.blob(hash)))
 }
 
 /** Has one of the newest change sets changed a config that the role may get? */

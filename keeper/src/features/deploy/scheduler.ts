@@ -1,6 +1,6 @@
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
-import { processKinds, roleOf } from '../../model/process.js'
+import { instanceOf, processKinds, roleOf } from '../../model/process.js'
 import { agentsSince, type HostRecord, isKept, type PlacementRecord } from '../../model/records/deploy.js'
 import type { Reconciler, Scope } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -12,10 +12,21 @@ import { brakeOf, changedHosts } from './hosts.js'
 import { type Plan, plan } from './plan.js'
 import { writePlacement } from './reports.js'
 import { hold } from './restore.js'
+import { writeTrials } from './trials.js'
 
 /** Plans the roles that changed, and those that wait for a time. Its cache holds only what the store says. */
 export class Scheduler implements Reconciler {
-  static readonly watches = [...processKinds, 'lastword', 'config', 'rollout', 'host', 'paused'] as const
+  static readonly watches = [
+    ...processKinds,
+    'lastword',
+    'config',
+    'rollout',
+    'host',
+    'paused',
+    'ability',
+    'trial',
+    'pin',
+  ] as const
   /** Why names wait, as of the newest plan. */
   waits: Plan['waits'] = new Map()
   readonly #platform: Pick<Platform, 'member' | 'clock' | 'quorum'>
@@ -62,6 +73,7 @@ export class Scheduler implements Reconciler {
     this.waits = next.waits
     writePlan(tx, fleet, next)
     writeRestore(tx, fleet)
+    writeTrials(tx, fleet, next.trials, this.#due)
     // A write may fail, and may hold only a part of the steps.
     if (tx.isEmpty) this.#due = new Set([...Array.from(next.waits.keys(), roleOf), ...next.watched])
   }
@@ -98,10 +110,18 @@ function writeBrake(tx: Tx, fleet: Fleet): void {
 function writePlan(tx: Tx, fleet: Fleet, { steps, lost }: Plan): void {
   for (const [name, host] of fleet.hosts)
     if (lost.has(name) && host.state !== 'lost') writeHost(tx, fleet, name, { ...host, state: 'lost' })
-  for (const [path, next] of [...steps].slice(0, limits.placementsPerTxn)) writePlacement(tx, path, next)
+  for (const [path, next] of [...steps].slice(0, limits.placementsPerTxn)) {
+    writePlacement(tx, path, next)
+    if (next?.movesTo && next.leaving && !tx.get('placement', path)?.leaving) noteMove(tx, path, next)
+  }
   const isHeldAnew = ([path, next]: [string, PlacementRecord | undefined]): boolean =>
     next?.isRestartHeld === true && !tx.get('placement', path)?.isRestartHeld
   if ([...steps].some(isHeldAnew)) hold(tx)
+}
+
+function noteMove(tx: Tx, path: string, { host, movesTo, why }: PlacementRecord): void {
+  const text = `${instanceOf(path)} of ${roleOf(path)} moves from ${host} to ${movesTo}`
+  tx.note({ kind: 'host', code: 'move', text, reason: why, names: [instanceOf(path)], about: roleOf(path) })
 }
 
 /** The hold after a restore ends by itself when no process is left that it keeps. */

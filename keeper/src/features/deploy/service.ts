@@ -1,6 +1,7 @@
 import type { LogPage, Used } from '@keeper/agent'
 import type {
   ChangeHostRequest__Output,
+  DataFoldersRequest__Output,
   DeployHandlers,
   LogsRequest__Output,
   LogsResponse,
@@ -22,6 +23,7 @@ import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
+import { changeData, listData } from './data-service.js'
 import { readFleet, readName } from './fleet.js'
 import { listRuns } from './job-runs.js'
 import { plan } from './plan.js'
@@ -49,6 +51,10 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
     Placements: reading(placements),
     Logs: reading(logs),
     Runs: reading((_context, request: RunsRequest__Output, { rights }) => listRuns(member.store, request, rights)),
+    DataFolders: reading((_context, { after }: DataFoldersRequest__Output, { rights }) =>
+      listData(context, after, rights),
+    ),
+    ChangeData: calls.unary((request, caller) => changeData(context, request, caller)),
     ChangeHost: calls.unary((request, caller) => once(context, changeHost, request, caller)),
     Restart: calls.unary((request, caller) => once(context, restart, request, caller)),
   }
@@ -177,7 +183,7 @@ function changeHost(tx: Tx, { name, action, author, reason }: ChangeHostRequest_
   else if (action !== 'forget') throw new KeeperError('E_INVALID_ARGUMENT', 'action: expected drain, resume or forget')
   else if (host.state === 'up')
     throw new KeeperError('E_CONFLICT', `host ${name} still answers: drain it and stop its agent first`)
-  else for (const kind of ['host', 'fetched'] as const) tx.set(kind, name, undefined)
+  else for (const kind of ['host', 'fetched', 'ability'] as const) tx.set(kind, name, undefined)
   tx.note({
     kind: 'host',
     code: action,

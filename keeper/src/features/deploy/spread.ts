@@ -1,25 +1,67 @@
+import { few } from '../../base/few.js'
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import type { HostRecord } from '../../model/records/deploy.js'
-import type { Fleet } from './fleet.js'
-import { fits, labelOf, type Role } from './roles.js'
+import { type HostChecks, TOO_OLD } from './checks.js'
+import type { Fleet, Name } from './fleet.js'
+import { fits, labelOf, type Release, type Role } from './roles.js'
 
-/** Chooses hosts for the processes of one role: apart by its labels in their order, then on the emptiest host. */
+/** What the names of all roles take of a host. */
+export interface Load {
+  readonly processes: number
+  /** The sum of their `limits.memory`. */
+  readonly memoryBytes: number
+}
+
+function addLoad(loads: Map<string, Load>, host: string, { program }: Pick<Release, 'program'>): void {
+  const { processes = 0, memoryBytes = 0 } = loads.get(host) ?? {}
+  loads.set(host, { processes: processes + 1, memoryBytes: memoryBytes + (program.limits?.memory ?? 0) })
+}
+
+export function loadsOf({ names }: Fleet): Map<string, Load> {
+  const loads = new Map<string, Load>()
+  for (const name of [...names.values()].flat()) if (name.placement) addLoad(loads, hostOf(name), name.placement)
+  return loads
+}
+
+export interface Search {
+  readonly name: Name
+  readonly release: Release
+  /** Default: every candidate. */
+  readonly among?: (host: string) => boolean
+  /** It has no process to lose and no data, so a start that fails costs nothing. */
+  readonly mayFail?: boolean
+  /** Only what is known without a trial counts. */
+  readonly skipsTrial?: boolean
+}
+
+/** A host, or why there is none. `isPending`: an agent has not answered yet. */
+export type Choice = { readonly host: string } | { readonly host: ''; readonly why: string; readonly isPending?: true }
+
+/** Chooses hosts for the processes of one role. Of those that can run it: apart by its labels in their order, then the emptiest. */
 export class Spread {
   /** The hosts that are up and fit the role. */
   readonly candidates: readonly (readonly [string, HostRecord])[]
   readonly #fleet: Fleet
   readonly #role: Role
-  readonly #load: Map<string, number>
+  readonly #loads: Map<string, Load>
+  readonly #checks: HostChecks
   /** For each label of `apart`: value → processes of the role. */
   readonly #counts: readonly { readonly label: string; readonly byValue: Map<string | undefined, number> }[]
+  /** By the revision of a program. The answer reads whole configs. */
+  readonly #asking = new Map<number, boolean>()
+  #searches = 0
+  #lastWhy = ''
 
-  /** `load` counts the processes of all roles by host; `take` adds to it. */
-  constructor(fleet: Fleet, role: Role, load: Map<string, number>) {
+  /** `choose` adds to `loads`. */
+  constructor(fleet: Fleet, role: Role, loads: Map<string, Load>, checks: HostChecks) {
     this.#fleet = fleet
     this.#role = role
-    this.#load = load
+    this.#loads = loads
+    this.#checks = checks
     this.#counts = role.apart.map((label) => ({ label, byValue: new Map() }))
     this.candidates = [...fleet.hosts].filter(([name, host]) => host.state === 'up' && fits(role, name, host))
-    for (const { placement } of fleet.names.get(role.name) ?? []) if (placement) this.#count(placement.host)
+    for (const name of fleet.names.get(role.name) ?? []) this.#count(hostOf(name), 1)
   }
 
   /** Why there are no candidates. */
@@ -29,31 +71,96 @@ export class Spread {
     return `no host${wanted.length > 0 ? ` with ${wanted.join(',')}` : ''} is up and takes processes: keeper host list`
   }
 
-  /** The host for one more process; empty if there is none. A name that lives on a `machine` already stays there. */
-  take(machine: string | undefined): string {
-    let best: { name: string; costs: readonly number[] } | undefined
-    for (const [name, host] of this.candidates) {
-      const crowding = this.#counts.map(({ label, byValue }) => byValue.get(labelOf(name, host, label)) ?? 0)
-      const costs = [Number(host.machine !== machine), ...crowding, this.#load.get(name) ?? 0]
-      if (!best || isLess(costs, best.costs)) best = { name, costs }
-    }
-    if (!best) return ''
-    this.#count(best.name)
-    this.#load.set(best.name, (this.#load.get(best.name) ?? 0) + 1)
-    return best.name
+  /** The host for a name, which counts as taken. A name that lives on a machine without an agent's order stays there. */
+  choose(search: Search): Choice {
+    const { name, among = () => true } = search
+    const hosts = this.candidates.filter(([host]) => among(host))
+    if (hosts.length === 0)
+      return { host: '', why: this.candidates.length === 0 ? this.lack : 'no other host takes it: keeper host list' }
+    // A search looks at every host, and must not hold up the leader. The next round goes on.
+    if (hosts.length > 1 && this.#searches++ >= limits.placementsPerTxn)
+      return { host: '', why: this.#lastWhy || 'waits for the names before it', isPending: true }
+    this.#count(hostOf(name), -1)
+    const { host, ...rest } = this.#firstAble(search, this.#ranked(search, hosts))
+    this.#count(host || hostOf(name), 1)
+    this.#lastWhy = host === '' ? (rest.why ?? '') : ''
+    if (host === '') return { host, why: this.#lastWhy }
+    addLoad(this.#loads, host, search.release)
+    this.#checks.ports.take(host, name.path, search.release.program)
+    return rest.why === undefined ? { host } : { host: '', why: rest.why, isPending: true }
   }
 
-  #count(name: string): void {
+  /** A host with a `why` has not answered yet. */
+  #firstAble({ name, release, mayFail, skipsTrial }: Search, hosts: readonly string[]): { host: string; why?: string } {
+    const { abilities, nowMs } = this.#fleet
+    const { program } = release
+    const faults: [host: string, why: string][] = []
+    let withoutCommand: string | undefined
+    for (const host of hosts) {
+      const isTooOld = !abilities?.get(host)?.features.includes('process-values') && this.#asksForProcess(release)
+      const known = isTooOld
+        ? `${TOO_OLD}, and fills no values of the process into configs`
+        : this.#checks.knownFault(host, name, program)
+      // The start on the only host is its own trial.
+      if (!known && (skipsTrial || (mayFail && hosts.length === 1))) return { host }
+      const verdict = known ? ({ state: 'unable', why: known } as const) : this.#checks.verdict(host, name, release)
+      if (verdict.state === 'able') return { host }
+      if (verdict.state === 'pending')
+        return mayFail && nowMs - verdict.askedWallMs > limits.trialPatienceMs
+          ? { host }
+          : { host, why: `waits for ${host} to ${program.artefact ? 'fetch and ' : ''}check its program` }
+      if ('isCommand' in verdict) withoutCommand ??= host
+      faults.push([host, verdict.why])
+    }
+    // A command that no host has is a fault of the program. It shows as `failed`, by which rollouts and `--wait` judge.
+    if (mayFail && withoutCommand) return { host: withoutCommand }
+    const reasons = Array.from(
+      groupBy(faults, ([, why]) => why),
+      ([why, all]) => `${few(all.map(([host]) => host))}: ${why}`,
+    )
+    return { host: '', why: `no host can run it: ${reasons.slice(0, limits.hostFaultsShownMax).join('; ')}` }
+  }
+
+  #asksForProcess({ program, revision }: Release): boolean {
+    const asks = this.#asking.get(revision) ?? this.#role.asksForProcess?.(program) === true
+    this.#asking.set(revision, asks)
+    return asks
+  }
+
+  /** Memory only ranks: few programs use their whole limit. */
+  #ranked({ name, release }: Search, hosts: Spread['candidates']): string[] {
+    const wantedBytes = release.program.limits?.memory ?? 0
+    const machine = name.placement?.host ? undefined : name.holder?.machine
+    return hosts
+      .map(([host, record]) => {
+        const { processes = 0, memoryBytes = 0 } = this.#loads.get(host) ?? {}
+        const hasBytes = this.#fleet.abilities?.get(host)?.memoryBytes || Number.POSITIVE_INFINITY
+        const crowding = this.#counts.map(({ label, byValue }) => byValue.get(labelOf(host, record, label)) ?? 0)
+        const overbooking = Math.max(1, (memoryBytes + wantedBytes) / hasBytes)
+        const isTooSmall = wantedBytes > hasBytes
+        return {
+          host,
+          costs: [Number(record.machine !== machine), Number(isTooSmall), ...crowding, overbooking, processes],
+        }
+      })
+      .sort((a, b) => compare(a.costs, b.costs))
+      .map(({ host }) => host)
+  }
+
+  #count(name: string, by: number): void {
     const host = this.#fleet.hosts.get(name)
     if (!host) return
     for (const { label, byValue } of this.#counts) {
       const value = labelOf(name, host, label)
-      byValue.set(value, (byValue.get(value) ?? 0) + 1)
+      byValue.set(value, (byValue.get(value) ?? 0) + by)
     }
   }
 }
 
-function isLess(a: readonly number[], b: readonly number[]): boolean {
+/** A name that moves counts on its next host. */
+const hostOf = ({ placement }: Name): string => placement?.movesTo ?? placement?.host ?? ''
+
+function compare(a: readonly number[], b: readonly number[]): number {
   const at = a.findIndex((cost, index) => cost !== b[index])
-  return (a[at] ?? 0) < (b[at] ?? 0)
+  return (a[at] ?? 0) - (b[at] ?? 0)
 }

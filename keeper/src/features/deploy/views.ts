@@ -11,10 +11,11 @@ import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
 import type { Wait } from './budget.js'
 import { type Fleet, healthIn, isUp, type Name, readBrake, readHosts, readName, type Surroundings } from './fleet.js'
+import { pinOf } from './pins.js'
 import { type Role, readDeployedRole } from './roles.js'
 
 export function hostsView(fleet: Fleet): HostsResponse {
-  const { hosts, names, brake } = fleet
+  const { hosts, names, brake, abilities } = fleet
   const counts = new Map([...hosts.keys()].map((name) => [name, { processes: 0, up: 0 }]))
   for (const name of [...names.values()].flat()) {
     const count = counts.get(name.placement?.host ?? '')
@@ -29,6 +30,9 @@ export function hostsView(fleet: Fleet): HostsResponse {
       sinceMs: sinceWallMs,
       labels,
       ...counts.get(name),
+      users: [...(abilities?.get(name)?.users ?? [])],
+      folders: [...(abilities?.get(name)?.folders ?? [])],
+      memoryBytes: abilities?.get(name)?.memoryBytes ?? 0,
       ...(drained && { drainedBy: drained.author, drainedMs: drained.wallMs, drainedReason: drained.reason }),
     })),
     ...(brake && { brake: brake.reason, brakeMs: brake.wallMs }),
@@ -51,6 +55,7 @@ export function placementView(name: Name, fleet: Fleet, wait: string | undefined
     reason: [isReported && run.reason, wait].filter(Boolean).join(' · '),
     up: isUp(name, healthIn(fleet, name)),
     restartDue: placement?.restart !== undefined || placement?.leaving === true || !currentRun(name),
+    dataHost: pinOf(name, fleet.roles.get(roleOf(path))?.meantFor(instanceOf(path)).program) ?? '',
     labels: host && placement ? { ...host.labels, host: placement.host } : {},
     ...(run && {
       pid: run.pid,

@@ -109,7 +109,8 @@ export class Standings {
       const lacksProgram = isProgram && !rollout.isNewProgram(part.role, run.revision)
       if (!hasTurn || lacksProgram || !isConcerned) {
         const state = isAbsent || (hasTurn && !isConcerned) ? 'absent' : hasTurn ? 'due' : 'old'
-        return { ...base, state, isUnchanged: !isAbsent, exits: 0, fault: undefined }
+        const fault = state === 'due' ? run?.wait?.fault : undefined
+        return { ...base, state, isUnchanged: !isAbsent, exits: 0, fault: fault && `${instance}: ${fault}` }
       }
       const exits = this.#exitsOf(instance, run, isProgram)
       const isUnchanged = run?.awaitsRestart === true

@@ -22,7 +22,13 @@ export interface DeployedProcess {
   /** How its agent's trial of changed keys stands. Absent: there is none. */
   readonly keys?: { readonly isPending: boolean; readonly fault: string | undefined }
   /** Why the scheduler does not take its next step, and whether that needs more than time. */
-  readonly wait?: { readonly why: string; readonly cause?: string; readonly isBlocked?: boolean }
+  readonly wait?: {
+    readonly why: string
+    readonly cause?: string
+    readonly isBlocked?: boolean
+    /** No host can run the program that it shall get. */
+    readonly fault?: string
+  }
 }
 
 /** How far the hosts of a role are with the artefact of its newest role file. Silent hosts do not count. */

@@ -18,8 +18,9 @@ export const AGENT_ROLE = '_keeper/agent'
 /** An agent gives each process this label: the revision of the role file that it starts the process from. */
 export const DEPLOYED_LABEL = 'deployed'
 
-/** A config with this text asks for a value of the process that it is rendered for. */
-export const PROCESS_MARK = '${ref:process#'
+/** Does the JSON of a config ask for a value of the process that it is rendered for? */
+export const hasProcessMark = (bytes: Uint8Array | undefined): bytes is Uint8Array =>
+  bytes !== undefined && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes('${ref:process#')
 
 /** `/default/host/<name>`: a host whose agent has joined. It stays while names are placed on it. */
 export interface HostRecord {
@@ -53,6 +54,10 @@ export interface PlacementRecord {
   readonly revision: number
   /** It stops, and then leaves its host. */
   readonly leaving?: true | undefined
+  /** The host that has passed the trial for a name that is leaving, or has left. */
+  readonly movesTo?: string | undefined
+  /** The hosts that it has left because this program kept failing there, and when it left the last. */
+  readonly failedOn?: { readonly hosts: readonly string[]; readonly wallMs: number } | undefined
   /** An operator asked for a restart that has not begun: who and why. */
   readonly restart?: string | undefined
   readonly job?: JobState | undefined

@@ -2,8 +2,12 @@
 
 import type * as grpc from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
+import type { ChangeDataRequest as _keeper_v1_ChangeDataRequest, ChangeDataRequest__Output as _keeper_v1_ChangeDataRequest__Output } from '../../keeper/v1/ChangeDataRequest.js';
+import type { ChangeDataResponse as _keeper_v1_ChangeDataResponse, ChangeDataResponse__Output as _keeper_v1_ChangeDataResponse__Output } from '../../keeper/v1/ChangeDataResponse.js';
 import type { ChangeHostRequest as _keeper_v1_ChangeHostRequest, ChangeHostRequest__Output as _keeper_v1_ChangeHostRequest__Output } from '../../keeper/v1/ChangeHostRequest.js';
 import type { ChangeHostResponse as _keeper_v1_ChangeHostResponse, ChangeHostResponse__Output as _keeper_v1_ChangeHostResponse__Output } from '../../keeper/v1/ChangeHostResponse.js';
+import type { DataFoldersRequest as _keeper_v1_DataFoldersRequest, DataFoldersRequest__Output as _keeper_v1_DataFoldersRequest__Output } from '../../keeper/v1/DataFoldersRequest.js';
+import type { DataFoldersResponse as _keeper_v1_DataFoldersResponse, DataFoldersResponse__Output as _keeper_v1_DataFoldersResponse__Output } from '../../keeper/v1/DataFoldersResponse.js';
 import type { HostsRequest as _keeper_v1_HostsRequest, HostsRequest__Output as _keeper_v1_HostsRequest__Output } from '../../keeper/v1/HostsRequest.js';
 import type { HostsResponse as _keeper_v1_HostsResponse, HostsResponse__Output as _keeper_v1_HostsResponse__Output } from '../../keeper/v1/HostsResponse.js';
 import type { LogsRequest as _keeper_v1_LogsRequest, LogsRequest__Output as _keeper_v1_LogsRequest__Output } from '../../keeper/v1/LogsRequest.js';
@@ -16,6 +20,15 @@ import type { RunsRequest as _keeper_v1_RunsRequest, RunsRequest__Output as _kee
 import type { RunsResponse as _keeper_v1_RunsResponse, RunsResponse__Output as _keeper_v1_RunsResponse__Output } from '../../keeper/v1/RunsResponse.js';
 
 export interface DeployClient extends grpc.Client {
+  ChangeData(argument: _keeper_v1_ChangeDataRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
+  ChangeData(argument: _keeper_v1_ChangeDataRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
+  ChangeData(argument: _keeper_v1_ChangeDataRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
+  ChangeData(argument: _keeper_v1_ChangeDataRequest, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
+  changeData(argument: _keeper_v1_ChangeDataRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
+  changeData(argument: _keeper_v1_ChangeDataRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
+  changeData(argument: _keeper_v1_ChangeDataRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
+  changeData(argument: _keeper_v1_ChangeDataRequest, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
+  
   ChangeHost(argument: _keeper_v1_ChangeHostRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
   ChangeHost(argument: _keeper_v1_ChangeHostRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
   ChangeHost(argument: _keeper_v1_ChangeHostRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
@@ -24,6 +37,15 @@ export interface DeployClient extends grpc.Client {
   changeHost(argument: _keeper_v1_ChangeHostRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
   changeHost(argument: _keeper_v1_ChangeHostRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
   changeHost(argument: _keeper_v1_ChangeHostRequest, callback: grpc.requestCallback<_keeper_v1_ChangeHostResponse__Output>): grpc.ClientUnaryCall;
+  
+  DataFolders(argument: _keeper_v1_DataFoldersRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_DataFoldersResponse__Output>): grpc.ClientUnaryCall;
+  DataFolders(argument: _keeper_v1_DataFoldersRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_DataFoldersResponse__Output>): grpc.ClientUnaryCall;
+  DataFolders(argument: _keeper_v1_DataFoldersRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_DataFoldersResponse__Output>): grpc.ClientUnaryCall;
+  DataFolders(argument: _keeper_v1_DataFoldersRequest, callback: grpc.requestCallback<_keeper_v1_DataFoldersResponse__Output>): grpc.ClientUnaryCall;
+  dataFolders(argument: _keeper_v1_DataFoldersRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_DataFoldersResponse__Output>): grpc.ClientUnaryCall;
+  dataFolders(argument: _keeper_v1_DataFoldersRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_DataFoldersResponse__Output>): grpc.ClientUnaryCall;
+  dataFolders(argument: _keeper_v1_DataFoldersRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_DataFoldersResponse__Output>): grpc.ClientUnaryCall;
+  dataFolders(argument: _keeper_v1_DataFoldersRequest, callback: grpc.requestCallback<_keeper_v1_DataFoldersResponse__Output>): grpc.ClientUnaryCall;
   
   Hosts(argument: _keeper_v1_HostsRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
   Hosts(argument: _keeper_v1_HostsRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_HostsResponse__Output>): grpc.ClientUnaryCall;
@@ -73,7 +95,11 @@ export interface DeployClient extends grpc.Client {
 }
 
 export interface DeployHandlers extends grpc.UntypedServiceImplementation {
+  ChangeData: grpc.handleUnaryCall<_keeper_v1_ChangeDataRequest__Output, _keeper_v1_ChangeDataResponse>;
+  
   ChangeHost: grpc.handleUnaryCall<_keeper_v1_ChangeHostRequest__Output, _keeper_v1_ChangeHostResponse>;
+  
+  DataFolders: grpc.handleUnaryCall<_keeper_v1_DataFoldersRequest__Output, _keeper_v1_DataFoldersResponse>;
   
   Hosts: grpc.handleUnaryCall<_keeper_v1_HostsRequest__Output, _keeper_v1_HostsResponse>;
   
@@ -88,7 +114,9 @@ export interface DeployHandlers extends grpc.UntypedServiceImplementation {
 }
 
 export interface DeployDefinition extends grpc.ServiceDefinition {
+  ChangeData: MethodDefinition<_keeper_v1_ChangeDataRequest, _keeper_v1_ChangeDataResponse, _keeper_v1_ChangeDataRequest__Output, _keeper_v1_ChangeDataResponse__Output>
   ChangeHost: MethodDefinition<_keeper_v1_ChangeHostRequest, _keeper_v1_ChangeHostResponse, _keeper_v1_ChangeHostRequest__Output, _keeper_v1_ChangeHostResponse__Output>
+  DataFolders: MethodDefinition<_keeper_v1_DataFoldersRequest, _keeper_v1_DataFoldersResponse, _keeper_v1_DataFoldersRequest__Output, _keeper_v1_DataFoldersResponse__Output>
   Hosts: MethodDefinition<_keeper_v1_HostsRequest, _keeper_v1_HostsResponse, _keeper_v1_HostsRequest__Output, _keeper_v1_HostsResponse__Output>
   Logs: MethodDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsResponse, _keeper_v1_LogsRequest__Output, _keeper_v1_LogsResponse__Output>
   Placements: MethodDefinition<_keeper_v1_PlacementsRequest, _keeper_v1_PlacementsResponse, _keeper_v1_PlacementsRequest__Output, _keeper_v1_PlacementsResponse__Output>

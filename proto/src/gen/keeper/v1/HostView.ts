@@ -12,6 +12,9 @@ export interface HostView {
   'drainedBy'?: (string);
   'drainedMs'?: (number | string | Long);
   'drainedReason'?: (string);
+  'users'?: (string)[];
+  'folders'?: (string)[];
+  'memoryBytes'?: (number | string | Long);
 }
 
 export interface HostView__Output {
@@ -24,4 +27,7 @@ export interface HostView__Output {
   'drainedBy': (string);
   'drainedMs': (string);
   'drainedReason': (string);
+  'users': (string)[];
+  'folders': (string)[];
+  'memoryBytes': (string);
 }

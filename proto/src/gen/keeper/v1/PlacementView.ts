@@ -20,6 +20,7 @@ export interface PlacementView {
   'labels'?: ({[key: string]: string});
   'addresses'?: ({[key: string]: string});
   'usage'?: (_keeper_v1_PlacementUsage | null);
+  'dataHost'?: (string);
 }
 
 export interface PlacementView__Output {
@@ -38,4 +39,5 @@ export interface PlacementView__Output {
   'labels': ({[key: string]: string});
   'addresses': ({[key: string]: string});
   'usage': (_keeper_v1_PlacementUsage__Output | null);
+  'dataHost': (string);
 }

@@ -1,4 +1,5 @@
 import type { Artefact, Program } from '@keeper/agent'
+import { rangeOf } from '@keeper/agent/programs'
 import { Cron } from 'croner'
 import { limits } from '../../../../base/limits.js'
 import { eachTemplate, placeholdersIn, secretsOf } from '../refs/placeholders.js'
@@ -168,7 +169,7 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
       refuse(pointer, 'in deploy, write {data}, {instance} or {ports.NAME}')
   })
   for (const [port, range] of Object.entries(ports)) {
-    const [first = 0, last = first] = String(range).split('-').map(Number)
+    const [first, last] = rangeOf(range)
     if (first > last || last > 65_535) refuse(`/ports/${port}`, `expected a rising range up to 65535, got ${range}`)
   }
   for (const [key, port] of [

@@ -4,7 +4,7 @@
 
 import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -110,6 +110,30 @@ describe.concurrent('a role with data', { timeout }, () => {
     await site.until('shop/db', (one) => one.up && one.pid !== pid)
     expect([await redis('get', 'key'), await redis('save')]).toEqual(['kept', 'OK'])
     expect(statSync(join(folderOn(host), 'appendonlydir')).uid).toBe(await uidOf(users[1]))
-    expect(existsSync(folderOn(host))).toBe(true)
+
+    const other = host === 'h1' ? 'h2' : 'h1'
+    const run = async (...args) => {
+      const { code, stdout, stderr } = await site.keeper(...args)
+      return `${code} ${stdout}${stderr}`
+    }
+    expect(await run('host', 'drain', host)).toMatch(/^[1-9].*has the data of db-0.*keeper stop db-0.*data move db-0/s)
+    expect(await run('ps', 'db-0')).toContain(`it cannot leave ${host}: its data is there`)
+    expect(await run('data', 'delete', 'db-0', '--yes')).toContain(`db-0 uses its data on ${host}`)
+    expect(await run('data', 'move', 'db-0', '--to', other)).toContain(`${other} has no data folder of db-0`)
+    expect(await run('data', 'move', 'db-0', '--empty')).toContain('without its data? Say --yes')
+    expect(await redis('get', 'key')).toBe('kept')
+
+    await site.keeper('stop', 'db-0')
+    await site.until('shop/db', ({ state }) => state === 'stopped')
+    expect(await run('host', 'drain', host)).toMatch(/^0 .*runs nothing, and keeps the data of db-0/s)
+    await cp(folderOn(host), folderOn(other), { recursive: true })
+    expect(await run('data', 'move', 'db-0', '--to', other)).toMatch(/^0 shop\/db\/db-0 is pinned to/)
+    await site.keeper('start', 'db-0')
+    await site.until('shop/db', (one) => one.up && one.host === other)
+    expect([await redis('get', 'key'), await redis('save')]).toEqual(['kept', 'OK'])
+    expect(await run('data', 'list')).toMatch(new RegExp(`${other} +in use.*${host} +left`, 's'))
+    expect(await run('data', 'delete', 'db-0', '--host', host, '--yes')).toMatch(/^0 /)
+    expect([existsSync(folderOn(host)), existsSync(folderOn(other))]).toEqual([false, true])
+    await expect.poll(() => readdirSync(join(site.folder, host, 'data'))).toEqual([])
   })
 })

@@ -1,0 +1,116 @@
+import type { ChangeDataResponse__Output, DataFoldersResponse__Output, DataFolderView__Output } from '@keeper/proto'
+import { Command } from 'commander'
+import { ExitCode } from '../../base/errors.js'
+import { type Context, withContext } from '../client/context.js'
+import { authorOf } from '../input/author.js'
+import { confirmed } from '../input/confirm.js'
+import { table } from '../output/output.js'
+
+interface Options {
+  reason: string
+  to?: string
+  host?: string
+  empty?: boolean
+  yes?: boolean
+}
+
+const moveHelp = `
+Keeper copies no files, and the old folder stays until \`keeper data delete\`.
+
+Examples:
+  keeper stop db-0                # then copy <data-dir>/data/shop,db,db-0 to h2
+  keeper data move db-0 --to h2
+  keeper start db-0
+
+  keeper data move db-0 --empty   # its host is gone for good, or it fills itself from others`
+
+/** `keeper data`. */
+export const dataCommand = (): Command =>
+  new Command('data')
+    .description('the data folders of roles with `deploy.data`: list, move, delete')
+    .addHelpText('after', '\nExamples:\n  keeper data list\n  keeper data move db-0 --to h2\n  keeper data delete db-3')
+    .addCommand(
+      new Command('list')
+        .description('each folder with its host, and whether a process uses it')
+        .addHelpText('after', '\nExamples:\n  keeper data list')
+        .action(withContext<object, []>(list)),
+    )
+    .addCommand(
+      changeCommand('move', 'pin a name to another host: to a folder that you have copied there, or to an empty one')
+        .option('--to <host>', 'default with --empty: the best host that has no folder of this name')
+        .option('--empty', 'start without the data')
+        .addHelpText('after', moveHelp),
+    )
+    .addCommand(
+      changeCommand('delete', 'delete a folder that no process uses, for good')
+        .option('--host <host>', 'which one, if several hosts have a folder of this name')
+        .addHelpText(
+          'after',
+          '\nExamples:\n  keeper data delete db-3                   # after a smaller count\n  keeper data delete db-0 --host h1 --yes   # after a move',
+        ),
+    )
+
+const changeCommand = (action: 'move' | 'delete', description: string): Command =>
+  new Command(action)
+    .description(description)
+    .argument('<name>', 'an instance, or cluster/role/instance')
+    .option('--reason <text>', 'why, for others', '')
+    .option('--yes', 'do not ask')
+    .action(withContext<Options, [string]>((context, [name], options) => change(context, action, name, options)))
+
+async function change(
+  { client, namespace, output }: Context,
+  action: 'move' | 'delete',
+  name: string,
+  { reason, to, host = to ?? '', empty = false, yes }: Options,
+): Promise<number> {
+  const request = { namespace, name, action, host, empty, reason, author: await authorOf() }
+  const call = (more: object): Promise<ChangeDataResponse__Output> =>
+    client.call('deploy', 'ChangeData', { ...request, ...more })
+  const planned = await call({ dryRun: true })
+  const question =
+    action === 'delete'
+      ? `Delete the data of ${planned.path} on ${planned.from} for good?`
+      : empty && `Start ${planned.path} on ${planned.to} without its data?`
+  if (question && !(await confirmed(question, yes))) return ExitCode.failed
+  const { path, from, to: target } = await call({ name: planned.path, host: planned.to || planned.from })
+  const left =
+    from && from !== target ? `; its folder on ${from} stays until keeper data delete ${name} --host ${from}` : ''
+  if (output.json) output.value({ path, action, from, to: target })
+  else if (action === 'delete') output.line(`the data of ${path} on ${from} is deleted`)
+  else output.line(`${path} is pinned to ${target}${left}`)
+  return ExitCode.done
+}
+
+const notes: Readonly<Record<string, (folder: DataFolderView__Output) => string>> = {
+  unused: ({ name }) => `no role uses it · keeper data delete ${name}`,
+  left: ({ name, host }) => `its process has moved · keeper data delete ${name} --host ${host}`,
+  missing: ({ name }) => `put it back, or keeper data move ${name} --help`,
+}
+
+async function list({ client, namespace, output }: Context): Promise<number> {
+  const all: DataFolderView__Output[] = []
+  let after = ''
+  do {
+    const page = await client.call<DataFoldersResponse__Output>('deploy', 'DataFolders', { namespace, after })
+    all.push(...page.folders)
+    after = page.next
+  } while (after !== '')
+  const rowOf = (one: DataFolderView__Output): string[] => [
+    one.name,
+    one.role,
+    one.hostState === 'up' ? one.host : `${one.host} (${one.hostState})`,
+    one.state,
+    notes[one.state]?.(one) ?? '',
+  ]
+  if (output.json) for (const one of all) output.value(one)
+  else
+    output.line(
+      table(
+        ['NAME', 'ROLE', 'HOST', 'STATE', 'NOTE'],
+        all.map(rowOf),
+        'no data folders: a role gets them by `data: true` in its deploy',
+      ),
+    )
+  return ExitCode.done
+}

@@ -1,0 +1,198 @@
+/** `keeper data`: the only way by which a name leaves its data folder, or a folder is deleted. */
+
+import type { ChangeDataRequest__Output, ChangeDataResponse, DataFoldersResponse, DataFolderView } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { few } from '../../base/few.js'
+import { limits } from '../../base/limits.js'
+import { instanceOf, roleOf } from '../../model/process.js'
+import { readOlderMembers } from '../../model/read.js'
+import { placingSince } from '../../model/records/placing.js'
+import { decodeRole, roleOfFile } from '../../model/role.js'
+import { type Tx, transact } from '../../runtime/transact.js'
+import type { Caller } from '../../session/grpc/calls.js'
+import type { Rights } from '../../session/rights.js'
+import { versionTooLow } from '../../store/commands/cluster-version.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Change } from '../access/types.js'
+import type { Platform } from '../feature.js'
+import { HostChecks } from './checks.js'
+import { type Fleet, type Name, readAll, readFleet } from './fleet.js'
+import { hostsWithFolder, whyNotHome } from './pins.js'
+import type { Questions } from './questions.js'
+import { loadsOf, Spread } from './spread.js'
+
+type Context = Platform & { readonly questions: Questions }
+type Request = ChangeDataRequest__Output
+
+interface Folder {
+  readonly path: string
+  readonly host: string
+  readonly state: 'in use' | 'unused' | 'left' | 'missing' | 'new'
+}
+
+const conflict = (message: string): KeeperError => new KeeperError('E_CONFLICT', message)
+
+const nameAt = ({ names }: Fleet, path: string): Name | undefined =>
+  names.get(roleOf(path))?.find((name) => name.path === path)
+
+/** Every pin, and every folder that an agent has reported. */
+function foldersOf({ member }: Platform, fleet: Fleet): Folder[] {
+  const pins = readAll(member.store, 'pin')
+  const reported = new Map([...(fleet.abilities ?? [])].map(([host, { data }]) => [host, new Set(data)]))
+  const used = new Set(
+    [...fleet.names.values()].flat().flatMap(({ path, placement }) => (placement?.program.data ? [path] : [])),
+  )
+  const pinned = Array.from(pins, ([path, { host, isMade }]): Folder => {
+    const isMissing = reported.get(host)?.has(path) === false
+    return { path, host, state: !isMade ? 'new' : isMissing ? 'missing' : used.has(path) ? 'in use' : 'unused' }
+  })
+  const others = [...reported].flatMap(([host, paths]) =>
+    [...paths]
+      .filter((path) => pins.get(path)?.host !== host)
+      .map((path): Folder => ({ path, host, state: pins.has(path) ? 'left' : 'unused' })),
+  )
+  return [...pinned, ...others].sort((a, b) => (a.path === b.path ? 0 : a.path < b.path ? -1 : 1))
+}
+
+export function listData(platform: Platform, after: string, rights: Rights): DataFoldersResponse {
+  const fleet = readFleet(platform.member.store, platform.quorum.moment())
+  const all = foldersOf(platform, fleet).filter(({ path }) => path > after && rights.may('read', path))
+  const last = all[limits.dataFoldersPerPage]?.path
+  const page = last === undefined ? all : all.filter(({ path }) => path <= last)
+  const viewOf = ({ path, host, state }: Folder): DataFolderView => ({
+    role: roleOf(path),
+    name: instanceOf(path),
+    host,
+    state,
+    hostState: fleet.hosts.get(host)?.state ?? 'forgotten',
+  })
+  return { folders: page.map(viewOf), next: page.length < all.length ? (last ?? '') : '' }
+}
+
+/** Rejects E_NOT_FOUND, E_INVALID_ARGUMENT, E_CONFLICT, E_HOST_SILENT, E_UNSUPPORTED. */
+export async function changeData(context: Context, given: Request, caller: Caller): Promise<ChangeDataResponse> {
+  const { member, quorum, questions } = context
+  if (member.store.clusterVersion() < placingSince) throw versionTooLow(member.store.clusterVersion(), placingSince)
+  if (!['move', 'delete'].includes(given.action))
+    throw new KeeperError('E_INVALID_ARGUMENT', 'action: expected move or delete')
+  const request = {
+    ...given,
+    author: given.author || caller.principal,
+    reason: given.reason.slice(0, limits.reasonBytesMax),
+  }
+  // The operator may have copied the folder a moment ago.
+  if (request.host) await questions.ask(request.host, { kind: 'report' }).catch(() => {})
+  await member.linearizableRead({ signal: caller.signal })
+  const read = (): Fleet => readFleet(member.store, quorum.moment())
+  const folders = foldersNamed(foldersOf(context, read()), request.name)
+  const [{ path }] = folders
+  if (request.action === 'move') return transact(context, caller, (tx) => move(tx, read(), path, request))
+  const { host } = folderToDelete(read(), folders, request)
+  if (request.dryRun) return { path, from: host }
+  if (read().hosts.has(host)) await questions.ask(host, { kind: 'delete-data', path })
+  return transact(context, caller, (tx) => {
+    const [pin, ability] = [tx.get('pin', path), tx.get('ability', host)]
+    if (pin?.host === host) tx.set('pin', path, undefined)
+    if (ability) tx.set('ability', host, { ...ability, data: ability.data.filter((one) => one !== path) })
+    note(tx, request, path, `deletes the data of ${instanceOf(path)} on ${host}`)
+    return { path, from: host }
+  })
+}
+
+function foldersNamed(all: readonly Folder[], name: string): [Folder, ...Folder[]] {
+  const [first, ...others] = all.filter(({ path }) => path === name || instanceOf(path) === name)
+  if (!first) throw new KeeperError('E_NOT_FOUND', `${name} has no data folder: \`keeper data list\` shows all`)
+  const other = others.find(({ path }) => path !== first.path)
+  if (other) throw new KeeperError('E_INVALID_ARGUMENT', `${name} is ambiguous: say ${first.path} or ${other.path}`)
+  return [first, ...others]
+}
+
+function folderToDelete(fleet: Fleet, folders: readonly [Folder, ...Folder[]], { name, host }: Request): Folder {
+  const hosts = few(folders.map((one) => one.host))
+  if (host === '' && folders.length > 1)
+    throw new KeeperError('E_INVALID_ARGUMENT', `${name} has data on ${hosts}: name one with --host`)
+  const folder = folders.find((one) => host === '' || one.host === host)
+  if (!folder) throw new KeeperError('E_NOT_FOUND', `${name} has no data folder on ${host}, only on ${hosts}`)
+  const { placement } = nameAt(fleet, folder.path) ?? {}
+  if (placement?.program.data && (folder.state !== 'left' || placement.host === folder.host))
+    throw conflict(
+      `${name} uses its data on ${folder.host}: lower the count of its role, remove the role, or keeper data move ${name} first`,
+    )
+  if ((fleet.hosts.get(folder.host)?.state ?? 'up') !== 'up')
+    throw new KeeperError(
+      'E_HOST_SILENT',
+      `the agent of ${folder.host} does not answer: start it, or keeper host forget ${folder.host}`,
+    )
+  return folder
+}
+
+function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataResponse {
+  const instance = instanceOf(path)
+  const { empty, dryRun } = request
+  if (request.host === '' && !empty)
+    throw new KeeperError('E_INVALID_ARGUMENT', 'say --to HOST for a folder that you have copied there, or --empty')
+  const [before, placement] = [tx.get('pin', path), tx.get('placement', path)]
+  const having = hostsWithFolder(fleet, path)
+  const host = request.host || emptyHostFor(fleet, path, having)
+  if (!fleet.hosts.has(host))
+    throw new KeeperError('E_NOT_FOUND', `there is no host ${host}: \`keeper host list\` shows them`)
+  if (empty && having.includes(host))
+    throw conflict(
+      `${host} has a data folder of ${instance}: use it without --empty, or keeper data delete ${instance} --host ${host}`,
+    )
+  if (!empty && !having.includes(host))
+    throw conflict(
+      `${host} has no data folder of ${instance}: copy data/${path.replaceAll('/', ',')} into the --data-dir of its agent, or say --empty`,
+    )
+  const role = fleet.roles.get(roleOf(path))
+  const obstacle = role && whyNotHome(fleet, role, host)
+  if (obstacle) throw conflict(`${host} ${obstacle}`)
+  const refusal = role && new HostChecks(fleet).refusal(host, role.meantFor(instance).program)
+  if (refusal) throw conflict(`${host} cannot run ${instance}: ${refusal}`)
+  if (!dryRun) {
+    tx.set('pin', path, { v: 1, host, ...(!empty && { isMade: true }) })
+    // Its agent may wait in a long backoff for the folder that it had.
+    if (empty && placement?.host === host && !placement.job)
+      tx.set('placement', path, { ...placement, restart: `empty data folder by ${request.author}` })
+    note(tx, request, path, `moves ${instance} to ${empty ? 'an empty' : 'the'} data folder on ${host}`)
+  }
+  return { path, from: before?.host ?? '', to: host }
+}
+
+/** The host that the scheduler would choose among those without a folder of the name. */
+function emptyHostFor(fleet: Fleet, path: string, having: readonly string[]): string {
+  const [role, name] = [fleet.roles.get(roleOf(path)), nameAt(fleet, path)]
+  if (!role || !name) throw conflict(`no role has the name ${instanceOf(path)}: keeper data delete ${instanceOf(path)}`)
+  const checks = new HostChecks(fleet)
+  const release = role.meantFor(instanceOf(path))
+  const among = (host: string): boolean => !having.includes(host)
+  const choice = new Spread(fleet, role, loadsOf(fleet), checks).choose({ name, release, among, skipsTrial: true })
+  if ('why' in choice) throw conflict(`${instanceOf(path)} cannot move: ${choice.why}`)
+  return choice.host
+}
+
+function note(tx: Tx, { author, reason, action }: Request, path: string, text: string): void {
+  const about = { names: [instanceOf(path)], about: roleOf(path) }
+  tx.note({
+    kind: 'host',
+    code: `data-${action}`,
+    text: `${author} ${text}`,
+    author,
+    ...(reason && { reason }),
+    ...about,
+  })
+}
+
+/** Refuses a role with `data` while a member is older. As the leader, that member would move its names away from their data. */
+export function requireDataKnown(store: StoreReader, { records, blob }: Change): void {
+  if (store.clusterVersion() >= placingSince) return
+  const file = records.find((one) => roleOfFile(one.name) && decodeRole(one, blob).deploy?.program.data)
+  if (!file) return
+  const older = readOlderMembers(store, placingSince)
+  if (older.length === 0)
+    throw new KeeperError('E_UNAVAILABLE', `${file.name} waits until every member has said that it knows deploy.data`)
+  throw new KeeperError(
+    'E_UNSUPPORTED',
+    `${file.name}: ${few(older)} would ignore deploy.data: upgrade every member first`,
+  )
+}

@@ -1,0 +1,59 @@
+/** Whether a process that keeps failing may do so because of its host. Pure. */
+
+import { limits } from '../../base/limits.js'
+import type { Health } from '../../model/health.js'
+import { currentRun } from '../../model/process.js'
+import { isUp, type Name, type Placed } from './fleet.js'
+
+export interface Failure {
+  readonly reason: string
+  readonly sinceMs: number
+  /** No process comes about, so a trial on its host may find the cause. */
+  readonly isAtStart: boolean
+  /** It has failed often and long enough for a try on another host. */
+  readonly isLasting: boolean
+}
+
+/** Undefined for a process that works, and for one that only a restart may cure. */
+export function failureOf(name: Name, { cause, reason, sinceMs }: Health, nowMs: number): Failure | undefined {
+  const run = currentRun(name)
+  if (!run) return undefined
+  if (run.state === 'launching' && run.reason.startsWith('waits for port '))
+    return { reason: run.reason, sinceMs: run.sinceWallMs, isAtStart: true, isLasting: false }
+  const exits = { 'cannot-start': 0, late: 2, crashing: limits.exitsBeforeMove }
+  if (cause !== 'cannot-start' && cause !== 'late' && cause !== 'crashing') return undefined
+  const isLasting = run.restarts >= exits[cause] && nowMs - sinceMs >= limits.failingMoveMs
+  return { reason, sinceMs, isAtStart: cause === 'cannot-start', isLasting }
+}
+
+/** The hosts that a name has left for this failure. One that begins long after the last move is another. */
+export const hostsLeft = ({ placement: { failedOn } }: Placed, { sinceMs }: Failure): readonly string[] =>
+  failedOn && sinceMs - failedOn.wallMs <= limits.crashLoopMs ? failedOn.hosts : []
+
+/** Where the processes of a role work, and where they fail. */
+export class Evidence {
+  readonly #working = new Set<string>()
+  readonly #failing = new Set<string>()
+
+  constructor(healths: ReadonlyMap<Name, Health>, nowMs: number) {
+    for (const [name, health] of healths) {
+      const host = name.placement?.host ?? ''
+      if (isUp(name, health)) this.#working.add(host)
+      else if (failureOf(name, health, nowMs)) this.#failing.add(host)
+    }
+  }
+
+  /** Does the role fail on a host, and work nowhere on it? */
+  isBad(host: string): boolean {
+    return this.#failing.has(host) && !this.#working.has(host)
+  }
+
+  /** Why another host would not help; undefined if it may. */
+  whyStay(host: string, left: readonly string[]): string | undefined {
+    if (left.length >= limits.failingMovesMax) return `it stays, because it failed on ${left.join(' and ')}, too`
+    if (this.#working.has(host)) return 'it stays, because others of its role work on this host'
+    return this.#working.size === 0 && this.#failing.size > 1
+      ? 'it stays, because its role fails on every host'
+      : undefined
+  }
+}

@@ -1,0 +1,73 @@
+/** The ports that placed names have or will take, by host. Pure. */
+
+import type { Program } from '@keeper/agent'
+import { rangeOf } from '@keeper/agent/programs'
+import { groupBy } from '../../base/lists.js'
+import { currentRun, instanceOf } from '../../model/process.js'
+import type { Fleet, Name } from './fleet.js'
+
+/** The ports of the last process of a name. Its agent keeps them for the next one. */
+export const portsOf = ({ run }: Name): number[] =>
+  Object.values(run?.addresses ?? {}).map((address) => Number(address.slice(address.lastIndexOf(':') + 1)))
+
+/** Chooses as an agent does: the first free port of each range. Gives the name of a port that has none. */
+function choose({ ports = {} }: Program, isTaken: (port: number) => boolean): number[] | string {
+  const chosen: number[] = []
+  for (const [name, range] of Object.entries(ports)) {
+    const [first, last] = rangeOf(range)
+    let port = first
+    while (port <= last && (isTaken(port) || chosen.includes(port))) port++
+    if (port > last) return name
+    chosen.push(port)
+  }
+  return chosen
+}
+
+type NamesByHost = ReadonlyMap<string, readonly Name[]>
+
+export class PortBook {
+  readonly #fleet: Fleet
+  #placed: { readonly here: NamesByHost; readonly coming: NamesByHost } | undefined
+  /** Host → port → the path that has it. */
+  readonly #books = new Map<string, Map<number, string>>()
+
+  constructor(fleet: Fleet) {
+    this.#fleet = fleet
+  }
+
+  /** Why a host has no ports for a name. `listening` are ports that its agent found taken. */
+  lack(host: string, path: string, program: Program, listening: ReadonlySet<number> = new Set()): string | undefined {
+    if (!program.ports) return undefined
+    const name = choose(program, (port) => listening.has(port) || (this.#bookOf(host).get(port) ?? path) !== path)
+    if (typeof name !== 'string') return undefined
+    const range = program.ports[name] ?? ''
+    const [first, last] = rangeOf(range)
+    const holder = (first === last && this.#bookOf(host).get(first)) || path
+    return `ports.${name}: every port of ${range} is taken${holder === path ? '' : `, by ${instanceOf(holder)}`}`
+  }
+
+  /** Notes the ports that a name will take. */
+  take(host: string, path: string, program: Program): void {
+    if (!program.ports) return
+    const book = this.#bookOf(host)
+    const chosen = choose(program, (port) => (book.get(port) ?? path) !== path)
+    if (typeof chosen !== 'string') for (const port of chosen) book.set(port, path)
+  }
+
+  #bookOf(host: string): Map<number, string> {
+    const known = this.#books.get(host)
+    if (known) return known
+    const book = new Map<number, string>()
+    this.#books.set(host, book)
+    if (!this.#placed) {
+      const all = [...this.#fleet.names.values()].flat()
+      const by = (key: 'host' | 'movesTo'): NamesByHost => groupBy(all, ({ placement }) => placement?.[key] ?? '')
+      this.#placed = { here: by('host'), coming: by('movesTo') }
+    }
+    const [here = [], coming = []] = [this.#placed.here.get(host), this.#placed.coming.get(host)]
+    for (const name of here) for (const port of portsOf(name)) book.set(port, name.path)
+    for (const { path, placement } of [...here.filter((name) => !currentRun(name)?.pid), ...coming])
+      if (placement) this.take(host, path, placement.program)
+    return book
+  }
+}

@@ -1,0 +1,63 @@
+/** What agents say of their hosts, and the trials that the scheduler asks of them. */
+
+import { isDeepStrictEqual } from 'node:util'
+import type { Ability, Program, Trial, TrialResult } from '@keeper/agent'
+import { limits } from '../../base/limits.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import { type AbilityRecord, hostOfTrial, roleOfTrial, trialId } from '../../model/records/placing.js'
+import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import type { Tx } from '../../runtime/transact.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Fleet } from './fleet.js'
+
+/** Begins the trials that a plan needs, and ends the others of the roles that it has `planned`. Default: all roles. */
+export function writeTrials(
+  tx: Tx,
+  { trials = new Map() }: Fleet,
+  asked: ReadonlyMap<string, Program>,
+  planned?: ReadonlySet<string>,
+): void {
+  const begun = [...asked].filter(([path]) => !trials.has(path))
+  const ended = [...trials.keys()].filter((path) => !asked.has(path) && (planned?.has(roleOfTrial(path)) ?? true))
+  for (const [path, program] of begun.slice(0, limits.trialsPerTxn))
+    tx.set('trial', path, { v: 1, wallMs: tx.wallMs, program })
+  for (const path of ended.slice(0, limits.placementsPerTxn)) tx.set('trial', path, undefined)
+}
+
+export const trialsOf = (store: StoreReader, host: string): Trial[] =>
+  readRecords(store, namespace, 'trial', host).map(({ path, record }) => ({
+    id: trialId(path, record),
+    program: record.program,
+  }))
+
+/** A result of a trial that has ended, or of another host, is dropped. */
+export function writeResults(tx: Tx, host: string, results: readonly TrialResult[]): void {
+  for (const { id, ...result } of results) {
+    const path = id.slice(0, id.lastIndexOf('@'))
+    const before = hostOfTrial(path) === host ? readRecord(tx.store, namespace, 'trial', path)?.record : undefined
+    if (before && trialId(path, before) === id && !isDeepStrictEqual(before.result, result))
+      tx.set('trial', path, { ...before, result })
+  }
+}
+
+export function writeAbility(tx: Tx, host: string, ability: Ability, storeEpoch: number): void {
+  const { features, users, defaultUser, folders, memoryBytes, data } = ability
+  const known = { features, users, ...(defaultUser !== undefined && { defaultUser }), folders, memoryBytes, data }
+  const record: AbilityRecord = { v: 1, ...known, storeEpoch }
+  if (!isDeepStrictEqual(record, tx.get('ability', host))) tx.set('ability', host, record)
+  const isUnmade = (path: string): boolean => {
+    const pin = readRecord(tx.store, namespace, 'pin', path)?.record
+    return pin?.host === host && !pin.isMade
+  }
+  for (const path of data.filter(isUnmade)) tx.set('pin', path, { v: 1, host, isMade: true })
+}
+
+const isTexts = (given: unknown): boolean => Array.isArray(given) && given.every((one) => typeof one === 'string')
+
+export const isAbility = (one: Ability): boolean =>
+  [one?.features, one?.users, one?.folders, one?.data, [one?.defaultUser ?? '']].every(isTexts) &&
+  Number.isSafeInteger(one.memoryBytes) &&
+  JSON.stringify(one).length <= limits.abilityBytesMax
+
+export const isTrialResult = ({ id, fault = '', commandFault = '', taken }: TrialResult): boolean =>
+  isTexts([id, fault, commandFault]) && Array.isArray(taken) && taken.every(Number.isInteger)

@@ -1,0 +1,38 @@
+/** Records by which the scheduler chooses a host. All lie in the default namespace. */
+
+import type { Ability, Program, TrialResult } from '@keeper/agent'
+
+/** An older leader would move a name away from its data. None of these records is written before this cluster version. */
+export const placingSince = 9
+
+/** `/default/ability/<host>`: what its agent can run. An agent from before 0.6.0 has none. */
+export interface AbilityRecord extends Ability {
+  readonly v: 1
+  /** The epoch of the store in which the agent said so. */
+  readonly storeEpoch: number
+}
+
+/** `/default/trial/<host>/<cluster>/<role>/<revision>`: the agent tries a program out, for as long as a name waits for that. */
+export interface TrialRecord {
+  readonly v: 1
+  /** When it was asked for. A result of an earlier trial with this path has another time in its id. */
+  readonly wallMs: number
+  readonly program: Program
+  readonly result?: Omit<TrialResult, 'id'>
+}
+
+export const trialPath = (host: string, role: string, revision: number): string => `${host}/${role}/${revision}`
+
+export const hostOfTrial = (path: string): string => path.slice(0, path.indexOf('/'))
+
+export const roleOfTrial = (path: string): string => path.split('/').slice(1, 3).join('/')
+
+export const trialId = (path: string, { wallMs }: TrialRecord): string => `${path}@${wallMs}`
+
+/** `/default/pin/<cluster>/<role>/<instance>`: the host that has the data folder of a name. It outlives placement, role and host. */
+export interface PinRecord {
+  readonly v: 1
+  readonly host: string
+  /** The agent has reported the folder. From then on it refuses to start the name without it. */
+  readonly isMade?: true
+}

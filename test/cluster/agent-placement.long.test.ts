@@ -1,0 +1,82 @@
+/** Real agents say what their hosts can run, and the scheduler asks them before it stops a process. */
+
+import { once } from 'node:events'
+import { rm } from 'node:fs/promises'
+import { createServer } from 'node:net'
+import { join } from 'node:path'
+import { afterAll, describe, test } from 'vitest'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
+import { Deployment } from '../harness/deployment.js'
+import { writeTree } from '../harness/tree.js'
+
+const timeout = 120_000
+const sites: Deployment[] = []
+afterAll(() => Promise.all(sites.map((site) => site.end())), timeout)
+
+const server = `require('http').createServer((_, answer) => answer.end()).listen(process.env.KEEPER_PORT_HTTP)`
+const serving = (port) => ({ command: [process.execPath, '-e', server], ports: { http: port }, up: 'http/' })
+
+async function begin() {
+  const site = await Deployment.begin(1)
+  sites.push(site)
+  return site
+}
+
+describe.concurrent('placement', { timeout }, () => {
+  test('a drain waits for a host that has the artefact, and takes a fixed port along', async ({ expect }) => {
+    const site = await begin()
+    const own = join(site.folder, 'only-h2')
+    await writeTree(own, { 'app/version': '1' })
+    await Promise.all([site.startAgent('h1'), site.startAgent('h2', ['--allow-dir', own])])
+    await site.apply({ web: { deploy: { ...serving(await freePort()), artefact: { from: join(own, 'app') } } } })
+    const [{ host, pid }] = await site.until('shop/web')
+    expect(host).toBe('h2')
+    await site.keeper('host', 'drain', 'h2', '--no-wait')
+    const [waiting] = await site.until('shop/web', ({ reason }) => /cannot leave h2.*h1: .*--allow-dir/.test(reason))
+    expect(waiting).toMatchObject({ pid, up: true })
+    await site.killAgent('h1')
+    await site.startAgent('h1', ['--allow-dir', own])
+    await site.until('shop/web', (one) => one.up && one.host === 'h1')
+    expect((await site.keeper('events')).stdout).toContain('web-0 of shop/web moves from h2 to h1')
+  })
+
+  test('a rollout to a taken port or a refused user goes back, and stops no process', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const site = await begin()
+    const other = createServer().listen(0, '127.0.0.1')
+    onTestFinished(() => void other.close())
+    await Promise.all([once(other, 'listening'), site.startAgent('h1')])
+    const deploy = serving(await freePort())
+    await site.apply({ web: { deploy }, api: { deploy: serving(await freePort()) } })
+    const pids = async () => (await site.until('')).map(({ pid }) => pid)
+    const before = await pids()
+    const change = async (roles) => {
+      const { code, stdout, stderr } = await site.apply(roles, '--wait', '100%', '--timeout', '60s')
+      return `${code} ${stdout}${stderr}`
+    }
+    const { port } = other.address()
+    expect(await change({ web: { deploy: serving(port) } })).toMatch(/^[1-9].*h1 cannot run r\d+: ports.http/s)
+    expect(await change({ api: { deploy: { ...serving(1), user: 'stranger' } } })).toMatch(
+      /^[1-9].*user stranger is not/s,
+    )
+    expect(await pids()).toEqual(before)
+  })
+
+  test('a process leaves the host on which its folder is gone', async ({ expect }) => {
+    const site = await begin()
+    const own = join(site.folder, 'apps')
+    await writeTree(own, { 'app/version': '1' })
+    await site.startAgent('h1', ['--allow-dir', own])
+    const deploy = { ...serving(await freePort()), artefact: { from: join(own, 'app') } }
+    await site.apply({ web: { deploy } })
+    const [{ pid }] = await site.until('shop/web')
+    await Promise.all([site.killAgent('h1'), site.startAgent('h2', ['--allow-dir', own])])
+    process.kill(pid, 'SIGKILL')
+    await rm(join(site.folder, 'h1/artefacts'), { recursive: true })
+    await site.startAgent('h1')
+    await site.until('shop/web', (one) => one.up && one.host === 'h2')
+    expect((await site.keeper('events')).stdout).toMatch(/h1 cannot run it: .*--allow-dir/)
+  })
+})
