@@ -1,8 +1,9 @@
 /** Copies a file or folder of this host. Each is opened as the role's user, so the kernel decides what may be read. */
 
 import { createHash } from 'node:crypto'
-import { closeSync, constants, createReadStream, fstatSync, openSync, readdirSync, readlinkSync } from 'node:fs'
+import { closeSync, constants, fstatSync, openSync, readdirSync, readlinkSync, readSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { isBelow, pathFrom, pathOf, type User, whyOutOfReach } from '../allow-list.js'
 import { codeOf } from '../errors.js'
 import { fileNameOf } from '../wanted.js'
@@ -34,7 +35,7 @@ export async function copyLocal(job: Job, to: Tree): Promise<Copied> {
   const { artefact, folders, dataDir, user } = job
   const path = resolve(folders[0], artefact.from)
   const source = new Source(user, to)
-  const fd = source.open(pathFrom(folders[0], path), path, READ)
+  const fd = source.open([{ from: pathFrom(folders[0], path), path }], READ)[0]?.fd ?? -1
   try {
     const real = readlinkSync(pathOf({ fd }))
     const refusal = whyOutOfReach(folders, dataDir, real)
@@ -47,6 +48,20 @@ export async function copyLocal(job: Job, to: Tree): Promise<Copied> {
   } finally {
     closeSync(fd)
   }
+}
+
+/** A change of user stops all threads, so one change opens so many entries. */
+const BATCH_ENTRIES = 32
+const chunk = Buffer.allocUnsafe(1024 * 1024)
+
+function* chunksOf(fd: number): Generator<Buffer> {
+  for (let bytes = readSync(fd, chunk); bytes > 0; bytes = readSync(fd, chunk)) yield chunk.subarray(0, bytes)
+}
+
+/** Where a file is opened, and how a reason names it. */
+interface Place {
+  readonly from: string
+  readonly path: string
 }
 
 class Source {
@@ -62,19 +77,20 @@ class Source {
     this.isPublic = user.uid === 0
   }
 
-  open(path: string, shown: string, flags: number): number {
+  /** After a failure the installer ends, which closes what is open. */
+  open(places: readonly Place[], flags: number): { readonly fd: number; readonly path: string }[] {
     try {
-      if (this.isPublic) closeSync(asUser(nobody, () => openSync(path, flags)))
+      if (this.isPublic) asUser(nobody, () => places.map(({ from }) => closeSync(openSync(from, flags))))
     } catch {
       this.isPublic = false
     }
-    return this.#asUser(shown, () => openSync(path, flags))
+    return this.#asUser(places, ({ from, path }) => ({ fd: openSync(from, flags), path }))
   }
 
   copyFile(fd: number, path: string, withMode = 0): Promise<string> {
     const { mode, mtime, size } = fstatSync(fd)
     this.#to.room.expect(size, 1)
-    return this.#to.save(path, { mode: mode | withMode, mtime }, createReadStream('', { fd, autoClose: false }))
+    return this.#to.save(path, { mode: mode | withMode, mtime }, chunksOf(fd))
   }
 
   /** The sum of a folder is that of `sha256sum`'s lines for its files, in the order of their paths' bytes. */
@@ -85,35 +101,40 @@ class Source {
   }
 
   /** Each entry is opened from the descriptor of its folder, so a link that appears meanwhile leads nowhere. */
-  async #walk(fd: number, folder: string): Promise<void> {
+  async #walk(folderFd: number, folder: string): Promise<void> {
     this.#to.folder(folder)
-    for (const entry of readdirSync(pathOf({ fd }), { withFileTypes: true })) {
-      const [from, path] = [`${pathOf({ fd })}/${entry.name}`, `${folder}/${entry.name}`]
-      if (entry.isSymbolicLink()) {
-        const target = this.#asUser(path, () => readlinkSync(from))
-        this.#to.link(path, target)
-        continue
-      }
-      if (!entry.isFile() && !entry.isDirectory()) throw specialFile(path)
-      const inner = this.open(from, path, READ | constants.O_NOFOLLOW)
-      try {
-        const found = fstatSync(inner)
-        if (found.isDirectory()) await this.#walk(inner, path)
-        else if (found.isFile()) this.#sums.push({ path: Buffer.from(path), sum: await this.copyFile(inner, path) })
+    const [links, others]: [Place[], Place[]] = [[], []]
+    for (const entry of readdirSync(pathOf({ fd: folderFd }), { withFileTypes: true })) {
+      const place = { from: `${pathOf({ fd: folderFd })}/${entry.name}`, path: `${folder}/${entry.name}` }
+      if (entry.isSymbolicLink()) links.push(place)
+      else if (entry.isFile() || entry.isDirectory()) others.push(place)
+      else throw specialFile(place.path)
+    }
+    for (const { path, target } of this.#asUser(links, ({ from, path }) => ({ path, target: readlinkSync(from) })))
+      this.#to.link(path, target)
+    for (let at = 0; at < others.length; at += BATCH_ENTRIES) {
+      // The installer must notice the end of its agent.
+      await nextTurn()
+      for (const { fd, path } of this.open(others.slice(at, at + BATCH_ENTRIES), READ | constants.O_NOFOLLOW)) {
+        const found = fstatSync(fd)
+        if (found.isDirectory()) await this.#walk(fd, path)
+        else if (found.isFile()) this.#sums.push({ path: Buffer.from(path), sum: await this.copyFile(fd, path) })
         else throw specialFile(path)
-      } finally {
-        closeSync(inner)
+        closeSync(fd)
       }
     }
   }
 
-  #asUser<Result>(shown: string, work: () => Result): Result {
-    try {
-      return asUser(this.#user, work)
-    } catch (cause) {
-      const code = codeOf(cause)
-      if (code === 'ENOENT' || code === 'ENOTDIR') throw new Error(`${shown} does not exist`, { cause })
-      throw code === 'EACCES' ? new Error(`user ${this.#user.name} may not read ${shown}`, { cause }) : cause
+  #asUser<Result>(places: readonly Place[], read: (place: Place) => Result): Result[] {
+    const explained = (place: Place): Result => {
+      try {
+        return read(place)
+      } catch (cause) {
+        const code = codeOf(cause)
+        if (code === 'ENOENT' || code === 'ENOTDIR') throw new Error(`${place.path} does not exist`, { cause })
+        throw code === 'EACCES' ? new Error(`user ${this.#user.name} may not read ${place.path}`, { cause }) : cause
+      }
     }
+    return places.length === 0 ? [] : asUser(this.#user, () => places.map(explained))
   }
 }

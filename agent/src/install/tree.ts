@@ -117,7 +117,11 @@ export class Tree {
   }
 
   /** Resolves with the SHA-256 of what it wrote. */
-  async save(path: string, facts: FileFacts, source: AsyncIterable<Uint8Array>): Promise<string> {
+  async save(
+    path: string,
+    facts: FileFacts,
+    source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  ): Promise<string> {
     const [file, hash] = [this.file(path, facts), createHash('sha256')]
     try {
       for await (const chunk of source) {
