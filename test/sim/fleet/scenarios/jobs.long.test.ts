@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { limits } from '../../../../keeper/src/base/limits.js'
 import { tokenHash } from '../../../../keeper/src/model/records/access.js'
 import { AgentHost } from '../agent-host.js'
 import { ROLE_FILE, version } from '../room.js'
@@ -115,6 +116,25 @@ test('the firings of a stopped job are skipped, and a new schedule counts from i
   await fleet.apply(files(EVERY_MINUTE))
   await fleet.pass(3_000)
   expect([await results(), starts.length]).toEqual([['skipped 1'], 0])
+})
+
+test('a name keeps its newest runs, and only a reader of its role sees them', async () => {
+  const { fleet, restart, started, runs } = await open(SELDOM, '', { ms: 1, code: 0 })
+  for (let count = 1; count <= limits.jobRunsKept + 2; count++) {
+    await restart()
+    await started(count)
+  }
+  await fleet.pass(1_000)
+  expect(fleet.records('jobrun')).toHaveLength(limits.jobRunsKept)
+  expect((await runs()).at(-1).firingMs).toBe(String(fleet.record('placement', PATH).job.last.firingWallMs))
+
+  await fleet.ask('access', 'CreateToken', { name: 'guest', hash: tokenHash('guest') })
+  fleet.operator.token = 'ops'
+  const access = '- { who: token:ops, may: [all] }\n- { who: token:guest, may: [read], on: [shop/] }'
+  await fleet.apply({ ...files(SELDOM), '_keeper/access.yaml': access })
+  fleet.operator.token = 'guest'
+  expect(await fleet.ask('deploy', 'Runs', {})).toEqual([{ runs: [], more: 0 }])
+  await expect(runs()).rejects.toThrow('there is no job push/room')
 })
 
 describe('while all keepers are down', () => {
