@@ -96,8 +96,9 @@ class JobPlanner {
   #betweenRuns(): JobStep {
     const { placement, stopped } = this.#name
     const { nowMs, hosts } = this.#fleet
-    // It moves first.
-    if (placement.host !== '' && (hosts.get(placement.host)?.state !== 'up' || !this.#place.isAtHome)) return {}
+    // It moves first. A job with data waits for its host instead, and its firing must then count as overdue.
+    const isAway = hosts.get(placement.host)?.state !== 'up' && !placement.program.data
+    if (placement.host !== '' && (isAway || !this.#place.isAtHome)) return {}
     const { passed, next } = this.#firings(nowMs)
     const [firing] = passed
     if (stopped && firing)
