@@ -27,6 +27,8 @@ export class Moves {
   readonly #spread: Spread
   readonly #checks: HostChecks
   readonly #listeningMs: number
+  /** To ask again would count the name on a further host. */
+  readonly #jobsBetterElsewhere = new Map<Name, boolean>()
   #evidence: Evidence | undefined
 
   constructor(fleet: Fleet, role: Role, spread: Spread, checks: HostChecks, listeningMs: number) {
@@ -112,8 +114,24 @@ export class Moves {
 
   /** May the next run of a job be on its host? One with data runs there also when the host is drained. */
   mayRunJob(name: Placed): boolean {
-    const isRefused = this.#checks.refusal(name.placement.host, this.#releaseOf(name).program) !== undefined
-    return !isRefused && (this.isPinnedHere(name) || this.whyLeave(name) === undefined)
+    if (this.#checks.refusal(name.placement.host, this.#releaseOf(name).program) !== undefined) return false
+    return this.isPinnedHere(name) || (this.whyLeave(name) === undefined && !this.#isJobBetterElsewhere(name))
+  }
+
+  /** A job that fails leaves its host only for a known cause, because most failures are those of its own work. */
+  #isJobBetterElsewhere(name: Placed): boolean {
+    const { host, job } = name.placement
+    const hasFailed = job?.fault?.kind === 'job-failed' || (job?.isDue && (currentRun(name)?.job?.failures ?? 0) > 0)
+    if (!hasFailed || !this.#hasOtherHost(name)) return false
+    const isBetter =
+      this.#jobsBetterElsewhere.get(name) ??
+      (this.#checks.verdict(host, name, name.placement).state === 'unable' && this.elsewhere(name).host !== '')
+    this.#jobsBetterElsewhere.set(name, isBetter)
+    return isBetter
+  }
+
+  #hasOtherHost({ placement }: Placed): boolean {
+    return this.#spread.candidates.some(([host]) => host !== placement.host)
   }
 
   /** Undefined for a name that does not fail, or that must stay whatever the hosts say. */
@@ -123,8 +141,7 @@ export class Moves {
     const { host } = placement
     const health = healths.get(name)
     const failure = health && failureOf(name, health, nowMs)
-    if (!failure || this.pinOf(name) !== undefined || this.#spread.candidates.every(([one]) => one === host))
-      return undefined
+    if (!failure || this.pinOf(name) !== undefined || !this.#hasOtherHost(name)) return undefined
     // A move wipes out the evidence by which a rollout takes its change back.
     if (this.#role.isOnTrial(instanceOf(path)) || nowMs - failure.sinceMs < limits.refusedMoveMs)
       return { wait: undefined }

@@ -48,6 +48,28 @@ describe('placement', () => {
     await fleet.until('three rooms', () => [0, 1, 2].every((at) => ['h0', 'h2'].includes(hostOf(at)?.name)), 20_000)
   })
 
+  test('a role that no host can run starts with the version that cures it', async () => {
+    const withArtefact = (from, count) => roleFile('v1', count, `, artefact: { from: ${from} }`)
+    const { fleet, hosts, room } = await open(withArtefact('bad.tgz', 0), { count: 0 })
+    for (const host of hosts)
+      host.fetch = async ({ from }) => from === 'bad.tgz' && Promise.reject(new Error('bad.tgz does not exist'))
+    await release(fleet, withArtefact('bad.tgz', 3))
+    await fleet.pass(5_000)
+    expect(await reasonOf(fleet)).toBe('no host can run it: h0, h1, h2: bad.tgz does not exist')
+    await release(fleet, withArtefact('good.tgz', 3))
+    await fleet.until('three rooms', () => room(0) && room(1) && room(2), 10_000)
+    expect(await fleet.rolloutsEnded()).toBe('done')
+  })
+
+  test('a job that cannot start on its host runs on another', async () => {
+    const job = roleFile('v1', 1, ', at: "0 0 29 2 *", artefact: { from: a.tgz }')
+    const { fleet, hosts, hostOf } = await open(job, { count: 0 })
+    await fleet.until('its place', () => fleet.record('placement', PATH)?.host === 'h0')
+    hosts[0].fetch = () => Promise.reject(new Error('a.tgz does not exist'))
+    await fleet.ask('deploy', 'Restart', { target: 'push/room' })
+    await fleet.until('its run', () => hostOf(0)?.name === 'h1', 20_000)
+  })
+
   test('a process that crashes on one host moves once, and one that crashes everywhere comes to rest', async () => {
     let isBroken = (_host: string) => false
     const onStart = ({ service }) => isBroken(service.computer.name) && service.clock.setTimer(5, () => service.exit(1))
