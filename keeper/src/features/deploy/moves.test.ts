@@ -243,12 +243,13 @@ describe('a process that keeps failing', () => {
   })
 
   test('leaves the one host on which it crashes, but not at once', () => {
-    const { failing, deploy, pass, moves } = world(3)
+    const { failing, deploy, pass, moves, named } = world(3)
     failing.h1 = crashing
     deploy('room', {}, { count: 3 })
     expect(moves).toEqual([])
     pass(30)
     expect(moves).toEqual(['h1>h0'])
+    expect(named('room-1').placement.wasCrashing).toBe(true)
   })
 
   test.for([

@@ -182,6 +182,8 @@ class RolePlanner {
       wallMs: nowMs,
       why: 'it was placed anew',
       ...release,
+      // A crash loop has not ended before the process has stayed up on its next host.
+      wasCrashing: placement?.movesTo === undefined ? undefined : placement.wasCrashing,
       failedOn: programOf(release.program) === programOf(placement?.program) ? placement?.failedOn : undefined,
       job,
       ...(storeEpoch > 1 && { storeEpoch }),
