@@ -340,7 +340,10 @@ class RolePlanner {
     const { next, wait } = planJob(this.#fleet, this.#role, name, {
       isAtHome: this.#moves.mayRunJob(name),
       isLost: () => !this.#moves.isPinnedHere(name) && this.#isLost(name),
-      lack: () => this.#spread.lack,
+      lack: () => {
+        const choice = this.#moves.place(name)
+        return 'why' in choice ? choice.why : 'no host took it in time'
+      },
       nextGeneration: (why) => this.#next(name, why),
     })
     this.#plan.watched.add(this.#role.name)

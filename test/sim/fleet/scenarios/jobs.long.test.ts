@@ -106,6 +106,17 @@ test('a firing that no host takes is overdue, and has failed at the next one', a
   expect(starts).toHaveLength(1)
 })
 
+test('a run that every host refuses has failed with their reason', async () => {
+  const { fleet, restart, recorded, runs } = await open(SELDOM)
+  await fleet.apply(files(SELDOM, ', user: stranger'))
+  for (const _ of [1, 2]) {
+    await fleet.pass(1_000)
+    await restart()
+  }
+  await recorded(1)
+  expect((await runs())[0]).toMatchObject({ result: 'failed', reason: expect.stringContaining('stranger') })
+})
+
 test('the firings of a stopped job are skipped, and a new schedule counts from its publish', async () => {
   const { fleet, recorded, results, starts } = await open(EVERY_MINUTE)
   await fleet.ask('operations', 'SetStopped', { target: 'push/room', stopped: true })
