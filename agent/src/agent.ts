@@ -9,9 +9,9 @@ import type { AgentOptions, Host } from './host.js'
 import { limits } from './limits.js'
 import { Link } from './link.js'
 import { type LocalProcess, type LocalRequest, serveLocally } from './local.js'
-import { type Machine, thisMachine } from './machine.js'
+import { type Machine, sleep, thisMachine } from './machine.js'
 import { closeDataFolder } from './own-files.js'
-import { requireLinux } from './platform.js'
+import { isHostStopping, requireLinux } from './platform.js'
 import { readMarkers } from './proc.js'
 import type {
   Ability,
@@ -29,6 +29,7 @@ import type {
   Used,
   WantedArtefact,
 } from './protocol.js'
+import { requireTools } from './shell.js'
 import { folderOf, newState, type Saved } from './state-file.js'
 import { Supervisor } from './supervisor.js'
 import { Trials } from './trials.js'
@@ -38,11 +39,12 @@ const features: readonly Feature[] = ['trials', 'data', 'process-values']
 
 /**
  * Runs an agent until `signal` aborts. The caller must then end the process: the programs run on, and the next agent adopts
- * them. Rejects E_INVALID_ARGUMENT, E_DATA_LOCKED, E_UNSUPPORTED, and when the keepers refuse the agent.
+ * them. While the host shuts down it stops them first. Rejects E_INVALID_ARGUMENT, E_DATA_LOCKED, E_UNSUPPORTED, and when the keepers refuse the agent.
  */
 export async function runAgent(options: AgentOptions, signal: AbortSignal): Promise<void> {
   requireLinux()
-  const stopped = once(signal, 'abort')
+  requireTools()
+  const stopped = once(signal, 'abort').then(isHostStopping)
   const allowed = await readAllowList(options.allowUsers, options.allowDirs)
   // The users of programs must reach their artefacts.
   process.umask(0o022)
@@ -62,7 +64,8 @@ export async function runAgent(options: AgentOptions, signal: AbortSignal): Prom
     allowed,
     thisMachine.readStates(dataDir, () => {}),
   ).catch((error: unknown) => options.tell(`cannot set the modes in --data-dir: ${reasonOf(error)}`))
-  await Promise.race([agent.run(), stopped]).finally(() => agent.close())
+  const ended = stopped.then((isForHost) => (isForHost ? agent.shutDown() : []))
+  await Promise.race([agent.run(), ended]).finally(() => agent.close())
 }
 
 /** Hands orders to the supervisors of a host, and their reports to the keepers. */
@@ -86,6 +89,8 @@ export class Agent {
       machine,
       allowed,
       survivors,
+      isShuttingDown: false,
+      diskFault: '',
       artefacts: machine.openArtefacts(join(options.dataDir, 'artefacts'), allowed, (artefact) =>
         this.#login(artefact),
       ),
@@ -102,7 +107,10 @@ export class Agent {
   run(): Promise<never> {
     const { dataDir, tell, connection, machine } = this.#host
     for (const saved of machine.readStates(dataDir, tell)) this.#supervise(saved)
-    this.#every(limits.lookMs, () => this.#look())
+    this.#every(limits.lookMs, () => {
+      for (const supervisor of this.#supervisors.values()) supervisor.look()
+    })
+    this.#every(limits.usageMs, () => void Promise.all([this.#lookAtDisk(), this.#link.showRenewedCertificate()]))
     this.#every(limits.tidyMs, () => void this.#tidy().catch(() => {}))
     this.#every(limits.dataFoldersMs, () => void this.#report())
     machine.setTimer(limits.firstOrdersMs, () => {
@@ -121,11 +129,26 @@ export class Agent {
     await Promise.all([...this.#supervisors.values()].map(({ file }) => file.save()))
   }
 
+  /** Drains and stops all processes, and resolves when the keepers know that or are out of reach. The next agent starts them. */
+  async shutDown(): Promise<string[]> {
+    const host = this.#host
+    const living = (): string[] => [...this.#supervisors].flatMap(([path, { saved }]) => (saved.started ? [path] : []))
+    const isResting = ({ saved }: Supervisor): boolean => ['stopped', 'done'].includes(saved.report.state)
+    const paths = living()
+    host.tell(`the host shuts down: stopping ${paths.length} processes`)
+    host.isShuttingDown = true
+    for (const supervisor of this.#supervisors.values()) supervisor.wake()
+    while (![...this.#supervisors.values()].every(isResting)) await sleep(host.machine, limits.lookMs)
+    await Promise.race([this.#report(), sleep(host.machine, limits.awayMs)])
+    return paths
+  }
+
   /** Answers the keepers, and the command line on this host. */
   async answer(request: Question | LocalRequest): Promise<unknown> {
     if (request.kind === 'usage') return this.#usage()
     if (request.kind === 'delete-data') await this.#deleteData(request.path)
     if (request.kind === 'delete-data' || request.kind === 'report') return this.#report().then(() => true)
+    if (request.kind === 'shutdown') return this.shutDown()
     if (request.kind === 'ps') {
       const usage = await this.#usage()
       return this.#reports().map(
@@ -163,11 +186,10 @@ export class Agent {
   }
 
   async #usage(): Promise<Record<string, Used>> {
-    const { proc } = this.#host.machine
     const usage: Record<string, Used> = {}
     for (const [path, { running }] of this.#supervisors) {
-      running?.measure(limits.memoryMs)
-      if (running) usage[path] = { ...running.usage, descriptors: await proc.descriptorsOf(running.pid) }
+      await running?.measure(limits.memoryMs)
+      if (running) usage[path] = { ...running.usage, descriptors: await running.tree.descriptors() }
     }
     return usage
   }
@@ -291,11 +313,14 @@ export class Agent {
     if (!isDeepStrictEqual(ability, this.#ability)) this.#ability = ability
   }
 
-  #look(): void {
-    for (const { running, log, saved } of this.#supervisors.values()) {
-      running?.look()
-      log.trim(saved.order.program.logs).catch((error: unknown) => log.note(`lines are lost here: ${reasonOf(error)}`))
-    }
+  async #lookAtDisk(): Promise<void> {
+    const host = this.#host
+    const fault = (await host.machine.isFull(host.dataDir))
+      ? 'the disk of its agent is full: its log lines are lost'
+      : ''
+    if (fault === host.diskFault) return
+    host.diskFault = fault
+    for (const supervisor of this.#supervisors.values()) supervisor.wake()
   }
 
   /** Removes old artefacts, and the folders of names that left long ago. */

@@ -4,7 +4,8 @@ import { spawn } from 'node:child_process'
 import type { FedConfigs } from '@keeper/sdk'
 import { codeOf, reasonOf } from './errors.js'
 import { limits } from './limits.js'
-import { identify, killAll, signal as sendSignal } from './proc.js'
+import { identify, signal as sendSignal } from './proc.js'
+import { Tree } from './tree.js'
 
 export interface Check {
   /** `{file}` stands for the file to check. No shell reads it. */
@@ -62,7 +63,7 @@ export async function runCheck(check: Check, file: string, signal: AbortSignal):
   if (id) {
     // The group reaches its children where there is no /proc.
     if (!sendSignal(-id.pid, 'SIGKILL')) child.kill('SIGKILL')
-    await killAll(marker, id)
+    await new Tree(id, marker).end()
     // A child that escaped may keep the pipes open.
     const timer = setTimeout(() => {
       for (const stream of [child.stdout, child.stderr]) stream.destroy()

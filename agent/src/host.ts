@@ -39,6 +39,10 @@ export interface Host extends AgentOptions {
   readonly survivors: ReadonlySet<string>
   /** Resolves when the keepers have sent their orders, or cannot be reached. Nothing starts before. */
   readonly informed: Promise<void>
+  /** All processes stop, and none starts. */
+  isShuttingDown: boolean
+  /** Why logs are not written; empty if they are. */
+  diskFault: string
   /** Resolves when the process of a session has drained and stopped, or the keepers cannot tell it to. */
   drain(request: { path: string; session: string; why: string }, signal: AbortSignal): Promise<void>
   /** Sends the reports that have changed. Resolves when the keepers have them, or cannot be reached. */

@@ -1,15 +1,10 @@
-/** From a program of a role file to a process. No shell reads any of it. */
+/** From a program of a role file to the identity, words and environment of a process. */
 
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { closeSync, fchownSync } from 'node:fs'
 import { isIPv6 } from 'node:net'
 import { resolve } from 'node:path'
 import type { User } from './allow-list.js'
-import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { limits } from './limits.js'
-import type { ProgramLog } from './machine.js'
 import { type PortNumbers, portNamed } from './ports.js'
 import type { ProbeTarget } from './probe.js'
 import type { Order, Program } from './protocol.js'
@@ -29,9 +24,14 @@ export interface Launch {
   readonly token: string
   /** A folder that its user may write to. */
   readonly stateDir: string
+  /** Seals the secrets in that folder. */
+  readonly lastGoodKey?: string
   /** It has no last good values, so it cannot run before a keeper answers. */
   readonly needsKeepers?: boolean
 }
+
+/** These keys say that a program has no SDK. */
+export const needsProxy = ({ up, render, pprof }: Program): boolean => (up ?? render ?? pprof) !== undefined
 
 export const versionOf = ({ version, artefact }: Program): string => version ?? (artefact ? fileNameOf(artefact) : '')
 
@@ -100,6 +100,7 @@ export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
     USER: user.name,
     LOGNAME: user.name,
     KEEPER_STATE_DIR: stateDir,
+    KEEPER_LAST_GOOD_KEY: order.program.env?.KEEPER_LAST_GOOD_KEY_FILE ? undefined : launch.lastGoodKey,
     ...(launch.needsKeepers && { KEEPER_JOIN_TIMEOUT_MS: String(limits.firstJoinMs) }),
     ...Object.fromEntries(own.map(([name, value]) => [name, expand(String(value), launch)])),
     ...Object.fromEntries(
@@ -116,43 +117,5 @@ export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
     KEEPER_ENDPOINTS: endpoints.join(','),
     KEEPER_CACERT: tls?.ca && resolve(tls.ca),
     KEEPER_TOKEN: token,
-  }
-}
-
-/** Undefined for the agent's own user. */
-export const otherUser = ({ uid, gid }: User): Pick<User, 'uid' | 'gid'> | undefined =>
-  uid === process.getuid?.() ? undefined : { uid, gid }
-
-/** Starts the process in a session of its own, so that it outlives the agent. Rejects with a reason for people. */
-export async function spawnProgram(host: Host, launch: Launch, log: ProgramLog): Promise<ChildProcess> {
-  const { order, user, cwd } = launch
-  const { command, limits: { openFiles } = {} } = order.program
-  // Node cannot set a resource limit. prlimit sets it and becomes the program.
-  const limited = openFiles === undefined ? [] : ['prlimit', `--nofile=${openFiles}`, '--']
-  const [file = '', ...args] = [...limited, ...command.map((word) => expand(word, launch))]
-  const env = environmentOf(host, launch)
-  const other = otherUser(user)
-  const output = log.open()
-  try {
-    // A program may open /dev/stdout only if the file is its user's.
-    if (other && output !== undefined) fchownSync(output, user.uid, user.gid)
-    const child = spawn(file, args, {
-      cwd,
-      env,
-      detached: true,
-      stdio: ['ignore', output ?? 'ignore', output ?? 'ignore'],
-      ...other,
-    })
-    await once(child, 'spawn')
-    return child
-  } catch (cause) {
-    const reasons: Readonly<Record<string, string>> = {
-      ENOENT: `there is no such command in ${file.includes('/') ? cwd : 'PATH'}`,
-      EACCES: `user ${user.name} may not execute it in ${cwd}`,
-      E2BIG: 'its arguments are too long',
-    }
-    throw new Error(`cannot start ${file}: ${reasons[codeOf(cause)] ?? reasonOf(cause)}`, { cause })
-  } finally {
-    if (output !== undefined) closeSync(output)
   }
 }

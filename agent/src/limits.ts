@@ -14,6 +14,24 @@ export const limits = {
   quickLooks: 20,
   usageMs: 5_000,
   memoryMs: 1_000,
+  /** A list of the host's processes serves so long for measuring. */
+  censusMs: 200,
+  /** The pages that the processes of a tree share are counted so often, unless the tree changes or nears its limit. */
+  sharedMs: 60_000,
+  treePauseMsMax: 100,
+  /** After so many looks the agent checks that the relay of a log lives. */
+  relayLooks: 8,
+  /** After the end of a program its parent has this time for the exit code, and its relay for the last output. */
+  scriptEndMs: 5_000,
+  /** After so long without output, the agent adds its lines to a log at once. */
+  quietLogMs: 200,
+  notesHeldMax: 100,
+  logReadAttempts: 20,
+  /** A disk with less room counts as full. */
+  fullBytes: 16 * 1024,
+  /** A slot that an agent before 0.6.0 held must be confirmed within this time. */
+  claimMs: 15_000,
+  systemdMs: 5_000,
   /** The timeout of a probe lies within its rhythm, so a program that hangs is unhealthy after at most 17 s. */
   probeMs: 2_000,
   probeEveryMs: 5_000,
@@ -62,7 +80,7 @@ export const limits = {
   logBytes: 64 * MiB,
   logsKept: 5,
   logsKeptMax: 100,
-  /** A rotated file is at most so much larger than its size. The rest is dropped. */
+  /** A file that is copied and truncated is at most so much larger than its size. The rest is dropped. */
   logExcessBytes: 32 * MiB,
   logPageBytes: 256 * 1024,
   artefactBytesMax: 8 * 1024 * MiB,

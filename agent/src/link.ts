@@ -1,4 +1,6 @@
 import { setMaxListeners } from 'node:events'
+import { readFile } from 'node:fs/promises'
+import { createSecureContext } from 'node:tls'
 import { codeOf, reasonOf } from './errors.js'
 import type { AgentOptions } from './host.js'
 import { limits } from './limits.js'
@@ -20,6 +22,7 @@ export class Link {
   readonly #options: AgentOptions
   readonly #machine: Machine
   #keeper: Session | undefined
+  #certificate = ''
   /** Aborted while the keepers are out of reach. */
   #reach = new AbortController()
   #cancelAway: () => void = () => {}
@@ -36,6 +39,7 @@ export class Link {
    */
   async follow(onStream: () => Following, onMessage: (message: Message) => void): Promise<never> {
     const { tell } = this.#options
+    await this.showRenewedCertificate()
     const keeper = await this.#join()
     this.#keeper = keeper
     this.#reached()
@@ -79,6 +83,22 @@ export class Link {
       }
     }
     return undefined
+  }
+
+  /** A connection keeps the certificate that it began with, and the keepers warn of that one. */
+  async showRenewedCertificate(): Promise<void> {
+    const { cert: certFile, key: keyFile } = this.#options.connection.tls ?? {}
+    if (!certFile || !keyFile) return
+    try {
+      const [cert, key] = await Promise.all([readFile(certFile, 'utf8'), readFile(keyFile)])
+      if (cert === this.#certificate) return
+      // It throws while only one of the two files is new.
+      createSecureContext({ cert, key })
+      if (this.#certificate) this.#keeper?.program.reconnect?.('the certificate was renewed')
+      this.#certificate = cert
+    } catch {
+      // The connection that works stays.
+    }
   }
 
   async leave(): Promise<void> {

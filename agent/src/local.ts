@@ -14,6 +14,7 @@ import type { LogQuestion, Report, Used } from './protocol.js'
 export type LocalRequest =
   | LogQuestion
   | { readonly kind: 'ps' }
+  | { readonly kind: 'shutdown' }
   | { readonly kind: 'stop' | 'start'; readonly path: string }
 
 /** One row of the answer to `ps`. */

@@ -1,14 +1,16 @@
-import { appendFileSync, closeSync, mkdtempSync, openSync, readdirSync, rmSync, writeSync } from 'node:fs'
+import { appendFileSync, closeSync, mkdtempSync, openSync, readdirSync, rmSync, statSync, writeSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { Log } from './log.js'
+import { copyAndTruncate } from './old-log.js'
 
 let folder
 let log
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'keeper-log-'))
-  log = new Log(join(folder, 'log'))
+  log = new Log(folder)
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
@@ -21,30 +23,74 @@ async function read(lines, from = '') {
   return { text, cursor: page.cursor }
 }
 
-test.each([
-  ['appends', 'a'],
-  ['opened the file itself', 'w'],
-])('a follower gets each line once across rotations, from a program that %s', async (_name, flags) => {
-  const output = openSync(join(folder, 'log'), flags)
-  let [written, seen] = ['', await read(0)]
-  for (let round = 1; round <= 9; round++) {
-    const text = `round ${round}\n`.repeat(25_001)
-    written += text
-    writeSync(output, text)
-    await log.trim({ size: 300_000, keep: 2 })
-    if (round % 3 > 0) continue
+const logs = () => readdirSync(folder).filter((name) => name.startsWith('log'))
+
+test('a follower gets each line once while the relay rotates, also from the next agent', async () => {
+  const { output, relay } = await log.open(process.getuid(), { size: 50_000, keep: 30 })
+  const text = Array.from({ length: 100_000 }, (_, at) => `${at}\n`).join('')
+  let seen = await read(0)
+  const written = writeFile(join(folder, 'output'), text).finally(() => closeSync(output))
+  while (seen.text.length < text.length) {
+    await new Promise(setImmediate)
+    log = new Log(folder)
     const next = await read(0, seen.cursor)
     seen = { ...next, text: seen.text + next.text }
   }
-  closeSync(output)
-  expect(seen.text === written).toBe(true)
-  expect(readdirSync(folder)).toEqual(['log', 'log.1', 'log.2'])
+  await written
+  await log.end({ relay })
+  expect(seen.text === text).toBe(true)
+  expect(logs().length).toBeGreaterThan(9)
+  for (const name of logs()) expect(statSync(join(folder, name)).size).toBeLessThan(60_000)
 })
 
-test('the last lines reach back into rotated files', async () => {
+test('the relay keeps so many older files, and the last lines reach back into them', async () => {
+  const { output, relay } = await log.open(process.getuid(), { size: 1_000, keep: 2 })
+  const lines = Array.from({ length: 2_000 }, (_, at) => `${at}\n`)
+  writeSync(output, lines.join(''))
+  closeSync(output)
+  await log.end({ relay })
+  expect(logs()).toEqual(['log', 'log.1', 'log.2'])
+  for (const count of [1, 2, 350]) expect((await read(count)).text).toBe(lines.slice(-count).join(''))
+  expect((await read(0)).text).toBe('')
+})
+
+test('the relay goes on after many short writes', async () => {
+  const { output, relay } = await log.open(process.getuid(), { size: 1_000 })
+  for (let line = 0; line < 40; line++) {
+    writeSync(output, `${line}\n`)
+    await expect.poll(async () => (await read(1)).text, { interval: 1, timeout: 10_000 }).toBe(`${line}\n`)
+  }
+  closeSync(output)
+  await log.end({ relay })
+})
+
+test('a line of the agent never lands inside a line of the program', async () => {
+  const { output, relay } = await log.open(process.getuid())
+  log.begin('first')
+  writeSync(output, 'one ')
+  log.note('second')
+  writeSync(output, 'line')
+  closeSync(output)
+  await log.end({ relay })
+  expect((await read(10)).text.replace(/^\S+Z /gm, '')).toBe('keeper: first\none line\nkeeper: second\n')
+})
+
+test.each([
+  ['appends', 'a'],
+  ['opened the file itself', 'w'],
+])('the log of an earlier agent is rotated under a program that %s', async (_name, flags) => {
+  const output = openSync(join(folder, 'log'), flags)
+  const rounds = [1, 2, 3].map((round) => `round ${round}\n`.repeat(25_001))
+  for (const text of rounds) {
+    writeSync(output, text)
+    await copyAndTruncate(join(folder, 'log'), 100_000, 2)
+  }
+  closeSync(output)
+  expect((await read(1e6)).text === rounds.slice(1).join('')).toBe(true)
+  expect(logs()).toEqual(['log', 'log.1', 'log.2'])
+})
+
+test('a cursor of an earlier agent goes on in the newest file', async () => {
   appendFileSync(join(folder, 'log'), 'a\nb\n')
-  await log.trim({ size: 0 })
-  appendFileSync(join(folder, 'log'), 'c\n')
-  const texts = await Promise.all([0, 1, 2, 100].map(async (lines) => (await read(lines)).text))
-  expect(texts).toEqual(['', 'c\n', 'b\nc\n', 'a\nb\nc\n'])
+  expect((await read(0, '3:2')).text).toBe('b\n')
 })

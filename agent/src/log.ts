@@ -1,160 +1,186 @@
-import { appendFileSync, closeSync, ftruncateSync, openSync, readSync, statSync } from 'node:fs'
-import { type FileHandle, open, rename, rm } from 'node:fs/promises'
-import { pathOf } from './allow-list.js'
+/** Writes the output of one name to `log`, and before it `log.1`, `log.2` and so on. */
+
+import { execFile } from 'node:child_process'
+import * as fs from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { promisify } from 'node:util'
+import { reasonOf } from './errors.js'
 import { limits } from './limits.js'
+import { readLog } from './log-reader.js'
+import { copyAndTruncate } from './old-log.js'
+import { isAlive, type ProcessId } from './proc.js'
 import type { LogPage, LogQuestion, Program } from './protocol.js'
+import type { Running, Started } from './running.js'
+import { killScript, startScript, toolOf } from './shell.js'
 
-const CHUNK_BYTES = 1024 * 1024
-const NEWLINE = 10
+/**
+ * Copies the pipe to the log until the last writer has closed it. `dd` ends after a number of reads and leaves the rest in the
+ * pipe, so a rename between two rounds loses nothing. Fewer reads, which it prints as `3+5 records in`, mean
+ * the end. Output that the disk refuses is dropped, because the program must not wait.
+ */
+const relayScript = `umask 077
+size=$1 keep=$2 lost=
+while :; do
+  read -r a b <rotation && size=$a keep=$b
+  have=$(stat -c %s log) || have=0
+  if [ "$have" -ge "$size" ]; then
+    n=$keep
+    while [ -e log.$n ]; do rm -f log.$n; n=$((n + 1)); done
+    n=$keep
+    while n=$((n - 1)); [ $n -gt 0 ]; do [ -e log.$n ] && mv log.$n log.$((n + 1)); done
+    mv log log.1
+    have=0
+  fi
+  block=$((size > 1048576 ? 16384 : size / 64 + 64))
+  count=$(((size - have) / block))
+  count=$((count > 256 ? 256 : count < 8 ? 8 : count))
+  [ "$lost" ] && printf '\\nkeeper: lines are lost above: the log could not be written\\n' >>log && lost=
+  [ "$lost" ] && count=1
+  if said=$(dd bs=$block count=$count 2>&1 >>log); then
+    said=\${said% records in*}
+    [ $((\${said##*[!0-9+]})) -lt $count ] && exit
+  else
+    lost=1
+    timeout -s KILL 1 cat >/dev/null && exit
+  fi
+done`
 
-/** A place in a log: in the file that is `age` rotations old. */
-interface Place {
-  readonly age: number
-  readonly offset: number
-}
+const rotationOf = ({ size = limits.logBytes, keep = limits.logsKept }: Program['logs'] = {}): [number, number] => [
+  size,
+  keep,
+]
 
-/** The output of one name: `log`, and before it `log.1`, `log.2` and so on. The process writes to the file itself. */
+/** A program writes to a pipe, and a relay copies that to the files. Both run on without an agent. */
 export class Log {
+  readonly #folder: string
   readonly #file: string
-  #rotations = 0
-  #isRotating = false
-  /** Reads and rotations take turns. */
-  #turn: Promise<unknown> = Promise.resolve()
+  readonly #pipe: string
+  /** Lines of the agent wait here while a program writes, because they could land inside one of its lines. */
+  #held: string[] | undefined
+  #rotation = ''
+  #isBusy = false
+  #looks = 0
 
-  constructor(file: string) {
-    this.#file = file
+  constructor(folder: string) {
+    this.#folder = folder
+    this.#file = join(folder, 'log')
+    this.#pipe = join(folder, 'output')
   }
 
-  /** A descriptor for a process; the caller closes it. On a full disk the process runs without a log. */
-  open(): number | undefined {
+  /** The output for a program; the caller closes it. On a disk without room for the pipe, the program runs without a log. */
+  async open(uid: number, logs: Program['logs']): Promise<{ output: number; relay?: ProcessId }> {
+    let output: number | undefined
     try {
-      return openSync(this.#file, 'a', 0o640)
-    } catch {
-      return undefined
+      fs.mkdirSync(this.#folder, { recursive: true, mode: 0o711 })
+      if (!fs.existsSync(this.#pipe)) await promisify(execFile)(toolOf('mkfifo'), ['-m', '600', this.#pipe])
+      // Also for reading: a program must not get SIGPIPE while its relay is started again.
+      output = fs.openSync(this.#pipe, 'r+')
+      // A program may open /dev/stderr only if the pipe is its user's.
+      fs.fchownSync(output, uid, -1)
+      return { output, relay: await this.#startRelay(logs) }
+    } catch (error) {
+      if (output !== undefined) fs.closeSync(output)
+      this.note(`the output is lost: ${reasonOf(error)}`)
+      return { output: fs.openSync('/dev/null', 'w') }
     }
+  }
+
+  /** A program writes from here on, until `end`. */
+  begin(line?: string): void {
+    if (line) this.note(line)
+    this.#held ??= []
+    this.#looks = 0
+  }
+
+  /** Keeps the log of a running program in order. Resolves with true if `started` has changed. Never rejects. */
+  async tend({ started }: Running, logs: Program['logs']): Promise<boolean> {
+    // Most calls have nothing to do, and 50 processes make 200 of them in a second.
+    if (this.#isBusy || (started.parent && this.#looks++ % limits.relayLooks > 0)) return false
+    this.#isBusy = true
+    try {
+      if (!started.parent) await copyAndTruncate(this.#file, ...rotationOf(logs))
+      if (!started.relay) return false
+      this.#tellRotation(logs)
+      if (isAlive(started.relay) || !isAlive(started.id)) return false
+      killScript(started.relay)
+      started.relay = await this.#startRelay(logs)
+      return true
+    } catch (error) {
+      this.note(`lines are lost above: ${reasonOf(error)}`)
+      return false
+    } finally {
+      this.#isBusy = false
+    }
+  }
+
+  /** Resolves when the last output of a program is written. A child that escaped may keep the pipe open. */
+  async end(started: Started): Promise<void> {
+    while (this.#isBusy) await sleep(5)
+    const { relay } = started
+    const deadline = performance.now() + limits.scriptEndMs
+    while (relay && isAlive(relay) && performance.now() < deadline) await sleep(5)
+    if (relay && isAlive(relay)) {
+      killScript(relay)
+      fs.rmSync(this.#pipe, { force: true })
+    }
+    const held = this.#held ?? []
+    this.#held = undefined
+    this.#append(held.join(''), false)
   }
 
   /** Adds a line of the agent's own. */
   note(line: string): void {
+    const text = `${new Date().toISOString()} keeper: ${line}\n`
+    const held = this.#held
+    if (!held) this.#append(text, false)
+    else if ((held.length > 0 || !this.#append(text, true)) && held.length < limits.notesHeldMax) held.push(text)
+  }
+
+  async read(question: Pick<LogQuestion, 'lines' | 'cursor'>): Promise<LogPage> {
+    return readLog(this.#file, question)
+  }
+
+  /** With `isShared` it writes only between two lines of a quiet program. False if it has not written. */
+  #append(text: string, isShared: boolean): boolean {
+    if (text === '') return true
+    let descriptor: number | undefined
     try {
-      appendFileSync(this.#file, `${new Date().toISOString()} keeper: ${line}\n`, { mode: 0o640 })
+      descriptor = fs.openSync(this.#file, 'a+', 0o600)
+      const { size, mtimeMs } = fs.fstatSync(descriptor)
+      const last = Buffer.from('\n')
+      fs.readSync(descriptor, last, 0, 1, Math.max(0, size - 1))
+      const isInLine = last.toString() !== '\n'
+      if (isShared && (isInLine || size === 0 || Date.now() - mtimeMs < limits.quietLogMs)) return false
+      fs.writeSync(descriptor, isInLine ? `\n${text}` : text)
+      return true
     } catch {
       // The disk is full.
-    }
-  }
-
-  /** Rotates the file if it takes `size` bytes of the disk. Rejects when lines were lost. */
-  async trim({ size = limits.logBytes, keep = limits.logsKept }: Program['logs'] = {}): Promise<void> {
-    const found = statSync(this.#file, { throwIfNoEntry: false })
-    if (!found || this.#isRotating || Math.min(found.size, found.blocks * 512) < size) return
-    this.#isRotating = true
-    await this.#inTurn(() => this.#rotate(size, keep)).finally(() => {
-      this.#isRotating = false
-    })
-  }
-
-  read({ lines, cursor }: Pick<LogQuestion, 'lines' | 'cursor'>): Promise<LogPage> {
-    return this.#inTurn(async () => {
-      const [rotations = 0, offset = 0] = cursor.split(':').map((part) => Number.parseInt(part, 10) || 0)
-      // The count of rotations begins anew with each agent.
-      const age = Math.min(Math.max(0, this.#rotations - rotations), limits.logsKeptMax)
-      return this.#page(cursor === '' ? await this.#lastLines(lines) : { age, offset })
-    })
-  }
-
-  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
-    const result = this.#turn.then(work)
-    this.#turn = result.catch(() => {})
-    return result
-  }
-
-  #aged(age: number): string {
-    return age === 0 ? this.#file : `${this.#file}.${age}`
-  }
-
-  /** The process keeps its descriptor, so the file is copied and truncated, not renamed. */
-  async #rotate(size: number, keep: number): Promise<void> {
-    for (let age = keep; age <= limits.logsKeptMax; age++) await rm(this.#aged(age), { force: true })
-    for (let age = keep - 1; age >= 1; age--) await rename(this.#aged(age), this.#aged(age + 1)).catch(() => {})
-    const log = await open(this.#file, 'r+')
-    let copy: FileHandle | undefined
-    try {
-      copy = await open(this.#aged(1), 'w', 0o640)
-      await moveAll(log, copy, size + limits.logExcessBytes)
-    } catch (error) {
-      await log.truncate()
-      throw error
+      return false
     } finally {
-      this.#rotations++
-      await Promise.all([log.close(), copy?.close()])
+      if (descriptor !== undefined) fs.closeSync(descriptor)
     }
   }
 
-  async #page({ age, offset }: Place): Promise<LogPage> {
-    const { start, end } = extentOf(this.#aged(age))
-    const from = age === 0 && offset > end ? start : Math.max(start, offset)
-    if (from >= end && age > 0) return this.#page({ age: age - 1, offset: 0 })
-    const bytes = await readPart(this.#aged(age), from, Math.min(end, from + limits.logPageBytes))
-    const next = from + bytes.length
-    const base64 = bytes.toString('base64')
-    return { base64, cursor: `${this.#rotations - age}:${next}`, more: age > 0 || next < end }
+  async #startRelay(logs: Program['logs']): Promise<ProcessId> {
+    this.#tellRotation(logs)
+    // To open a pipe for reading waits until it has a writer.
+    const writer = fs.openSync(this.#pipe, 'r+')
+    const input = fs.openSync(this.#pipe, 'r')
+    const script = { name: 'keeper-log', text: relayScript, args: rotationOf(logs), cwd: this.#folder, input }
+    return startScript(script).finally(() => {
+      for (const descriptor of [writer, input]) fs.closeSync(descriptor)
+    })
   }
 
-  async #lastLines(lines: number): Promise<Place> {
-    let left = lines
-    for (let age = 0; ; age++) {
-      const { start, end } = extentOf(this.#aged(age))
-      if (age > 0 && end === 0) return { age, offset: 0 }
-      for (let to = end; to > start; to -= limits.logPageBytes) {
-        const from = Math.max(start, to - limits.logPageBytes)
-        const bytes = await readPart(this.#aged(age), from, to)
-        for (let at = bytes.length - 1; at >= 0; at--)
-          if (bytes[at] === NEWLINE && left-- === 0) return { age, offset: from + at + 1 }
-      }
+  #tellRotation(logs: Program['logs']): void {
+    const text = `${rotationOf(logs).join(' ')}\n`
+    if (text === this.#rotation) return
+    try {
+      fs.writeFileSync(join(this.#folder, 'rotation'), text, { mode: 0o600 })
+      this.#rotation = text
+    } catch {
+      // The disk is full. The relay keeps the figures that it has.
     }
   }
-}
-
-/** A program that opened /dev/stdout itself writes on at its old offset after a truncation, which leaves a hole in front. */
-function extentOf(file: string): { readonly start: number; readonly end: number } {
-  const { size = 0, blocks = 0 } = statSync(file, { throwIfNoEntry: false }) ?? {}
-  if (blocks * 512 >= size) return { start: 0, end: size }
-  // The count of blocks does not say where the hole ends, because file systems may compress.
-  const descriptor = openSync(file, 'r')
-  const byte = Buffer.alloc(1)
-  let [start, text] = [0, size]
-  while (start < text) {
-    const middle = Math.floor((start + text) / 2)
-    readSync(descriptor, byte, 0, 1, middle)
-    if (byte[0] === 0) start = middle + 1
-    else text = middle
-  }
-  closeSync(descriptor)
-  return { start, end: size }
-}
-
-async function readPart(file: string, from: number, to: number): Promise<Buffer> {
-  if (to <= from) return Buffer.alloc(0)
-  const handle = await open(file)
-  const { buffer, bytesRead } = await handle
-    .read(Buffer.alloc(to - from), 0, to - from, from)
-    .finally(() => handle.close())
-  return buffer.subarray(0, bytesRead)
-}
-
-/** Copies until nothing is new, then truncates at once. Offsets stay as they were. Rejects after `bytesMax`. */
-async function moveAll(log: FileHandle, copy: FileHandle, bytesMax: number): Promise<void> {
-  const buffer = Buffer.allocUnsafe(CHUNK_BYTES)
-  const { start } = extentOf(pathOf(log))
-  for (let at = start; at - start < bytesMax; at += CHUNK_BYTES) {
-    let [filled, read] = [0, 0]
-    do {
-      read = readSync(log.fd, buffer, filled, CHUNK_BYTES - filled, at + filled)
-      filled += read
-    } while (read > 0 && filled < CHUNK_BYTES)
-    if (read === 0) ftruncateSync(log.fd)
-    await copy.write(buffer, 0, filled, at)
-    if (read === 0) return
-  }
-  throw new Error('the process writes faster than its log is rotated')
 }

@@ -1,6 +1,6 @@
 /** The clock, processes, files and connections that an agent uses. The simulator hands in its own. */
 
-import { chown, mkdir, readdir, stat } from 'node:fs/promises'
+import { chown, mkdir, readdir, stat, statfs } from 'node:fs/promises'
 import { hostname, totalmem } from 'node:os'
 import { join } from 'node:path'
 import { type JoinOptions, Keeper } from '@keeper/sdk'
@@ -10,20 +10,25 @@ import { removeTree } from './as-user.js'
 import { whyNotRunnable } from './command.js'
 import { DataFolders } from './data.js'
 import type { Host } from './host.js'
-import { type Launch, spawnProgram } from './launch.js'
+import type { Launch } from './launch.js'
 import { limits } from './limits.js'
 import { Log } from './log.js'
+import { type Ending, readEnding, spawnProgram } from './parent.js'
 import { listeningPorts } from './ports.js'
 import * as proc from './proc.js'
+import type { Started } from './running.js'
 import { readStates, type Saved, StateFile } from './state-file.js'
+import { Tree } from './tree.js'
 
-export interface Child {
-  readonly pid?: number | undefined
-  once(event: 'exit', listener: (code: number | null, signal: string | null) => void): unknown
+/** A program that this agent has started. */
+export interface Child extends Pick<Started, 'id' | 'parent' | 'relay'> {
+  /** Resolves when its parent has ended, with the program's exit code unless the parent was killed. */
+  readonly exited: Promise<number | null>
 }
 
-export type Session = Pick<Keeper, 'call' | 'leave' | 'onConnection' | 'status'>
-export type ProgramLog = Pick<Log, 'open' | 'note' | 'trim' | 'read'>
+export type ProcessTree = Pick<Tree, 'find' | 'signal' | 'end' | 'spent' | 'descriptors'>
+export type Session = Pick<Keeper, 'call' | 'leave' | 'onConnection' | 'status' | 'program'>
+export type ProgramLog = Pick<Log, 'open' | 'begin' | 'tend' | 'end' | 'note' | 'read'>
 export type SavedFile = Pick<StateFile, 'save' | 'remove'>
 export type ArtefactFolder = Pick<Artefacts, 'fetch' | 'prune'>
 export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'>
@@ -31,7 +36,10 @@ export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'>
 export interface Machine {
   /** Of the agent's own process. */
   readonly pid: number
-  readonly proc: Omit<typeof proc, 'readMarkers'>
+  readonly proc: Pick<typeof proc, 'exists' | 'seemsAlive' | 'isAlive' | 'signal'>
+  treeOf(leader: proc.ProcessId | undefined, marker: string): ProcessTree
+  readEnding(started: Started): Ending | undefined
+  isFull(folder: string): Promise<boolean>
   hostname(): string
   /** Of the machine, or of the agent's container if that has less. */
   memoryBytes(): number
@@ -45,7 +53,7 @@ export interface Machine {
   spawn(host: Host, launch: Launch, log: ProgramLog): Promise<Child>
   readStates(dataDir: string, tell: (line: string) => void): Saved[]
   openState(folder: string, saved: Saved, tell: (line: string) => void): SavedFile
-  openLog(file: string): ProgramLog
+  openLog(folder: string): ProgramLog
   openArtefacts(folder: string, allowed: AllowList, askLogin: AskLogin): ArtefactFolder
   openData(folder: string): DataFolder
   /** Makes a folder that only this user may read. Does nothing on a full disk. */
@@ -60,6 +68,14 @@ export const sleep = (machine: Machine, delayMs: number): Promise<void> =>
 export const thisMachine: Machine = {
   pid: process.pid,
   proc,
+  treeOf: (leader, marker) => new Tree(leader, marker),
+  readEnding,
+  // Root may use the reserved blocks.
+  isFull: (folder) =>
+    statfs(folder).then(
+      ({ bfree, bavail, bsize }) => (process.getuid?.() === 0 ? bfree : bavail) * bsize < limits.fullBytes,
+      () => false,
+    ),
   hostname,
   memoryBytes: () => Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY),
   listeningPorts,
@@ -74,7 +90,7 @@ export const thisMachine: Machine = {
   spawn: spawnProgram,
   readStates,
   openState: (folder, saved, tell) => new StateFile(folder, saved, tell),
-  openLog: (file) => new Log(file),
+  openLog: (folder) => new Log(folder),
   openArtefacts: (folder, allowed, askLogin) => new Artefacts(folder, allowed, askLogin),
   openData: (folder) => new DataFolders(folder),
   makePrivateFolder: (folder, uid) =>

@@ -1,7 +1,9 @@
+import { execFile } from 'node:child_process'
 import { fsync } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import { AgentError } from './errors.js'
+import { limits } from './limits.js'
 
 /** Throws E_UNSUPPORTED on every system but Linux, because the agent finds and measures processes in /proc. */
 export function requireLinux(platform: NodeJS.Platform = process.platform): void {
@@ -17,3 +19,10 @@ export async function syncFolder(folder: string): Promise<void> {
   const handle = await open(folder, 'r')
   await syncFile(handle).finally(() => handle.close())
 }
+
+/** Does systemd shut the host down? It sends an agent the same signal for that as for a restart. */
+export const isHostStopping = (): Promise<boolean> =>
+  new Promise((resolve) => {
+    const options = { timeout: limits.systemdMs }
+    execFile('systemctl', ['is-system-running'], options, (_error, state) => resolve(state.trim() === 'stopping'))
+  })

@@ -43,7 +43,18 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   // On a full disk the process runs without the folder.
   await host.machine.makePrivateFolder(stateDir, user.uid)
   const needsKeepers = !hasJoinedBefore(saved, order.program)
-  return { order, user, cwd, data, ports: saved.ports, marker: folder, token: saved.token, stateDir, needsKeepers }
+  return {
+    order,
+    user,
+    cwd,
+    data,
+    ports: saved.ports,
+    marker: folder,
+    token: saved.token,
+    stateDir,
+    lastGoodKey: saved.lastGoodKey,
+    needsKeepers,
+  }
 }
 
 async function workingFolder(

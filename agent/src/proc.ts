@@ -1,4 +1,7 @@
-/** Linux's processes, by /proc. Reads are synchronous, because they never wait for a disk. */
+/**
+ * Linux's processes, by /proc. Agents and `keeper exec` share it; on other systems it finds nothing.
+ * Reads are synchronous, except those that need the memory of the other process.
+ */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { readdir, readFile, stat } from 'node:fs/promises'
@@ -11,10 +14,16 @@ export interface ProcessId {
   readonly startTicks: number
 }
 
-interface Stat {
+export interface Stat {
+  readonly name: string
+  readonly parent: number
+  readonly group: number
   readonly session: number
   readonly startTicks: number
+  /** Its own time, and that of the children that it has waited for. */
   readonly cpuSeconds: number
+  /** It still runs the program of its parent. */
+  readonly isFork: boolean
 }
 
 /** Empty when the process is gone, or belongs to a user who hides it. */
@@ -26,25 +35,29 @@ function read(file: string): string {
   }
 }
 
-function list(folder: string): string[] {
-  try {
-    return readdirSync(`/proc/${folder}`)
-  } catch {
-    return []
-  }
-}
-
-const bootId = read('sys/kernel/random/boot_id').trim()
+export const bootId = read('sys/kernel/random/boot_id').trim()
 const TICKS_PER_SECOND = 100
+const PF_FORKNOEXEC = 0x40
+
+/** The time since the boot. All processes of a host share this clock, and nobody sets it. */
+export const uptimeMs = (): number => Math.round(Number.parseFloat(read('uptime')) * 1_000)
 
 /** Undefined for a process that is gone, or a zombie. */
-function statOf(pid: number): Stat | undefined {
+export function statOf(pid: number): Stat | undefined {
   const text = read(`${pid}/stat`)
-  // The name before them may hold spaces and brackets.
-  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ', 20)
+  // The name may hold spaces and brackets.
+  const nameEnd = text.lastIndexOf(')')
+  const fields = text.slice(nameEnd + 2).split(' ', 20)
   if (text === '' || fields[0] === 'Z' || fields[0] === 'X') return undefined
-  const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0)
-  return { session: Number(fields[3]), startTicks: Number(fields[19]), cpuSeconds: ticks / TICKS_PER_SECOND }
+  return {
+    name: text.slice(text.indexOf('(') + 1, nameEnd),
+    parent: Number(fields[1]),
+    group: Number(fields[2]),
+    session: Number(fields[3]),
+    startTicks: Number(fields[19]),
+    cpuSeconds: fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0) / TICKS_PER_SECOND,
+    isFork: (Number(fields[6]) & PF_FORKNOEXEC) !== 0,
+  }
 }
 
 export const identify = (pid: number): ProcessId => ({ bootId, pid, startTicks: statOf(pid)?.startTicks ?? -1 })
@@ -61,7 +74,7 @@ export function isAlive(id: ProcessId): boolean {
 export const seemsAlive = (pid: number): boolean => existsSync(`/proc/${pid}/exe`)
 
 /** False when the process is gone, or this user may not signal it. */
-export function signal(pid: number, name: string): boolean {
+export function signal(pid: number, name: string | 0): boolean {
   try {
     return process.kill(pid, name)
   } catch {
@@ -69,70 +82,54 @@ export function signal(pid: number, name: string): boolean {
   }
 }
 
-const otherPids = (): number[] =>
-  list('')
-    .map(Number)
-    .filter((pid) => pid > 1 && pid !== process.pid)
+/** All pids but the first and this one. */
+export function otherPids(): number[] {
+  try {
+    return readdirSync('/proc')
+      .map(Number)
+      .filter((pid) => pid > 1 && pid !== process.pid)
+  } catch {
+    return []
+  }
+}
 
-/** Its KEEPER_PROCESS. This read alone can block, because it needs the memory of the other process. */
-async function markerOf(pid: number): Promise<string | undefined> {
-  const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => '')
-  return /(?:^|\0)KEEPER_PROCESS=([^\0]*)/.exec(environment)?.[1]
+/** Its KEEPER_PROCESS, or ''. */
+export async function markerOf(pid: number): Promise<string> {
+  for (let attempt = 1; ; attempt++) {
+    const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => undefined)
+    // It is empty for a moment while the process changes its program.
+    if (environment !== '' || attempt === 4 || !statOf(pid)?.session)
+      return /(?:^|\0)KEEPER_PROCESS=([^\0]*)/.exec(environment ?? '')?.[1] ?? ''
+    await sleep(attempt * 2)
+  }
 }
 
 /** The markers of all living processes. */
 export async function readMarkers(): Promise<Set<string>> {
   const markers = new Set<string>()
-  for (const pid of otherPids()) markers.add((await markerOf(pid)) ?? '')
+  for (const pid of otherPids()) markers.add(await markerOf(pid))
   return markers
 }
 
-/** Is `pid` in the session of `leader`, or does it have its marker? */
-export async function belongs(pid: number, marker: string, leader?: ProcessId): Promise<boolean> {
-  const stat = statOf(pid)
-  if (!stat || stat.startTicks < (leader?.startTicks ?? 0)) return false
-  // Once a session is empty, its number may go to another process.
-  if (stat.session === leader?.pid && (isAlive(leader) || !exists(leader.pid))) return true
-  return (await markerOf(pid)) === marker
+function bytesIn(text: string, key: string): number | undefined {
+  const found = new RegExp(`^${key}:\\s+(\\d+)`, 'm').exec(text)
+  return found ? Number(found[1]) * 1_024 : undefined
 }
 
-/** Kills all that belongs to a process, also what it forks meanwhile. Resolves when nothing is left. */
-export async function killAll(marker: string, leader?: ProcessId): Promise<void> {
-  for (let pauseMs = 5; ; pauseMs = Math.min(1_000, pauseMs * 2)) {
-    let isAnyLeft = false
-    for (const pid of otherPids()) if ((await belongs(pid, marker, leader)) && signal(pid, 'SIGKILL')) isAnyLeft = true
-    if (!isAnyLeft) return
-    await sleep(pauseMs)
-  }
+/** Its resident memory, and the most that it ever had. */
+export function residentOf(pid: number): { readonly bytes: number; readonly peakBytes: number } {
+  const status = read(`${pid}/status`)
+  return { bytes: bytesIn(status, 'VmRSS') ?? 0, peakBytes: bytesIn(status, 'VmHWM') ?? 0 }
 }
 
-/** A process and its descendants. */
-function treeOf(pid: number): number[] {
-  const tree = new Set([pid])
-  for (const one of tree)
-    for (const child of read(`${one}/task/${one}/children`).split(' ')) if (child !== '') tree.add(Number(child))
-  return [...tree]
-}
+/** Its resident memory, with each shared page divided among its users. The kernel needs about 20 ms for each GB. */
+export const shareOf = async (pid: number): Promise<number | undefined> =>
+  bytesIn(await readFile(`/proc/${pid}/smaps_rollup`, 'utf8').catch(() => ''), 'Pss')
 
-/** What a process and its descendants have used so far, and hold. */
-export function spentBy(pid: number): { readonly cpuSeconds: number; readonly rssBytes: number } {
-  const spent = { cpuSeconds: 0, rssBytes: 0 }
-  for (const one of treeOf(pid)) {
-    spent.cpuSeconds += statOf(one)?.cpuSeconds ?? 0
-    spent.rssBytes += Number(/^VmRSS:\s+(\d+)/m.exec(read(`${one}/status`))?.[1] ?? 0) * 1_024
-  }
-  return spent
-}
-
-/** The open descriptors of a process and its descendants. */
-export async function descriptorsOf(pid: number): Promise<number> {
-  let count = 0
-  for (const one of treeOf(pid)) {
-    const folder = `/proc/${one}/fd`
-    // From Linux 6.2 on the folder's size is the count. A list of 500,000 sockets takes a second.
-    count += await stat(folder)
-      .then(async ({ size }) => size || (await readdir(folder)).length)
-      .catch(() => 0)
-  }
-  return count
+export function descriptorsOf(pid: number): Promise<number> {
+  const folder = `/proc/${pid}/fd`
+  // From Linux 6.2 on the folder's size is the count. A list of 500,000 sockets takes a second.
+  return stat(folder)
+    .then(async ({ size }) => size || (await readdir(folder)).length)
+    .catch(() => 0)
 }

@@ -41,6 +41,8 @@ export interface Program {
   /** Config, or `config#/pointer` → file. */
   readonly render?: Texts
   readonly signal?: string
+  /** Default: TERM. */
+  readonly stopSignal?: string
   /** Default: `signal` if there is one. */
   readonly onChange?: OnChange
   /** A command that refuses a new file, which it gets as `{file}`. */
@@ -67,6 +69,8 @@ export interface Holder {
   readonly pid: number
   /** `ready`: active, or standing by for a slot. `busy`: starting, draining, stopping, or its `start` failed. */
   readonly state: 'joined' | 'ready' | 'busy'
+  /** Of a program without the SDK that holds one. */
+  readonly slot?: { readonly number: number; readonly epoch: number; readonly of: number; readonly incarnation: string }
 }
 
 /** The bounds of a job's run. */

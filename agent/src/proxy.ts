@@ -6,17 +6,15 @@ import { ConfigFiles, type ProgramFiles } from './config-files.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { hasJoinedBefore, keyOf, lastGoodFolder, noteJoined } from './last-good.js'
-import { identityOf, type Launch, pprofUrl, upTargetOf } from './launch.js'
+import { identityOf, type Launch, needsProxy, pprofUrl, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { lacksOwnFolder, tryKeys, withNewKeys } from './new-keys.js'
 import { Prober } from './probe.js'
 import type { Program, Report } from './protocol.js'
 import { filesOnDisk, rulesOf, targetsOf } from './rendered.js'
 import type { Running } from './running.js'
+import { SlotGuard, slotOfEarlierAgent } from './slot-guard.js'
 import type { Saved } from './state-file.js'
-
-/** These keys say that a program has no SDK. */
-export const needsProxy = ({ up, render, pprof }: Program): boolean => (up ?? render ?? pprof) !== undefined
 
 export interface ProxyOptions {
   readonly host: Host
@@ -40,6 +38,7 @@ export class ProxySession {
   readonly #options: ProxyOptions
   readonly #closed = new AbortController()
   readonly #opened: Promise<void>
+  readonly #guard: SlotGuard
   #keeper: Keeper | undefined
   #files: ConfigFiles | undefined
   #prober: Prober | undefined
@@ -52,6 +51,7 @@ export class ProxySession {
   constructor(options: ProxyOptions) {
     this.#options = options
     this.launch = options.launch
+    this.#guard = new SlotGuard(options.launch.marker, options.saved.started)
     this.#opened = this.#open().catch((error: unknown) => {
       this.reason = reasonOf(error)
       this.#become('failed')
@@ -70,6 +70,11 @@ export class ProxySession {
   /** The files that the program starts with. */
   starting(): Promise<ProgramFiles> | undefined {
     return this.#files?.starting()
+  }
+
+  /** Makes sure that the program ends with its slot, also if this agent does not live to see that. */
+  guard(): void {
+    this.#guard.renew(this.#options.running(), this.#keeper?.program.holding, this.state === 'over')
   }
 
   /** The program has come up: others may find it. With `up` they do so after a probe, unless one `hasAnswered` just now. */
@@ -139,7 +144,7 @@ export class ProxySession {
     this.#trial?.over.abort()
     this.#prober?.stop()
     this.#starting?.reject(new Error(reason))
-    await this.#opened
+    await Promise.all([this.#opened, this.#guard.close()])
     await this.#keeper?.leave(reason)
     await this.#files?.idle()
   }
@@ -165,6 +170,7 @@ export class ProxySession {
 
   #become(state: ProxySession['state']): void {
     this.state = state
+    if (state === 'over') this.guard()
     this.#options.changed()
   }
 
@@ -173,6 +179,7 @@ export class ProxySession {
     const { endpoints, tls } = host.connection
     const { program } = launch.order
     const pprof = pprofUrl(launch)
+    let isResumed = false
     const keeper = await Keeper.join({
       ...identityOf(host, launch),
       endpoints,
@@ -184,6 +191,12 @@ export class ProxySession {
       logger: silentLogger,
       signal: this.#closed.signal,
       program: {
+        resume() {
+          const slot = slotOfEarlierAgent(saved, host)
+          isResumed = slot !== undefined
+          return slot
+        },
+        confirmed: () => this.guard(),
         usage() {
           const usage = running()?.usage
           return usage && { ...usage, lagMs: 0 }
@@ -192,9 +205,16 @@ export class ProxySession {
       },
     })
     this.#keeper = keeper
+    if (isResumed) this.#run(keeper, true)
     await this.#awaitFiles(keeper)
     noteJoined(saved, program)
-    this.#become('standby')
+    if (this.state === 'joining') this.#become(isResumed ? 'wanted' : 'standby')
+    if (!isResumed) this.#run(keeper, false)
+  }
+
+  /** A session that is resumed is active already, and gets no `start`. */
+  #run(keeper: Keeper, isResumed: boolean): void {
+    const { launch, running } = this.#options
     const life: Life<Task> = {
       start: ({ signal, progress }) => {
         // Progress lifts the SDK's time limit. The supervisor has its own, and none for a program that it adopted.
@@ -214,7 +234,10 @@ export class ProxySession {
         }).finally(() => clearInterval(timer))
       },
       drain: () => running() && sleep(limits.lastRequestsMs),
-      stop: ({ signal }) => this.#awaitEnd(signal),
+      stop: ({ signal }) => {
+        if (isResumed) this.#become('over')
+        return this.#awaitEnd(signal)
+      },
     }
     // Without `needsSlot` the program would start alone while the keepers are down.
     if (launch.order.hasSlots) keeper.run({ ...life, needsSlot: true })

@@ -1,29 +1,24 @@
 import { createHash } from 'node:crypto'
-import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { Job } from './job.js'
-import { claimSharedFolders, noteJoined } from './last-good.js'
-import { addressesOf, type Launch, versionOf } from './launch.js'
+import { claimSharedFolders, keyOf, noteJoined } from './last-good.js'
+import { addressesOf, type Launch, needsProxy, versionOf } from './launch.js'
 import { limits } from './limits.js'
-import type { Machine, ProgramLog, SavedFile } from './machine.js'
+import type { Child, Machine, ProgramLog, SavedFile } from './machine.js'
 import { lacksOwnFolder, withNewKeys, workingOrder } from './new-keys.js'
 import { Ports } from './ports.js'
 import { prepare } from './prepare.js'
-import type { Holder, Order, Report, RunState } from './protocol.js'
-import { needsProxy, ProxySession } from './proxy.js'
+import type { Order, Report, RunState } from './protocol.js'
+import { ProxySession } from './proxy.js'
 import { checkMarkerOf } from './rendered.js'
-import { Running } from './running.js'
+import { Running, type Started, type Stop } from './running.js'
+import { slotOfEarlierAgent, wasCutOff } from './slot-guard.js'
 import { folderOf, type Saved } from './state-file.js'
+import { reasonToRest, reasonToStop } from './stops.js'
 import { whyNotUp } from './up.js'
 import { Wakeups } from './wakeups.js'
-
-/** Why a process is stopped. A fault counts as an exit, and a backoff follows. */
-interface Stop {
-  readonly why: string
-  readonly isFault?: boolean
-}
 
 /** Keeps one name as its order says. One loop starts, watches and stops its processes, so there are never two. */
 export class Supervisor {
@@ -41,6 +36,8 @@ export class Supervisor {
   readonly #job: Job
   #proxy: ProxySession | undefined
   #failures = 0
+  /** What its last stop had to kill. */
+  #forced = ''
 
   constructor(host: Host, saved: Saved) {
     this.#host = host
@@ -51,14 +48,30 @@ export class Supervisor {
     claimSharedFolders(saved)
     this.#folder = folderOf(host.dataDir, saved.order.path)
     this.file = host.machine.openState(this.#folder, saved, host.tell)
-    this.log = host.machine.openLog(join(this.#folder, 'log'))
+    this.log = host.machine.openLog(this.#folder)
   }
 
   follow(order: Order): void {
     this.isDismissed = false
+    const { started } = this.saved
+    if (started && keyOf(order.program) === keyOf(started.launch.order.program))
+      started.stopSignal = order.program.stopSignal
     this.saved.order = order
     void this.file.save()
     this.#wakeups.wake()
+  }
+
+  /** Something of the host has changed. */
+  wake(): void {
+    this.#wakeups.wake()
+  }
+
+  /** Called every `limits.lookMs`. */
+  look(): void {
+    const { running } = this
+    if (!running) return
+    running.look()
+    void this.log.tend(running, this.saved.order.program.logs).then((isChanged) => void (isChanged && this.file.save()))
   }
 
   dismiss(want: 'stop' | 'leave'): void {
@@ -92,11 +105,11 @@ export class Supervisor {
         })
       }
       this.#job.review()
-      const rest = this.#reasonToRest()
+      const rest = reasonToRest(this.saved, this.#host)
       if (rest) {
         this.#failures = 0
         this.saved.token = ''
-        this.#say(...rest)
+        this.#say(rest[0], [rest[1], this.#forced].filter(Boolean).join(' · '))
         await this.#wakeups.next()
       } else await this.#attempt(workingOrder(this.saved))
     }
@@ -109,39 +122,20 @@ export class Supervisor {
     const { started, ports } = this.saved
     for (const port of Object.values(ports)) await this.#ports.reserve(port)
     const checks = checkMarkerOf(this.#folder)
-    if (this.#host.survivors.has(checks)) await this.#machine.proc.killAll(checks)
-    if (started && this.#machine.proc.isAlive(started.id)) {
-      this.#tell(`adopted pid ${started.id.pid}`)
-      return this.#watch(new Running(this.#machine, started))
+    if (this.#host.survivors.has(checks)) await this.#machine.treeOf(undefined, checks).end()
+    if (started) {
+      this.log.begin()
+      if (this.#machine.proc.isAlive(started.id)) this.#tell(`adopted pid ${started.id.pid}`)
+      if (wasCutOff(started)) started.stop ??= { why: 'its agent was away beyond the TTL of its slot' }
+      await this.#watch(started)
     }
     // An earlier agent may have died between starting a process and saving its pid.
-    if (this.#host.survivors.has(this.#folder)) await this.#machine.proc.killAll(this.#folder)
-    if (started) this.#ended(started.launch.order, { reason: 'ended while no agent ran', isUnknown: true })
-  }
-
-  #reasonToRest(): [RunState, string] | undefined {
-    const { order, isStoppedHere, done } = this.saved
-    if (done === order.generation) return ['done', '']
-    if (isStoppedHere) return ['stopped', `stopped on its host: keeper agent start ${order.path.split('/')[2]}`]
-    if (order.want !== 'run') return ['stopped', order.why]
-    const other = this.#otherHolder()
-    return (
-      other && ['placed', `pid ${other.pid} on ${other.machine} has the name: the agent takes over when it is gone`]
-    )
-  }
-
-  /** A living process with this name that the agent did not start. */
-  #otherHolder(): Holder | undefined {
-    const { holder } = this.saved.order
-    if (!holder || holder.session === this.saved.session || holder.session === this.saved.report.ended?.session)
-      return undefined
-    const { hostname, pid, proc } = this.#machine
-    return holder.machine === hostname() && (holder.pid === pid || !proc.exists(holder.pid)) ? undefined : holder
+    if (this.#host.survivors.has(this.#folder)) await this.#machine.treeOf(undefined, this.#folder).end()
   }
 
   #holds({ generation, hasSlots }: Order): boolean {
     const { order } = this.saved
-    return order.generation === generation && order.hasSlots === hasSlots && !this.#reasonToRest()
+    return order.generation === generation && order.hasSlots === hasSlots && !reasonToRest(this.saved, this.#host)
   }
 
   #hasOtherKeys({ program }: Order): boolean {
@@ -164,15 +158,18 @@ export class Supervisor {
       const files = await this.#proxy?.starting()
       await this.#job.starting(() => this.file.save())
       const child = await this.#machine.spawn(this.#host, launch, this.log)
-      const pid = child.pid ?? 0
-      this.saved.started = { id: this.#machine.proc.identify(pid), launch, files, wallMs: this.#machine.wallMs() }
+      const { id, parent, relay } = child
+      const { stopSignal } = launch.order.program
+      const started = { id, parent, relay, launch, files, stopSignal, wallMs: this.#machine.wallMs() }
+      this.saved.started = started
+      this.#forced = ''
       this.#say('launching', '', {
-        pid,
+        pid: id.pid,
         version: versionOf(launch.order.program),
         addresses: addressesOf(this.#host, launch.ports),
       })
-      this.#tell(`started pid ${pid}`)
-      await this.#watch(new Running(this.#machine, this.saved.started, child))
+      this.#host.tell(`${order.path}: started pid ${id.pid}`)
+      await this.#watch(started, child)
     } catch (error) {
       await this.#closeProxy(reasonOf(error))
       if (!this.#holds(order) || this.#hasOtherKeys(order)) return
@@ -226,28 +223,50 @@ export class Supervisor {
     this.#proxy = undefined
   }
 
-  /** Resolves when the process is gone. */
-  async #watch(running: Running): Promise<void> {
+  /** Resolves when the process and all that it started are gone. Without `child` it is adopted. */
+  async #watch(started: Started, child?: Child): Promise<void> {
+    const running: Running = new Running({
+      machine: this.#machine,
+      started,
+      child,
+      stopMs: () => this.saved.order.stopMs,
+      changed: () => {
+        const why = started.stop?.why ?? running.exit?.reason
+        if (running.delay) this.#say('stopping', `${why} · ${running.delay}`)
+        void this.file.save()
+      },
+    })
     this.running = running
-    void running.gone.then(() => this.#wakeups.wake())
-    await this.#host.informed
-    let stop: Stop | undefined
+    void running.ended.then(() => this.#wakeups.wake())
+    this.#keepSlot(running)
+    await Promise.race([this.#host.informed, running.ended])
+    this.#keepSlot(running)
     while (!running.exit) {
       await this.#recognise(running)
-      stop = this.#reasonToStop(running)
-      if (stop) break
+      const stop = reasonToStop(this.saved, this.#host, running, this.#proxy) ?? this.#job.reasonToStop(running.ageMs)
+      if (running.exit || stop) {
+        if (stop && !running.exit) await this.#stop(running, stop)
+        break
+      }
       await this.#keepProxy(running)
       if (this.saved.report.state !== 'running') await this.#checkUp(running)
       await this.#wakeups.next(this.saved.report.state === 'running' ? this.#job.leftMs(running.ageMs) : limits.lookMs)
     }
-    if (stop) await this.#stop(running, stop)
     await running.gone
     await this.#recognise(running)
-    if (running.ageMs >= limits.steadyMs && !stop?.isFault) this.#failures = 0
+    if ((running.exit?.ageMs ?? 0) >= limits.steadyMs && !started.stop?.isFault) this.#failures = 0
     const exit = running.exit ?? { reason: '' }
     this.running = undefined
-    await this.#closeProxy(exit.reason)
-    this.#ended(running.started.launch.order, exit, stop)
+    this.#forced = running.forced
+    await Promise.all([this.log.end(started), this.#closeProxy(exit.reason)])
+    this.#ended(started.launch.order, exit, started.stop)
+  }
+
+  /** The slot of an adopted program without the SDK must be confirmed before its TTL ends. */
+  #keepSlot({ started, exit }: Running): void {
+    if (this.#proxy) this.#proxy.guard()
+    else if (!exit && needsProxy(started.launch.order.program) && slotOfEarlierAgent(this.saved, this.#host))
+      this.#openProxy(started.launch)
   }
 
   /** An adopted program runs on while its session cannot be opened. */
@@ -270,37 +289,19 @@ export class Supervisor {
     if (!this.#proxy && revision !== undefined) this.#say(state, reason, { revision: undefined, keysFault: undefined })
     if (this.saved.report.state !== 'running') return
     this.#proxy?.up()
-    if (this.#proxy?.state === 'wanted') this.#say('running', this.#proxy.probeFault || this.saved.report.keysFault)
+    if (!this.#proxy || this.#proxy.state === 'wanted')
+      this.#say('running', this.#proxy?.probeFault || this.saved.report.keysFault || this.#host.diskFault)
   }
 
   /** Notes the session of the name if it is that of this process. */
-  async #recognise({ pid, started }: Running): Promise<void> {
+  async #recognise({ pid, started, tree }: Running): Promise<void> {
     const { holder } = this.saved.order
-    const { hostname, pid: agentPid, proc } = this.#machine
+    const { hostname, pid: agentPid } = this.#machine
     if (!holder || holder.session === this.saved.session || holder.machine !== hostname()) return
-    if (holder.pid !== pid && holder.pid !== agentPid && !(await proc.belongs(holder.pid, this.#folder, started.id)))
-      return
+    if (holder.pid !== pid && holder.pid !== agentPid && !(await tree.find()).includes(holder.pid)) return
     this.saved.session = holder.session
     if (holder.pid !== agentPid) noteJoined(this.saved, started.launch.order.program)
     this.#say(this.saved.report.state, this.saved.report.reason, {})
-  }
-
-  #reasonToStop({ started, ageMs, excusedMs }: Running): Stop | undefined {
-    const { order, isStoppedHere, session, report } = this.saved
-    const { generation, program, startMs } = started.launch.order
-    if (isStoppedHere) return { why: 'stopped on its host' }
-    if (order.want === 'stop' || order.want === 'kill' || order.generation !== generation) return { why: order.why }
-    // An earlier agent has drained it already.
-    if (report.state === 'stopping') return { why: report.reason }
-    // A process that lost its name is fenced for good: only a new one can have the name again. The other process
-    // may be dead already, because a keeper can commit a hello long after it was sent.
-    if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
-    const isOver = this.#proxy?.state === 'over'
-    if (program.up && report.state === 'launching' && ageMs - excusedMs > startMs)
-      return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }
-    // The slot of a program without the SDK ends with the agent that held it.
-    if (isOver || (order.hasSlots && needsProxy(program) && !this.#proxy)) return { why: 'it is no longer active' }
-    return this.#job.reasonToStop(ageMs)
   }
 
   async #checkUp(running: Running): Promise<void> {
@@ -308,17 +309,20 @@ export class Supervisor {
     // A program without rendered files may fetch its configs itself.
     running.excuse(this.#proxy?.isAway === true && !running.started.launch.order.program.render)
     if (running.exit) return
-    this.#say(reason === undefined ? 'running' : 'launching', reason)
+    this.#say(reason === undefined ? 'running' : 'launching', reason ?? this.#host.diskFault)
     if (reason === undefined) this.#proxy?.up(true)
   }
 
-  /** Drain, SIGTERM, SIGKILL. */
-  async #stop(running: Running, { why, isFault }: Stop): Promise<void> {
+  /** Drain, the stop signal, SIGKILL. */
+  async #stop(running: Running, stop: Stop): Promise<void> {
     const { session, order, report } = this.saved
+    const { why, isFault } = stop
+    running.started.stop = stop
     // The session of a program without the SDK cannot drain before the program is up, or after its agent has ended.
     const mayDrain =
       session &&
       !isFault &&
+      running.started.signalledWallMs === undefined &&
       this.#machine.proc.exists(order.holder?.pid ?? 0) &&
       (!this.#proxy || report.state === 'running')
     this.#say('stopping', why)
@@ -332,7 +336,7 @@ export class Supervisor {
         .catch(() => {})
       over.abort()
     }
-    await running.terminate(order.stopMs)
+    await running.terminate()
   }
 
   #ended({ isJob, generation }: Order, exit: NonNullable<Running['exit']>, stop?: Stop): void {
@@ -340,7 +344,7 @@ export class Supervisor {
     const { session, report } = this.saved
     const isDone = isJob && !stop && exit.code === 0
     const wasAsked = stop !== undefined && !stop.isFault
-    const reason = (stop?.why ?? exit.reason).slice(0, limits.reasonChars)
+    const reason = [stop?.why ?? exit.reason, this.#forced].filter(Boolean).join(' · ').slice(0, limits.reasonChars)
     const gone = {
       pid: 0,
       restartFor: undefined,
@@ -352,6 +356,7 @@ export class Supervisor {
     this.saved.started = this.saved.session = undefined
     this.#failures = wasAsked ? 0 : this.#failures + 1
     this.#tell(exit.reason)
+    if (this.#forced && !exit.reason.startsWith('killed for')) this.#tell(this.#forced)
     if (isDone) this.saved.done = generation
     if (wasAsked) this.#say('stopping', reason, gone)
     else if (isDone) this.#say('done', '', { ...gone, exits })

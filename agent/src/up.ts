@@ -1,7 +1,6 @@
-import { upTargetOf } from './launch.js'
+import { needsProxy, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
 import { probe } from './probe.js'
-import { needsProxy } from './proxy.js'
 import type { Running } from './running.js'
 import type { Saved } from './state-file.js'
 

@@ -110,7 +110,8 @@ const sdk = `@keeper/sdk ${sdkVersion} node ${process.versions.node}`
 
 function about(options: ResolvedOptions, runtime: Runtime) {
   const { cluster, role, instance, labels, addresses, version, namespace, endpoints, ttlMs } = options
-  const incarnation = Buffer.from(runtime.randomBytes(16)).toString('hex')
+  const resumed = options.program?.resume?.()
+  const incarnation = resumed?.incarnation ?? Buffer.from(runtime.randomBytes(16)).toString('hex')
   const machine = { host: hostname(), pid: process.pid }
   return {
     namespace,
@@ -118,6 +119,8 @@ function about(options: ResolvedOptions, runtime: Runtime) {
     ttlMs,
     identity: { cluster, role, instance, incarnation, labels, addresses, version, ...machine },
     isNamedTwice: () => isNamedTwice(options),
+    resumed,
+    confirmed: () => options.program?.confirmed?.(),
   }
 }
 

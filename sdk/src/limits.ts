@@ -80,6 +80,8 @@ export const limits = {
   stopTimeoutMs: 15_000,
   /** Between heartbeats of a process that waits to be confirmed. */
   confirmEveryMs: 100,
+  /** A process that resumes a session numbers its attempts so far above the last one that it knows of. */
+  resumedAttempts: 1_000_000,
   /** Between two samples of what the process uses. */
   sampleEveryMs: 10_000,
   sampleBytesMax: 64 * 1024,

@@ -5,6 +5,7 @@ import { checkObject, checkOptions, checkWait, shown, wrong } from './arguments.
 import { parseLastGoodKey } from './edge/last-good-seal.js'
 import { limits } from './limits.js'
 import { guarded, type Logger, stderrLogger } from './logger.js'
+import type { SlotHolding } from './program-link.js'
 import type { CaptureProfile } from './telemetry/profiler.js'
 import type { Usage } from './telemetry/sampler.js'
 
@@ -14,6 +15,10 @@ export interface RunProgram {
   usage(): Usage | undefined
   /** Absent: it cannot be profiled. */
   readonly profile?: CaptureProfile
+  /** The slot that an earlier process held for the program. This process then begins as active, and `start` is not called. */
+  resume?(): SlotHolding | undefined
+  /** A quorum has confirmed the session. */
+  confirmed?(): void
 }
 
 /** How a process joins. Each of the plain ones may come from the environment instead; what is given here wins. */

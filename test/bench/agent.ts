@@ -3,6 +3,7 @@ import { loadavg } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { Keeper, silentLogger } from '@keeper/sdk'
+import { otherPids, shareOf, statOf } from '../../agent/src/proc.js'
 import { startTraffic } from '../../examples/deployment/src/traffic.js'
 import { table } from '../../keeper/src/cli/output/output.js'
 import { Deployment } from '../harness/deployment.js'
@@ -60,6 +61,7 @@ async function rest(site: Deployment, seconds: number): Promise<Figures> {
     return {
       [`agent with 50 ${kind} processes, % of a core`]: (((await cpuSeconds(pid)) - before) * 100) / seconds,
       [`agent with 50 ${kind} processes, MB`]: (await residentBytes(pid)) / 1e6,
+      [`parent and relay of each ${kind} process, MB`]: (await scriptBytes(site)) / 50 / 1e6,
     }
   }
   await site.apply({ idle: { deploy: { count: 50, command: ['sleep', 86_400] } } })
@@ -68,6 +70,17 @@ async function rest(site: Deployment, seconds: number): Promise<Figures> {
   await site.killAgent('h1', 'SIGTERM')
   await site.startAgent('h1')
   return { ...started, ...(await measure('adopted')) }
+}
+
+/** The share of memory of all processes in the sessions of parents and relays. */
+async function scriptBytes(site: Deployment): Promise<number> {
+  const sessions = new Set([...site.scripts(), ...site.pids().map((pid) => statOf(pid)?.parent)])
+  const shares = await Promise.all(
+    otherPids()
+      .filter((pid) => sessions.has(statOf(pid)?.session ?? 0))
+      .map(shareOf),
+  )
+  return shares.reduce((sum: number, bytes) => sum + (bytes ?? 0), 0)
 }
 
 /** Each process is killed once, so that each backoff is the first. */

@@ -75,6 +75,18 @@ test('the slot stays with a program that outlives the stop time of its role', as
   expect(next.stdout).not.toContain('overlaps')
 })
 
+test.runIf(process.platform === 'linux')('the slot stays until the program behind a wrapper has ended', async () => {
+  await setRole('slots: 1')
+  const wrapped = `sh -c 'trap "sleep 1; echo flushed; exit" TERM; echo "works $$"; while :; do sleep 0.1; done'; true`
+  const holder = exec('a', wrapped)
+  const pid = await pidOf(holder)
+  const next = exec('b', `grep -q '^State:.[RS]' /proc/${pid}/status && echo overlaps; ${program}`)
+  await standsBy('b')
+  await cli('stop', 'a')
+  await pidOf(next)
+  expect([holder.stdout.includes('flushed'), next.stdout.includes('overlaps')]).toEqual([true, false])
+})
+
 test('a program that is cut off is killed before a successor may start', async () => {
   await setRole('slots: 1')
   const holder = exec('a', stubborn, { killAfter: '20s', ttlMs: 3_000 })

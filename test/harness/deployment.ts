@@ -1,12 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { chmod, mkdir, mkdtemp, realpath, rm, symlink } from 'node:fs/promises'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PlacementsResponse__Output, PlacementView__Output } from '@keeper/proto'
-import { signal } from '../../agent/src/proc.js'
+import { otherPids, signal, statOf } from '../../agent/src/proc.js'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { type Ended, keeperCommand } from './command-line.js'
 import { KeeperCluster } from './keeper-cluster.js'
@@ -130,11 +130,25 @@ export class Deployment {
       })
   }
 
+  /** The relays of logs and the guards of slots. */
+  scripts(kind: 'log' | 'guard' | '' = '', name = ''): number[] {
+    return otherPids().filter((pid) => {
+      try {
+        const cwd = readlinkSync(`/proc/${pid}/cwd`)
+        const isOurs = cwd.startsWith(`${this.folder}/`) && cwd.endsWith(name) && statOf(pid)?.session === pid
+        return isOurs && readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes(`\0keeper-${kind}`)
+      } catch {
+        return false
+      }
+    })
+  }
+
   async end(): Promise<void> {
     for (const name of [...this.agents.keys()]) await this.killAgent(name)
     await until('the end of all processes', () => this.pids().map((pid) => signal(pid, 'SIGKILL')).length === 0)
+    for (const pid of this.scripts()) signal(-pid, 'SIGKILL')
     this.client.close()
     await this.cluster.end()
-    await rm(this.folder, { recursive: true, force: true })
+    await rm(this.folder, { recursive: true, force: true, maxRetries: 5 })
   }
 }

@@ -14,7 +14,7 @@ import { Discovery } from './discovery.js'
 import type { HandlerScope } from './handler-scope.js'
 import { Handlers } from './handlers.js'
 import type { SessionLease } from './hold.js'
-import { Lifecycle } from './lifecycle.js'
+import { Lifecycle, type Place } from './lifecycle.js'
 import { Locks } from './lock.js'
 import type { RememberedPeers } from './peer-list.js'
 import type { RolePolicy } from './role-policy.js'
@@ -37,6 +37,7 @@ export interface ControlDeps {
   /** Lists of roles as an earlier run had them. */
   readonly remembered: ReadonlyMap<string, RememberedPeers>
   readonly rememberedPolicy: RolePolicy | undefined
+  readonly resumedSlot?: Place | undefined
   /** Something that the last-good file keeps has changed. */
   memoryChanged(): void
 }
@@ -121,6 +122,7 @@ export class Control {
       hidden: () => this.#hidden(),
       lease,
       rememberedPolicy,
+      resumedSlot: deps.resumedSlot,
       endCommands: () => this.commands.end(),
       outside: scope.outside,
     })

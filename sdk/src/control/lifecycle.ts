@@ -28,6 +28,8 @@ export interface LifecycleDeps {
   readonly lease: SessionLease
   /** Of an earlier run. */
   readonly rememberedPolicy: RolePolicy | undefined
+  /** The process begins as its active holder. */
+  readonly resumedSlot?: Place | undefined
   /** Aborts the running commands, and resolves when they have ended. */
   endCommands(): Promise<void>
   /** As `HandlerScope.outside`. */
@@ -36,7 +38,7 @@ export interface LifecycleDeps {
 
 /** What this process shall do. */
 type Goal = { readonly runs: false; readonly drain: boolean } | { readonly runs: true; readonly slot?: Place }
-type Place = Pick<Slot, 'number' | 'epoch' | 'of'>
+export type Place = Pick<Slot, 'number' | 'epoch' | 'of'>
 type HeldSlot = Hold & Slot
 
 interface Active {
@@ -80,6 +82,10 @@ export class Lifecycle {
   constructor(deps: LifecycleDeps) {
     this.#deps = deps
     this.#policy = deps.rememberedPolicy ?? defaultPolicy
+    if (!deps.resumedSlot) return
+    const controller = new AbortController()
+    this.#active = { controller, ...this.#hold(deps.resumedSlot, controller) }
+    this.#state = 'active'
   }
 
   get report(): LifeReport {
@@ -106,7 +112,7 @@ export class Lifecycle {
     if (this.#life) throw new KeeperClientError('E_INVALID_ARGUMENT', 'run was called before: a process has one life')
     this.#life = life
     this.#needsSlot = needsSlot
-    this.#become('standby')
+    this.#become(this.#active ? this.#state : 'standby')
     this.#advance()
   }
 
@@ -175,7 +181,7 @@ export class Lifecycle {
     if (this.#leaving || this.#isFenced) return { runs: false, drain: !this.slot?.isLost }
     if (!assignment) {
       if (this.#alone && !this.takesSlots) return { runs: true }
-      return this.#active ? { runs: true } : { runs: false, drain: false }
+      return this.#active ? { runs: true, ...(this.slot && { slot: this.slot }) } : { runs: false, drain: false }
     }
     if (assignment.stopped) return { runs: false, drain: !assignment.atOnce }
     if (!assignment.hasSlots && !this.#needsSlot) return { runs: true }

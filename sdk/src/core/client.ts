@@ -11,6 +11,7 @@ import type { RememberedPeers } from '../control/peer-list.js'
 import type { RolePolicy } from '../control/role-policy.js'
 import { KeeperClientError, messageOf } from '../errors.js'
 import type { Logger } from '../logger.js'
+import type { SlotHolding } from '../program-link.js'
 import type { Runtime } from '../runtime.js'
 import type { CaptureProfile } from '../telemetry/profiler.js'
 import type { Usage } from '../telemetry/sampler.js'
@@ -69,6 +70,8 @@ export interface ClientDeps {
   readonly captureProfile?: CaptureProfile | undefined
   /** Has this process joined under the same name with other options? */
   isNamedTwice?(): boolean
+  readonly resumed?: SlotHolding | undefined
+  confirmed?(): void
   /** Something that the last-good file keeps has changed. */
   goodChanged(): void
 }
@@ -82,13 +85,15 @@ export class Client {
   readonly applier: Applier
   readonly requests: Requests
   readonly control: Control
+  readonly session: Session
   readonly #deps: ClientDeps
   readonly #calls: Calls
-  readonly #session: Session
   readonly #listeners = new Set<(connection: Connection) => unknown>()
   #state: ConnectionState = 'joining'
   #since: Date
   #fencedOut = false
+  /** Its first session takes up a slot. */
+  #isClaiming: boolean
   #error: KeeperClientError | undefined
   #clusterId: string
   /** After a restore the keepers leave a process of an agent the values that it names, if they are made for its program. */
@@ -109,6 +114,7 @@ export class Client {
     this.#deps = { ...deps, runtime: scope.detached(deps.runtime) }
     const { runtime, log, memory } = this.#deps
     this.#since = new Date(runtime.wallMs())
+    this.#isClaiming = deps.resumed !== undefined && !deps.resumed.session
     this.#clusterId = memory.clusterId
     this.#goodEndpoint = memory.endpoint
     this.#endpoints = new EndpointRing(deps.endpoints, memory.endpoint, () => runtime.unit())
@@ -121,30 +127,31 @@ export class Client {
     this.applier = new Applier({ runtime, log, configs: this.configs, goodChanged, ack: (ack) => this.#ack(ack) })
     const host: RequestsHost = {
       wake: () => this.#flushSoon(),
-      slow: () => this.#session.probe(),
-      stuck: (why) => this.#session.move(why),
+      slow: () => this.session.probe(),
+      stuck: (why) => this.session.move(why),
     }
     this.requests = new Requests(runtime, host)
-    this.#calls = new Calls(runtime, { ...host, send: (frame) => this.#session.send(frame) })
-    this.#session = this.#newSession()
+    this.#calls = new Calls(runtime, { ...host, send: (frame) => this.session.send(frame) })
+    this.session = this.#newSession()
     this.control = new Control({
       runtime,
       log,
-      send: (frame) => this.#session.send(frame),
+      send: (frame) => this.session.send(frame),
       scope,
       calls: this.#calls,
-      lease: this.#session,
-      holdingChanged: () => this.#session.holdingChanged(),
+      lease: this.session,
+      holdingChanged: () => this.session.holdingChanged(),
       takeUsage: deps.takeUsage,
       captureProfile: deps.captureProfile,
       remembered: memory.lists ?? new Map(),
-      rememberedPolicy: memory.policy,
+      rememberedPolicy: deps.resumed?.policy ?? memory.policy,
+      resumedSlot: deps.resumed?.slot,
       memoryChanged: goodChanged,
     })
   }
 
   get connection(): Connection {
-    const { endpoint } = this.#session
+    const { endpoint } = this.session
     return {
       state: this.#state,
       since: this.#since,
@@ -159,7 +166,7 @@ export class Client {
   }
 
   get sessionId(): bigint {
-    return this.#session.id
+    return this.session.id
   }
 
   /** True once every endpoint was tried, and none has ever answered. */
@@ -185,7 +192,7 @@ export class Client {
   }
 
   start(): void {
-    this.#session.start(this.#clusterId)
+    this.session.start(this.#clusterId)
   }
 
   /** Called at each change of state; while joining also at each failed attempt. Returns how to stop it. */
@@ -221,7 +228,7 @@ export class Client {
     const why = absent
       ? 'it does not exist. `keeper status` lists the configs'
       : this.#state === 'live'
-        ? `${this.#session.endpoint} has not sent it. See \`keeper ledger ${name}\``
+        ? `${this.session.endpoint} has not sent it. See \`keeper ledger ${name}\``
         : `no keeper answers: ${this.#error?.message ?? this.#state}`
     this.#deps.log.warn({ config: name, state: this.#state }, `keeper: waiting for config ${name}: ${why}`)
   }
@@ -248,7 +255,7 @@ export class Client {
     this.requests.close(error)
     this.control.close(error)
     this.#become('left', undefined)
-    return new Promise((resolve) => this.#session.leave(reason, resolve))
+    return new Promise((resolve) => this.session.leave(reason, resolve))
   }
 
   #newSession(): Session {
@@ -265,7 +272,11 @@ export class Client {
       onFrame: (frame) => this.#receive(frame),
       isAsking: () => this.requests.waiting || this.#calls.waiting,
       isHolding: () => this.control.isHolding,
-      onConfirmed: () => this.control.lifecycle.confirmed(),
+      onConfirmed: () => {
+        this.control.lifecycle.confirmed()
+        this.#deps.confirmed?.()
+      },
+      resumed: this.#deps.resumed,
       onBeat: () => this.control.beat(),
     })
   }
@@ -281,7 +292,8 @@ export class Client {
 
   #welcomed(welcome: Welcome__Output, endpoint: string): void {
     // First, because the new lease must not cover what the old session held.
-    if (!welcome.resumed) this.control.sessionEnded()
+    if (!welcome.resumed && !this.#isClaiming) this.control.sessionEnded()
+    this.#isClaiming = false
     this.#acks = []
     this.#clusterId = welcome.clusterId
     if (this.identity.labels?.deployed) this.#restoredEpoch = toSafe(welcome.storeEpoch)
@@ -355,11 +367,11 @@ export class Client {
   }
 
   #flush(): void {
-    if (!this.#session.isLive) return
+    if (!this.session.isLive) return
     this.#sendSubscriptions()
-    for (const acks of framesOf(this.#acks.splice(0))) this.#session.send({ acks: { acks } })
+    for (const acks of framesOf(this.#acks.splice(0))) this.session.send({ acks: { acks } })
     if (this.#calls.hasBarrier) return
-    for (const requests of this.requests.take()) this.#session.send({ requests })
+    for (const requests of this.requests.take()) this.session.send({ requests })
   }
 
   /** A name that was let go and is wanted again is cancelled and asked for in one frame: keepers cancel first. */
@@ -373,7 +385,7 @@ export class Client {
     this.#subscribed = wanted
     const id = ++this.#subscribeId
     const held = this.configs.claims(names, this.#clusterId, this.#restoredEpoch)
-    this.#session.send({ subscribe: { id, names, cancel, held } })
+    this.session.send({ subscribe: { id, names, cancel, held } })
   }
 }
 

@@ -2,8 +2,6 @@ import {
   type ClientFrame,
   type Goodbye__Output,
   type HeartbeatReply__Output,
-  type Hello,
-  type Push__Output,
   type PushChunk__Output,
   type ServerFrame__Output,
   toBigInt,
@@ -12,39 +10,15 @@ import {
 import type { SessionLease } from '../control/hold.js'
 import { errorOfStatus, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
-import type { CancelTimer, Runtime } from '../runtime.js'
-import type { ClientStream, Transport } from '../transport.js'
+import type { CancelTimer } from '../runtime.js'
+import type { ClientStream } from '../transport.js'
 import { Backoff } from './backoff.js'
 import { Beside } from './beside.js'
 import { ChunkAssembler } from './chunks.js'
-import type { EndpointRing } from './endpoints.js'
 import { Heartbeat } from './heartbeat.js'
 import { aliveMs, patienceMs, rhythmMs, Silences, type Standing } from './liveness.js'
 import { waitPatiently } from './patience.js'
-
-export interface SessionDeps {
-  readonly runtime: Runtime
-  readonly transport: Transport
-  readonly endpoints: EndpointRing
-  /** All of hello but the id and secret of the session. */
-  hello(): Hello
-  onWelcome(welcome: Welcome__Output, endpoint: string): void
-  /** A welcomed stream was lost. */
-  onAway(error: KeeperClientError): void
-  /** An attempt ended without welcome. */
-  onFailed(error: KeeperClientError): void
-  /** A newer process took over: there will be no further attempt. */
-  onFenced(error: KeeperClientError): void
-  onPush(push: Push__Output, clusterId: string): void
-  onFrame(frame: ServerFrame__Output): void
-  /** Do requests wait for an answer? */
-  isAsking(): boolean
-  /** Does this process hold, or wait for, something that it must give up at `aliveUntilMs`? */
-  isHolding(): boolean
-  /** `aliveUntilMs` grew. */
-  onConfirmed(): void
-  onBeat(): void
-}
+import type { Resumable, SessionDeps } from './session-deps.js'
 
 type Phase = 'idle' | 'waiting' | 'greeting' | 'live' | 'over'
 
@@ -53,7 +27,7 @@ const sessionIsLost = new Set(['E_SESSION_UNKNOWN', 'E_UNAUTHENTICATED'])
 
 /**
  * One session over one stream at a time: hello, welcome, heartbeats, and again after each loss, until it is fenced or
- * closed. Id and secret live in memory only: a new start of the process is a new session.
+ * closed. A new start of the process is a new session, unless it holds a slot for a program that runs on.
  */
 export class Session implements SessionLease {
   readonly #deps: SessionDeps
@@ -99,6 +73,23 @@ export class Session implements SessionLease {
       next: () => (deps.endpoints.hasUntried ? deps.endpoints.next() : undefined),
       open: (endpoint) => this.#open(endpoint),
     })
+    if (!deps.resumed) return
+    const { session, ttlMs, confirmedAgoMs } = deps.resumed
+    this.#id = BigInt(session?.id ?? 0)
+    this.#secret = Buffer.from(session?.secret ?? '', 'base64')
+    this.#attempts = (session?.attempts ?? 0) + limits.resumedAttempts
+    this.#ttlMs = ttlMs
+    this.#confirmedAtMs = deps.runtime.monotonicMs() - confirmedAgoMs
+  }
+
+  get resumable(): Resumable & { readonly nowMs: number } {
+    const nowMs = this.#deps.runtime.monotonicMs()
+    const session = {
+      id: String(this.#id),
+      secret: Buffer.from(this.#secret).toString('base64'),
+      attempts: this.#attempts,
+    }
+    return { session, ttlMs: this.#ttlMs, confirmedAgoMs: nowMs - this.#confirmedAtMs, nowMs }
   }
 
   get id(): bigint {
@@ -145,6 +136,10 @@ export class Session implements SessionLease {
   move(why: string): void {
     if (this.#phase !== 'live' || this.#deps.endpoints.size < 2) return
     this.#broke(new KeeperClientError('E_UNAVAILABLE', `${this.#endpoint} ${why}`))
+  }
+
+  reconnect(why: string): void {
+    if (this.#phase === 'live') this.#broke(new KeeperClientError('E_STOPPED', why))
   }
 
   /** Says goodbye on a live stream. `onEnded` is called once, at the latest after `leaveTimeoutMs`. */

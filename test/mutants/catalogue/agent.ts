@@ -8,7 +8,7 @@ export const agent: readonly Mutant[] = [
     name: 'agent-adopts-nothing',
     bug: 'a new agent takes the processes of the last one for ended, and starts others beside them',
     patches: [
-      { file: supervisor, find: 'if (started && this.#machine.proc.isAlive(started.id)) {', replace: 'if (false) {' },
+      { file: supervisor, find: '      await this.#watch(started)\n', replace: '' },
       { file: supervisor, find: 'if (this.#host.survivors.has(this.#folder))', replace: 'if (false)' },
     ],
     noticed: ['one process'],
@@ -17,7 +17,11 @@ export const agent: readonly Mutant[] = [
     name: 'agent-ignores-a-new-generation',
     bug: 'an agent lets a process run on when its order has a new generation',
     patches: [
-      { file: supervisor, find: ' || order.generation !== generation) return { why', replace: ') return { why' },
+      {
+        file: 'agent/src/stops.ts',
+        find: ' || order.generation !== generation) return { why',
+        replace: ') return { why',
+      },
     ],
     noticed: ['liveness'],
     quick: true,

@@ -1,9 +1,9 @@
-import { EventEmitter } from 'node:events'
 import { Agent } from '../../../agent/src/agent.js'
 import type { AllowList } from '../../../agent/src/allow-list.js'
 import type { AgentOptions, Host } from '../../../agent/src/host.js'
 import { environmentOf, type Launch } from '../../../agent/src/launch.js'
-import type { Child, Machine, Session } from '../../../agent/src/machine.js'
+import type { Child, Machine, ProcessTree, Session } from '../../../agent/src/machine.js'
+import type { Ending } from '../../../agent/src/parent.js'
 import type { Artefact } from '../../../agent/src/protocol.js'
 import { Computer } from './computer.js'
 import type { Fleet } from './fleet.js'
@@ -41,6 +41,8 @@ export class AgentHost {
   readonly #states = new Map<string, string>()
   /** The living programs, by pid. */
   readonly #children = new Map<number, { readonly marker: string; terminate(): void }>()
+  /** What the parents of programs have written down, by pid. */
+  readonly #endings = new Map<number, Ending>()
 
   constructor(fleet: Fleet, name: string, program: Program, token?: string) {
     this.computer = new Computer(fleet, name)
@@ -81,7 +83,9 @@ export class AgentHost {
     const { computer } = this
     const { isCutOff } = computer
     computer.isCutOff = true
+    const pids = [...computer.processes.keys()]
     for (const service of computer.processes.values()) service.exit()
+    for (const pid of pids) this.#endings.delete(pid)
     computer.isCutOff = isCutOff
   }
 
@@ -91,6 +95,9 @@ export class AgentHost {
     return {
       pid: agent.pid,
       proc: this.#proc(),
+      treeOf: (_leader, marker) => this.#treeOf(marker),
+      readEnding: ({ id }) => this.#endings.get(id.pid),
+      isFull: async () => false,
       hostname: () => this.computer.name,
       memoryBytes: () => 2 ** 34,
       listeningPorts: async () => [],
@@ -112,7 +119,14 @@ export class AgentHost {
           },
         }
       },
-      openLog: () => ({ open: () => undefined, note() {}, trim: async () => {}, read: notSimulated }),
+      openLog: () => ({
+        open: notSimulated,
+        begin() {},
+        tend: async () => false,
+        end: async () => {},
+        note() {},
+        read: notSimulated,
+      }),
       openArtefacts: () => ({ fetch: (artefact) => this.fetch(artefact).then(() => '/srv'), prune: async () => {} }),
       openData: () => ({
         list: async () => [...this.data].sort(),
@@ -133,37 +147,45 @@ export class AgentHost {
     const { processes } = this.computer
     const exists = (pid: number): boolean => processes.has(pid)
     return {
-      identify: (pid) => ({ bootId: '', pid, startTicks: 0 }),
       exists,
       seemsAlive: exists,
       isAlive: ({ pid }) => exists(pid),
-      belongs: async (pid, marker) => this.#children.get(pid)?.marker === marker,
       signal: (pid, name) => {
         if (name === 'SIGKILL') processes.get(pid)?.exit()
-        else this.#children.get(pid)?.terminate()
+        else if (name !== 'SIGCONT') this.#children.get(pid)?.terminate()
         return true
       },
-      killAll: async (marker) => {
-        for (const [pid, child] of this.#children) if (child.marker === marker) processes.get(pid)?.exit()
+    }
+  }
+
+  #treeOf(marker: string): ProcessTree {
+    const pids = (): number[] => [...this.#children].flatMap(([pid, child]) => (child.marker === marker ? [pid] : []))
+    return {
+      find: async () => pids(),
+      signal: async () => [],
+      end: async () => {
+        for (const pid of pids()) this.computer.processes.get(pid)?.exit()
       },
-      spentBy: () => ({ cpuSeconds: 0, rssBytes: 1e6 }),
-      descriptorsOf: async () => 0,
+      spent: async () => ({ cpuSeconds: 0, rssBytes: 1e6, peakBytes: 1e6 }),
+      descriptors: async () => 0,
     }
   }
 
   #spawn(agent: Service, host: Host, launch: Launch): Child {
     const env = { ...environmentOf(host, launch), KEEPER_TTL_MS: String(this.computer.fleet.ttlMs) }
     const service = new Service(this.computer, launch.order.path.split('/')[2] ?? '')
-    const child = Object.assign(new EventEmitter(), { pid: service.pid })
     const terminated = new Promise<void>((resolve) => {
       this.#children.set(service.pid, { marker: launch.marker, terminate: () => service.clock.setTimer(0, resolve) })
     })
-    service.onExit = (code) => {
-      this.#children.delete(service.pid)
-      agent.clock.setTimer(0, () => child.emit('exit', code, 'SIGKILL'))
-    }
+    const exited = new Promise<number | null>((resolve) => {
+      service.onExit = (code) => {
+        this.#children.delete(service.pid)
+        this.#endings.set(service.pid, code === null ? { signal: 'SIGKILL' } : { code })
+        agent.clock.setTimer(0, () => resolve(code))
+      }
+    })
     const { program, generation } = launch.order
     service.run(() => this.#program(service, { command: program.command, generation, env, terminated }))
-    return child
+    return { id: { bootId: '', pid: service.pid, startTicks: 0 }, exited }
   }
 }

@@ -75,6 +75,15 @@ export const agentCommand = (): Command =>
     )
     .addCommand(switchCommand('stop', 'stop a process of this host until `keeper agent start`, without a keeper'))
     .addCommand(switchCommand('start', 'let a process run again that was stopped on this host'))
+    .addCommand(
+      new Command('shutdown')
+        .description('drain and stop all processes of this host, until the agent starts again')
+        .addHelpText(
+          'after',
+          '\nExamples:\n  keeper agent shutdown\n\nUnder systemd the agent does this by itself when the host shuts down.',
+        )
+        .action(withContext<Options, []>(shutdown)),
+    )
 
 const stateHome = (): string =>
   join(
@@ -155,6 +164,14 @@ async function ps({ output }: Context, _args: [], options: Options): Promise<num
   const head = ['PROCESS', 'STATE', 'SINCE', 'PID', 'RESTARTS', 'CPU', 'MEMORY', 'FDS', 'VERSION', 'WHY NOT']
   if (output.json) for (const one of processes) output.value(one)
   else output.line(table(head, rows, 'no processes'))
+  return ExitCode.done
+}
+
+async function shutdown({ output }: Context, _args: [], options: Options): Promise<number> {
+  if (!output.json) output.line('draining and stopping the processes of this host')
+  const stopped = await ask<string[]>(options, { kind: 'shutdown' })
+  if (output.json) output.value({ stopped })
+  else output.line(`stopped: ${stopped.join(', ') || 'nothing ran'}. The next agent starts them again`)
   return ExitCode.done
 }
 

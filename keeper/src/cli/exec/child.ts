@@ -1,6 +1,7 @@
 import { type ChildProcess, execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { constants } from 'node:os'
+import { identify, Tree } from '@keeper/agent/programs'
 import spawn from 'cross-spawn'
 import { KeeperError } from '../../base/errors.js'
 import { type Platform, platform } from '../../base/platform.js'
@@ -27,16 +28,23 @@ export class Child {
   readonly #options: ChildOptions
   #escalation: NodeJS.Timeout | undefined
   #code: number | undefined
+  readonly #tree: Tree
+  /** Set once it is told to end. What it leaves behind gets `signal`, unless all have got that. */
+  #ending: { readonly signal: NodeJS.Signals | undefined } | undefined
+  #isKilled = false
 
   private constructor(child: ChildProcess, relay: SignalRelay | undefined, options: ChildOptions) {
     this.#process = child
     this.#options = options
+    this.#tree = new Tree(identify(this.pid))
     // Without signals, the console gives Ctrl-C to the child itself.
     const awaitChild = (): void => {}
     if (!relay) process.on('SIGINT', awaitChild)
     this.ended = new Promise((resolve) => {
       // cross-spawn emits no `exit` when cmd.exe does not find the command.
-      child.once('close', (code, signal) => {
+      child.once('close', async (code, signal) => {
+        if (this.#ending?.signal) await this.#tree.signal(this.#ending.signal)
+        if (this.#ending) await this.#tree.end(() => this.#isKilled)
         this.#code = code ?? 128 + (signal ? constants.signals[signal] : 0)
         clearTimeout(this.#escalation)
         relay?.close()
@@ -46,7 +54,9 @@ export class Child {
     })
     if (options.diesWithParent) relay?.killWithThisProcess(this.pid)
     relay?.listen((signal, toAll) => {
-      if (!toAll || !sharesGroup(this.pid)) this.signal(signal)
+      const hasGotIt = toAll && sharesGroup(this.pid)
+      if (signal === 'SIGTERM') this.#beginEnd(hasGotIt ? undefined : signal)
+      if (!hasGotIt) this.signal(signal)
       // A program may go on after any other signal: Java prints its threads at SIGQUIT.
       if (signal === 'SIGTERM') this.#escalateAfter(signal)
     })
@@ -78,6 +88,10 @@ export class Child {
   /** False when it has ended already. */
   signal(signal: NodeJS.Signals): boolean {
     if (this.#code !== undefined) return false
+    if (signal === 'SIGKILL') {
+      this.#beginEnd(undefined)
+      this.#isKilled = true
+    }
     if (platform.hasSignals) return this.#process.kill(signal)
     // `kill` alone would end cmd.exe and leave the program that it started.
     execFile('taskkill', ['/pid', String(this.pid), '/t', '/f'], () => this.#process.kill())
@@ -86,11 +100,18 @@ export class Child {
 
   /** Sends the signal, then SIGKILL when the child does not end in time. */
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<number> {
+    this.#beginEnd(signal)
     this.signal(signal)
     // A paused process takes the signal only when it continues.
     if (platform.hasSignals) this.signal('SIGCONT')
     this.#escalateAfter(signal)
     return this.ended
+  }
+
+  /** The children of a wrapper are known only while it lives. */
+  #beginEnd(signal: NodeJS.Signals | undefined): void {
+    this.#ending ??= { signal }
+    void this.#tree.find()
   }
 
   #escalateAfter(signal: NodeJS.Signals): void {

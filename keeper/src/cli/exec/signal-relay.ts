@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { setImmediate, setTimeout } from 'node:timers/promises'
+import { statOf } from '@keeper/agent/programs'
 import { limits } from '../../base/limits.js'
-import { readProc } from '../../base/platform.js'
 
 /** Job control needs no relay, because it goes to the whole group. */
 const relayed = [
@@ -101,6 +101,4 @@ export class SignalRelay {
 }
 
 /** False for a process that made a group of its own, as `setsid` and `timeout` do. True where there is no /proc. */
-export const sharesGroup = (pid: number): boolean => groupOf(pid) === groupOf(process.pid)
-
-const groupOf = (pid: number): string | undefined => readProc(`${pid}/stat`)?.split(') ').at(-1)?.split(' ')[2]
+export const sharesGroup = (pid: number): boolean => statOf(pid)?.group === statOf(process.pid)?.group

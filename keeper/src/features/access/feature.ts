@@ -88,7 +88,7 @@ export function accessFeature(
     metrics: [
       {
         name: 'keeper_host_certificates_ending',
-        help: 'Certificates of agents that end within 30 days, of those that this keeper has seen.',
+        help: 'Certificates of agents that end within 30 days, of those that are connected to this keeper.',
         type: 'gauge',
         read: () => endingHosts(gate, clock.wall()).length,
       },
@@ -126,10 +126,12 @@ function peerWarnings({ tls, peerTls }: AccessOptions): string[] {
 }
 
 /** A host whose certificate ended long ago is gone. */
-const endingHosts = ({ hostCertificates }: AccessGate, nowMs: number): string[] =>
-  [...hostCertificates]
-    .filter(([, endsMs]) => Math.abs(endsMs - nowMs) <= limits.certificateWarnMs)
+function endingHosts({ hostCertificates }: AccessGate, nowMs: number): string[] {
+  const lines = [...hostCertificates]
+    .filter(({ endsMs }) => Math.abs(endsMs - nowMs) <= limits.certificateWarnMs)
     .map(
-      ([principal, endsMs]) =>
+      ({ principals: [principal = 'cert:'], endsMs }) =>
         `the certificate of the agent ${principal} is valid until ${new Date(endsMs).toISOString()}: renew it`,
     )
+  return [...new Set(lines)]
+}

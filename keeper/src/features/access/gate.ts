@@ -44,8 +44,8 @@ export class AccessGate implements Gate, Authority {
   readonly #grants = new Map<string, Grants>()
   /** By address, since the last `look`. */
   readonly #wrongTokens = new Map<string | undefined, number>()
-  /** When the certificates of agents end, by principal. */
-  readonly hostCertificates = new Map<string, number>()
+  /** The certificates that agents are connected with, and those that ended while they were. */
+  readonly hostCertificates = new Set<ClientCertificate>()
   readonly close: () => void
   #lines: readonly AccessLine[] | undefined
   /** The earliest end of a token or certificate that is in use. */
@@ -96,12 +96,12 @@ export class AccessGate implements Gate, Authority {
     const certificate = typeof shown === 'object' ? shown : undefined
     const refusal = this.#refusalOf(certificate)
     if (refusal) throw refusal
-    if (token === undefined) return this.#withoutToken(certificate)
+    if (token === undefined) return this.#withoutToken(certificate, socket)
     const hash = tokenHash(token)
     const client = isPrivate ? this.#byToken(hash, certificate) : undefined
     if (client) return client
     // A proxy in front of an open cluster may send a header of its own.
-    if (!this.isEnforced) return this.#withoutToken(certificate)
+    if (!this.isEnforced) return this.#withoutToken(certificate, socket)
     if (!isPrivate) throw unproven('a token counts only over TLS or loopback; others could read this one: revoke it')
     return this.#afterCatchUp(from, () => this.#byToken(hash, certificate))
   }
@@ -153,13 +153,23 @@ export class AccessGate implements Gate, Authority {
     return this.isEnforced && this.#hasEnded(certificate) ? certificateRefusal('CERT_HAS_EXPIRED') : undefined
   }
 
-  #withoutToken(certificate: ClientCertificate | undefined): Client {
+  #withoutToken(certificate: ClientCertificate | undefined, socket: Socket): Client {
     if (!certificate) return this.#anonymous
-    const { principals, endsMs } = certificate
+    const { principals } = certificate
     const [principal = 'cert:'] = principals
     const grants = this.#grantsOf(principals)
-    if (grants.hasSome('agent') && !grants.isAdmin) this.hostCertificates.set(principal, endsMs)
+    if (grants.hasSome('agent') && !grants.isAdmin) this.#noteHost(certificate, socket)
     return new Client(principal, this, () => this.#refusalOf(certificate) ?? this.#grantsOf(principals))
+  }
+
+  /** An agent that has left may show a renewed certificate to another keeper. */
+  #noteHost(certificate: ClientCertificate, socket: Socket): void {
+    const all = this.hostCertificates
+    if (all.has(certificate) || socket.destroyed) return
+    const hasEnded = ({ endsMs }: ClientCertificate): boolean => endsMs <= this.#options.clock.wall()
+    for (const one of all) if (hasEnded(one) && one.principals[0] === certificate.principals[0]) all.delete(one)
+    all.add(certificate)
+    socket.once('close', () => hasEnded(certificate) || all.delete(certificate))
   }
 
   /** Undefined for a token that is not valid. */

@@ -11,7 +11,7 @@ import { AGENT_ROLE, type HostRecord, type PlacementRecord } from '../../model/r
 import { type AbilityRecord, type PinRecord, roleOfTrial, type TrialRecord } from '../../model/records/placing.js'
 import type { FinalStateRecord, ProcessIdentity } from '../../model/records/process.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace, type RecordKind, type RecordTypes } from '../../model/records.js'
-import { deployedPaths, roleDefaults, roleOfFile } from '../../model/role.js'
+import { deployedPaths, isProxied, roleDefaults, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Role, readDeployedRoles } from './roles.js'
@@ -154,11 +154,19 @@ export function readName(store: StoreReader, path: string, role: Role | undefine
       machine: live.identity.host,
       pid: live.identity.pid,
       state: holderState(life, role?.hasSlots === true),
+      ...slotOf(process, role),
     },
     stopped: stopped?.byAgent ? undefined : stopped,
     pin: readRecord(store, namespace, 'pin', path)?.record,
     ended: live ? undefined : readRecord(store, namespace, 'lastword', path)?.record,
   }
+}
+
+/** An agent that has no record of the slot of its program takes it up by this. */
+function slotOf({ live, life, placement }: Process, role: Role | undefined): Pick<Holder, 'slot'> {
+  if (!live || life?.slot === undefined || life.state === 'standby' || !isProxied(placement?.program)) return {}
+  const { incarnation } = live.identity
+  return { slot: { number: life.slot, epoch: life.epoch ?? 0, of: role?.slots ?? 0, incarnation } }
 }
 
 function holderState(life: LifeRecord | undefined, hasSlots: boolean): Holder['state'] {

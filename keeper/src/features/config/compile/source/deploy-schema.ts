@@ -87,6 +87,10 @@ export const deployProperties = {
       ),
       render: map('Without the SDK: config → the file to keep.', '/', text('Its extension is the format.'), 100),
       signal: text('Sent when a rendered file has changed.', '^(?:SIG)?(?:HUP|USR1|USR2|INT|TERM|QUIT|WINCH)$'),
+      stopSignal: text(
+        'Asks the main process to end. Default: TERM.',
+        '^(?:SIG)?(?:TERM|INT|QUIT|HUP|USR1|USR2|WINCH)$',
+      ),
       onChange: {
         type: 'string',
         enum: ['restart', 'signal', 'reread'],

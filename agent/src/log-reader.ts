@@ -1,0 +1,92 @@
+/** Reads the files of a log while the relay renames them. A cursor names a file by its identity, so it survives that and the agent. */
+
+import { type BigIntStats, closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
+import { codeOf } from './errors.js'
+import { limits } from './limits.js'
+import { textStartOf } from './old-log.js'
+import type { LogPage, LogQuestion } from './protocol.js'
+
+const NEWLINE = 10
+
+interface Part {
+  readonly file: string
+  readonly id: string
+  readonly size: number
+}
+
+/** A new file often gets the inode of the one that was just deleted. */
+const idOf = ({ ino, birthtimeNs }: BigIntStats): string => `${ino.toString(36)}-${birthtimeNs.toString(36)}`
+
+class Renamed extends Error {}
+
+export function readLog(file: string, question: Pick<LogQuestion, 'lines' | 'cursor'>): LogPage {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      const parts = partsOf(file)
+      // Two rotations during one listing could mix up the order.
+      if (partsOf(file).some(({ id }, at) => id !== parts[at]?.id)) throw new Renamed()
+      return pageOf(parts, question)
+    } catch (error) {
+      if (!(error instanceof Renamed) && codeOf(error) !== 'ENOENT') throw error
+      if (attempt === limits.logReadAttempts) return { base64: '', cursor: question.cursor, more: true }
+    }
+  }
+}
+
+/** Newest first. A rotation moves each file to a higher number, so a listing in this direction misses none. */
+function partsOf(log: string): Part[] {
+  const parts = new Map<string, Part>()
+  for (let age = 0, gaps = 0; gaps < 2 && age <= limits.logsKeptMax; age++) {
+    const file = age === 0 ? log : `${log}.${age}`
+    const stats = statSync(file, { bigint: true, throwIfNoEntry: false })
+    gaps = stats ? 0 : gaps + 1
+    if (stats) parts.set(idOf(stats), { file, id: idOf(stats), size: Number(stats.size) })
+  }
+  return [...parts.values()]
+}
+
+function pageOf(parts: readonly Part[], { lines, cursor }: Pick<LogQuestion, 'lines' | 'cursor'>): LogPage {
+  let [age, offset] = cursor === '' ? lastLines(parts, lines) : placeOf(parts, cursor)
+  while (age > 0 && offset >= (parts[age]?.size ?? 0)) [age, offset] = [age - 1, 0]
+  const part = parts[age]
+  if (!part) return { base64: '', cursor: '-:0', more: false }
+  const { bytes, from } = readPart(part, offset, Math.min(part.size, offset + limits.logPageBytes))
+  const next = from + bytes.length
+  return { base64: bytes.toString('base64'), cursor: `${part.id}:${next}`, more: age > 0 || next < part.size }
+}
+
+/** A reader whose file is gone goes on with the oldest one. */
+function placeOf(parts: readonly Part[], cursor: string): [age: number, offset: number] {
+  const [id = '', text = ''] = cursor.split(':')
+  const offset = Math.max(0, Number.parseInt(text, 10) || 0)
+  // Agents before 0.6.0 counted rotations.
+  const age = /^\d+$/.test(id) ? 0 : parts.findIndex((part) => part.id === id)
+  if (age < 0) return [parts.length - 1, 0]
+  // The file was copied and truncated.
+  return [offset > (parts[age]?.size ?? 0) ? age + 1 : age, offset]
+}
+
+function lastLines(parts: readonly Part[], lines: number): [age: number, offset: number] {
+  let left = lines
+  for (const [age, part] of parts.entries())
+    for (let to = part.size; to > 0; to -= limits.logPageBytes) {
+      const { bytes, from } = readPart(part, Math.max(0, to - limits.logPageBytes), to)
+      for (let at = bytes.length - 1; at >= 0; at--)
+        if (bytes[at] === NEWLINE && left-- === 0) return [age, from + at + 1]
+      if (bytes.length === 0) break
+    }
+  return [parts.length - 1, 0]
+}
+
+/** It begins later than `wanted` in a file with a hole in front. */
+function readPart({ file, id }: Part, wanted: number, to: number): { bytes: Buffer; from: number } {
+  const descriptor = openSync(file, 'r')
+  try {
+    if (idOf(fstatSync(descriptor, { bigint: true })) !== id) throw new Renamed()
+    const from = Math.max(wanted, textStartOf(descriptor))
+    const bytes = Buffer.alloc(Math.max(0, to - from))
+    return { bytes: bytes.subarray(0, readSync(descriptor, bytes, 0, bytes.length, from)), from }
+  } finally {
+    closeSync(descriptor)
+  }
+}

@@ -1,0 +1,144 @@
+/**
+ * The agent holds the slot of a program without the SDK. A file lets the next agent go on with that slot.
+ * A guard ends the program if no agent does so in time.
+ */
+
+import { closeSync, constants, existsSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs'
+import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import type { ProgramLink, SlotHolding } from '@keeper/sdk'
+import type { Host } from './host.js'
+import { needsProxy } from './launch.js'
+import { limits } from './limits.js'
+import { isAlive, type ProcessId, uptimeMs } from './proc.js'
+import type { Running, Started } from './running.js'
+import { killScript, startScript } from './shell.js'
+import type { Saved } from './state-file.js'
+
+/** The file begins with the times of the stop signal and of SIGKILL, in hundredths of a second since the boot. 0 means never. */
+const guardScript = `pid=$1 ticks=$2 marker=$3 sent=
+group() {
+  { [ ! -e /proc/$pid ] || grep -q " $ticks " /proc/$pid/stat; } && kill -$1 -$pid && true >cut-off
+}
+while set -f; set -- $(cat slot); set +f; [ "$1" -gt 0 ]; do
+  read -r now rest </proc/uptime
+  now=\${now%.*}\${now#*.}
+  if [ $now -ge $2 ]; then
+    group KILL
+    for file in $(grep -lzxF "KEEPER_PROCESS=$marker" /proc/[0-9]*/environ); do
+      file=\${file%/*}
+      kill -KILL \${file#/proc/}
+    done
+    exit
+  fi
+  if [ $now -ge $1 ] && [ ! "$sent" ]; then sent=1; group $3; fi
+  left=$(((now < $1 ? $1 : $2) - now))
+  sleep $((left / 100)).$((left / 10 % 10))$((left % 10)) || sleep 1
+done`
+
+/** The file has one size and is written in place, so a full disk does not keep it from changing. */
+const FILE_BYTES = 2_048
+
+interface Kept {
+  readonly program: ProcessId
+  readonly guard: ProcessId | undefined
+  readonly holding: SlotHolding
+  readonly uptimeMs: number
+}
+
+function readKept(folder: string): Kept | undefined {
+  try {
+    return JSON.parse(readFileSync(join(folder, 'slot'), 'utf8').split('\n')[1] ?? '')
+  } catch {
+    return undefined
+  }
+}
+
+function keptOf({ id, launch }: Started): Kept | undefined {
+  const kept = needsProxy(launch.order.program) ? readKept(launch.marker) : undefined
+  return isDeepStrictEqual(kept?.program, id) ? kept : undefined
+}
+
+/** Has the guard stopped the process? */
+export const wasCutOff = (started: Started): boolean =>
+  keptOf(started) !== undefined && existsSync(join(started.launch.marker, 'cut-off'))
+
+/** The slot that an earlier agent held for the running process. One before 0.6.0 kept no file, so the keepers name it. */
+export function slotOfEarlierAgent(
+  { started, order: { holder }, session }: Saved,
+  host: Host,
+): SlotHolding | undefined {
+  const kept = started && keptOf(started)
+  // The clock of the uptime has steps of 10 ms.
+  if (kept) return { ...kept.holding, confirmedAgoMs: kept.holding.confirmedAgoMs + uptimeMs() - kept.uptimeMs + 10 }
+  if (!started || !holder?.slot || holder.session !== session || host.machine.proc.exists(holder.pid)) return undefined
+  const { incarnation, ...slot } = holder.slot
+  const { startMs, stopMs } = started.launch.order
+  const policy = { hasSlots: true, keepWhenCutOff: false, startMs, drainMs: stopMs, stopMs }
+  return { incarnation, slot, policy, ttlMs: limits.claimMs, confirmedAgoMs: 0 }
+}
+
+export class SlotGuard {
+  readonly #folder: string
+  #guard: ProcessId | undefined
+  /** Writes the newest deadlines. */
+  #save = (): boolean => false
+  #starting: Promise<void> | undefined
+  #isClosed = false
+
+  /** It takes over the guard of a process that runs, and ends any other. */
+  constructor(folder: string, started: Started | undefined) {
+    this.#folder = folder
+    this.#guard = readKept(folder)?.guard
+    if (!started || !keptOf(started)) this.#remove()
+  }
+
+  /** Moves the deadlines. With `isStopping` the agent sends the stop signal itself. */
+  renew(running: Running | undefined, held: ProgramLink['holding'], isStopping: boolean): void {
+    if (!running || !held || this.#isClosed) return
+    const program = running.started.id
+    const { stopInMs, killInMs, ...holding } = held
+    const nowMs = uptimeMs()
+    // An agent that is there comes first.
+    const signalInMs = isStopping ? killInMs : Math.min(stopInMs + limits.lookMs, (stopInMs + killInMs) / 2)
+    const times = [signalInMs, killInMs].map((ms) => (holding.policy.keepWhenCutOff ? 0 : Math.ceil((nowMs + ms) / 10)))
+    this.#save = () => {
+      const kept: Kept = { program, guard: this.#guard, holding, uptimeMs: nowMs }
+      return this.#write(`${times.join(' ')} ${running.stopSignal.slice(3)}\n${JSON.stringify(kept)}`)
+    }
+    // A guard with old deadlines would end a program whose slot is confirmed.
+    if (!this.#save()) this.#remove()
+    else if (times[0] !== 0 && !(this.#guard && isAlive(this.#guard))) this.#starting ??= this.#start(program)
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    await this.#starting
+    this.#remove()
+  }
+
+  async #start({ pid, startTicks }: ProcessId): Promise<void> {
+    const script = { name: 'keeper-guard', text: guardScript, args: [pid, startTicks, this.#folder], cwd: this.#folder }
+    this.#guard = await startScript(script).catch(() => undefined)
+    this.#starting = undefined
+    this.#save()
+  }
+
+  #write(text: string): boolean {
+    let descriptor: number | undefined
+    try {
+      descriptor = openSync(join(this.#folder, 'slot'), constants.O_WRONLY | constants.O_CREAT, 0o600)
+      return writeSync(descriptor, text.padEnd(FILE_BYTES), 0) >= FILE_BYTES
+    } catch {
+      return false
+    } finally {
+      if (descriptor !== undefined) closeSync(descriptor)
+    }
+  }
+
+  #remove(): void {
+    if (this.#guard) killScript(this.#guard)
+    this.#guard = undefined
+    for (const name of ['slot', 'cut-off']) rmSync(join(this.#folder, name), { force: true })
+  }
+}

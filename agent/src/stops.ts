@@ -1,0 +1,55 @@
+/** Why a name has no process, and why its process must stop. */
+
+import type { Host } from './host.js'
+import { needsProxy } from './launch.js'
+import type { Machine } from './machine.js'
+import type { Holder, RunState } from './protocol.js'
+import type { ProxySession } from './proxy.js'
+import type { Running, Stop } from './running.js'
+import type { Saved } from './state-file.js'
+
+const SHUTDOWN = 'its host shuts down'
+
+export function reasonToRest(saved: Saved, host: Host): [RunState, string] | undefined {
+  const { order, isStoppedHere, done } = saved
+  if (done === order.generation) return ['done', '']
+  if (isStoppedHere) return ['stopped', `stopped on its host: keeper agent start ${order.path.split('/')[2]}`]
+  if (order.want !== 'run') return ['stopped', order.why]
+  if (host.isShuttingDown) return ['stopped', SHUTDOWN]
+  const other = otherHolder(saved, host.machine)
+  return other && ['placed', `pid ${other.pid} on ${other.machine} has the name: the agent takes over when it is gone`]
+}
+
+/** A living process with this name that the agent did not start. */
+function otherHolder(
+  { order: { holder }, session, report }: Saved,
+  { hostname, pid, proc }: Machine,
+): Holder | undefined {
+  if (!holder || holder.session === session || holder.session === report.ended?.session) return undefined
+  return holder.machine === hostname() && (holder.pid === pid || !proc.exists(holder.pid)) ? undefined : holder
+}
+
+export function reasonToStop(
+  saved: Saved,
+  host: Host,
+  running: Running,
+  proxy: ProxySession | undefined,
+): Stop | undefined {
+  const { order, isStoppedHere, session, report } = saved
+  const { started, ageMs, excusedMs } = running
+  const { generation, program, startMs } = started.launch.order
+  // An earlier agent has begun to stop it.
+  if (started.stop) return started.stop
+  if (isStoppedHere) return { why: 'stopped on its host' }
+  if (order.want === 'stop' || order.want === 'kill' || order.generation !== generation) return { why: order.why }
+  if (report.state === 'stopping') return { why: report.reason }
+  if (host.isShuttingDown) return { why: SHUTDOWN }
+  // A process that lost its name is fenced for good: only a new one can have the name again. The other process
+  // may be dead already, because a keeper can commit a hello long after it was sent.
+  if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
+  if (program.up && report.state === 'launching' && ageMs - excusedMs > startMs)
+    return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }
+  // A program without the SDK has a slot only through the session of its agent.
+  const lacksSlot = order.hasSlots && needsProxy(program) && (!proxy || proxy.state === 'failed')
+  return proxy?.state === 'over' || lacksSlot ? { why: 'it is no longer active' } : undefined
+}

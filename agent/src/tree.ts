@@ -1,0 +1,166 @@
+/** A program and all that it has started. Agents and `keeper exec` share it. */
+
+import { setTimeout as sleep } from 'node:timers/promises'
+import { limits } from './limits.js'
+import * as proc from './proc.js'
+
+/** A process as it was first seen. So it names its parent also after that has ended. */
+type Seen = proc.Stat & { marker?: string; isMarkerFinal?: boolean }
+
+/** All processes of the host. One listing serves all trees. */
+const census = { all: new Map<number, Seen>(), atMs: Number.NEGATIVE_INFINITY }
+
+function takeCensus(isExact: boolean): ReadonlyMap<number, Seen> {
+  if (!isExact && performance.now() - census.atMs < limits.censusMs) return census.all
+  const all = new Map<number, Seen>()
+  for (const pid of proc.otherPids()) {
+    const known = census.all.get(pid)
+    const stat = known && !isExact ? known : proc.statOf(pid)
+    if (stat)
+      all.set(pid, stat.startTicks === known?.startTicks ? Object.assign(known, { session: stat.session }) : stat)
+  }
+  Object.assign(census, { all, atMs: performance.now() })
+  return all
+}
+
+/** The fork of a parent shell gets its marker when it becomes the program. */
+async function readMarker(pid: number, one: Seen): Promise<void> {
+  const isFinal = proc.statOf(pid)?.isFork === false
+  const marker = await proc.markerOf(pid)
+  one.marker ||= marker
+  one.isMarkerFinal = isFinal
+}
+
+export interface Spent {
+  readonly cpuSeconds: number
+  /** Shared pages count once. */
+  readonly rssBytes: number
+  /** The most that the tree, or one of its processes, is known to have had. */
+  readonly peakBytes: number
+}
+
+/**
+ * A process belongs to the tree if its parent does, if it is in the leader's session, or if it has the marker as KEEPER_PROCESS.
+ * A member stays one, whatever it does later.
+ */
+export class Tree {
+  readonly #leader: proc.ProcessId | undefined
+  readonly #marker: string | undefined
+  /** Pid → its start. */
+  readonly #members = new Map<number, number>()
+  #shared = { bytes: 0, pids: '', atMs: 0 }
+  #peakBytes = 0
+
+  /** With a marker, a living `leader` counts only if it leads a session: a state file may name any pid. */
+  constructor(leader: proc.ProcessId | undefined, marker?: string) {
+    const isOwn = (id: proc.ProcessId): boolean => marker === undefined || proc.isAlive(id) || !proc.exists(id.pid)
+    this.#leader = leader?.bootId === proc.bootId && leader.pid > 1 && isOwn(leader) ? leader : undefined
+    this.#marker = marker
+    if (this.#leader) this.#members.set(this.#leader.pid, this.#leader.startTicks)
+  }
+
+  /** The living members, after an exact search. */
+  async find(): Promise<number[]> {
+    const all = takeCensus(true)
+    const living = this.#grow(all)
+    const unknown = [...all].filter(([pid, one]) => this.#mayJoin(pid, one) && !one.marker && !one.isMarkerFinal)
+    if (this.#marker === undefined || unknown.length === 0) return living
+    await Promise.all(unknown.map(([pid, one]) => readMarker(pid, one)))
+    return this.#grow(all)
+  }
+
+  /** Signals each member once. Resolves with those that got it, as `pid 7 (name)`. */
+  async signal(name: string): Promise<string[]> {
+    return (await this.find()).flatMap((pid) => {
+      const label = `pid ${pid} (${proc.statOf(pid)?.name ?? ''})`
+      return proc.signal(pid, name) ? [label] : []
+    })
+  }
+
+  /** Resolves when no member is left. Once `isOverdue`, it kills them, and all that they fork meanwhile. */
+  async end(isOverdue = (): boolean => true): Promise<void> {
+    for (let pauseMs = 5; ; pauseMs = Math.min(limits.treePauseMsMax, pauseMs * 2)) {
+      const name = isOverdue() ? 'SIGKILL' : 0
+      // A search costs much more than a look at the members. One that this user may not signal is not waited for.
+      const isAnyLeft = name === 0 && this.#living().some(([pid]) => proc.signal(pid, name))
+      if (!isAnyLeft && (await this.find()).filter((pid) => proc.signal(pid, name)).length === 0) return
+      await sleep(pauseMs)
+    }
+  }
+
+  /** A figure above `limitBytes` is always exact. A smaller one may count the shared pages as they were a while ago. */
+  async spent(limitBytes = Number.POSITIVE_INFINITY): Promise<Spent> {
+    this.#grow(takeCensus(false))
+    const living = this.#living()
+    const resident = living.map(([pid]) => proc.residentOf(pid))
+    const sum = resident.reduce((all, { bytes }) => all + bytes, 0)
+    const largest = resident.reduce((most, { bytes }) => Math.max(most, bytes), 0)
+    const pids = living.map(([pid]) => pid).join()
+    const isStale = pids !== this.#shared.pids || performance.now() - this.#shared.atMs > limits.sharedMs
+    if (living.length < 2) this.#shared = { bytes: 0, pids, atMs: 0 }
+    else if (isStale || sum > limitBytes) {
+      let own = await this.#shares()
+      // A fork that ends between two reads leaves its pages counted one and a half times.
+      if (own > limitBytes) own = Math.min(own, await this.#shares())
+      this.#shared = { bytes: Math.max(0, sum - own), pids, atMs: performance.now() }
+    }
+    const rssBytes = Math.max(largest, sum - this.#shared.bytes)
+    this.#peakBytes = resident.reduce((most, one) => Math.max(most, one.peakBytes), Math.max(this.#peakBytes, rssBytes))
+    const cpuSeconds = living.reduce((all, [, one]) => all + one.cpuSeconds, 0)
+    return { cpuSeconds, rssBytes, peakBytes: this.#peakBytes }
+  }
+
+  async descriptors(): Promise<number> {
+    let count = 0
+    for (const [pid] of this.#living()) count += await proc.descriptorsOf(pid)
+    return count
+  }
+
+  /** Where the kernel hides the shares, as from root without CAP_SYS_PTRACE, a fork counts as sharing all. */
+  async #shares(): Promise<number> {
+    let sum = 0
+    for (const [pid, { isFork }] of this.#living())
+      sum += (await proc.shareOf(pid)) ?? (isFork ? 0 : proc.residentOf(pid).bytes)
+    return sum
+  }
+
+  #living(): [number, proc.Stat][] {
+    return [...this.#members].flatMap(([pid, startTicks]): [number, proc.Stat][] => {
+      const stat = proc.statOf(pid)
+      if (stat?.startTicks === startTicks) return [[pid, stat]]
+      this.#members.delete(pid)
+      return []
+    })
+  }
+
+  #mayJoin(pid: number, { startTicks }: Seen): boolean {
+    return startTicks >= (this.#leader?.startTicks ?? 0) && this.#members.get(pid) !== startTicks
+  }
+
+  #grow(all: ReadonlyMap<number, Seen>): number[] {
+    const leader = this.#leader
+    // Once a session is empty, its number may go to another process.
+    const session = leader && (all.get(leader.pid) ?? leader).startTicks === leader.startTicks ? leader.pid : undefined
+    const belongs = (pid: number, one: Seen): boolean => {
+      const parentTicks = this.#members.get(one.parent)
+      const isChild = parentTicks !== undefined && parentTicks === (all.get(one.parent)?.startTicks ?? parentTicks)
+      if (one.session === session || (isChild && parentTicks <= one.startTicks)) return true
+      if (this.#marker === undefined) return false
+      // A daemon has left its session and its parent. Its marker counts from the next call on.
+      if (one.marker === undefined && one.session !== all.get(one.parent)?.session) {
+        one.marker = ''
+        void readMarker(pid, one)
+      }
+      return one.marker === this.#marker
+    }
+    for (let isGrowing = true; isGrowing; ) {
+      isGrowing = false
+      for (const [pid, one] of all)
+        if (this.#mayJoin(pid, one) && belongs(pid, one)) {
+          this.#members.set(pid, one.startTicks)
+          isGrowing = true
+        }
+    }
+    return this.#living().map(([pid]) => pid)
+  }
+}
