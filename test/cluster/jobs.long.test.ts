@@ -74,7 +74,10 @@ describe('jobs under a real agent', { timeout }, () => {
     await expect.poll(() => text('bill'), patience).toContain('billed')
     await site.startAgent('h1')
     await site.until('bill-0', ({ state }) => state === 'scheduled')
-    expect([await text('bill'), await runs('shop/bill')]).toMatchObject(['began\nbilled\n', [{ attempts: 1 }]])
+    expect([await text('bill'), await runs('shop/bill')]).toMatchObject([
+      'began\nbilled\n',
+      [{ attempts: 1, result: 'succeeded' }],
+    ])
   })
 
   test('wrong input names its cause', async () => {
