@@ -98,7 +98,7 @@ test('a program that is cut off is killed before a successor may start', async (
 
 test.runIf(process.platform === 'linux')('a program with a slot dies with a keeper exec that is killed', async () => {
   await setRole('slots: 1')
-  const holder = exec('a', 'echo "works $$"; exec sleep 20')
+  const holder = exec('a', 'echo "works $$"; sleep 20; true')
   await pidOf(holder)
   await until('it is active', async () => /a .*active/.test(await cli('ps')))
   let hasEnded = false

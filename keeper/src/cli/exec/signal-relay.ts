@@ -19,12 +19,13 @@ const relayed = [
 
 /**
  * Prints each signal that it gets, and an empty line for each line that it reads. Ends with its input, and then kills the
- * process of the last line `pid N`, unless N is 0.
+ * process of the last line `pid N`, unless N is 0. On Linux it kills the descendants too.
  */
 const witnessScript = `${relayed.map((name) => `trap 'echo ${name}; got=1' ${name.slice(3)}`).join('; ')}
 pid=0
 while got=; read -r _ given && pid=\${given:-$pid} && echo || [ "$got" ]; do :; done
-[ "$pid" = 0 ] || kill -KILL "$pid"`
+end() { kill -STOP "$1"; for child in $(cat /proc/"$1"/task/*/children); do end "$child"; done; kill -KILL "$1"; }
+[ "$pid" = 0 ] || end "$pid"`
 
 /** `toAll`: the signal went to the whole process group or control group, not to this process alone. */
 export type OnSignal = (signal: NodeJS.Signals, toAll: boolean) => void
