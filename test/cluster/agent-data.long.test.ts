@@ -9,8 +9,8 @@ import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, describe, test } from 'vitest'
-import { killAll } from '../../agent/src/proc.js'
 import { readStates } from '../../agent/src/state-file.js'
+import { Tree } from '../../agent/src/tree.js'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
@@ -35,7 +35,7 @@ async function scene(hosts: string[]) {
     for (const host of hosts) {
       await site.killAgent(host)
       for (const { started } of readStates(join(site.folder, host), () => {}))
-        if (started) await killAll(started.launch.marker, started.id)
+        if (started) await new Tree(started.id, started.launch.marker).end()
     }
     await site.end()
   })
