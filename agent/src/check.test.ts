@@ -10,6 +10,13 @@ test('no shell reads the name of the file', async () => {
   expect(await run(['test', 'x{file}', '=', 'x/a $b;c'])).toBeUndefined()
 })
 
+test('a command of any user can open /dev/stdout and /dev/stderr, as the program can', async () => {
+  const command = ['sh', '-c', 'echo out > /dev/stdout; echo err > /dev/stderr; exit 1']
+  const user = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined
+  const check = { command, env: process.env, user, marker: `check-test-${process.pid}` }
+  expect(await runCheck(check, '', new AbortController().signal)).toMatchObject({ output: ['out\nerr\n'] })
+})
+
 test('a missing command refuses the file', async () => {
   expect(await run(['no-such-check'])).toMatchObject({ how: 'no-such-check cannot start: there is no such command' })
 })

@@ -1,9 +1,11 @@
 /** Runs the command that checks a config file. Agents and `keeper exec` share it. */
 
-import { spawn } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
+import { closeSync } from 'node:fs'
 import type { FedConfigs } from '@keeper/sdk'
 import { codeOf, reasonOf } from './errors.js'
 import { limits } from './limits.js'
+import { openPipe } from './pipe.js'
 import { identify, signal as sendSignal } from './proc.js'
 import { Tree } from './tree.js'
 
@@ -28,16 +30,25 @@ export async function runCheck(check: Check, file: string, signal: AbortSignal):
   signal.throwIfAborted()
   const { cwd, env, user, marker } = check
   const [command = '', ...args] = check.command.map((word) => word.split('{file}').join(file))
-  const child = spawn(command, args, {
-    cwd,
-    env: { ...env, KEEPER_PROCESS: marker },
-    detached: true,
-    windowsHide: true,
-    stdio: ['ignore', 'pipe', 'pipe'],
-    ...user,
-  })
+  const pipe = await openPipe(user)
+  let child: ChildProcess
+  try {
+    signal.throwIfAborted()
+    child = spawn(command, args, {
+      cwd,
+      env: { ...env, KEEPER_PROCESS: marker },
+      detached: true,
+      windowsHide: true,
+      stdio: ['ignore', pipe?.writer ?? 'pipe', pipe?.writer ?? 'pipe'],
+      ...user,
+    })
+  } finally {
+    // The reader closes itself after the last writer.
+    if (pipe) closeSync(pipe.writer)
+  }
+  const streams = pipe ? [pipe.reader] : [child.stdout, child.stderr]
   const id = child.pid === undefined ? undefined : identify(child.pid)
-  const closed = new Promise((resolve) => child.once('close', resolve))
+  const closed = Promise.all([child, pipe?.reader].map((one) => one && new Promise((end) => one.once('close', end))))
   const printed = { head: '', tail: '', chars: 0 }
   const timeout = AbortSignal.timeout(limits.checkMs)
   let onAbort = (): void => {}
@@ -51,7 +62,7 @@ export async function runCheck(check: Check, file: string, signal: AbortSignal):
       printed.chars += text.length
       if (printed.chars > limits.checkCharsMax) resolve(`printed more than ${limits.checkCharsMax} characters`)
     }
-    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', take)
+    for (const stream of streams) stream?.setEncoding('utf8').on('data', take)
     child.on('error', (error) =>
       resolve(`cannot start: ${codeOf(error) === 'ENOENT' ? 'there is no such command' : reasonOf(error)}`),
     )
@@ -66,7 +77,7 @@ export async function runCheck(check: Check, file: string, signal: AbortSignal):
     await new Tree(id, marker).end()
     // A child that escaped may keep the pipes open.
     const timer = setTimeout(() => {
-      for (const stream of [child.stdout, child.stderr]) stream.destroy()
+      for (const stream of streams) stream?.destroy()
     }, limits.lookMs)
     await closed.finally(() => clearTimeout(timer))
   }
