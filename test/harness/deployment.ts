@@ -23,6 +23,8 @@ export interface DeploymentOptions {
   readonly clients?: string
   /** Options of `keeper serve`. */
   readonly extra?: readonly string[]
+  /** The first `--allow-user` of each agent. Default: the user of the test. */
+  readonly user?: string
 }
 
 /** Real keepers and agents in a temporary folder. Programs lie in `srv`, and their roles in the cluster `shop`. */
@@ -34,22 +36,24 @@ export class Deployment {
   /** What the agents have printed. */
   said = ''
   readonly #program: string
+  readonly #user: string
 
-  private constructor(folder: string, cluster: KeeperCluster, program: string) {
+  private constructor(folder: string, cluster: KeeperCluster, program: string, user: string) {
     this.#program = program
+    this.#user = user
     this.folder = folder
     this.cluster = cluster
     this.client = new KeeperClient(cluster.endpoints)
   }
 
   static async begin(members: number, options: DeploymentOptions = {}): Promise<Deployment> {
-    const { keepers, clients = root, extra } = options
+    const { keepers, clients = root, extra, user = userInfo().username } = options
     const folder = await realpath(await mkdtemp(join(tmpdir(), 'keeper-agents-')))
     await chmod(folder, 0o755)
     await mkdir(join(folder, 'srv'))
     await symlink(join(clients, 'node_modules'), join(folder, 'node_modules'))
     const cluster = await KeeperCluster.begin(folder, members, extra, { program: keepers })
-    return new Deployment(folder, cluster, join(clients, 'keeper/bin/keeper.js'))
+    return new Deployment(folder, cluster, join(clients, 'keeper/bin/keeper.js'), user)
   }
 
   get env(): Record<string, string> {
@@ -67,7 +71,7 @@ export class Deployment {
     env: Record<string, string> = {},
     program = this.#program,
   ): Promise<void> {
-    const allowed = ['--allow-user', userInfo().username, '--allow-dir', join(this.folder, 'srv')]
+    const allowed = ['--allow-user', this.#user, '--allow-dir', join(this.folder, 'srv')]
     const args = ['agent', '--name', name, '--data-dir', join(this.folder, name), ...allowed, ...extra]
     const agent = spawn(process.execPath, [program, ...args], {
       env: { ...process.env, ...this.env, ...env },
