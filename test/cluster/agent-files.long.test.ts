@@ -7,8 +7,8 @@ import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, describe, test } from 'vitest'
-import { killAll } from '../../agent/src/proc.js'
 import { readState } from '../../agent/src/state-file.js'
+import { Tree } from '../../agent/src/tree.js'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { Deployment } from '../harness/deployment.js'
 import { until } from '../harness/keeper-process.js'
@@ -52,7 +52,7 @@ async function scene(expect, agentOptions: string[] = []) {
     // nginx and Redis overwrite their environment, by which the harness finds processes.
     const folder = join(site.folder, 'h1/processes/shop,app,app-0')
     const started = existsSync(join(folder, 'state.json')) ? readState(folder).started : undefined
-    if (started) await killAll(folder, started.id)
+    if (started) await new Tree(started.id, folder).end()
     await site.end()
   })
   await writeTree(site.folder, { 'srv/app.cjs': app, 'srv/sdk.mjs': sdkApp })

@@ -126,7 +126,10 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
     await runAgent(settings, context.signal)
     return ExitCode.done
   } catch (error) {
-    throw typedError(error)
+    const typed = typedError(error)
+    if (typed.code !== 'E_PERMISSION') throw typed
+    const message = `${typed.message}; --name must also be the name in the agent's certificate or token`
+    throw new KeeperError(typed.code, message, typed.details, { cause: error })
   } finally {
     // The children would keep this process alive. By then the exit code is set.
     setImmediate(() => process.exit())

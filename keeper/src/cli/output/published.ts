@@ -32,17 +32,17 @@ export function printDiagnostics(output: Output, diagnostics: readonly Diagnosti
   }
 }
 
-/** `/maxConnections 1000 → 2000`, long values cut. */
-export const pathChange = ({
-  pointer,
-  beforeJson,
-  afterJson,
-}: {
-  pointer: string
-  beforeJson: string
-  afterJson: string
-}): string =>
-  `${pointer || '/'} ${cut(shownValue(pointer, beforeJson)) || '(none)'} → ${cut(shownValue(pointer, afterJson)) || '(gone)'}`
+/** `/maxConnections 1000 → 2000`. Long values are cut, and begin shortly before their first difference. */
+export function pathChange(change: { pointer: string; beforeJson: string; afterJson: string }): string {
+  const { pointer } = change
+  const [before, after] = [shownValue(pointer, change.beforeJson), shownValue(pointer, change.afterJson)]
+  let same = 0
+  while (same < before.length && before[same] === after[same]) same++
+  const isHidden = before !== after && cut(before) === cut(after)
+  const shown = (text: string): string =>
+    cut(isHidden ? `…${text.slice(same - 20).replace(/^[\udc00-\udfff]/, '')}` : text)
+  return `${pointer || '/'} ${shown(before) || '(none)'} → ${shown(after) || '(gone)'}`
+}
 
 export const cut = (text: string): string => (text.length > 60 ? `${text.slice(0, 57)}…` : text)
 
