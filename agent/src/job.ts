@@ -9,6 +9,8 @@ import type { Saved } from './state-file.js'
 export interface AttemptEnd {
   readonly reason: string
   readonly code?: number | undefined
+  /** It may have ended while no agent ran. */
+  readonly wallMs?: number
   /** Nobody saw the exit code, so the job may have done its work. */
   readonly isUnknown?: boolean | undefined
 }
@@ -53,7 +55,10 @@ export class Job {
   }
 
   /** `stop` says why the agent ended the process. A stop that somebody asked for uses up no retry. */
-  ended({ reason, code, isUnknown }: AttemptEnd, stop?: { readonly why: string; readonly isFault?: boolean }): void {
+  ended(
+    { reason, code, isUnknown, wallMs = this.#machine.wallMs() }: AttemptEnd,
+    stop?: { readonly why: string; readonly isFault?: boolean },
+  ): void {
     this.#saved.isAttemptOpen = undefined
     // An earlier agent counted no attempts.
     if (!this.#saved.report.job && this.#rules) this.#count(this.#saved.started?.wallMs)
@@ -61,7 +66,7 @@ export class Job {
     if (!job) return
     const why = stop?.why ?? reason
     const hasTimedOut = why.startsWith(TIMED_OUT)
-    this.#update({ endedWallMs: this.#machine.wallMs(), reason: why, hasTimedOut })
+    this.#update({ endedWallMs: wallMs, reason: why, hasTimedOut })
     if (!stop && code === 0) this.#end('succeeded', '')
     else if (!stop && isUnknown && this.#rules) this.#end('unknown', reason)
     else if (!stop || stop.isFault || hasTimedOut) this.#update({ failures: job.failures + 1 })

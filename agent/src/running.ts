@@ -52,7 +52,13 @@ export class Running {
   usage = { cores: 0, rssBytes: 0 }
   /** Set once the main process has ended. */
   exit:
-    | { readonly code?: number; readonly reason: string; readonly ageMs?: number; readonly isUnknown?: true }
+    | {
+        readonly code?: number
+        readonly reason: string
+        readonly ageMs?: number
+        readonly wallMs?: number
+        readonly isUnknown?: true
+      }
     | undefined
   /** What keeps the tree from being gone, for people. */
   delay = ''
@@ -238,6 +244,7 @@ export class Running {
     this.exit = {
       reason: `${cause} after ${(ageMs / 1_000).toFixed(1)} s${memory}`,
       ageMs,
+      wallMs: this.#machine.wallMs() - Math.round(agoMs),
       ...(code !== undefined && { code }),
       ...(isUnknown && { isUnknown }),
     }

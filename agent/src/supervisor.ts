@@ -350,9 +350,10 @@ export class Supervisor {
       restartFor: undefined,
       ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }),
     }
-    const exits = [...report.exits, { wallMs: this.#machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 }].slice(
-      -limits.exitsKept,
-    )
+    const exits = [
+      ...report.exits,
+      { wallMs: exit.wallMs ?? this.#machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 },
+    ].slice(-limits.exitsKept)
     this.saved.started = this.saved.session = undefined
     this.#failures = wasAsked ? 0 : this.#failures + 1
     this.#tell(exit.reason)

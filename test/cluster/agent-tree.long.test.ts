@@ -129,11 +129,15 @@ describe.concurrent('without its agent', { timeout }, () => {
     const script = `echo waits; until rm ${name}.go; do sleep 0.1; done 2>/dev/null; ${end}`
     const one = await run(name, { command: ['sh', '-c', script] })
     const { pid } = await one.until(({ pid }) => pid > 0)
+    const { parent } = statOf(pid)
     await site.killAgent(name, 'SIGTERM')
     await writeFile(join(site.folder, `srv/${name}.go`), '')
-    await until('its end', () => !exists(pid))
+    await until('its end', () => !exists(pid) && !exists(parent))
+    const endedMs = Date.now()
     await site.startAgent(name)
-    expect((await one.until(({ exits }) => exits.length > 0)).exits[0].reason).toMatch(reason)
+    const [exit] = (await one.until(({ exits }) => exits.length > 0)).exits
+    expect(exit.reason).toMatch(reason)
+    expect(Number(exit.wallMs)).toBeLessThan(endedMs + 100)
   })
 
   test('1,000,000 lines are logged each once and in order, through rotations and two kill -9', async () => {

@@ -33,14 +33,17 @@ interface Watched {
 const namespace = DEFAULT_NAMESPACE
 
 /** A role whose step is over. A step that nobody ran has proved nothing, so a stand-in gets a step of its own. */
-function afterStep(part: RoleRollout, { standIn, unhealthy, progress: { silent, processes } }: Judgement): RoleRollout {
+function afterStep(
+  part: RoleRollout,
+  { standIn, unhealthy, added, progress: { silent, processes } }: Judgement,
+): RoleRollout {
   const turns = part.turns.flatMap((turn, at) => {
     if (at < part.step || standIn === undefined) return [turn]
     const others = turn.filter((name) => name !== standIn)
     return at === part.step ? [[standIn], others] : [others]
   })
   const passedOver = Math.min(part.passedOver ?? 0, silent)
-  const all = isAtLastStep(part) ? processes : turns.flat().length
+  const all = isAtLastStep(part) ? processes + added : turns.flat().length
   return { ...part, turns, silent, passedOver, unhealthy: isAtLastStep(part) ? {} : unhealthy, processes: all }
 }
 

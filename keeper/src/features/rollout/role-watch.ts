@@ -31,6 +31,8 @@ export interface Judgement {
   readonly unhealthy: NonNullable<RoleRollout['unhealthy']>
   /** Pairs of a process of this step that cannot restart, and an unhealthy one that takes its place. */
   readonly swaps: readonly (readonly [string, string])[]
+  /** The processes that no step names and that have the change or are silent, such as those of a higher `count`. */
+  readonly added: number
   readonly progress: Progress
 }
 
@@ -47,6 +49,9 @@ const BRAKE_SHARE = 1 / 5
 const BRAKE_SILENT_MIN = 3
 /** In a role without a healthy process, a change that has cured none of so many goes back. */
 const UNCURED_MAX = 2
+
+const counted = (some: readonly Standing[]): number =>
+  some.filter(({ state, isSilent }) => state === 'has' || isSilent).length
 
 /** Lives on the leader only. A new leader watches the step from its beginning, because it has not seen the exits. */
 export class RoleWatch {
@@ -98,6 +103,7 @@ export class RoleWatch {
         ...others.flatMap(({ instance, unhealthy }) => (unhealthy ? [[instance, unhealthy.cause]] : [])),
       ]),
       swaps: alike ? [] : swapsOf(all),
+      added: counted(all) - counted(named),
       progress: {
         step: part.step,
         have: named.filter(({ state }) => state === 'has').length,

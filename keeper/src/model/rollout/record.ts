@@ -23,7 +23,7 @@ export interface RoleRollout {
   readonly names: readonly string[]
   /** The instances of each step. The last step is also for all that are not named. Emptied when the rollout ends. */
   readonly turns: readonly (readonly string[])[]
-  /** How many instances `turns` named; once it is done, without those that left. */
+  /** How many instances `turns` named; once it is done, with those that came and without those that left. */
   readonly processes: number
   /** How many were silent when a step ended last. */
   readonly silent?: number

@@ -26,6 +26,8 @@ test('a higher count holds at once, and the added names get the new program with
   expect(await fleet.rolloutsEnded()).toBe('done')
   await reach('v2:2 v2:2 v2:2 v2:2 v2:2')
   expect([pairs(), all.length]).toEqual([['v1:1', 'v2:2'], 10])
+  // Otherwise three silent ones would read as if none had the change.
+  expect(fleet.rollouts[0].record.roles[0].processes).toBe(5)
 })
 
 test('a rollout that goes back by itself keeps the higher count', async () => {

@@ -38,6 +38,9 @@ test.each([
   [{ artefact: { ...remote, from: 'https://127.0.0.1/room.tgz?${secret:ci}' } }, 'name it in artefact.login'],
   [{ ports: { tcp: '9099-9000' } }, 'rising range'],
   [{ up: 'admin/healthz' }, 'no port named admin'],
+  [{ command: ['db', '--dir={data}'] }, 'without deploy.data'],
+  [{ command: ['db', '{ports.htp}'], ports: { http: 80 } }, 'no port named htp'],
+  [{ env: { PORT: '{port.http}' }, ports: { http: 80 } }, 'write {ports.http}'],
   [{ at: '61 * * * *' }, '/deploy/at'],
   [{ at: '0 4 * * *', timeZone: 'Beijing' }, 'Beijing'],
 ])('wrong deploy %# is refused with its cause', (deploy, cause) => {

@@ -167,7 +167,7 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
     if (pointer === '/artefact/from') refuse(pointer, 'a secret may not stand in the URL: name it in artefact.login')
     else if (pointer !== '/artefact/login')
       refuse(pointer, 'a secret may not stand in deploy: put it into a config that the process reads')
-  faults.push(...loginFaults((deploy as Partial<Program>).artefact))
+  faults.push(...loginFaults((deploy as Partial<Program>).artefact), ...placeholderWarnings(deploy as Partial<Program>))
   eachTemplate(deploy, (text, pointer) => {
     if (placeholdersIn(text).some(({ kind }) => kind === 'process'))
       refuse(pointer, 'in deploy, write {data}, {instance} or {ports.NAME}')
@@ -213,6 +213,21 @@ function* loginFaults({ from = '', login }: Partial<Artefact> = {}): Iterable<Sc
     yield {
       ...fault('from', `all readers of the role see the login in this URL: write ${example}`),
       severity: 'warning',
+    }
+}
+
+/** Releases have accepted these texts, so they are no errors. */
+function* placeholderWarnings({ command = [], env = {}, ports = {}, data }: Partial<Program>): Iterable<SchemaFault> {
+  for (const [key, words] of Object.entries({ command, env: Object.values(env) }))
+    for (const [text, plural, port] of words.join(' ').matchAll(/(?<!\$)\{(?:data|port(s?)\.(\w+))\}/g)) {
+      const message =
+        port === undefined
+          ? !data && '{data} stays plain text without deploy.data: true'
+          : plural === ''
+            ? `${text} stays plain text: write {ports.${port}}`
+            : !Object.hasOwn(ports, port) && `deploy.ports has no port named ${port}`
+      const where = { rule: 'role/deploy', pointer: `/deploy/${key}`, schemaPointer: '', isContainer: true }
+      if (message) yield { ...where, message, severity: 'warning' }
     }
 }
 
