@@ -57,10 +57,14 @@ export const errorKinds = {
     'notFound',
     'Check the name: `keeper status` lists configs, `keeper instances` processes, `keeper history --changesets` and `keeper pending` change sets.',
   ),
-  E_CONFLICT: kind('aborted', 'Someone else changed it meanwhile: read it again and repeat.', {
-    exit: 'conflict',
-    retry: true,
-  }),
+  E_CONFLICT: kind(
+    'aborted',
+    'Do what the message says. If someone else changed it meanwhile, read it again and repeat.',
+    {
+      exit: 'conflict',
+      retry: true,
+    },
+  ),
   E_HELD: kind(
     'failedPrecondition',
     'A rollback, undo or edit holds the name: `keeper release NAME`, or `keeper apply --release NAME`, lets its source change it again.',

@@ -81,7 +81,7 @@ async function awaitDrain(context: Context, host: string, timeoutMs: number | un
   if (one)
     throw new KeeperError(
       'E_CONFLICT',
-      `${host} is not empty: it has the data of ${namesOf(running)}. For maintenance: keeper stop ${one}. To leave for good: keeper data move ${one} --help`,
+      `${host} is not empty: it has the data of ${namesOf(running)}. For maintenance: keeper stop ${one}${running.length > 1 ? ', and the others' : ''}. To leave for good: keeper data move ${one} --help`,
     )
   if (!context.output.json)
     context.output.line(
