@@ -4,6 +4,7 @@ import { limits } from './limits.js'
 import type { Machine } from './machine.js'
 import type { JobReport, JobResult, JobRules } from './protocol.js'
 import type { Saved } from './state-file.js'
+import { SHUTDOWN } from './stops.js'
 
 /** How the process of an attempt ended. */
 export interface AttemptEnd {
@@ -69,7 +70,7 @@ export class Job {
     this.#update({ endedWallMs: wallMs, reason: why, hasTimedOut })
     if (!stop && code === 0) this.#end('succeeded', '')
     else if (!stop && isUnknown && this.#rules) this.#end('unknown', reason)
-    else if (!stop || stop.isFault || hasTimedOut) this.#update({ failures: job.failures + 1 })
+    else if (!stop || stop.isFault || hasTimedOut || why === SHUTDOWN) this.#update({ failures: job.failures + 1 })
     this.review()
   }
 

@@ -200,6 +200,8 @@ export class Running {
     started.signalledWallMs ??= nowMs
     const leftMs = Math.min(stopMs, Math.max(0, started.signalledWallMs + stopMs - nowMs))
     this.#cancelDeadline = this.#machine.setTimer(leftMs, () => {
+      // An agent that was paused has not seen the end yet.
+      if (!this.exit && this.#hasEnded()) return this.#end()
       const ignoring = `ignoring ${this.stopSignal} for ${stopMs / 1_000} s`
       this.#ignored = ignoring
       this.kill(ignoring)
@@ -207,13 +209,25 @@ export class Running {
     this.#options.changed()
   }
 
+  #endStopTime(): void {
+    this.#cancelDeadline?.()
+    this.#cancelDeadline = undefined
+  }
+
   /** What the main process leaves behind gets the signal, and the rest of the `stop` time. */
   async #endRest(): Promise<void> {
     const { started, tree } = this
     let late = 'it'
+    this.#endStopTime()
     if (this.#killedFor === undefined) {
       const [first, ...others] = await tree.signal(started.isRestSignalled ? 'SIGCONT' : this.stopSignal)
       if (first !== undefined) {
+        // The time in which no agent gave it the signal does not count.
+        if (!started.isRestSignalled && started.signalledWallMs !== undefined)
+          started.signalledWallMs += Math.max(
+            0,
+            this.#machine.wallMs() - (this.exit?.wallMs ?? Number.POSITIVE_INFINITY),
+          )
         started.isRestSignalled = true
         late = `${first}${others.length > 0 ? ` and ${others.length} more` : ''}`
         this.delay = `waits for ${late} to end`
@@ -224,7 +238,7 @@ export class Running {
     }
     await tree.end(() => this.#killedFor !== undefined || !this.delay)
     if (this.#ignored) this.forced = `killed ${late} for ${this.#ignored}`
-    this.#cancelDeadline?.()
+    this.#endStopTime()
     this.#isGone = true
   }
 

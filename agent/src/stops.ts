@@ -8,7 +8,8 @@ import type { ProxySession } from './proxy.js'
 import type { Running, Stop } from './running.js'
 import type { Saved } from './state-file.js'
 
-const SHUTDOWN = 'its host shuts down'
+/** The keepers know these words: a job that was stopped so runs again when its host is back. */
+export const SHUTDOWN = 'its host shuts down'
 
 export function reasonToRest(saved: Saved, host: Host): [RunState, string] | undefined {
   const { order, isStoppedHere, done } = saved

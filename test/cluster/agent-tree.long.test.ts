@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { chmod, mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { exists, statOf } from '../../agent/src/proc.js'
 import { Deployment } from '../harness/deployment.js'
@@ -87,6 +88,19 @@ describe.concurrent('a stop', { timeout }, () => {
     expect((await web.until(({ state }) => state === 'stopped')).exits).toEqual([])
     expect(web.output()).toContain('serves\ngot SIGTERM\nflushed\n')
     expect((await stopped).code).toBe(0)
+  })
+
+  test('counts no time against the program behind a wrapper while its agent is paused', async () => {
+    const script = `trap 'echo ends; sleep 1; exit' TERM; node server.cjs & wait`
+    const web = await run('paused', { command: ['sh', '-c', script] }, { stop: '6s' })
+    await web.logs('serves')
+    const stopped = web.local('stop', 'paused-0')
+    await web.logs('ends')
+    site.agents.get('paused').kill('SIGSTOP')
+    await sleep(6_000)
+    site.agents.get('paused').kill('SIGCONT')
+    await stopped
+    expect(web.output()).toContain('got SIGTERM\nflushed\n')
   })
 
   test('sends the stopSignal', async () => {

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -86,4 +87,19 @@ describe('jobs under a real agent', { timeout }, () => {
     const { stdout, stderr } = await site.apply({ web: { deploy: { command: ['true'], retries: 0 } } })
     expect(stdout + stderr).toContain('retries is about a job: add deploy.at')
   })
+})
+
+test('a run that a shutdown has cut is retried when its host is back', { timeout }, async ({ onTestFinished }) => {
+  const site = await Deployment.begin(1)
+  onTestFinished(() => site.end())
+  await site.startAgent('h1')
+  await site.apply({ bill: job('test -e tried || { touch tried; sleep 600; }', { retries: 1 }) })
+  await site.until('shop/bill', ({ state }) => state === 'scheduled')
+  await site.keeper('restart', 'shop/bill')
+  await expect.poll(() => existsSync(join(site.folder, 'srv/tried')), patience).toBe(true)
+  await site.keeper('agent', 'shutdown', '--data-dir', join(site.folder, 'h1'))
+  await site.killAgent('h1', 'SIGTERM')
+  await site.startAgent('h1')
+  const run = async () => JSON.parse((await site.keeper('runs', 'shop/bill', '--output', 'json')).stdout)
+  await expect.poll(run, patience).toMatchObject({ result: 'succeeded', attempts: 2 })
 })

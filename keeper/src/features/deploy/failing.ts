@@ -50,7 +50,8 @@ export class Evidence {
 
   /** Why another host would not help; undefined if it may. */
   whyStay(host: string, left: readonly string[]): string | undefined {
-    if (left.length >= limits.failingMovesMax) return `it stays, because it failed on ${left.join(' and ')}, too`
+    if (left.length >= limits.failingMovesMax)
+      return `it stays, because it failed on ${[...new Set(left)].join(' and ')}, too`
     if (this.#working.has(host)) return 'it stays, because others of its role work on this host'
     return this.#working.size === 0 && this.#failing.size > 1
       ? 'it stays, because its role fails on every host'

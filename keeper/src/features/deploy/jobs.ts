@@ -128,9 +128,13 @@ class JobPlanner {
     // After an outage of the keepers the run may be over, and its report still on its way.
     const isReportOld = !hasEnded(name) && nowMs - ledSinceMs < limits.jobGraceMs
     if (passed.length > 0 && !isReportOld) return this.#skipOverdue(passed)
-    if (hasEnded(name)) return this.#ended()
+    // The agent's words. The next agent of the host goes on with the run.
+    const isInterrupted = currentRun(name)?.reason.startsWith('its host shuts down') === true
+    if (hasEnded(name) && !isInterrupted) return this.#ended()
     if (!hosts.has(placement.host) || this.#place.isLost())
-      return { ...this.#end('unknown', `host ${placement.host} was lost, so nobody saw its end`), host: '' }
+      return isInterrupted && hasEnded(name)
+        ? this.#moved()
+        : { ...this.#end('unknown', `host ${placement.host} was lost, so nobody saw its end`), host: '' }
     if (hosts.get(placement.host)?.state !== 'up') return undefined
     if (placement.restart !== undefined && !stopped) return this.#end('stopped', placement.restart)
     if (!isFailing || run.closing) return undefined
@@ -171,11 +175,15 @@ class JobPlanner {
     if (name.stopped || reason.startsWith('stopped ')) return this.#end('stopped', reason)
     const run = runOf(placement)
     const attempts = attemptsOf(name)
-    if (run.closing === 'move') {
-      const earlier = { ...attempts, host: placement.host }
-      return { ...this.#with({ run: { ...run, closing: undefined, earlier } }), host: '' }
-    }
+    if (run.closing === 'move') return this.#moved()
     return this.#end(attempts.hasTimedOut ? 'timed-out' : 'failed', (run.closing && attempts.reason) || reason)
+  }
+
+  /** The run goes on at another host, with the retries that it has left. */
+  #moved(): PlacementRecord {
+    const { placement } = this.#name
+    const earlier = { ...attemptsOf(this.#name), host: placement.host }
+    return { ...this.#with({ run: { ...runOf(placement), closing: undefined, earlier } }), host: '' }
   }
 
   #end(result: JobRunRecord['result'], reason: string): PlacementRecord {

@@ -22,7 +22,9 @@ export class RestoreChecker {
 
   /** The store is still that of the lost keepers. */
   restoring(living: readonly DeployedRoom[]): void {
-    for (const room of living) if (room.isServing && this.#isInPlace(room)) this.#survivors.add(room)
+    // A host that was cut off still runs a name that has moved. The first agent to claim the name keeps it.
+    const isAlone = (room: DeployedRoom): boolean => living.every((other) => other === room || other.path !== room.path)
+    for (const room of living) if (room.isServing && this.#isInPlace(room) && isAlone(room)) this.#survivors.add(room)
   }
 
   /** `isForeign`: the program is newer than the snapshot. */
