@@ -8,9 +8,9 @@ export const limits = {
   steadyMs: 10_000,
   /** A process that has joined is given this time to call `run`, before it counts as one that never does. */
   joinedMs: 2_000,
-  /** Adopted processes are no children: their end is seen by looking. */
+  /** The end of a process without a living parent is seen by looking. */
   lookMs: 250,
-  /** After so many looks the agent checks that the pid has not gone to another process. */
+  /** After so many looks the agent checks that the pid has not gone to another process, and that the relay of its log lives. */
   quickLooks: 20,
   usageMs: 5_000,
   memoryMs: 1_000,
@@ -19,8 +19,6 @@ export const limits = {
   /** The pages that the processes of a tree share are counted so often, unless the tree changes or nears its limit. */
   sharedMs: 60_000,
   treePauseMsMax: 100,
-  /** After so many looks the agent checks that the relay of a log lives. */
-  relayLooks: 8,
   /** After the end of a program its parent has this time for the exit code, and its relay for the last output. */
   scriptEndMs: 5_000,
   /** After so long without output, the agent adds its lines to a log at once. */

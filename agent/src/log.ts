@@ -60,7 +60,6 @@ export class Log {
   #held: string[] | undefined
   #rotation = ''
   #isBusy = false
-  #looks = 0
 
   constructor(folder: string) {
     this.#folder = folder
@@ -90,13 +89,11 @@ export class Log {
   begin(line?: string): void {
     if (line) this.note(line)
     this.#held ??= []
-    this.#looks = 0
   }
 
   /** Keeps the log of a running program in order. Resolves with true if `started` has changed. Never rejects. */
   async tend({ started }: Running, logs: Program['logs']): Promise<boolean> {
-    // Most calls have nothing to do, and 50 processes make 200 of them in a second.
-    if (this.#isBusy || (started.parent && this.#looks++ % limits.relayLooks > 0)) return false
+    if (this.#isBusy) return false
     this.#isBusy = true
     try {
       if (!started.parent) await copyAndTruncate(this.#file, ...rotationOf(logs))

@@ -13,7 +13,7 @@ import type { Host } from './host.js'
 import type { Launch } from './launch.js'
 import { limits } from './limits.js'
 import { Log } from './log.js'
-import { type Ending, readEnding, spawnProgram } from './parent.js'
+import { type Ending, readEnding, spawnProgram, watchEnding } from './parent.js'
 import { listeningPorts } from './ports.js'
 import * as proc from './proc.js'
 import type { Started } from './running.js'
@@ -39,6 +39,7 @@ export interface Machine {
   readonly proc: Pick<typeof proc, 'exists' | 'seemsAlive' | 'isAlive' | 'signal'>
   treeOf(leader: proc.ProcessId | undefined, marker: string): ProcessTree
   readEnding(started: Started): Ending | undefined
+  watchEnding(started: Started, onChange: () => void): () => void
   isFull(folder: string): Promise<boolean>
   hostname(): string
   /** Of the machine, or of the agent's container if that has less. */
@@ -70,6 +71,7 @@ export const thisMachine: Machine = {
   proc,
   treeOf: (leader, marker) => new Tree(leader, marker),
   readEnding,
+  watchEnding,
   // Root may use the reserved blocks.
   isFull: (folder) =>
     statfs(folder).then(

@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, constants, openSync, readFileSync, statSync, writeSync } from 'node:fs'
+import { closeSync, constants, openSync, readFileSync, statSync, watch, writeSync } from 'node:fs'
 import { constants as system } from 'node:os'
 import { join } from 'node:path'
 import type { Duplex } from 'node:stream'
@@ -112,5 +112,15 @@ export function readEnding({ id, launch }: Started): Ending | undefined {
     return signal ? { signal, wallMs } : { code, wallMs }
   } catch {
     return undefined
+  }
+}
+
+/** Calls `onChange` when the parent may have written. Returns how to end that. Where the kernel refuses, the agent only looks. */
+export function watchEnding({ launch, parent }: Started, onChange: () => void): () => void {
+  try {
+    const watcher = parent && watch(exitFileOf(launch.marker), onChange).on('error', () => {})
+    return () => watcher?.close()
+  } catch {
+    return () => {}
   }
 }

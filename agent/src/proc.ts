@@ -3,7 +3,7 @@
  * Reads are synchronous, except those that need the memory of the other process.
  */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 
@@ -22,21 +22,30 @@ export interface Stat {
   readonly startTicks: number
   /** Its own time, and that of the children that it has waited for. */
   readonly cpuSeconds: number
+  readonly rssBytes: number
   /** It still runs the program of its parent. */
   readonly isFork: boolean
 }
 
+/** One read takes a whole file, and `readFileSync` would ask for its size and allocate for each. */
+const buffer = Buffer.allocUnsafe(8_192)
+
 /** Empty when the process is gone, or belongs to a user who hides it. */
 function read(file: string): string {
+  let descriptor: number | undefined
   try {
-    return readFileSync(`/proc/${file}`, 'utf8')
+    descriptor = openSync(`/proc/${file}`, 'r')
+    return buffer.toString('utf8', 0, readSync(descriptor, buffer))
   } catch {
     return ''
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor)
   }
 }
 
 export const bootId = read('sys/kernel/random/boot_id').trim()
 const TICKS_PER_SECOND = 100
+const PAGE_BYTES = bytesIn(read('self/smaps'), 'KernelPageSize') ?? 4_096
 const PF_FORKNOEXEC = 0x40
 
 /** The time since the boot. All processes of a host share this clock, and nobody sets it. */
@@ -47,7 +56,7 @@ export function statOf(pid: number): Stat | undefined {
   const text = read(`${pid}/stat`)
   // The name may hold spaces and brackets.
   const nameEnd = text.lastIndexOf(')')
-  const fields = text.slice(nameEnd + 2).split(' ', 20)
+  const fields = text.slice(nameEnd + 2).split(' ', 22)
   if (text === '' || fields[0] === 'Z' || fields[0] === 'X') return undefined
   return {
     name: text.slice(text.indexOf('(') + 1, nameEnd),
@@ -56,6 +65,7 @@ export function statOf(pid: number): Stat | undefined {
     session: Number(fields[3]),
     startTicks: Number(fields[19]),
     cpuSeconds: fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0) / TICKS_PER_SECOND,
+    rssBytes: Number(fields[21]) * PAGE_BYTES,
     isFork: (Number(fields[6]) & PF_FORKNOEXEC) !== 0,
   }
 }
@@ -116,11 +126,8 @@ function bytesIn(text: string, key: string): number | undefined {
   return found ? Number(found[1]) * 1_024 : undefined
 }
 
-/** Its resident memory, and the most that it ever had. */
-export function residentOf(pid: number): { readonly bytes: number; readonly peakBytes: number } {
-  const status = read(`${pid}/status`)
-  return { bytes: bytesIn(status, 'VmRSS') ?? 0, peakBytes: bytesIn(status, 'VmHWM') ?? 0 }
-}
+/** The most resident memory that it ever had. */
+export const peakOf = (pid: number): number => bytesIn(read(`${pid}/status`), 'VmHWM') ?? 0
 
 /** Its resident memory, with each shared page divided among its users. The kernel needs about 20 ms for each GB. */
 export const shareOf = async (pid: number): Promise<number | undefined> =>

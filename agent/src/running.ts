@@ -72,8 +72,8 @@ export class Running {
   readonly #options: RunningOptions
   readonly #machine: Machine
   readonly #beganMs: number
-  /** The process is no child of a living child, so its end is seen only by looking. */
-  #isAdopted: boolean
+  /** Its parent tells of its end. Otherwise only a look finds that. */
+  #isTold: boolean
   #measured: { readonly cpuSeconds?: number; readonly atMs: number }
   #measuring: Promise<void> | undefined
   #isGone = false
@@ -92,7 +92,7 @@ export class Running {
     this.#machine = machine
     this.started = started
     this.tree = machine.treeOf(started.id, started.launch.marker)
-    this.#isAdopted = !child
+    this.#isTold = child !== undefined || (started.parent !== undefined && machine.proc.isAlive(started.parent))
     this.#beganMs = machine.monotonicMs() - Math.max(0, machine.wallMs() - started.wallMs)
     this.#measured = { ...(child && { cpuSeconds: 0 }), atMs: machine.monotonicMs() }
     this.ended = new Promise<void>((resolve) => {
@@ -100,10 +100,15 @@ export class Running {
     })
     this.gone = this.ended.then(() => this.#endRest())
     void child?.exited.then((code) => {
-      this.#isAdopted = true
+      this.#isTold = false
       if (!machine.proc.isAlive(started.id)) this.#end(code === null ? undefined : { code })
     })
-    if (!child && this.#hasEnded()) this.#end()
+    if (child) return
+    const unwatch = machine.watchEnding(started, () => {
+      if (machine.readEnding(started) && !machine.proc.isAlive(started.id)) this.#end()
+    })
+    void this.ended.then(unwatch)
+    if (this.#hasEnded()) this.#end()
   }
 
   get pid(): number {
@@ -124,14 +129,15 @@ export class Running {
     this.#excusedAtMs = isExcused ? this.ageMs : undefined
   }
 
-  /** Called every `limits.lookMs`. */
-  look(): void {
-    if (this.#isGone) return
-    const isInDoubt =
-      ++this.#looks % limits.quickLooks === 0 || (this.#isAdopted && !this.#machine.proc.seemsAlive(this.pid))
+  /** Called every `limits.lookMs`. True for each look that is more than a quick one. */
+  look(): boolean {
+    if (this.#isGone) return false
+    const isThorough = this.#looks++ % limits.quickLooks === 0
+    const isInDoubt = isThorough || (!this.#isTold && !this.#machine.proc.seemsAlive(this.pid))
     if (!this.exit && isInDoubt && this.#hasEnded()) this.#end()
     const isWatched = this.#memory !== undefined || this.ageMs < limits.usageMs
     void this.measure(isWatched ? limits.memoryMs : limits.usageMs)
+    return isThorough
   }
 
   /** Renews `usage` if it is older than `ageMs`, and kills a tree above its memory limit. */

@@ -70,7 +70,8 @@ export class Supervisor {
   look(): void {
     const { running } = this
     if (!running) return
-    running.look()
+    // The log of a process without a parent is rotated by the agent.
+    if (!running.look() && running.started.parent) return
     void this.log.tend(running, this.saved.order.program.logs).then((isChanged) => void (isChanged && this.file.save()))
   }
 

@@ -5,10 +5,10 @@ import { limits } from './limits.js'
 import * as proc from './proc.js'
 
 /** A process as it was first seen. So it names its parent also after that has ended. */
-type Seen = proc.Stat & { marker?: string; isMarkerFinal?: boolean }
+type Seen = proc.Stat & { marker?: string; isMarkerFinal?: boolean; reading?: Promise<void> | undefined }
 
 /** All processes of the host. One listing serves all trees. */
-const census = { all: new Map<number, Seen>(), atMs: Number.NEGATIVE_INFINITY }
+const census = { all: new Map<number, Seen>(), atMs: Number.NEGATIVE_INFINITY, hasNewMarker: false }
 
 function takeCensus(isExact: boolean): ReadonlyMap<number, Seen> {
   if (!isExact && performance.now() - census.atMs < limits.censusMs) return census.all
@@ -19,23 +19,32 @@ function takeCensus(isExact: boolean): ReadonlyMap<number, Seen> {
     if (stat)
       all.set(pid, stat.startTicks === known?.startTicks ? Object.assign(known, { session: stat.session }) : stat)
   }
-  Object.assign(census, { all, atMs: performance.now() })
-  return all
+  // A tree has nothing to search in a census that it has seen.
+  const isSame =
+    !isExact &&
+    !census.hasNewMarker &&
+    all.size === census.all.size &&
+    [...all.keys()].every((pid) => census.all.has(pid))
+  Object.assign(census, { all: isSame ? census.all : all, atMs: performance.now(), hasNewMarker: false })
+  return census.all
 }
 
 /** The fork of a parent shell gets its marker when it becomes the program. */
-async function readMarker(pid: number, one: Seen): Promise<void> {
+function readMarker(pid: number, one: Seen): Promise<void> {
+  if (one.reading) return one.reading
   const isFinal = proc.statOf(pid)?.isFork === false
-  const marker = await proc.markerOf(pid)
-  one.marker ||= marker
-  one.isMarkerFinal = isFinal
+  one.reading = proc.markerOf(pid).then((marker) => {
+    Object.assign(one, { marker: one.marker || marker, isMarkerFinal: isFinal, reading: undefined })
+    if (marker) census.hasNewMarker = true
+  })
+  return one.reading
 }
 
 export interface Spent {
   readonly cpuSeconds: number
   /** Shared pages count once. */
   readonly rssBytes: number
-  /** The most that the tree, or one of its processes, is known to have had. */
+  /** The most that it had at any call. */
   readonly peakBytes: number
 }
 
@@ -50,6 +59,7 @@ export class Tree {
   readonly #members = new Map<number, number>()
   #shared = { bytes: 0, pids: '', atMs: 0 }
   #peakBytes = 0
+  #grownFrom: ReadonlyMap<number, Seen> | undefined
 
   /** With a marker, a living `leader` counts only if it leads a session: a state file may name any pid. */
   constructor(leader: proc.ProcessId | undefined, marker?: string) {
@@ -62,11 +72,13 @@ export class Tree {
   /** The living members, after an exact search. */
   async find(): Promise<number[]> {
     const all = takeCensus(true)
-    const living = this.#grow(all)
+    this.#grow(all)
     const unknown = [...all].filter(([pid, one]) => this.#mayJoin(pid, one) && !one.marker && !one.isMarkerFinal)
-    if (this.#marker === undefined || unknown.length === 0) return living
-    await Promise.all(unknown.map(([pid, one]) => readMarker(pid, one)))
-    return this.#grow(all)
+    if (this.#marker !== undefined && unknown.length > 0) {
+      await Promise.all(unknown.map(([pid, one]) => readMarker(pid, one)))
+      this.#grow(all)
+    }
+    return this.#living().map(([pid]) => pid)
   }
 
   /** Signals each member once. Resolves with those that got it, as `pid 7 (name)`. */
@@ -90,11 +102,12 @@ export class Tree {
 
   /** A figure above `limitBytes` is always exact. A smaller one may count the shared pages as they were a while ago. */
   async spent(limitBytes = Number.POSITIVE_INFINITY): Promise<Spent> {
-    this.#grow(takeCensus(false))
+    const all = takeCensus(false)
+    if (all !== this.#grownFrom) this.#grow(all)
     const living = this.#living()
-    const resident = living.map(([pid]) => proc.residentOf(pid))
-    const sum = resident.reduce((all, { bytes }) => all + bytes, 0)
-    const largest = resident.reduce((most, { bytes }) => Math.max(most, bytes), 0)
+    const resident = living.map(([, { rssBytes }]) => rssBytes)
+    const sum = resident.reduce((all, bytes) => all + bytes, 0)
+    const largest = resident.reduce((most, bytes) => Math.max(most, bytes), 0)
     const pids = living.map(([pid]) => pid).join()
     const isStale = pids !== this.#shared.pids || performance.now() - this.#shared.atMs > limits.sharedMs
     if (living.length < 2) this.#shared = { bytes: 0, pids, atMs: 0 }
@@ -105,7 +118,7 @@ export class Tree {
       this.#shared = { bytes: Math.max(0, sum - own), pids, atMs: performance.now() }
     }
     const rssBytes = Math.max(largest, sum - this.#shared.bytes)
-    this.#peakBytes = resident.reduce((most, one) => Math.max(most, one.peakBytes), Math.max(this.#peakBytes, rssBytes))
+    this.#peakBytes = Math.max(this.#peakBytes, rssBytes)
     const cpuSeconds = living.reduce((all, [, one]) => all + one.cpuSeconds, 0)
     return { cpuSeconds, rssBytes, peakBytes: this.#peakBytes }
   }
@@ -119,8 +132,8 @@ export class Tree {
   /** Where the kernel hides the shares, as from root without CAP_SYS_PTRACE, a fork counts as sharing all. */
   async #shares(): Promise<number> {
     let sum = 0
-    for (const [pid, { isFork }] of this.#living())
-      sum += (await proc.shareOf(pid)) ?? (isFork ? 0 : proc.residentOf(pid).bytes)
+    for (const [pid, { isFork, rssBytes }] of this.#living())
+      sum += (await proc.shareOf(pid)) ?? (isFork ? 0 : rssBytes)
     return sum
   }
 
@@ -137,7 +150,8 @@ export class Tree {
     return startTicks >= (this.#leader?.startTicks ?? 0) && this.#members.get(pid) !== startTicks
   }
 
-  #grow(all: ReadonlyMap<number, Seen>): number[] {
+  #grow(all: ReadonlyMap<number, Seen>): void {
+    this.#grownFrom = all
     const leader = this.#leader
     // Once a session is empty, its number may go to another process.
     const session = leader && (all.get(leader.pid) ?? leader).startTicks === leader.startTicks ? leader.pid : undefined
@@ -161,6 +175,5 @@ export class Tree {
           isGrowing = true
         }
     }
-    return this.#living().map(([pid]) => pid)
   }
 }

@@ -17,7 +17,7 @@ One keeper and one agent: the agent's cost with 50 processes at rest, the time f
 holder of its slot, and the requests that are refused while 30 processes restart for a new version.
 
   --only NAMES      of rest, crash, update, separated by commas (all)
-  --seconds N       at rest (20)
+  --seconds N       at rest, after as long a pause (20)
   --output json     the figures as JSON instead of the table`
 
 type Figures = Record<string, number>
@@ -55,7 +55,8 @@ const web = { command: ['node', 'web.mjs'], ports: { http: '22000-22999' } }
 async function rest(site: Deployment, seconds: number): Promise<Figures> {
   const measure = async (kind: string): Promise<Figures> => {
     const pid = site.agents.get('h1')?.pid ?? 0
-    await pause(2_000)
+    // V8 compacts its heap a few times after a burst of work.
+    await pause(seconds * 1_000)
     const before = await cpuSeconds(pid)
     await pause(seconds * 1_000)
     return {
@@ -69,7 +70,11 @@ async function rest(site: Deployment, seconds: number): Promise<Figures> {
   const started = await measure('started')
   await site.killAgent('h1', 'SIGTERM')
   await site.startAgent('h1')
-  return { ...started, ...(await measure('adopted')) }
+  const adopted = await measure('adopted')
+  await site.keeper('stop', 'shop/idle', '--yes')
+  await site.apply({ bound: { deploy: { count: 50, command: ['sleep', 86_400], limits: { memory: '1GiB' } } } })
+  await site.until('shop/bound')
+  return { ...started, ...adopted, ...(await measure('limited')) }
 }
 
 /** The share of memory of all processes in the sessions of parents and relays. */

@@ -97,6 +97,7 @@ export class AgentHost {
       proc: this.#proc(),
       treeOf: (_leader, marker) => this.#treeOf(marker),
       readEnding: ({ id }) => this.#endings.get(id.pid),
+      watchEnding: () => () => {},
       isFull: async () => false,
       hostname: () => this.computer.name,
       memoryBytes: () => 2 ** 34,

@@ -1,10 +1,11 @@
-import { identify, type Spent, Tree } from '@keeper/agent/programs'
+import { identify, peakOf, type Spent, Tree } from '@keeper/agent/programs'
 import type { ProcessUsage } from '@keeper/sdk'
 
 const LOOK_MS = 1_000
 
 /** Measures a program and all that it started, by Linux's /proc; elsewhere nothing is known. */
 export class ProgramUsage {
+  readonly #pid: number
   readonly #tree: Tree
   readonly #startedMs = performance.now()
   readonly #timer: NodeJS.Timeout
@@ -12,6 +13,7 @@ export class ProgramUsage {
   #before = { cpuSeconds: 0, atMs: performance.now() }
 
   constructor(pid: number) {
+    this.#pid = pid
     this.#tree = new Tree(identify(pid))
     void this.#look()
     this.#timer = setInterval(() => void this.#look(), LOOK_MS)
@@ -39,6 +41,6 @@ export class ProgramUsage {
 
   async #look(): Promise<void> {
     const spent = await this.#tree.spent()
-    if (spent.rssBytes > 0) this.#now = spent
+    if (spent.rssBytes > 0) this.#now = { ...spent, peakBytes: Math.max(spent.peakBytes, peakOf(this.#pid)) }
   }
 }
