@@ -19,7 +19,7 @@ test('a job on a silent host moves before it fires, unless its data is there', (
 })
 
 test('a leader whose clock is behind does not fire again for a run that has ended', () => {
-  const run = { generation: 1, state: 'done', exits: [], restarts: 0, pid: 0 }
+  const run = { generation: 1, state: 'done', reason: '', exits: [], restarts: 0, pid: 0 }
   const ended = step({ isDue: true, afterWallMs: HOUR }, HOUR - 1_000, { run })
   expect(ended).toMatchObject({ isDue: false, last: { result: 'succeeded' } })
   expect(step(ended, HOUR + 1_000)).toBeUndefined()
