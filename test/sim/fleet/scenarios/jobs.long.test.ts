@@ -1,9 +1,12 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { limits } from '../../../../keeper/src/base/limits.js'
 import { tokenHash } from '../../../../keeper/src/model/records/access.js'
 import { AgentHost } from '../agent-host.js'
 import { ROLE_FILE, version } from '../room.js'
 import { backUp, openScene } from './scene.js'
+
+// A firing takes a simulated minute, which costs seconds of CPU. The deadlines of these tests are in simulated time.
+vi.setConfig({ testTimeout: 120_000 })
 
 const PATH = 'push/room/room-0'
 const MINUTE = 60_000
