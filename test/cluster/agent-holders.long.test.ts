@@ -17,16 +17,15 @@ const worker = `trap 'echo "signal $$" >> events' TERM HUP
   echo $$ >> workers
   while :; do sleep 0.1; done`
 const timeout = 120_000
-const env = { KEEPER_TTL_MS: '10000' }
 
 /** One slot, and a process on each of two hosts. */
 async function scene(onTestFinished, role = {}, program = undefined) {
   const site = await Deployment.begin(1)
   onTestFinished(() => site.end())
   await writeTree(site.folder, { 'srv/worker.sh': worker, 'srv/events': '', 'srv/workers': '' })
-  for (const name of ['h1', 'h2']) await site.startAgent(name, [], env, program)
+  for (const name of ['h1', 'h2']) await site.startAgent(name, [], {}, program)
   const deploy = { count: 2, command: ['sh', '-c', 'sh worker.sh; true'], render: {} }
-  await site.apply({ single: { slots: 1, stop: '2s', ...role, deploy } })
+  await site.apply({ single: { slots: 1, stop: '4s', ...role, deploy } })
   const read = (name) => readFileSync(join(site.folder, 'srv', name), 'utf8')
   const workers = () => read('workers').split('\n').filter(Boolean).map(Number)
   const holders = async () =>
@@ -39,7 +38,7 @@ async function scene(onTestFinished, role = {}, program = undefined) {
   const epochs = await until('a holder', async () => ((await holders()).length > 0 ? holders() : undefined), 30_000)
   /** Resolves when the holder has kept its slot for more than a TTL. */
   const outlivesTtl = async () => {
-    const untilMs = performance.now() + 11_000
+    const untilMs = performance.now() + 16_000
     await until('the end of a TTL', () => performance.now() > untilMs || read('events'), 30_000)
     expect([read('events'), workers().length, await holders()]).toEqual(['', 1, epochs])
   }
@@ -47,11 +46,16 @@ async function scene(onTestFinished, role = {}, program = undefined) {
 }
 
 describe.concurrent('a holder without the SDK', { timeout }, () => {
-  test('keeps its slot and gets no signal while its agent restarts, and can then be stopped', async (context) => {
+  // An agent must be back within the TTL, so no other cluster starts beside it.
+  test.sequential('keeps its slot and gets no signal while its agent restarts, and can then be stopped', async (context) => {
     const { site, holder, workers, events, outlivesTtl } = await scene(context.onTestFinished)
+    const file = join(site.folder, holder.host, `processes/shop,single,${holder.name}/slot`)
+    const deadlines = () => Math.floor(Number.parseInt(readFileSync(file, 'utf8'), 10) / 100)
     for (const by of ['SIGTERM', 'SIGKILL'] as const) {
       await site.killAgent(holder.host, by)
-      await site.startAgent(holder.host, [], env)
+      const before = deadlines()
+      await site.startAgent(holder.host)
+      await until('a confirmed heartbeat', () => deadlines() > before, 30_000)
     }
     await outlivesTtl()
     await site.keeper('stop', holder.name)
@@ -68,7 +72,7 @@ describe.concurrent('a holder without the SDK', { timeout }, () => {
       await until('the next holder', () => workers().length === 2, 30_000)
       expect(events()).toBe(`signal ${workers()[0]}\n`)
       await site.killAgent(holder.host)
-      await site.startAgent(holder.host, [], env)
+      await site.startAgent(holder.host)
       const [after] = await site.until(holder.name, ({ pid, up }) => up && pid === 0)
       expect([after.restarts, workers().length]).toEqual([0, 2])
     },
@@ -79,18 +83,21 @@ describe.concurrent('a holder without the SDK', { timeout }, () => {
     await site.killAgent(holder.host)
     await until('the next holder', () => workers().length === 2, 30_000)
     expect(events()).toBe(`overlaps ${workers()[0]}\n`)
-    await site.startAgent(holder.host, [], env)
+    await site.startAgent(holder.host)
     await until('the end of the first', () => !exists(workers()[0]), 30_000)
   })
 
   const released = releases.find(({ isConfigOnly }) => !isConfigOnly)
-  test.runIf(isInClone(released))('keeps its slot while its agent is upgraded', async ({ onTestFinished }) => {
-    const folder = await mkdtemp(join(tmpdir(), 'keeper-release-'))
-    onTestFinished(() => rm(folder, { recursive: true }))
-    const { program } = await buildRelease(released, folder)
-    const { site, holder, outlivesTtl } = await scene(onTestFinished, {}, program)
-    await site.killAgent(holder.host, 'SIGTERM')
-    await site.startAgent(holder.host, [], env)
-    await outlivesTtl()
-  })
+  test.sequential.runIf(isInClone(released))(
+    'keeps its slot while its agent is upgraded',
+    async ({ onTestFinished }) => {
+      const folder = await mkdtemp(join(tmpdir(), 'keeper-release-'))
+      onTestFinished(() => rm(folder, { recursive: true }))
+      const { program } = await buildRelease(released, folder)
+      const { site, holder, outlivesTtl } = await scene(onTestFinished, {}, program)
+      await site.killAgent(holder.host, 'SIGTERM')
+      await site.startAgent(holder.host)
+      await outlivesTtl()
+    },
+  )
 })
