@@ -8,6 +8,7 @@ import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import type { PlacementRecord, RunRecord } from '../../model/records/deploy.js'
 import { placingSince } from '../../model/records/placing.js'
+import { unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
@@ -88,7 +89,8 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     const { identity } = instance
     const why = ended.wasAsked ? 'left' : 'expired'
     tx.dependOn('instance', path)
-    tx.set('lastword', path, { v: 1, identity, endedWallMs: wallMs, why, reason: ended.reason, applied: {} })
+    const configs = unknownConfigs(readRecord(store, namespace, 'lastword', path)?.record)
+    tx.set('lastword', path, { v: 1, identity, endedWallMs: wallMs, why, reason: ended.reason, ...configs })
     tx.revokes.push({ kind: 'leaseRevoke', id: BigInt(instance.session) })
   } else if (
     exit &&

@@ -6,7 +6,7 @@ import { instanceOf, readProcess } from '../../model/process.js'
 import { everything, readConfigs, readPaths, readRecord, readRecords } from '../../model/read.js'
 import type { ChangeSetRecord, ConfigRecord } from '../../model/records/config.js'
 import type { Problem, Suspect } from '../../model/records/problem.js'
-import { labelsOf } from '../../model/records/process.js'
+import { configsRead, labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../../model/records.js'
 import { roleFileName } from '../../model/role.js'
 import { readRollout } from '../../model/rollout/record.js'
@@ -84,7 +84,7 @@ export class Suspects {
       return {
         instance: instanceOf(path),
         labels: identity ? labelsOf(identity) : { ...ofHost, host, ...labelsOfPath(path) },
-        reads: new Set([...this.#configsOf(path), ...Object.keys(final?.applied ?? {})]),
+        reads: new Set([...this.#configsOf(path), ...configsRead(final)]),
       }
     })
   }

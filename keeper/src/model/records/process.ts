@@ -37,7 +37,20 @@ export interface FinalStateRecord {
   readonly applied: Readonly<
     Record<string, { readonly revision: number; readonly hash: string; readonly state: string }>
   >
+  /** The configs that the process before it had. Set by those who know only that this one has ended. */
+  readonly configsBefore?: readonly string[]
 }
+
+/** The names of the configs that the processes of a name read, as far as its final state tells. */
+export function configsRead(final: FinalStateRecord | undefined): readonly string[] {
+  const own = Object.keys(final?.applied ?? {})
+  return own.length > 0 ? own : (final?.configsBefore ?? [])
+}
+
+/** For a final state that is written without the session's keeper. `before` is the one that it replaces. */
+export const unknownConfigs = (
+  before: FinalStateRecord | undefined,
+): Pick<FinalStateRecord, 'applied' | 'configsBefore'> => ({ applied: {}, configsBefore: configsRead(before) })
 
 export interface ProcessIdentity {
   readonly cluster: string

@@ -78,8 +78,9 @@ export class SessionTable {
   lostElsewhere(namespace: string, { identity }: SessionRecord): void {
     const { member, clock, limits, log, logger } = this.#parts
     if (member.status().role !== 'leader') return
+    const endedWallMs = clock.wall()
     clock.setTimer(limits.finalStateGraceMs, () => {
-      log.writeBareFinalState(namespace, identity).catch((err: unknown) => {
+      log.writeBareFinalState(namespace, identity, endedWallMs).catch((err: unknown) => {
         logger.warn({ err, instance: identity.instance }, 'the end of a session was not noted')
       })
     })

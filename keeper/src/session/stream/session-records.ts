@@ -7,7 +7,13 @@ import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import type { Random } from '../../base/random.js'
-import type { FinalStateRecord, InstanceRecord, ProcessIdentity, SessionRecord } from '../../model/records/process.js'
+import {
+  type FinalStateRecord,
+  type InstanceRecord,
+  type ProcessIdentity,
+  type SessionRecord,
+  unknownConfigs,
+} from '../../model/records/process.js'
 import { decodeRecord, encodeRecord, recordKey } from '../../model/records.js'
 import { putOf, unchanged } from '../../model/writes.js'
 import type { Member } from '../../node/types.js'
@@ -102,15 +108,16 @@ export class SessionLog {
     return result.ok && result.succeeded
   }
 
-  /** Notes that a session ended whose final state is unknown, unless a state of its process is stored. */
-  async writeBareFinalState(namespace: string, identity: ProcessIdentity): Promise<void> {
+  /** Notes that a session ended whose final state is unknown, unless a state of its process, or of a later one, is stored. */
+  async writeBareFinalState(namespace: string, identity: ProcessIdentity, endedWallMs: number): Promise<void> {
     const key = recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance)
     const kv = this.#get(key)
-    if (kv && decodeRecord('lastword', kv.value).identity.incarnation === identity.incarnation) return
+    const stored = kv && decodeRecord('lastword', kv.value)
+    if (stored && (stored.identity.incarnation === identity.incarnation || stored.endedWallMs > endedWallMs)) return
     const holder = this.instance(namespace, identity)
     if (holder?.identity.incarnation === identity.incarnation) return
     const why = holder ? 'replaced' : 'expired'
-    const finalState: FinalStateRecord = { v: 1, identity, endedWallMs: this.#clock.wall(), why, applied: {} }
+    const finalState: FinalStateRecord = { v: 1, identity, endedWallMs, why, ...unknownConfigs(stored) }
     await this.#member.propose({
       principal: 'system',
       body: txnBody([unchanged(key, kv)], [putFinalState(namespace, finalState)]),

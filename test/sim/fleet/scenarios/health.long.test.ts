@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { configsRead } from '../../../../keeper/src/model/records/process.js'
 import { ROLE_FILE, version } from '../room.js'
 import { open, roleFile } from './deployed.js'
 import { backUp } from './scene.js'
@@ -18,6 +19,21 @@ const healthOf = async (fleet) =>
 const later = ({ service }, ms, act) => service.clock.setTimer(ms, () => act(service))
 const hang = (service) => service.pause(FOR_EVER)
 const crash = (service) => service.exit(1)
+
+test('the final state of a name that crashes again and again is its newest, and always names its configs', async () => {
+  const { fleet, all } = await open(file('v1'), { onStart: (room) => later(room, 1_500, crash) })
+  const finals = () => fleet.records('lastword').map(({ record }) => record)
+  await fleet.until('the first crashes', () => finals().filter(({ applied }) => applied['push/room']).length === 3)
+  const seen = finals().map(({ identity }) => [identity.incarnation])
+  await fleet.until('four more crashes of each', () => {
+    for (const [at, final] of finals().entries()) {
+      expect(configsRead(final)).toContain('push/room')
+      expect(seen[at].slice(0, -1)).not.toContain(final.identity.incarnation)
+      if (seen[at].at(-1) !== final.identity.incarnation) seen[at].push(final.identity.incarnation)
+    }
+    return all.length >= 15
+  })
+})
 
 describe('a rollout', () => {
   test.each([2_000, 9_000])('of a version that hangs after %i ms reaches one of 30, and goes back', async (ms) => {

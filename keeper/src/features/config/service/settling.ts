@@ -6,7 +6,7 @@ import { type Moment, readDoubtful, readHealth, runsWantedProgram } from '../../
 import { currentRun, readProcess, roleOf } from '../../../model/process.js'
 import { readPaths, readRecord } from '../../../model/read.js'
 import { readPlaced } from '../../../model/records/deploy.js'
-import { labelsOf } from '../../../model/records/process.js'
+import { configsRead, labelsOf } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { deployedPaths, type RoleSpec, readRole, readRoleNames, roleFileName, roleOfFile } from '../../../model/role.js'
 import { readRollouts } from '../../../model/rollout/record.js'
@@ -116,8 +116,9 @@ function namesConcerned(
 
 /** Did the last process of this name that has ended read one of the configs? */
 function hasRead(store: StoreReader, path: string, names: readonly string[]): boolean {
-  const applied = readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record.applied ?? {}
-  return names.some((name) => Object.hasOwn(applied, name))
+  return configsRead(readRecord(store, DEFAULT_NAMESPACE, 'lastword', path)?.record).some((name) =>
+    names.includes(name),
+  )
 }
 
 /** The judge gives nothing for a process that has left, or that its role no longer wants. */
