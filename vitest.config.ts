@@ -17,7 +17,7 @@ const long = [
   'keeper/src/session/hub/random-walk.test.ts',
   'examples/monitoring/monitoring.test.ts',
   'keeper/src/features/config/compile/{source/watcher,config/incremental,config/robust,worker/worker}.test.ts',
-  'keeper/src/features/{members/members,control/control,control/strategies}.test.ts',
+  'keeper/src/features/{config/records/retained,members/members,control/control,control/strategies}.test.ts',
   'keeper/src/{store/model,storage/reserve,node/membership/membership}.test.ts',
   'sdk/src/package.test.ts',
   'test/sim/*.test.ts',
@@ -65,6 +65,12 @@ export default defineConfig({
     testTimeout: 30_000,
     hookTimeout: 30_000,
     maxWorkers: 2,
+    // Quick tests share their modules, which halves their time. So they cannot use `vi.mock`, and must undo what they stub.
+    isolate: isLong || namesFiles(),
+    // A poll of a long test may start a command, which takes the CPU from what it waits for.
+    ...(isLong && { expect: { poll: { interval: 300 } } }),
+    // With this variable each Node parses all root certificates at its start. Only installs need them.
+    env: { NODE_EXTRA_CA_CERTS: '', REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '' },
     reporters: ['default', './test/closing-line.ts'],
   },
 })

@@ -76,7 +76,9 @@ describe.concurrent('a role with data', { timeout }, () => {
       word: '${ref:process#/instance} web-0',
     })
     expect([statSync(data).uid, statSync(data).mode & 0o777]).toEqual([await uidOf(users[0]), 0o700])
-    await expect.poll(async () => (await site.keeper('logs', 'plain-0')).stdout).toContain('{data} []')
+    await expect
+      .poll(async () => (await site.keeper('logs', 'plain-0')).stdout, { timeout: 30_000 })
+      .toContain('{data} []')
     expect(readdirSync(join(site.folder, 'h1/data'))).toEqual(['shop,web,web-0'])
 
     const wrong = { conf, facts: { port: '${ref:process#/ports/admin}' } }
@@ -134,6 +136,6 @@ describe.concurrent('a role with data', { timeout }, () => {
     expect(await run('data', 'list')).toMatch(new RegExp(`${other} +in use.*${host} +left`, 's'))
     expect(await run('data', 'delete', 'db-0', '--host', host, '--yes')).toMatch(/^0 /)
     expect([existsSync(folderOn(host)), existsSync(folderOn(other))]).toEqual([false, true])
-    await expect.poll(() => readdirSync(join(site.folder, host, 'data'))).toEqual([])
+    await expect.poll(() => readdirSync(join(site.folder, host, 'data')), { timeout: 30_000 }).toEqual([])
   })
 })

@@ -72,7 +72,7 @@ async function scene(expect, agentOptions: string[] = []) {
       (one) => one.text(),
       () => '',
     )
-  const eventually = (read) => expect.poll(read, { timeout: patienceMs, interval: 200 })
+  const eventually = (read) => expect.poll(read, { timeout: patienceMs, interval: 1_000 })
   const base = { command: ['node', 'app.cjs'], ports: { http: port }, up: 'http/', render: { 'shop/app': 'app.json' } }
   const crash = async () => {
     const { pid } = state().report

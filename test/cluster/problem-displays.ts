@@ -40,7 +40,7 @@ export class ProblemDisplays {
         })),
     }
     this.#loops = Object.entries(displays).map(async ([name, ask]) => {
-      for (; !this.#isOver; await sleep(700)) {
+      for (; !this.#isOver; await sleep(name === 'status' ? 1_500 : 700)) {
         const problems = await ask().catch(() => undefined)
         if (problems) this.#now.set(name, problems)
         this.seen.push(...(problems ?? []))

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { version } from '../../sdk/src/version.js'
-import { cloneOfThisTree, installMs, quickly } from './packages.js'
+import { cloneOfThisTree, installMs, quickly, trust } from './packages.js'
 
 let folder: string
 let clone: string
@@ -36,7 +36,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'keeper-install-'))
   clone = await cloneOfThisTree(folder)
   const registry = (await promisify(execFile)('npm', ['config', 'get', 'registry'])).stdout.trim()
-  Object.assign(env, {
+  Object.assign(env, trust, {
     npm_config_registry: registry,
     npm_config_update_notifier: 'false',
     TMPDIR: folder,

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { installMs, quickly } from './packages.js'
+import { installMs, quickly, trust } from './packages.js'
 
 const versions = [20, 22, 24]
 const pairs = versions.flatMap((first) => versions.map((second) => [first, second] as const))
@@ -22,7 +22,9 @@ describe.runIf(process.platform === 'linux')('the lock of an instance name, a po
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), 'keeper-nodes-'))
     const nodes = versions.map((version) => `node${version}@npm:node-linux-${process.arch}@${version}`)
-    await promisify(execFile)('npm', ['install', '--prefix', folder, '--no-bin-links', ...nodes, ...quickly])
+    await promisify(execFile)('npm', ['install', '--prefix', folder, '--no-bin-links', ...nodes, ...quickly], {
+      env: { ...process.env, ...trust },
+    })
   }, installMs)
   afterAll(() => rm(folder, { recursive: true, force: true }))
 

@@ -8,6 +8,9 @@ const root = resolve(import.meta.dirname, '../..')
 
 export const quickly: readonly string[] = ['--prefer-offline', '--no-audit', '--no-fund']
 
+/** What an install needs to trust the registry. vitest.config.ts keeps it from all other programs. */
+export const trust = { NODE_EXTRA_CA_CERTS: process.env.REGISTRY_CA_CERTS ?? '' }
+
 /** Five minutes: an install may have to download every package. */
 export const installMs = 300_000
 
