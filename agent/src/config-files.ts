@@ -7,6 +7,7 @@ import type { ConfigReader, FedConfigs, Taken } from '@keeper/sdk'
 import { type Check, reasonFor, runCheck } from './check.js'
 import { limits } from './limits.js'
 import type { OnChange } from './protocol.js'
+import type { Refusal } from './reload.js'
 
 export interface Rendering {
   readonly file: string
@@ -34,7 +35,7 @@ export interface FileRules {
   withDraft<Result>(file: Rendering, use: (draft: string) => Promise<Result>): Promise<Result>
   /** Rejects when the program dies of a file that it gets no signal for. */
   settle?(revision: number): Promise<void>
-  signal(): void
+  signal(): Refusal
   /** Rejects when the program is not healthy after the signal. */
   confirm(revision: number, signal: AbortSignal): Promise<void>
 }
@@ -66,7 +67,8 @@ export class ConfigFiles {
   readonly #events = new EventEmitter()
   #running: ProgramFiles | undefined
   #isUp = false
-  #isConfirmed = true
+  /** Of the last signal, until that is confirmed. */
+  #refusal: Refusal | undefined
   #hasStoodBy = false
   /** Why the program ended. */
   #failure: unknown
@@ -113,7 +115,7 @@ export class ConfigFiles {
   ended(failure?: unknown): void {
     this.#running = undefined
     this.#isUp = false
-    this.#isConfirmed = true
+    this.#refusal = undefined
     this.#failure = failure
     this.#events.emit('change')
   }
@@ -144,13 +146,21 @@ export class ConfigFiles {
     const running = this.#running
     if (!running || onChange !== 'signal') return 'applied'
     if (differing(hashes, running.told).length > 0) {
-      rules.signal()
+      this.#refusal = rules.signal()
       this.#tell(hashes)
-      this.#isConfirmed = false
     }
-    if (!this.#isConfirmed) await rules.confirm(revision, signal)
+    if (this.#refusal) {
+      await rules.confirm(revision, signal)
+      const reason = await this.#refusal?.(signal)
+      signal.throwIfAborted()
+      if (reason) {
+        // So the next attempt signals again, also that of the next agent.
+        this.#tell({})
+        throw new Error(reason)
+      }
+    }
     signal.throwIfAborted()
-    this.#isConfirmed = true
+    this.#refusal = undefined
     return rules.check || differing(hashes, running.started).length === 0 ? 'applied' : 'signalled'
   }
 

@@ -114,6 +114,9 @@ export async function markerOf(pid: number): Promise<string> {
   }
 }
 
+/** Its command line, or the title that it has written there. */
+export const titleOf = (pid: number): string => read(`${pid}/cmdline`)
+
 /** The markers of all living processes. */
 export async function readMarkers(): Promise<Set<string>> {
   const markers = new Set<string>()

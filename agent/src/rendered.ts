@@ -15,6 +15,7 @@ import { limits } from './limits.js'
 import { workFolderOf } from './own-files.js'
 import { confirmUp, endsProgram } from './probe.js'
 import type { ProcessValues } from './protocol.js'
+import { watchReload } from './reload.js'
 import type { Running, Started } from './running.js'
 
 /** The KEEPER_PROCESS of the checks of a name. */
@@ -63,7 +64,11 @@ export function rulesOf(host: Host, launch: Launch, running: () => Running | und
       }),
     withDraft: (one, use) =>
       withDrafts(host, launch, [one], ([draft]) => use(join(dirname(one.file), basename(draft?.from ?? '')))),
-    signal: () => running()?.signal(name),
+    signal() {
+      const refusal = watchReload(running()?.pid, name)
+      running()?.signal(name)
+      return refusal
+    },
     async confirm(_revision, signal) {
       const program = running()
       if (endsProgram(name) || !program) return

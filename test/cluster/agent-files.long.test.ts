@@ -3,6 +3,7 @@
 import { execFile } from 'node:child_process'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { createServer } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -115,6 +116,28 @@ describe.concurrent('a rendered config', { timeout }, () => {
     await eventually(ledger).toContain('rejected')
     expect(readdirSync(srv('')).filter((name) => name.startsWith('.keeper'))).toEqual([])
     expect((await change(conf('five'))).text).toContain('1/1 applied')
+  })
+
+  test('that nginx refuses at its reload has failed, until its port is free', async ({ expect }) => {
+    const { site, srv, port, base, change, answer, eventually, ledger } = await scene(expect)
+    const other = createServer().listen(await freePort(), '127.0.0.1')
+    ends.push(async () => other.close())
+    const deploy = {
+      ...base,
+      command: [...nginx, '-c', srv('nginx.conf')],
+      render: { 'shop/app#/conf': 'nginx.conf' },
+      check: [...nginx, '-t', '-c', '{file}'],
+      signal: 'HUP',
+    }
+    expect(await change(nginxConf(srv(''), port, 'one'), { deploy })).toMatchObject({ code: 0 })
+    const refused = await change(nginxConf(srv(''), `${port}; listen 127.0.0.1:${other.address().port}`, 'two'))
+    expect(refused).toEqual({ code: 5, text: expect.stringMatching(/failed: .*nginx keeps its old file/) })
+    expect(await answer()).toBe('one')
+    other.close()
+    await site.killAgent('h1')
+    await site.startAgent('h1')
+    await eventually(answer).toBe('two')
+    await eventually(ledger).toContain('1/1 applied')
   })
 
   test('restarts Redis for a rotated secret, and waits for its turn across an agent restart', async ({ expect }) => {

@@ -1,6 +1,14 @@
 import { randomUUID } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { ConfigFiles, confirmUp, endsProgram, type FileRules, Prober, type ProbeTarget } from '@keeper/agent/programs'
+import {
+  ConfigFiles,
+  confirmUp,
+  endsProgram,
+  type FileRules,
+  Prober,
+  type ProbeTarget,
+  watchReload,
+} from '@keeper/agent/programs'
 import type { ConfigReader, ProgramLink } from '@keeper/sdk'
 import { Child, type ChildOptions } from './child.js'
 import { renderedByExec, type Target, withDraft, writeAll } from './targets.js'
@@ -167,7 +175,11 @@ export class Supervisor {
       write: (files) => writeAll(files, mode),
       withDraft,
       settle: async (revision) => this.#child && this.#settled(this.#child, revision, true),
-      signal: () => name && this.#child?.signal(name),
+      signal: () => {
+        const refusal = watchReload(this.#child?.pid, name)
+        if (name) this.#child?.signal(name)
+        return refusal
+      },
       confirm: async (revision, signal) => {
         const child = this.#child
         if (!child || !name) return
