@@ -41,7 +41,9 @@ async function scrape(ends, folder, https, rewrite = (rules) => rules) {
     text.replaceAll(/n(\d):7480/g, (_, n) => https[(n - 1) % https.length]).replaceAll('15s', '1s'),
   )
   const rules = await readFile(join(home, 'alerts.yml'), 'utf8')
-  await writeFile(join(folder, 'alerts.yml'), rewrite(rules.replaceAll(/for: (\d+)m/g, 'for: $1s')))
+  // While other tests start their keepers, a commit may really take half a second.
+  const scaled = rewrite(rules.replaceAll(/for: (\d+)m/g, 'for: $1s')).replaceAll(' > 0.5', ' > 3')
+  await writeFile(join(folder, 'alerts.yml'), scaled)
   const { ask, end } = await startPrometheus(folder)
   ends.push(end)
   return {
