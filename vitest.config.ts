@@ -41,6 +41,9 @@ const linuxOnly = [
 
 const isLong = process.argv.includes('--mode=long') || process.env.KEEPER_TESTS === 'long'
 
+/** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with another file. */
+const hangsAfterMs = isLong || namesFiles() ? 120_000 : 30_000
+
 export default defineConfig({
   resolve: {
     alias: [
@@ -62,8 +65,8 @@ export default defineConfig({
       ...(isLong || namesFiles() ? [] : long),
       ...(process.platform === 'linux' ? [] : linuxOnly),
     ],
-    testTimeout: 30_000,
-    hookTimeout: 30_000,
+    testTimeout: hangsAfterMs,
+    hookTimeout: hangsAfterMs,
     maxWorkers: 2,
     // Quick tests share their modules, which halves their time. So they cannot use `vi.mock`, and must undo what they stub.
     isolate: isLong || namesFiles(),
