@@ -126,7 +126,8 @@ export class FleetWorld {
     await fleet.awaited(this.#rooms.expectCommandDone())
     await this.#problems.expectNone()
     if (lastRelease) await this.#release(lastRelease)
-    if (ails) await this.#ail()
+    // Without spare records, a silent host is forgotten before the list can name it.
+    if (ails && !sweeps) await this.#ail()
     if (sweeps) await fleet.settle(() => size.unfinished(), SWEEP_MS, 'steady size')
   }
 
