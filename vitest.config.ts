@@ -31,6 +31,9 @@ const long = [
   'test/install/install.test.ts',
 ]
 
+/** Long tests that fill two cores with several clusters at once. They run last and alone, because they would starve another file. */
+const alone = ['test/cluster/{agent-files,problems}.long.test.ts']
+
 /** The agent needs Linux, and so do the tests that start one. */
 const linuxOnly = [
   'agent/src/!(platform).test.ts',
@@ -56,9 +59,14 @@ export default defineConfig({
     ],
   },
   test: {
-    include: isLong
-      ? long
-      : ['{proto,keeper,sdk,agent}/src/**/*.test.ts', 'test/**/*.test.ts', 'examples/**/*.test.ts'],
+    ...(isLong
+      ? {
+          projects: [
+            { extends: true, test: { name: 'paired', include: long, exclude: alone } },
+            { extends: true, test: { name: 'alone', include: alone, maxWorkers: 1, sequence: { groupOrder: 1 } } },
+          ],
+        }
+      : { include: ['{proto,keeper,sdk,agent}/src/**/*.test.ts', 'test/**/*.test.ts', 'examples/**/*.test.ts'] }),
     // a file that is named on the command line is run whatever it is
     exclude: [
       '**/node_modules/**',
