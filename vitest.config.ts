@@ -31,8 +31,11 @@ const long = [
   'test/install/install.test.ts',
 ]
 
-/** Long tests that fill two cores with several clusters at once. They run last and alone, because they would starve another file. */
-const alone = ['test/cluster/{agent-files,problems}.long.test.ts']
+/**
+ * Long tests that keep dozens of processes busy. They run last and alone. Linux shares the CPU among sessions, and each deployed
+ * program has its own, so another file would starve beside them.
+ */
+const alone = ['test/cluster/{agent-files,problems}.long.test.ts', 'examples/{deployment,push-cluster}/*.long.test.ts']
 
 /** The agent needs Linux, and so do the tests that start one. */
 const linuxOnly = [
