@@ -30,8 +30,11 @@ afterAll(async () => {
 /** Starts one server; resolves with its address when it serves. */
 async function start(blueprint: Blueprint): Promise<string> {
   const [command = '', ...args] = blueprint.launch(0).argv
-  running.push(spawn(command, args, { stdio: 'ignore', cwd: folder }))
-  await until(blueprint.title, () => blueprint.probe(0).catch(() => undefined), 25_000)
+  const child = spawn(command, args, { stdio: ['ignore', 'ignore', 'inherit'], cwd: folder })
+  running.push(child)
+  const end = () => child.exitCode ?? child.signalCode ?? undefined
+  await until(blueprint.title, () => end() ?? blueprint.probe(0).catch(() => undefined), 25_000)
+  expect(end(), `the end of ${blueprint.title}`).toBeUndefined()
   return blueprint.endpoints[0] as string
 }
 
