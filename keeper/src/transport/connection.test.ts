@@ -25,7 +25,10 @@ class Account {
 /** Bytes in buffers that somebody holds on to. */
 function heldBytes(): number {
   setFlagsFromString('--expose-gc')
-  runInNewContext('gc')()
+  const collect = runInNewContext('gc')
+  // V8 frees buffers on another thread after a collection. The next collection waits for that.
+  collect()
+  collect()
   return process.memoryUsage().arrayBuffers
 }
 
