@@ -1,3 +1,4 @@
+import { execSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
@@ -31,6 +32,17 @@ test('a profile tells which function takes how much, and leaves nothing behind',
   const again = new AbortController()
   again.abort()
   expect((await captureProfile(60, again.signal)).durationMs).toBeLessThan(5_000)
+})
+
+test.skipIf(process.platform === 'win32')('a pause of the whole process is not the cost of a function', async () => {
+  const enough = new AbortController()
+  setTimeout(() => {
+    execSync(`sleep 0.05; kill -STOP ${process.pid}; sleep 1; kill -CONT ${process.pid}`)
+    enough.abort()
+  })
+  const { stacks, samples } = await captureProfile(60, enough.signal)
+  const spentUs = stacks.reduce((sum, [, us]) => sum + us, 0)
+  expect(spentUs / samples).toBeLessThanOrEqual(50_000)
 })
 
 test('a profile finds sources below the sourceRoot of their map', async () => {

@@ -9,6 +9,8 @@ import type { HeapRequest, Profile } from '../telemetry/profiler.js'
 
 /** 97 Hz: no rhythm of a program hides behind it. */
 const SAMPLE_US = Math.round(1_000_000 / 97)
+/** In a longer gap between two samples the process did not run: it was stopped, or got no CPU. */
+const SAMPLE_US_MAX = 50_000
 
 const HEAP_SAMPLE_BYTES = 64 * 1024
 /** About how much of a heap of small objects V8 collects in a millisecond. */
@@ -66,7 +68,8 @@ async function sampleCpu(session: Session, ms: number, signal: AbortSignal): Pro
     if (idle.has(byId.get(id)?.callFrame.functionName ?? '(idle)')) continue
     busy++
     // A delta belongs to the sample before it.
-    spent.set(id, (spent.get(id) ?? 0) + Math.max(0, timeDeltas[at + 1] ?? SAMPLE_US))
+    const us = Math.min(SAMPLE_US_MAX, Math.max(0, timeDeltas[at + 1] ?? SAMPLE_US))
+    spent.set(id, (spent.get(id) ?? 0) + us)
   }
   const stacks = new Stacks()
   for (const [leaf, us] of spent) {
