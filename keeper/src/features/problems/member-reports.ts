@@ -93,7 +93,7 @@ export class MemberReports implements SessionFeature {
       member,
       symptoms: [
         ...own.map((one) => ({ ...one, member, count: 0 })),
-        ...shortened([...this.#ofSessions(), ...this.#ofConfigs()]),
+        ...shortened(withoutBehindOfBlocked([...this.#ofSessions(), ...this.#ofConfigs()])),
       ],
       ...this.#readersOf(counted),
       configs: this.#configsOf(new Set(processes)),
@@ -175,6 +175,13 @@ export class MemberReports implements SessionFeature {
 function symptomOf({ namespace, identity }: Session, kind: ProblemKind, more: Partial<Symptom> = {}): Symptom {
   const process = pathOf(identity)
   return { kind, namespace, subject: roleOf(process), role: roleOf(process), process, reason: '', ...more }
+}
+
+/** A blocked process applies nothing, so that is no second problem. */
+function withoutBehindOfBlocked(symptoms: readonly Symptom[]): Symptom[] {
+  const processOf = ({ namespace, process }: Symptom): string => `${namespace} ${process}`
+  const blocked = new Set(symptoms.filter(({ kind }) => kind === 'blocked').map(processOf))
+  return symptoms.filter((one) => one.kind !== 'behind' || !blocked.has(processOf(one)))
 }
 
 /** The first symptoms of each problem. The last of them stands for the rest, too. */

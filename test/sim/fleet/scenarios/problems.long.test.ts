@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { limits } from '../../../../keeper/src/base/limits.js'
+import { Computer } from '../computer.js'
 import { ROLE_FILE, version } from '../room.js'
+import { Service } from '../service.js'
 import { open, roleFile } from './deployed.js'
 import { openScene } from './scene.js'
 
@@ -113,6 +115,19 @@ describe('a problem', () => {
       ['blocked', revision, ''],
       ['reverted', revision, ''],
     ])
+  })
+
+  test('of a process that hangs on a change says blocked, and not also behind', async () => {
+    const fleet = await openScene(version(1, '{}'))
+    const service = new Service(new Computer(fleet, 'h1'), 'room-0')
+    const keeper = await fleet.awaited(
+      service.join({ cluster: 'push', role: 'room', instance: 'room-0', ttlMs: 60_000 }),
+    )
+    const config = await fleet.awaited(keeper.config('push/room'))
+    config.onUpdate(() => new Promise(() => service.pause(86_400_000)))
+    await fleet.apply(version(2, '{}'))
+    await fleet.pass(40_000)
+    expect(told(fleet)).toEqual(['problem blocked'])
   })
 
   test.each([
