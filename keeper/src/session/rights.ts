@@ -13,12 +13,20 @@ export const ANONYMOUS = 'anonymous'
 export interface Rights {
   /** `token:NAME`, `cert:NAME`, `role:CLUSTER/ROLE` or `anonymous`. */
   readonly principal: string
-  /** `name` is a config, a role, `cluster/role/instance`, `kv:KEY` or `zk:/PATH`; '' stands for all names. */
+  /** All of them, because a certificate has several names. `Gate.rightsOf` takes them. */
+  readonly principals: readonly string[]
+  /** `name` is a config, a role, `cluster/role/instance`, or of a kind such as `kv:KEY`; '' stands for all names. */
   may(permission: Permission, name: string): boolean
+  /** The names on which lines give the permission, each with all names below it. */
+  names(permission: Permission): readonly string[]
+  /** Does a line of any principal have this secret, source or strategy in `on`? */
+  isReserved(name: string): boolean
   /** Does a line give the permission on a name that begins with `folder`? */
   mayBelow(permission: Permission, folder: string): boolean
   /** As `may`. Throws E_PERMISSION, E_UNAUTHENTICATED. */
   require(permission: Permission, name: string): void
+  /** Logs and counts a refusal that does not come from `require` or `ask`. Gives it back. */
+  refused(error: KeeperError): KeeperError
   /**
    * Asks for what the table of operations demands: `Kv.Range`, `frame hello`, `call kv.watch`, `http /metrics`. Without
    * `request` the permission on any name is enough. Throws as `require`.
@@ -47,11 +55,17 @@ export interface Gate {
   readonly isEnforced: boolean
   /** Rejects E_TLS, E_UNAUTHENTICATED, E_TOO_MANY. */
   identify(proof: Proof): Promise<Rights>
+  /** What the access file allows a client that proved these principals, perhaps to another member. */
+  rightsOf(principals: readonly string[]): Rights
 }
 
 export const allRights: Rights = {
   principal: ANONYMOUS,
+  principals: [ANONYMOUS],
   may: () => true,
+  names: () => [''],
+  isReserved: () => false,
+  refused: (error) => error,
   mayBelow: () => true,
   require() {},
   ask() {},
@@ -69,6 +83,7 @@ export const openGate: Gate = {
     if (reason !== undefined) throw certificateRefusal(reason)
     return allRights
   },
+  rightsOf: () => allRights,
 }
 
 export const certificateRefusal = (reason: string): KeeperError =>

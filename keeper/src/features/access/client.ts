@@ -13,6 +13,8 @@ export interface Authority {
   /** Grows whenever the permissions of any client may have changed. */
   readonly generation: number
   onChange(listener: () => void): () => void
+  isReserved(name: string): boolean
+  refused(principal: string, error: KeeperError): void
 }
 
 /** An operation that the table does not know is for administrators. */
@@ -21,13 +23,15 @@ const unlisted: Rule = { needs: ['all'] }
 /** The rights of one client. */
 export class Client implements Rights, Asker {
   readonly principal: string
+  readonly principals: readonly string[]
   readonly #authority: Authority
   readonly #look: () => Grants | KeeperError
   #known: { readonly generation: number; readonly grants: Grants | KeeperError } | undefined
 
   /** `look` gives the client's permissions as they are, or why its proof does not count. */
-  constructor(principal: string, authority: Authority, look: () => Grants | KeeperError) {
-    this.principal = principal
+  constructor(principals: readonly string[], authority: Authority, look: () => Grants | KeeperError) {
+    this.principal = principals[0] ?? 'cert:'
+    this.principals = principals
     this.#authority = authority
     this.#look = look
   }
@@ -41,9 +45,17 @@ export class Client implements Rights, Asker {
     return !(grants instanceof KeeperError) && grants.lineFor(permission, name) !== undefined
   }
 
-  mayBelow(permission: Permission, folder: string): boolean {
+  names(permission: Permission): readonly string[] {
     const grants = this.#grants()
-    return !(grants instanceof KeeperError) && grants.names(permission).some((name) => name.startsWith(folder))
+    return grants instanceof KeeperError ? [] : grants.names(permission)
+  }
+
+  isReserved(name: string): boolean {
+    return this.#authority.isReserved(name)
+  }
+
+  mayBelow(permission: Permission, folder: string): boolean {
+    return this.names(permission).some((name) => name.startsWith(folder))
   }
 
   maySome(permission: Permission): boolean {
@@ -54,7 +66,12 @@ export class Client implements Rights, Asker {
   require(permission: Permission, name: string): void {
     if (this.may(permission, name)) return
     const grants = this.#grants()
-    throw grants instanceof KeeperError ? grants : lacks(this, ...needed(permission, name))
+    throw grants instanceof KeeperError ? this.refused(grants) : lacks(this, ...needed(permission, name))
+  }
+
+  refused(error: KeeperError): KeeperError {
+    this.#authority.refused(this.principal, error)
+    return error
   }
 
   ask(operation: string, request?: unknown): void {
@@ -62,7 +79,7 @@ export class Client implements Rights, Asker {
     const { needs, check } = table[operation] ?? unlisted
     if (needs === 'nothing' && this.principal === ANONYMOUS) return
     const grants = this.#grants()
-    if (grants instanceof KeeperError) throw grants
+    if (grants instanceof KeeperError) throw this.refused(grants)
     if (request !== undefined) check?.(request as never, this)
     if (needs !== 'nothing' && !needs.some((one) => grants.hasSome(one))) throw lacks(this, needs[0])
   }

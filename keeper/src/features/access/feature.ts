@@ -6,12 +6,14 @@ import type { Certificates } from '../../base/tls.js'
 import { ACCESS_CONFIG, tokenHash } from '../../model/records/access.js'
 import type { Controller } from '../../runtime/controller.js'
 import { every } from '../../runtime/controller.js'
+import { bySystem, transact } from '../../runtime/transact.js'
 import type { Gate } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
 import { RevocationLists } from './certificates.js'
 import { checkChange } from './changes.js'
 import { AccessGate } from './gate.js'
 import { newToken, takeInitFile } from './init-file.js'
+import { Refusals } from './refusals.js'
 import { accessService } from './service.js'
 import { Tokens } from './tokens.js'
 import type { CheckChange } from './types.js'
@@ -44,7 +46,8 @@ export function accessFeature(
   const { member, clock, logger } = platform
   const { closed = false, clientCrlFile, dataDir } = options
   const revocations = clientCrlFile === undefined ? undefined : new RevocationLists(clientCrlFile)
-  const gate = new AccessGate({ member, clock, closed, revocations })
+  const refusals = new Refusals(platform)
+  const gate = new AccessGate({ member, clock, closed, revocations, onRefused: (...one) => refusals.note(...one) })
   const tokens = new Tokens(platform)
   const author = `\`keeper access init\` at ${options.name}`
   const warnings = (): string[] => warningsOf(gate, options, clock.wall())
@@ -68,6 +71,9 @@ export function accessFeature(
             if (unstored.get(process) === hash) unstored.delete(process)
           }
           await takeInitFile(dataDir, clock.wall(), (token) => tokens.create({ ...token, author })).catch(warn)
+          const entries = refusals.takeEntries()
+          // The log has them, too, so a full store or a lost quorum may drop them.
+          if (entries.length > 0) await transact(platform, bySystem, (tx) => tx.note(...entries)).catch(() => {})
           return limits.accessLookMs
         },
       }
@@ -76,6 +82,7 @@ export function accessFeature(
   // It is apart from `storing`, because tokens also end while a write waits for a quorum.
   const looking = every('access', limits.accessLookMs, () => {
     for (const message of warnings()) warn({ message })
+    refusals.summarise()
     try {
       gate.look()
     } catch (thrown) {
@@ -86,6 +93,13 @@ export function accessFeature(
     gate,
     services: [{ definition: services.access, handlers: (calls) => accessService(member, gate, tokens, calls) }],
     metrics: [
+      {
+        name: 'keeper_access_refusals_total',
+        help: 'Requests that this keeper refused for a missing permission or proof, by error code.',
+        type: 'counter',
+        labels: ['code'],
+        readAll: () => Array.from(refusals.counts, ([code, value]) => ({ labels: { code }, value })),
+      },
       {
         name: 'keeper_host_certificates_ending',
         help: 'Certificates of agents that end within 30 days, of those that are connected to this keeper.',

@@ -24,15 +24,15 @@ test('a token from beyond loopback counts only over TLS', async () => {
   expect((await identify('good', { remoteAddress: '192.0.2.1', encrypted: true })).principal).toBe('token:good')
 })
 
-test('1,000 wrong tokens cost ten reads, and a valid one from the same address passes', async () => {
+test('1,000 wrong tokens cost twenty reads, and a valid one from the same address passes', async () => {
   const { identify, member } = await open(true)
   const reads = vi.spyOn(member, 'linearizableRead')
   const codes = await Promise.all(
     Array.from({ length: 1_000 }, (_, at) => identify(`x${at}`).catch(({ code }) => code)),
   )
-  expect(codes.filter((code) => code === 'E_TOO_MANY')).toHaveLength(990)
+  expect(codes.filter((code) => code === 'E_TOO_MANY')).toHaveLength(980)
   expect((await identify('good')).principal).toBe('token:good')
-  expect(reads).toHaveBeenCalledTimes(10)
+  expect(reads).toHaveBeenCalledTimes(20)
 })
 
 test('an open cluster ignores a foreign token, and lets no author look proven', async () => {

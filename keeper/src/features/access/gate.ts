@@ -8,7 +8,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Listeners } from '../../base/listeners.js'
 import { NONE_SHOWN, notTaken } from '../../base/tls.js'
-import { readRecord } from '../../model/read.js'
+import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, tokenHash } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Member } from '../../node/types.js'
@@ -17,7 +17,7 @@ import { ANONYMOUS, certificateRefusal, type Gate, type Proof, type Rights } fro
 import type { StoreReader } from '../../store/types.js'
 import { type ClientCertificate, certificateOf, type RevocationLists } from './certificates.js'
 import { type Authority, Client } from './client.js'
-import { Grants, linesOf } from './policy.js'
+import { Grants, linesOf, reservedBy } from './policy.js'
 
 export interface GateOptions {
   readonly member: Pick<Member, 'store' | 'status' | 'onApplied' | 'onReplaced' | 'linearizableRead'>
@@ -25,6 +25,7 @@ export interface GateOptions {
   /** Without an access file nobody is let in. */
   readonly closed: boolean
   readonly revocations?: RevocationLists | undefined
+  readonly onRefused?: (principal: string, error: KeeperError) => void
 }
 
 const everything = new Grants([{ who: '*', may: ['all'] }], [ANONYMOUS])
@@ -37,20 +38,22 @@ export class AccessGate implements Gate, Authority {
   generation = 0
   readonly #options: GateOptions
   readonly #listeners = new Listeners<[]>()
-  readonly #anonymous = new Client(ANONYMOUS, this, () => (this.isEnforced ? unproven(NO_PROOF) : everything))
+  readonly #anonymous = new Client([ANONYMOUS], this, () => (this.isEnforced ? unproven(NO_PROOF) : everything))
   /** By connection: its certificate, or why it is not taken. */
   readonly #certificates = new WeakMap<Socket, ClientCertificate | string>()
   /** By the principals of a client, for the lines as they are. */
   readonly #grants = new Map<string, Grants>()
-  /** By address, since the last `look`. */
+  /** By address, in this second. */
   readonly #wrongTokens = new Map<string | undefined, number>()
   /** The certificates that agents are connected with, and those that ended while they were. */
   readonly hostCertificates = new Set<ClientCertificate>()
   readonly close: () => void
   #lines: readonly AccessLine[] | undefined
+  #isReserved = reservedBy([])
   /** The earliest end of a token or certificate that is in use. */
   #nextEndMs = Number.POSITIVE_INFINITY
   #hasCaughtUp = false
+  #looks = 0
 
   constructor(options: GateOptions) {
     this.#options = options
@@ -81,12 +84,37 @@ export class AccessGate implements Gate, Authority {
 
   /** To be called every `accessLookMs`: finds what ends without a change of the store. Throws for a bad revocation list. */
   look(): void {
-    this.#wrongTokens.clear()
+    if (++this.#looks % Math.ceil(1_000 / limits.accessLookMs) === 0) this.#wrongTokens.clear()
     if (this.#options.clock.wall() >= this.#nextEndMs) this.#changed()
     if (this.#options.revocations?.refresh()) this.#changed()
   }
 
-  async identify({ socket, mutual, token }: Proof): Promise<Rights> {
+  isReserved(name: string): boolean {
+    return this.#isReserved(name)
+  }
+
+  refused(principal: string, error: KeeperError): void {
+    this.#options.onRefused?.(principal, error)
+  }
+
+  rightsOf(principals: readonly string[]): Rights {
+    const isInit = (): boolean =>
+      principals[0]?.startsWith('token:init-') === true &&
+      readRecords(this.store, DEFAULT_NAMESPACE, 'token').some(
+        ({ record }) => record.init && `token:${record.name}` === principals[0],
+      )
+    return new Client(principals, this, () => (isInit() ? everything : this.#grantsOf(principals)))
+  }
+
+  identify(proof: Proof): Promise<Rights> {
+    const from = proof.socket.remoteAddress
+    return this.#identify(proof).catch((error: KeeperError) => {
+      if (error.code !== 'E_UNAVAILABLE') this.refused(`address ${from}`, error)
+      throw error
+    })
+  }
+
+  async #identify({ socket, mutual, token }: Proof): Promise<Rights> {
     // Before any wait, because the socket may close.
     const shown = mutual ? this.#certificateOf(socket) : undefined
     const from = token === undefined ? undefined : socket.remoteAddress
@@ -110,7 +138,7 @@ export class AccessGate implements Gate, Authority {
   async #afterCatchUp(from: string | undefined, find: () => Client | undefined): Promise<Client> {
     const wrong = (this.#wrongTokens.get(from) ?? 0) + 1
     this.#wrongTokens.set(from, wrong)
-    if (wrong > (limits.wrongTokensPerSecond * limits.accessLookMs) / 1_000)
+    if (wrong > limits.wrongTokensPerSecond)
       throw new KeeperError(
         'E_TOO_MANY',
         `more than ${limits.wrongTokensPerSecond} wrong tokens a second from this address`,
@@ -156,10 +184,9 @@ export class AccessGate implements Gate, Authority {
   #withoutToken(certificate: ClientCertificate | undefined, socket: Socket): Client {
     if (!certificate) return this.#anonymous
     const { principals } = certificate
-    const [principal = 'cert:'] = principals
     const grants = this.#grantsOf(principals)
     if (grants.hasSome('agent') && !grants.isAdmin) this.#noteHost(certificate, socket)
-    return new Client(principal, this, () => this.#refusalOf(certificate) ?? this.#grantsOf(principals))
+    return new Client(principals, this, () => this.#refusalOf(certificate) ?? this.#grantsOf(principals))
   }
 
   /** An agent that has left may show a renewed certificate to another keeper. */
@@ -180,7 +207,7 @@ export class AccessGate implements Gate, Authority {
       this.#refusalOf(certificate) ??
       this.#holderOf(hash)?.grants ??
       (this.isEnforced ? unproven(NOT_VALID) : everything)
-    return new Client(principal, this, look)
+    return new Client([principal], this, look)
   }
 
   #holderOf(hash: string): { principal: string; grants: Grants } | undefined {
@@ -214,6 +241,7 @@ export class AccessGate implements Gate, Authority {
   #read(): void {
     const record = readRecord(this.store, DEFAULT_NAMESPACE, 'config', ACCESS_CONFIG)?.record
     this.#lines = record && !record.removed ? linesOf(this.store.blob(record.variants[0]?.hash ?? '')) : undefined
+    this.#isReserved = reservedBy(this.#lines ?? [])
     this.#grants.clear()
     this.#changed()
   }

@@ -1,6 +1,6 @@
 /** What the lines of an access file allow. Pure. */
 
-import { type AccessLine, type Permission, permissions } from '../../model/records/access.js'
+import { type AccessLine, kindOf, type Permission, permissions } from '../../model/records/access.js'
 
 const ROLES = '_keeper/roles/'
 /** Names below `_keeper/` that stand for processes. All others are the cluster's own files. */
@@ -52,10 +52,9 @@ export class Grants {
     const [permission, name] = needed(asked, askedName)
     const lines = this.#lines.get(permission)
     if (!lines) return undefined
-    let line = lines.get('') ?? lines.get(name) ?? (name[2] === ':' ? lines.get(name.slice(0, 3)) : undefined)
-    for (let at = name.indexOf('/'); !line && at >= 0; at = name.indexOf('/', at + 1))
-      line = lines.get(name.slice(0, at + 1))
-    return line
+    // A line without `on` was never about secrets: a writer of all keys must not replace passwords.
+    const everywhere = name.startsWith('secret:') && !this.isAdmin ? undefined : lines.get('')
+    return everywhere ?? covering(lines, name)
   }
 
   /** On any name. */
@@ -70,11 +69,34 @@ export class Grants {
 
   #give(permission: Permission, names: readonly string[], line: AccessLine): void {
     const lines = this.#lines.get(permission) ?? new Map<string, AccessLine>()
-    // `push/room` covers `push/room/limits`, but not `push/roomy`.
-    for (const name of names.flatMap((one) => (one.endsWith('/') ? [one] : [one, `${one}/`])))
-      if (!lines.has(name)) lines.set(name, line)
+    index(lines, names, line)
     if (lines.size > 0) this.#lines.set(permission, lines)
   }
+}
+
+/** Name → the first line that has it. */
+type ByName = Map<string, AccessLine>
+
+/** `push/room` covers `push/room/limits`, but not `push/roomy`. */
+function index(lines: ByName, names: readonly string[], line: AccessLine): void {
+  for (const name of names.flatMap((one) => (one.endsWith('/') ? [one] : [one, `${one}/`])))
+    if (!lines.has(name)) lines.set(name, line)
+}
+
+/** The line with this name, with a name above it, or with its whole kind. */
+function covering(lines: ByName, name: string): AccessLine | undefined {
+  const kind = kindOf(name)
+  let line = lines.get(name) ?? (kind && lines.get(`${kind}:`))
+  for (let at = name.indexOf('/'); !line && at >= 0; at = name.indexOf('/', at + 1))
+    line = lines.get(name.slice(0, at + 1))
+  return line
+}
+
+/** Tells whether any line has a name in `on`. */
+export function reservedBy(lines: readonly AccessLine[]): (name: string) => boolean {
+  const named: ByName = new Map()
+  for (const line of lines) index(named, line.on ?? [], line)
+  return (name) => covering(named, name) !== undefined
 }
 
 /** `join` is for the role of its line, and `agent` for the host that the principal names. */

@@ -11,7 +11,7 @@ import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** The client that a rule is applied to. */
-export interface Asker extends Pick<Rights, 'principal' | 'may' | 'require'> {
+export interface Asker extends Pick<Rights, 'principal' | 'may' | 'require' | 'refused'> {
   readonly store: StoreReader
   /** On any name. */
   maySome(permission: Permission): boolean
@@ -29,10 +29,15 @@ export interface Rule {
 
 type Labels = Readonly<Record<string, string>>
 
-/** It names only what the client itself has named. */
-export function lacks({ principal }: Pick<Rights, 'principal'>, permission: Permission, name?: string): KeeperError {
+/** Logs and counts the refusal. It names only what the client itself has named. */
+export function lacks(
+  client: Pick<Rights, 'principal' | 'refused'>,
+  permission: Permission,
+  name?: string,
+): KeeperError {
   const where = name === undefined || permission === 'all' ? '' : ` on ${name.slice(0, 200) || 'all names'}`
-  return new KeeperError('E_PERMISSION', `${principal} lacks the permission ${permission}${where}`, { permission })
+  const message = `${client.principal} lacks the permission ${permission}${where}`
+  return client.refused(new KeeperError('E_PERMISSION', message, { permission }))
 }
 
 /** An instance or labels that match no process are refused like those that match a forbidden one. */

@@ -11,6 +11,13 @@ export const permissions = [
 ]
 export type Permission = (typeof permissions)[number]
 
+/** Names of these kinds begin with the kind and a colon. All others are of configs, roles and processes. */
+const nameKinds = ['kv', 'zk', 'secret', 'source', 'strategy'] as const
+export type NameKind = (typeof nameKinds)[number]
+
+export const kindOf = (name: string): NameKind | undefined =>
+  nameKinds.find((kind) => name[kind.length] === ':' && name.startsWith(kind))
+
 /** One line of the access file. */
 export interface AccessLine {
   /** A principal; `*` stands for any text. */
