@@ -138,6 +138,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     errorsOf: control.errorsOf,
     slow: telemetry.slowHere,
     rollouts: rollout.progress,
+    accessDoubts: access.doubts,
     vacantSlots: (role) => vacantSlotsOf(member.store, role),
     keeperState: () => ({
       disagreements: agreement.disagreements().map(({ code, text }) => ({ code, message: text })),

@@ -4,8 +4,9 @@ import type { AddressInfo, Socket } from 'node:net'
 import { ownShares } from '../base/descriptors.js'
 import { asKeeperError, KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
+import { hasRoom, Shares } from '../base/shares.js'
 import { type Certificates, serverTls } from '../base/tls.js'
-import { askWhileOpen, bearerToken, type Gate, openGate, type Rights } from '../session/rights.js'
+import { ANONYMOUS, askWhileOpen, bearerToken, type Gate, openGate, type Rights } from '../session/rights.js'
 import { challenge, errorAnswer, sendAnswer } from './answer.js'
 import { foreignRequest } from './browsers.js'
 
@@ -58,9 +59,8 @@ export async function listenHttp(
     const foreign = foreignRequest(request, path, { listens: listen.host, names: sources.hosts ?? [], cert: tls?.cert })
     if (foreign) return sendText(request, response, foreign)
     if (openPaths.has(path)) return sendText(request, response, unreadable(request) ?? health(path, sources))
-    const tooMany = crowd.refusal(request.socket)
-    if (tooMany) response.shouldKeepAlive = false
-    serve({ request, response, path, tooMany, mutual: tls?.mutual ?? false }, sources).catch((thrown) =>
+    if (crowd.isExcess(request.socket)) response.shouldKeepAlive = false
+    serve({ request, response, path, crowd, mutual: tls?.mutual ?? false }, sources).catch((thrown) =>
       refuse(request, response, asKeeperError(thrown)),
     )
   })
@@ -99,15 +99,16 @@ interface Exchange {
   readonly response: ServerResponse
   readonly path: string
   readonly mutual: boolean
-  readonly tooMany: KeeperError | undefined
+  readonly crowd: Crowd
 }
 
 /** Asks for the permission of the path, then lets its route answer. */
-async function serve({ request, response, path, mutual, tooMany }: Exchange, sources: HttpSources): Promise<void> {
+async function serve({ request, response, path, mutual, crowd }: Exchange, sources: HttpSources): Promise<void> {
   const { routes = [], access = openGate, metrics } = sources
   const token = bearerToken(request.headers.authorization)
   const rights = await access.identify({ socket: request.socket, mutual, token })
   if (response.destroyed) return
+  const tooMany = crowd.refusal(request.socket, rights.principal)
   const known = ['/metrics', ...routes.flatMap(({ paths }) => paths)].find((one) => fits(one, path))
   if (known !== undefined) {
     const end = (refusal: KeeperError): void => refuse(request, response, refusal)
@@ -162,19 +163,36 @@ const noRoute = (own: readonly string[], { routes, notReady }: HttpSources): Ans
 class Crowd {
   readonly #max: number
   readonly #excess = new WeakSet<Socket>()
+  readonly #counted = new WeakSet<Socket>()
+  readonly #shares = new Shares()
+  readonly #spare: number
   #open = 0
 
   constructor(server: Server, event: 'connection' | 'secureConnection', max: number) {
     this.#max = max
     server.maxConnections = Math.min(ownShares.http, max + limits.httpRefusalsMax)
+    this.#spare = server.maxConnections - max
     server.on(event, (socket: Socket) => {
       if (++this.#open > max) this.#excess.add(socket)
       socket.once('close', () => this.#open--)
     })
   }
 
-  refusal(socket: Socket): KeeperError | undefined {
-    if (!this.#excess.has(socket)) return undefined
+  isExcess(socket: Socket): boolean {
+    return this.#excess.has(socket)
+  }
+
+  /** A connection above the limit still serves one request of a principal that has few. */
+  refusal(socket: Socket, principal: string): KeeperError | undefined {
+    const own = (): number => (principal === ANONYMOUS ? this.#open : this.#shares.of(principal))
+    // Half of the connections above the limit stay free for the refusals.
+    const isReserve =
+      this.#open <= this.#max + this.#spare / 2 && hasRoom(this.#max, Math.max(this.#max, this.#open - 1), own)
+    if (!this.#excess.has(socket) || isReserve) {
+      if (!this.#counted.has(socket) && !socket.destroyed) socket.once('close', this.#shares.add(principal))
+      this.#counted.add(socket)
+      return undefined
+    }
     return new KeeperError('E_TOO_MANY', `this keeper has ${this.#max} HTTP connections already`)
   }
 }

@@ -1,6 +1,7 @@
 import type { ServerResponse } from 'node:http'
 import type { Clock } from '../base/clock.js'
 import { KeeperError } from '../base/errors.js'
+import { Shares } from '../base/shares.js'
 
 /** Gets what a change led to. Returns true if that answers the request, which then waits no longer. */
 export type Offer<Outcome> = (outcome: Outcome) => boolean
@@ -9,6 +10,8 @@ export type Offer<Outcome> = (outcome: Outcome) => boolean
 export interface Wanted<Outcome> {
   /** Equal for requests that get the same outcome. */
   readonly key: string
+  /** Whose share of the limit the request takes. */
+  readonly principal: string
   /** Calls back when the outcome may be another one. Returns how to stop it. */
   listen(changed: () => void): () => void
   look(): Outcome
@@ -16,7 +19,8 @@ export interface Wanted<Outcome> {
 
 /** Requests with the same key. */
 interface Group<Outcome> {
-  readonly offers: Set<Offer<Outcome>>
+  /** Each with the end of its share. */
+  readonly offers: Map<Offer<Outcome>, () => void>
   readonly look: () => Outcome
   readonly stop: () => void
 }
@@ -26,7 +30,7 @@ export class LongPolls<Outcome> {
   readonly #clock: Clock
   readonly #max: number
   readonly #groups = new Map<string, Group<Outcome>>()
-  #waiting = 0
+  readonly #shares = new Shares()
 
   constructor(clock: Clock, max: number) {
     this.#clock = clock
@@ -34,16 +38,16 @@ export class LongPolls<Outcome> {
   }
 
   get waiting(): number {
-    return this.#waiting
+    return this.#shares.total
   }
 
   /** Offers each later change until one is accepted. Returns how to stop waiting. Throws E_TOO_MANY. */
   wait(wanted: Wanted<Outcome>, offer: Offer<Outcome>): () => void {
-    if (this.#waiting >= this.#max) throw new KeeperError('E_TOO_MANY', `${this.#max} long polls wait already`)
-    const { key } = wanted
+    const { key, principal } = wanted
+    if (!this.#shares.hasRoom(principal, this.#max))
+      throw new KeeperError('E_TOO_MANY', `${this.#max} long polls wait already`)
     const group = this.#groups.get(key) ?? this.#open(wanted)
-    group.offers.add(offer)
-    this.#waiting++
+    group.offers.set(offer, this.#shares.add(principal))
     return () => this.#leave(key, group, offer)
   }
 
@@ -87,18 +91,18 @@ export class LongPolls<Outcome> {
 
   #open({ key, listen, look }: Wanted<Outcome>): Group<Outcome> {
     const stop = listen(() => this.#offer(key, group, group.look()))
-    const group: Group<Outcome> = { offers: new Set(), look, stop }
+    const group: Group<Outcome> = { offers: new Map(), look, stop }
     this.#groups.set(key, group)
     return group
   }
 
   #offer(key: string, group: Group<Outcome>, outcome: Outcome): void {
-    for (const offer of [...group.offers]) if (offer(outcome)) this.#leave(key, group, offer)
+    for (const offer of [...group.offers.keys()]) if (offer(outcome)) this.#leave(key, group, offer)
   }
 
   #leave(key: string, group: Group<Outcome>, offer: Offer<Outcome>): void {
+    group.offers.get(offer)?.()
     if (!group.offers.delete(offer)) return
-    this.#waiting--
     if (group.offers.size > 0) return
     group.stop()
     this.#groups.delete(key)

@@ -212,7 +212,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     whenFull: 'allow',
     retention: 'At most `problemsMax` are open; each goes `problemRelapseMs` after its end.',
   },
-  profiling: { whenFull: 'allow', retention: 'One at most.' },
+  profiling: { whenFull: 'allow', retention: 'One for the cluster, and one for each name in the access file.' },
 }
 
 /** May this key of the system keyspace be written when the store is full? Keys below `/_keeper/` are few and small. */

@@ -185,8 +185,8 @@ class MvccStore implements Store {
     return this.#state.side(keyspace).keyspace.leases()
   }
 
-  leaseKeys(keyspace: Keyspace, id: bigint): readonly Uint8Array[] {
-    return this.#state.side(keyspace).keyspace.leaseKeys(id)
+  leaseKeys(keyspace: Keyspace, id: bigint, limit?: number): readonly Uint8Array[] {
+    return this.#state.side(keyspace).keyspace.leaseKeys(id, limit)
   }
 
   clusterVersion(): number {

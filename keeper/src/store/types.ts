@@ -296,7 +296,7 @@ export interface StoreReader {
   lease(keyspace: Keyspace, id: bigint): Lease | undefined
   leases(keyspace: Keyspace): Iterable<Lease>
   /** Keys bound to a lease, in order. */
-  leaseKeys(keyspace: Keyspace, id: bigint): readonly Uint8Array[]
+  leaseKeys(keyspace: Keyspace, id: bigint, limit?: number): readonly Uint8Array[]
   clusterVersion(): number
   /** Incremental hash over all state at the applied index, 16 hex digits; equal on every member at the same index. */
   hash(): string

@@ -8,6 +8,9 @@ export const accessLimits = {
   initTokenTtlMs: 86_400_000, // time for which the token of `keeper access init` is valid
   endedTokenKeptMs: 30 * 86_400_000, // time for which a token is listed after its end
   wrongTokensPerSecond: 20, // wrong tokens a second from one address; valid ones always pass
+  reserveShare: 0.2, // reserve above a limit that clients share, for the principals that have little
+  reserveMin: 4, // least size of that reserve
+  reserveClients: 8, // a principal gets of the reserve while it has less than one part in so many
   refusalPeriodMs: 60_000, // period in which a keeper logs only the first refusals of a client, and then their number
   refusalsLoggedMax: 10, // refusals of one client that get a log line in a period; the first also gets an event
   refusedClientsMax: 100, // clients whose refusals are logged apart in a period

@@ -1,13 +1,15 @@
-/** Checks change sets: the permission for each name in them, and that an access file leaves a way in. */
+/** The one check of change sets: the permission for all that a transaction touches, and that an access file leaves a way in. */
 
 import { KeeperError } from '../../base/errors.js'
-import { readConfigs, readOlderMembers } from '../../model/read.js'
-import { ACCESS_CONFIG, type AccessLine } from '../../model/records/access.js'
+import { readOlderMembers } from '../../model/read.js'
+import { ACCESS_CONFIG, type AccessLine, type Permission, principalOf } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
-import type { Rights } from '../../session/rights.js'
+import type { Gate, Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
+import { type Effect, effectOf } from './effects.js'
 import { Grants, linesOf } from './policy.js'
 import { lacks } from './rules.js'
+import { foreignSecrets, requireSecrets } from './secret-use.js'
 import type { Tokens } from './tokens.js'
 import type { Change } from './types.js'
 
@@ -16,55 +18,66 @@ const ACCESS_SINCE = 5
 
 export interface ChangeContext {
   readonly store: StoreReader
+  readonly gate: Pick<Gate, 'rightsOf'>
   readonly tokens: Pick<Tokens, 'valid'>
   /** The client port asks for certificates. */
   readonly mutual: boolean
 }
 
 /** As `CheckChange`. */
-export function checkChange(context: ChangeContext, change: Change): void {
-  const { rights, records, namespace } = change
-  if (rights && !rights.may('all', '')) {
-    requireNames(rights, change)
-    if (change.permission === 'publish') requireSecrets(context.store, rights, change)
-  }
+export function checkChange(context: ChangeContext, change: Change): string[] {
+  const { rights, records, namespace, waitedFor } = change
+  if (rights && !rights.may('all', '')) requireRights(context.store, rights, change)
+  if (waitedFor) requireSecretsStill(context, waitedFor, change)
   const file = records.find(({ name, removed }) => name === ACCESS_CONFIG && !removed)
-  if (!file) return
+  if (!file) return []
   if (namespace !== DEFAULT_NAMESPACE)
     throw refused(`it counts only in the namespace ${DEFAULT_NAMESPACE}, for all namespaces`)
   requireKnownToAll(context.store)
+  const lines = linesOf(change.blob(file.variants[0]?.hash ?? ''))
   // A watched directory can always change the file again.
-  if (rights && !hasAdmin(context, linesOf(change.blob(file.variants[0]?.hash ?? ''))))
+  if (rights && !hasAdmin(context, lines))
     throw refused(
       'nobody could change it afterwards. Give `all` to a token that exists (`keeper token create`), or to a certificate where keepers run with --client-cert-auth',
     )
+  return foreignSecrets(context.store, lines)
 }
 
 const refused = (why: string): KeeperError => new KeeperError('E_ACCESS_FILE', `${ACCESS_CONFIG} is refused: ${why}`)
 
-function requireNames(rights: Rights, { records, permission }: Change): void {
-  for (const { name } of records) {
-    if (rights.may(permission, name) || (permission === 'read' && rights.may('publish', name))) continue
-    if (rights.may('read', name)) rights.require(permission, name)
-    if (/^_keeper\/[^/]+$/.test(name))
-      throw new KeeperError(
-        'E_PERMISSION',
-        `${rights.principal} lacks the permission all, which a change of ${name} needs`,
-      )
-    throw lacks(rights, permission, 'a config that this change set changes or removes')
+function requireRights(store: StoreReader, rights: Rights, change: Change): void {
+  const permission = change.isPlan && !acts(rights, change.permission) ? 'read' : change.permission
+  const changed = new Set(change.records.map(({ name }) => name))
+  requireEffect(rights, permission, { names: [...changed], what: 'a config that this change set changes or removes' })
+  for (const operation of change.operations) {
+    const effect = effectOf(store, operation)
+    // The first check has passed the changed configs.
+    if (!effect || (effect.anyOf && effect.names.some((name) => changed.has(name)))) continue
+    requireEffect(rights, permission, { ...effect, names: effect.names.filter((name) => !changed.has(name)) })
   }
+  requireSecrets(store, rights, permission, change)
 }
 
-/** Otherwise a publisher could send the secret of another team to a process of its own. */
-function requireSecrets(store: StoreReader, rights: Rights, { records, namespace }: Change): void {
-  const named = new Set(records.flatMap(({ secrets = [] }) => secrets.map(({ name }) => name)))
-  const live =
-    named.size > 0 ? readConfigs(store, namespace).filter(({ record }) => record.secrets && !record.removed) : []
-  for (const secret of named) {
-    const users = live.filter(({ record }) => record.secrets?.some(({ name }) => name === secret))
-    if (users.length > 0 && !users.some(({ record }) => rights.may('publish', record.name)))
-      throw lacks(rights, 'publish', `the configs that have the secret ${secret}`)
-  }
+/** A client that has the permission on no name at all reviews the changes of others. */
+const acts = (rights: Rights, permission: Permission): boolean =>
+  rights.mayBelow(permission, '') || (permission === 'publish' && rights.mayBelow('deploy', ''))
+
+function requireEffect(rights: Rights, permission: Permission, { names, anyOf, or, what }: Effect): void {
+  const other = permission === 'read' ? 'publish' : or
+  const may = (name: string): boolean => rights.may(permission, name) || (!!other && rights.may(other, name))
+  const name = anyOf && names.some(may) ? undefined : names.find((one) => !may(one))
+  if (name === undefined) return
+  if (rights.may('read', name)) rights.require(permission, name)
+  if (!/^_keeper\/(?!settings)[^/]+$/.test(name)) throw lacks(rights, permission, what)
+  const message = `${rights.principal} lacks the permission all, which a change of ${name} needs`
+  throw rights.refused(new KeeperError('E_PERMISSION', message))
+}
+
+/** A secret may have gone to another team while the change set waited. */
+function requireSecretsStill({ store, gate }: ChangeContext, author: string, { records, namespace }: Change): void {
+  const rights = gate.rightsOf([principalOf(author)])
+  const own = records.filter(({ name }) => rights.may('publish', name))
+  requireSecrets(store, rights, 'publish', { records: own, namespace })
 }
 
 function requireKnownToAll(store: StoreReader): void {

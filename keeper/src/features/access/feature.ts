@@ -34,6 +34,8 @@ export interface AccessFeature extends Feature {
   readonly checkChange: CheckChange
   /** What operators should mend, for `keeper status`. The log has each once. */
   warnings(): readonly string[]
+  /** The parts of the live access file that have no effect. */
+  doubts(): readonly string[]
   /** A token for a process that this keeper starts, `cluster/role/instance`. It counts as soon as a quorum has stored it. */
   credentialFor(process: string): string
 }
@@ -108,10 +110,11 @@ export function accessFeature(
       },
     ],
     checkChange(change) {
-      checkChange({ store: member.store, tokens, mutual: options.tls?.mutual ?? false }, change)
-      return change.records.some(({ name }) => name === ACCESS_CONFIG) ? peerWarnings(options) : []
+      const found = checkChange({ store: member.store, gate, tokens, mutual: options.tls?.mutual ?? false }, change)
+      return change.records.some(({ name }) => name === ACCESS_CONFIG) ? [...found, ...peerWarnings(options)] : []
     },
     warnings,
+    doubts: () => gate.doubts,
     credentialFor(process) {
       const token = newToken()
       unstored.set(process, tokenHash(token))

@@ -8,6 +8,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Listeners } from '../../base/listeners.js'
 import { NONE_SHOWN, notTaken } from '../../base/tls.js'
+import { doubtsOf } from '../../model/access-doubts.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, tokenHash } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -36,6 +37,8 @@ const NOT_VALID = 'the token is not valid: it is unknown, revoked or has ended'
 
 export class AccessGate implements Gate, Authority {
   generation = 0
+  /** The parts of the lines that have no effect. */
+  doubts: readonly string[] = []
   readonly #options: GateOptions
   readonly #listeners = new Listeners<[]>()
   readonly #anonymous = new Client([ANONYMOUS], this, () => (this.isEnforced ? unproven(NO_PROOF) : everything))
@@ -242,6 +245,7 @@ export class AccessGate implements Gate, Authority {
     const record = readRecord(this.store, DEFAULT_NAMESPACE, 'config', ACCESS_CONFIG)?.record
     this.#lines = record && !record.removed ? linesOf(this.store.blob(record.variants[0]?.hash ?? '')) : undefined
     this.#isReserved = reservedBy(this.#lines ?? [])
+    this.doubts = doubtsOf(this.#lines ?? []).map(({ line, message }) => `line ${line + 1} of the list: ${message}`)
     this.#grants.clear()
     this.#changed()
   }

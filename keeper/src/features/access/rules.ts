@@ -11,7 +11,7 @@ import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 
 /** The client that a rule is applied to. */
-export interface Asker extends Pick<Rights, 'principal' | 'may' | 'require' | 'refused'> {
+export interface Asker extends Pick<Rights, 'principal' | 'may' | 'mayBelow' | 'require' | 'refused'> {
   readonly store: StoreReader
   /** On any name. */
   maySome(permission: Permission): boolean
@@ -40,13 +40,24 @@ export function lacks(
   return client.refused(new KeeperError('E_PERMISSION', message, { permission }))
 }
 
-/** An instance or labels that match no process are refused like those that match a forbidden one. */
+/**
+ * An instance or labels name the processes that the client may see, and it needs the permission on each. So a handler acts on
+ * those with the permission. A target that matches none is refused like one that matches only hidden ones.
+ */
 export function requireTarget(asker: Asker, permission: Permission, target: string | Labels): void {
   if (asker.may(permission, '')) return
   const named = typeof target === 'string' ? parseSelector(target).path : undefined
-  const paths = named ? [named] : selectPaths(asker.store, target)
+  const isSeen = (path: string): boolean => asker.may('read', path) || asker.may(permission, path)
+  const paths = named ? [named] : selectPaths(asker.store, target).filter(isSeen)
   if (paths.length === 0 || !paths.every((path) => asker.may(permission, path)))
     throw lacks(asker, permission, typeof target === 'string' ? target : JSON.stringify(target))
+}
+
+/** Each of these on `secret:NAME` lists the secret. */
+export const secretPermissions = ['read', 'publish', 'write'] as const
+
+export function requireSomeSecret(_request: unknown, asker: Asker): void {
+  if (!secretPermissions.some((one) => asker.mayBelow(one, 'secret:'))) throw lacks(asker, 'read', 'any secret:NAME')
 }
 
 export function requireJoin({ cluster = '', role = '', instance = '' }: Labels, asker: Asker): void {
@@ -104,12 +115,16 @@ function requireOperation({ range, put, delete: deletion }: Operation__Output, a
     if (write) asker.require('write', nameOfKeys(write))
     if (write?.prevKv) requireRead(write, asker)
   }
+  // With a foreign key on it, the owner of a lease could not renew it. One key tells the owner, as each put is checked.
+  if (put?.lease && put.lease !== '0') requireLeaseKeys(put.lease, asker, 1)
 }
 
 /** A lease decides how long its keys live, so a client that renews or revokes it must be allowed to write them. */
-export function requireLease({ id }: { readonly id: string }, asker: Asker): void {
+export const requireLease = ({ id }: { readonly id: string }, asker: Asker): void => requireLeaseKeys(id, asker)
+
+function requireLeaseKeys(id: string, asker: Asker, count?: number): void {
   if (asker.may('write', 'kv:')) return
-  const keys = asker.store.leaseKeys('user', id64('id', id))
+  const keys = asker.store.leaseKeys('user', id64('id', id), count)
   if (!asker.maySome('write') || !keys.every((key) => asker.may('write', nameOfKeys({ key: Buffer.from(key) }))))
     throw lacks(asker, 'write', 'the keys of this lease')
 }

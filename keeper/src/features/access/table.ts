@@ -7,7 +7,6 @@ import type * as Wire from '@keeper/proto'
 import type { Permission } from '../../model/records/access.js'
 import {
   type Asker,
-  lacks,
   mayJoin,
   type Rule,
   requireAudience,
@@ -15,6 +14,7 @@ import {
   requireLease,
   requireRead,
   requireRequest,
+  requireSomeSecret,
   requireTarget,
   requireTxn,
   type Wanted,
@@ -93,6 +93,11 @@ const discovery = <Request>(roleOf: (request: Request) => string): Rule => ({
 
 const lock: Rule = { needs: ['write'], check: ({ name }: Body, asker) => asker.require('write', `kv:${name}`) }
 
+const storing: Rule = {
+  needs: ['publish', 'write'],
+  check: ({ name }: Body, asker) => asker.may('write', `secret:${name}`) || asker.require('publish', `secret:${name}`),
+}
+
 const bytesOf = (base64: unknown): Buffer => Buffer.from(typeof base64 === 'string' ? base64 : '', 'base64')
 
 export const table: Readonly<Record<string, Rule>> = {
@@ -170,9 +175,9 @@ export const table: Readonly<Record<string, Rule>> = {
   'Members.Remove': admin,
   'Members.TransferLeadership': admin,
   'Snapshots.Save': admin,
-  'Secrets.Put': admin,
-  'Secrets.List': admin,
-  'Secrets.Remove': admin,
+  'Secrets.Put': { ...storing, show: views.secret },
+  'Secrets.List': { needs: ['read', 'publish', 'write'], check: requireSomeSecret, show: views.secrets },
+  'Secrets.Remove': storing,
   'Secrets.Reseal': admin,
   'ZooKeeper.PrepareImport': admin,
   'ZooKeeper.Import': admin,
@@ -198,6 +203,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Operations.List': { needs: ['read'], show: views.processes },
   'Operations.Processes': listing('processes', 'role'),
   'Operations.Discover': discovery(({ role }: Wire.DiscoverRequest__Output) => role),
+  // Its handler leaves out the hidden commands before it cuts the list.
   'Operations.Commands': { needs: ['read'], show: views.commands },
   'Operations.Run': onTarget('command'),
   'Operations.Cancel': { needs: ['command'] },
@@ -218,7 +224,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'Telemetry.KeptProfile': reader,
   'Telemetry.Revisions': on('read'),
   'Telemetry.Profile': onTarget('command'),
-  // Profiles may hurt, so each client that may take one may stop them all.
+  // Its handler switches the names on which the client has the permission.
   'Telemetry.SetProfiling': { needs: ['command'] },
 
   'frame hello': { ...joined, check: requireJoin },
@@ -253,14 +259,8 @@ export const table: Readonly<Record<string, Rule>> = {
     needs: ['command'],
     check: ({ to }: { to?: string }, asker) => requireTarget(asker, 'command', to ?? ''),
   },
-  'call handlers.serve': {
-    ...joined,
-    check({ events, strategies }: Body, asker) {
-      for (const event of Array.isArray(events) ? events : []) asker.require('read', String(event?.role ?? ''))
-      // A named strategy steers the traffic of every process that asks for it.
-      if (Array.isArray(strategies) && strategies.length > 0 && !asker.maySome('command')) throw lacks(asker, 'command')
-    },
-  },
+  // Each event and each question is checked when it is handed out, so one forbidden handler stops no other.
+  'call handlers.serve': joined,
   'call handlers.done': joined,
   'call strategy.answer': joined,
 

@@ -1,13 +1,20 @@
 import type { ConfigRecord } from '../../model/records/config.js'
 import type { Rights } from '../../session/rights.js'
+import type { Operation } from '../../store/types.js'
 
 /** A change set that is about to be written, parked or shown. */
 export interface Change {
   /** Of the client that asks. Absent when the keeper itself does: for a watched directory, or a rollout. */
   readonly rights?: Rights | undefined
   readonly namespace: string
-  /** What the client does. `read`: a plan or a dry run. */
+  /** Who asked for a parked change set that the keeper publishes after its wait. */
+  readonly waitedFor?: string | undefined
+  /** What the client does. `read`: it only compares. */
   readonly permission: 'publish' | 'undo' | 'approve' | 'read'
+  /** A plan or a dry run. It gets the answer of the change itself, unless the client may only read. */
+  readonly isPlan?: boolean
+  /** Of its transaction. */
+  readonly operations: readonly Operation[]
   /** Every config that it changes, as it shall be. */
   readonly records: readonly ConfigRecord[]
   /** A value of these records, new or stored. */

@@ -4,7 +4,7 @@ import type * as Wire from '@keeper/proto'
 import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { roleFileName } from '../../model/role.js'
-import type { Asker } from './rules.js'
+import { type Asker, secretPermissions } from './rules.js'
 
 const readable = (asker: Asker, names: readonly string[] = []): string[] =>
   names.filter((name) => asker.may('read', name))
@@ -104,10 +104,16 @@ export const rollouts = (view: Wire.RolloutList, asker: Asker): Wire.RolloutList
 
 export const commands = (view: Wire.CommandsResponse, asker: Asker): Wire.CommandsResponse => ({
   served: rowsBy('role', asker, view.served),
-  commands: (view.commands ?? []).filter(({ id = '', target = '' }) => {
-    const paths = readRecord(asker.store, DEFAULT_NAMESPACE, 'command', id)?.record.targets.map(({ path }) => path)
-    return (paths?.length ? paths : [target]).every((path) => asker.may('read', path))
-  }),
+})
+
+export const secret = ({ usedBy }: Pick<Wire.SecretSummary, 'usedBy'>, asker: Asker): { usedBy: string[] } => ({
+  usedBy: readable(asker, usedBy),
+})
+
+export const secrets = (view: { secrets?: Wire.SecretSummary[] }, asker: Asker): typeof view => ({
+  secrets: (view.secrets ?? [])
+    .filter(({ name }) => secretPermissions.some((one) => asker.may(one, `secret:${name}`)))
+    .map((one) => ({ ...one, ...secret(one, asker) })),
 })
 
 /** A reference to a hidden config keeps its value, which the config that refers to it has anyway, and loses its origin. */

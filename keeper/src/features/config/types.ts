@@ -226,6 +226,7 @@ export interface ReleaseRequest {
   readonly name: string
   readonly author?: string
   readonly principal?: string
+  readonly rights?: Rights
   readonly request?: ClientRequest
 }
 

@@ -5,6 +5,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { delay } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { Shares } from '../../base/shares.js'
 import {
   type Answer,
   emptyAnswer,
@@ -46,11 +47,15 @@ interface Exchange extends LocalCaller {
 
 const jsonOf = (data: object): Buffer => Buffer.from(`${JSON.stringify(data)}\n`)
 
+const tooMany = (): KeeperError =>
+  new KeeperError('E_TOO_MANY', `${limits.consoleRequestsMax} requests of the console are open already`)
+
 export class DataRoute implements Route {
   readonly paths = [`${prefix}VIEW`]
   readonly #platform: Platform
   readonly #calls: LocalCalls
   readonly #readings: Readings<Overview>
+  readonly #shares = new Shares()
   readonly #open = new Set<AbortController>()
 
   constructor(platform: Platform, calls: LocalCalls) {
@@ -74,7 +79,10 @@ export class DataRoute implements Route {
     const open = new AbortController()
     this.#open.add(open)
     response.once('close', () => open.abort(new KeeperError('E_UNAVAILABLE', 'the client is gone')))
-    void (refusal ? Promise.reject(refusal) : this.#answer(request, { rights, signal: open.signal }))
+    const answer = (): Promise<Answer> => this.#answer(request, { rights, signal: open.signal })
+    void (
+      refusal ? Promise.reject(refusal) : this.#shares.run(rights.principal, limits.consoleRequestsMax, tooMany, answer)
+    )
       .catch((thrown) => errorAnswer(publicError(open.signal.reason ?? thrown, this.#platform.logger)))
       .then((answer) => {
         this.#open.delete(open)
@@ -88,8 +96,6 @@ export class DataRoute implements Route {
   }
 
   async #answer(request: IncomingMessage, caller: LocalCaller): Promise<Answer> {
-    if (this.#open.size > limits.consoleRequestsMax)
-      throw new KeeperError('E_TOO_MANY', `${limits.consoleRequestsMax} requests of the console are open already`)
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://keeper')
     const endpoint = endpoints.get(pathname.slice(prefix.length))
     if (!endpoint)
@@ -160,13 +166,14 @@ export class DataRoute implements Route {
   /** Callers that may read the same names share a reading, so it does not end with the request that began it. */
   #overview({ rights, namespace }: Exchange): Promise<Overview> {
     const { clock } = this.#platform
-    return this.#readings.get(JSON.stringify([namespace, rights.readScope()]), async () => {
+    const read = async (): Promise<Overview> => {
       const late = new AbortController()
       const cancel = clock.setTimer(limits.consoleReadMs, () =>
         late.abort(new KeeperError('E_TIMEOUT', 'the other keepers did not answer in time')),
       )
       const client = new Client(this.#calls, { rights, signal: late.signal }, namespace)
       return overviewOf(await readFacts(client, clock.wall()).finally(cancel))
-    })
+    }
+    return this.#readings.get(JSON.stringify([namespace, rights.readScope()]), read, rights.principal)
   }
 }

@@ -3,6 +3,7 @@
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { Shares } from '../../base/shares.js'
 
 export interface ReadingsOptions<Value> {
   readonly clock: Pick<Clock, 'monotonic' | 'setTimer'>
@@ -28,6 +29,7 @@ interface Reading<Value> {
 export class Readings<Value> {
   readonly #options: ReadingsOptions<Value>
   readonly #all = new Map<string, Reading<Value>>()
+  readonly #shares = new Shares()
   /** When the budget will have paid for all readings so far. */
   #paidAt = 0
 
@@ -36,16 +38,16 @@ export class Readings<Value> {
   }
 
   /** Calls `read` if there is no reading or it is due. Throws E_TOO_MANY. */
-  get(key: string, read: () => Promise<Value>): Promise<Value> {
+  get(key: string, read: () => Promise<Value>, principal = ''): Promise<Value> {
     const now = this.#options.clock.monotonic()
     const known = this.#all.get(key)
     if (!known) {
-      if (this.#all.size >= limits.consoleReadingsMax)
+      if (!this.#shares.hasRoom(principal, limits.consoleReadingsMax))
         throw new KeeperError(
           'E_TOO_MANY',
           `pages with ${limits.consoleReadingsMax} different namespaces or permissions are open already`,
         )
-      this.#dropWhenUnused(key)
+      this.#dropWhenUnused(key, this.#shares.add(principal))
     }
     const reading = known && !this.#isDue(known, now) ? known : this.#begin(read, known, now)
     reading.usedAt = now
@@ -86,12 +88,14 @@ export class Readings<Value> {
     return reading
   }
 
-  #dropWhenUnused(key: string): void {
+  #dropWhenUnused(key: string, endShare: () => void): void {
     const { clock } = this.#options
     clock.setTimer(limits.consoleUnusedMs, () => {
       const { doneAt, usedAt = 0, costMs = 0 } = this.#all.get(key) ?? {}
-      if (doneAt !== undefined && clock.monotonic() - usedAt >= limits.consoleUnusedMs + costMs) this.#all.delete(key)
-      else this.#dropWhenUnused(key)
+      if (doneAt !== undefined && clock.monotonic() - usedAt >= limits.consoleUnusedMs + costMs) {
+        this.#all.delete(key)
+        endShare()
+      } else this.#dropWhenUnused(key, endShare)
     })
   }
 }

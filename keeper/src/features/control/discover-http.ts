@@ -21,6 +21,7 @@ import { roleFileName } from '../../model/role.js'
 import { parseLabels } from '../../model/selector.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import { publicError } from '../../session/grpc/wire-status.js'
+import { allRights, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { DiscoverQuestion } from './service.js'
 
@@ -47,12 +48,17 @@ export class DiscoverHttp implements Route {
     this.#polls = new LongPolls(platform.clock, limits.httpWaitersMax)
   }
 
-  handle(request: IncomingMessage, response: ServerResponse, refusal?: KeeperError): boolean {
+  handle(
+    request: IncomingMessage,
+    response: ServerResponse,
+    refusal?: KeeperError,
+    { principal }: Rights = allRights,
+  ): boolean {
     const [path = '', search = ''] = (request.url ?? '').split(/\?(.*)/s, 2)
     if (!path.startsWith(prefix)) return false
     const answer = refusal
       ? Promise.resolve(errorAnswer(refusal))
-      : this.#read(request, response, path.slice(prefix.length), search).catch((thrown) =>
+      : this.#read(request, response, path.slice(prefix.length), search, principal).catch((thrown) =>
           errorAnswer(publicError(thrown, this.#platform.logger)),
         )
     void answer.then((one) => sendAnswer(request, response, one, limits.httpStallMs))
@@ -63,7 +69,13 @@ export class DiscoverHttp implements Route {
     this.#polls.close(new KeeperError('E_STOPPED', `keeper ${this.#platform.memberName} stops`))
   }
 
-  async #read(request: IncomingMessage, response: ServerResponse, path: string, search: string): Promise<Answer> {
+  async #read(
+    request: IncomingMessage,
+    response: ServerResponse,
+    path: string,
+    search: string,
+    principal: string,
+  ): Promise<Answer> {
     if (request.method !== 'GET' && request.method !== 'HEAD') return methodNotAllowed('GET, HEAD')
     const question = readQuestion(path, new URLSearchParams(search))
     const { member, clock } = this.#platform
@@ -72,7 +84,7 @@ export class DiscoverHttp implements Route {
       throw signal.aborted ? new KeeperError('E_UNAVAILABLE', 'no quorum confirms who is there') : error
     })
     const known = knownTags(request)
-    const wanted = this.#wanted(question.role)
+    const wanted = { ...this.#wanted(question.role), principal }
     const until = clock.monotonic() + question.waitMs
     for (;;) {
       const seen = wanted.look()

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { silentLogger } from '../../base/logger.js'
 import { Controllers } from '../../runtime/controller.js'
 import { bySystem, transact } from '../../runtime/transact.js'
+import { openGate } from '../../session/rights.js'
 import { ManualClock } from '../../session/testing/manual-clock.js'
 import { SharedLog } from '../../session/testing/shared-log.js'
 import { Serving } from './handlers/serving.js'
@@ -61,7 +62,7 @@ test('an end inside a snapshot proves nothing', async () => {
 
 test('a task inside a snapshot reaches the connected handler', async () => {
   const { actor, log, member } = await stage()
-  const serving = new Serving(actor)
+  const serving = new Serving({ ...actor, access: openGate })
   new Controllers(actor).run(serving)
   const sent = []
   const stream = { signal: new AbortController().signal, send: (part) => sent.push(JSON.parse(Buffer.from(part))) }

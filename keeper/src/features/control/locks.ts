@@ -1,8 +1,9 @@
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { hasRoom } from '../../base/shares.js'
 import { nextEpoch } from '../../model/epoch.js'
 import { pathOf } from '../../model/process.js'
-import { countRecords } from '../../model/read.js'
+import { countRecords, readPaths } from '../../model/read.js'
 import type { LockRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -61,12 +62,14 @@ export class Locks {
   }
 
   /** Takes the lock if it is free. Gives its record after that; the session may have had it before, if an answer was lost. */
-  #take(tx: Tx, { id, identity, ttlMs }: Session, name: string): LockRecord {
+  #take(tx: Tx, { id, identity, ttlMs, rights }: Session, name: string): LockRecord {
     const before = tx.get('lock', name)
     if (before && this.#ends.waitMs(before) > 0) return before
     // A session that ended or has a newer stream meanwhile must not get it.
     if (!tx.get('session', String(id))) throw new KeeperError('E_SESSION_UNKNOWN', 'the session of this process ended')
-    if (!before && countRecords(tx.store, DEFAULT_NAMESPACE, 'lock') >= limits.locksMax)
+    const own = (): number =>
+      readPaths(tx.store, DEFAULT_NAMESPACE, 'lock').filter((one) => rights.may('write', `kv:${one}`)).length
+    if (!before && !hasRoom(limits.locksMax, countRecords(tx.store, DEFAULT_NAMESPACE, 'lock'), own))
       throw new KeeperError('E_TOO_MANY', `the cluster has ${limits.locksMax} locks: release some`)
     const lock: LockRecord = {
       v: 1,

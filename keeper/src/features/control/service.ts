@@ -12,6 +12,7 @@ import { parseSelector, selectLive, selectPaths } from '../../model/selector.js'
 import type { Tx } from '../../runtime/transact.js'
 import { commit, transact } from '../../runtime/transact.js'
 import type { Calls } from '../../session/grpc/calls.js'
+import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
 import type { Progress } from './commands/messages.js'
@@ -81,9 +82,11 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
         await sink.writable()
       }
     }),
-    Commands: calls.unary(async ({ limit, target }, caller) => {
-      await member.linearizableRead({ signal: caller.signal })
+    Commands: calls.unary(async ({ limit, target }, { signal, rights }) => {
+      await member.linearizableRead({ signal })
+      const mayRead = ({ path }: { path: string }): boolean => rights.may('read', path)
       const newest = readRecords(member.store, namespace, 'command')
+        .filter(({ record: { targets, target: path } }) => (targets.length > 0 ? targets : [{ path }]).every(mayRead))
         .sort((a, b) => b.record.wallMs - a.record.wallMs)
         .slice(0, limit || limits.eventsPerPage)
       const commands = newest.map(({ record }) =>
@@ -104,7 +107,9 @@ export function operationsService(context: OperationsContext, all: Calls): Omit<
     }),
     SetStopped: calls.unary(async (request, caller) => {
       const author = request.author || caller.principal
-      const { answer, revision } = await commit(context, caller, (tx) => setStopped(tx, { ...request, author }))
+      const { answer, revision } = await commit(context, caller, (tx) =>
+        setStopped(tx, { ...request, author }, caller.rights),
+      )
       return { processes: answer, revision }
     }),
     Automation: calls.unary(async (_request, caller) => {
@@ -188,11 +193,16 @@ interface StopRequest {
  * A role and an instance are stopped as such, so that processes that come later are stopped, too. Labels stop the processes
  * that have them now.
  */
-function setStopped(tx: Tx, { target, stopped, atOnce, author, reason, dryRun }: StopRequest): string[] {
+function setStopped(
+  tx: Tx,
+  { target, stopped, atOnce, author, reason, dryRun }: StopRequest,
+  rights: Rights,
+): string[] {
   const { store, wallMs } = tx
-  const found = selectPaths(store, target)
+  const isOwn = (path: string): boolean => rights.may('command', path)
+  const found = selectPaths(store, target).filter(isOwn)
   const named = parseSelector(target).path
-  const lifted = stopped ? [] : stopsOf(store, target, found)
+  const lifted = stopped ? [] : stopsOf(store, target, found).filter(isOwn)
   if (found.length === 0 && lifted.length === 0)
     throw new KeeperError('E_NOT_FOUND', `nobody is ${target}: \`keeper ps\` lists processes`)
   if (dryRun) return found

@@ -63,12 +63,12 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
 /** Carries out a change once, however often its request comes. */
 function once<Request extends { author: string; reason: string }, Answer>(
   actor: Actor,
-  change: (tx: Tx, request: Request) => Answer,
+  change: (tx: Tx, request: Request, rights: Rights) => Answer,
   request: Request,
   caller: Caller,
 ): Promise<Answer> {
   const signed = { author: request.author || caller.principal, reason: request.reason.slice(0, limits.reasonBytesMax) }
-  return transact(actor, caller, (tx) => change(tx, { ...request, ...signed }))
+  return transact(actor, caller, (tx) => change(tx, { ...request, ...signed }, caller.rights))
 }
 
 /** The deployed names that a target means and the client may read, in the order of their paths; all for ''. */
@@ -119,8 +119,8 @@ export async function addUsage(questions: Questions, views: readonly PlacementVi
   }
 }
 
-function requirePlaced(store: StoreReader, target: string): [string, ...string[]] {
-  const [first, ...others] = selectPlaced(store, target)
+function requirePlaced(store: StoreReader, target: string, isMeant: (path: string) => boolean): [string, ...string[]] {
+  const [first, ...others] = selectPlaced(store, target).filter(isMeant)
   if (first === undefined)
     throw new KeeperError('E_NOT_FOUND', `no agent runs ${target}: \`keeper ps\` lists processes`)
   return [first, ...others]
@@ -129,8 +129,9 @@ function requirePlaced(store: StoreReader, target: string): [string, ...string[]
 async function logs(
   { member, questions }: Context,
   { target, lines, cursor }: LogsRequest__Output,
+  { rights }: Caller,
 ): Promise<LogsResponse> {
-  const [path, ...others] = requirePlaced(member.store, target)
+  const [path, ...others] = requirePlaced(member.store, target, (one) => rights.may('read', one))
   if (others.length > 0)
     throw new KeeperError(
       'E_INVALID_ARGUMENT',
@@ -148,7 +149,11 @@ async function logs(
   }
 }
 
-function restart(tx: Tx, { target, author, reason, dryRun }: RestartRequest__Output): { processes: string[] } {
+function restart(
+  tx: Tx,
+  { target, author, reason, dryRun }: RestartRequest__Output,
+  rights: Rights,
+): { processes: string[] } {
   const roles = readDeployedRoles(tx.store)
   const obstacleOf = (path: string): string | undefined => {
     const name = readName(tx.store, path, undefined)
@@ -156,7 +161,7 @@ function restart(tx: Tx, { target, author, reason, dryRun }: RestartRequest__Out
     if (name.stopped) return `it is stopped: keeper start ${target}`
     return isUnmanaged(name) || (name.run?.state === 'stopped' && !name.placement?.job) ? name.run?.reason : undefined
   }
-  const named = requirePlaced(tx.store, target)
+  const named = requirePlaced(tx.store, target, (path) => rights.may('command', path))
   const processes = named.filter((path) => obstacleOf(path) === undefined)
   if (processes.length === 0) throw new KeeperError('E_CONFLICT', `${target} cannot restart: ${obstacleOf(named[0])}`)
   if (dryRun) return { processes }

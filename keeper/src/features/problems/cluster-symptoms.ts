@@ -3,6 +3,7 @@
 import { limits } from '../../base/limits.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
+import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { TaskRecord } from '../../model/records/control.js'
 import { taskTitle } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
@@ -19,16 +20,18 @@ export const clusterWatches = ['host', 'task', 'rollout', 'hold', 'paused'] as c
 
 const kindsByPause: Readonly<Record<string, ProblemKind>> = { control: 'paused', brake: 'brake', restore: 'restored' }
 
+const ofAccessFile = { kind: 'warning', subject: ACCESS_CONFIG, role: '' } as const
+
 export class ClusterSymptoms {
   readonly #actor: Actor
-  readonly #sources: Pick<ProblemSources, 'rollouts'>
+  readonly #sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts'>
   /** The hosts that are not up, and the tasks that failed or cannot be handled. */
   readonly #hosts = new Map<string, HostRecord>()
   readonly #tasks = new Map<string, TaskRecord>()
   /** Undefined after a change, until they are read again. */
   #reverted: Symptom[] | undefined
 
-  constructor(actor: Actor, sources: Pick<ProblemSources, 'rollouts'>) {
+  constructor(actor: Actor, sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts'>) {
     this.#actor = actor
     this.#sources = sources
     for (const kind of ['host', 'task'] as const)
@@ -57,6 +60,7 @@ export class ClusterSymptoms {
       ...this.#ofTasks(),
       ...this.#ofStuck(),
       ...this.#reverted,
+      ...this.#sources.accessDoubts().map((reason) => ({ ...ofAccessFile, item: reason, reason })),
     ]
   }
 

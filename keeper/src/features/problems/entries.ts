@@ -2,6 +2,7 @@
 
 import { plainWords } from '../../model/problems/words.js'
 import { instanceOf } from '../../model/process.js'
+import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { ProblemRecord } from '../../model/records/problem.js'
 import type { TimelineEntry } from '../../model/records.js'
 
@@ -33,6 +34,7 @@ function entryOf(problem: ProblemRecord, kind: TimelineEntry['kind'], when: stri
     names: [subject, ...(role === '' ? [] : processes.map(instanceOf))].filter((name) => name !== ''),
     // The errors of a source may quote any of its files, and a refusal may quote its config.
     ...((role !== '' || problem.kind === 'source-refused') && { about: role }),
+    ...(subject === ACCESS_CONFIG && { about: subject }),
     ...(kind === 'problem' && reason !== '' && !config && { reason }),
   }
 }

@@ -2,6 +2,7 @@
 
 import { problemOf, problemPath, problemsSince, readProblems, worstFirst } from '../../model/problems/list.js'
 import { readRecord, readRecords } from '../../model/read.js'
+import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { Problem } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Rights } from '../../session/rights.js'
@@ -41,16 +42,14 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
 export function shownTo(rights: Rights, store: StoreReader, problem: Problem): Problem[] {
   const mayRead = (name: string): boolean => rights.may('read', name)
   const { kind, role, subject, config } = problem
-  if ((role !== '' && !mayRead(role)) || (config && !mayRead(subject))) return []
+  if ((role !== '' && !mayRead(role)) || ((config || subject === ACCESS_CONFIG) && !mayRead(subject))) return []
   if (kind === 'source-refused' && !mayRead('')) {
     // The errors of a source may quote any of its files.
     const prefixes = Object.keys(readRecord(store, DEFAULT_NAMESPACE, 'source', subject)?.record.since ?? {})
     const clusters = prefixes.filter((prefix) => !prefix.startsWith('_'))
     if (clusters.length === 0 || !clusters.every((prefix) => mayRead(`${prefix}/`))) return []
   }
-  const suspects = problem.suspects.filter(({ action, name }) =>
-    action === 'secret' ? rights.may('all', '') : mayRead(name),
-  )
+  const suspects = problem.suspects.filter(({ action, name }) => mayRead(action === 'secret' ? `secret:${name}` : name))
   // The undo is of the first suspect.
   const undo = suspects[0] === problem.suspects[0] ? problem.undo : undefined
   return [{ ...problem, processes: problem.processes.filter(mayRead), suspects, undo }]

@@ -47,6 +47,8 @@ export interface MemberSources {
 }
 
 export interface ProblemSources extends MemberSources {
+  /** The parts of the live access file that have no effect. */
+  accessDoubts(): readonly string[]
   /** The numbers of a role's slots that nobody holds. */
   vacantSlots(role: string): readonly number[]
   /** On the leader: by `id role`, what each rollout waits for, and for how long that has needed a repair. */

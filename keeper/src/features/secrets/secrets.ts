@@ -5,14 +5,15 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Random } from '../../base/random.js'
 import type { SealingKeys } from '../../base/sealing.js'
-import { countRecords, readConfigs, readRecords } from '../../model/read.js'
+import { hasRoom } from '../../base/shares.js'
+import { countRecords, readRecords } from '../../model/read.js'
+import { isBy } from '../../model/records/access.js'
 import type { ClientRequest } from '../../model/records/request.js'
 import { isSecretName, type SecretPlain, type SecretRecord, secretContext } from '../../model/records/secret.js'
 import { recordRange } from '../../model/records.js'
-import { stagedOf } from '../../model/rollout/record.js'
+import { secretUses } from '../../model/secret-uses.js'
 import type { Member } from '../../node/types.js'
 import { commit, transact } from '../../runtime/transact.js'
-import type { StoreReader } from '../../store/types.js'
 
 export interface SecretsOptions {
   readonly member: Member
@@ -76,7 +77,9 @@ export class Secrets {
       const keys = this.#keys()
       const before = tx.get('secret', name)
       if (!before && mustExist) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-      if (!before && countRecords(tx.store, by.namespace, 'secret') >= limits.secretsMax)
+      const own = (): number =>
+        readRecords(tx.store, by.namespace, 'secret').filter(({ record }) => isBy(record.author, by.principal)).length
+      if (!before && !hasRoom(limits.secretsMax, countRecords(tx.store, by.namespace, 'secret'), own))
         throw new KeeperError('E_TOO_MANY', `there may be ${limits.secretsMax} secrets`)
       const version = (before?.version ?? 0) + 1
       const sealed = this.#seal(keys, by.namespace, name, text)
@@ -109,11 +112,13 @@ export class Secrets {
   }
 
   /** Rejects E_SECRET_UNKNOWN, and E_SECRET_IN_USE while a live config names it. */
-  async remove(name: string, by: Asking): Promise<number> {
+  async remove(name: string, by: Asking, mayRead: (config: string) => boolean = () => true): Promise<number> {
     const { revision } = await commit(this.#options, by, (tx) => {
       if (!tx.get('secret', name)) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-      const usedBy = secretUses(tx.store, by.namespace).get(name) ?? []
-      if (usedBy.length > 0) throw new KeeperError('E_SECRET_IN_USE', `${usedBy.join(', ')} names ${name}`, { usedBy })
+      const users = secretUses(tx.store, by.namespace).get(name)
+      const usedBy = users?.filter(mayRead) ?? []
+      if (users)
+        throw new KeeperError('E_SECRET_IN_USE', `${usedBy.join(', ') || 'a hidden config'} names ${name}`, { usedBy })
       // No config is written meanwhile, and so none that names it.
       tx.expectUnwritten(recordRange(by.namespace, 'config'), tx.store.revision('system'))
       tx.set('secret', name, undefined)
@@ -164,6 +169,11 @@ function opens(keys: SealingKeys, { sealed }: SecretRecord, context: string): bo
 function checkName(name: string): void {
   if (isSecretName(name)) return
   const shown = JSON.stringify(name.slice(0, limits.secretNameChars))
+  if (name.length > limits.secretNameChars)
+    throw new KeeperError(
+      'E_BAD_NAME',
+      `secret ${shown}…: the name has ${name.length} characters, at most ${limits.secretNameChars}`,
+    )
   throw new KeeperError('E_BAD_NAME', `secret ${shown}: expected letters, digits, and . _ - / between them`)
 }
 
@@ -174,17 +184,4 @@ function checkValue(value: Uint8Array): string {
   if (!isUtf8(value))
     throw new KeeperError('E_INVALID_ARGUMENT', 'the secret is not UTF-8: encode it, in base64 for one')
   return decodeText(value)
-}
-
-/** Secret → the live configs that name it, sorted. */
-function secretUses(store: StoreReader, namespace: string): ReadonlyMap<string, readonly string[]> {
-  const uses = new Map<string, string[]>()
-  for (const { record } of readConfigs(store, namespace)) {
-    // Until its rollout ends, the revision before is live, too.
-    const staged = stagedOf(store, namespace, record)
-    const before = staged?.rollout.record.ended ? undefined : staged?.before?.record
-    const names = [...(record.secrets ?? []), ...(before?.secrets ?? [])].map(({ name }) => name)
-    for (const name of new Set(names)) uses.set(name, [...(uses.get(name) ?? []), record.name].sort())
-  }
-  return uses
 }

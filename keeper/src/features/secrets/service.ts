@@ -23,7 +23,8 @@ export function secretsService(secrets: Secrets, calls: Calls): SecretsHandlers 
       return { secrets: views.map(summaryOf), sealsWith: secrets.sealsWith ?? '' }
     }),
     Remove: calls.unary(async (request, caller) => {
-      return { revision: await secrets.remove(request.name, askingOf(request, caller)) }
+      const mayRead = (config: string): boolean => caller.rights.may('read', config)
+      return { revision: await secrets.remove(request.name, askingOf(request, caller), mayRead) }
     }),
     Reseal: calls.unary(async (request, caller) => {
       return await secrets.reseal(askingOf(request, caller))

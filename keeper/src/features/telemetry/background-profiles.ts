@@ -1,12 +1,13 @@
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { roleOf } from '../../model/process.js'
-import { readRecord, readRecords } from '../../model/read.js'
+import { readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRole, roleOfFile } from '../../model/role.js'
 import type { Controller, Reconciler } from '../../runtime/controller.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
+import { switchedOff } from './switch.js'
 
 export interface BackgroundProfilesOptions extends Pick<Platform, 'member' | 'clock'> {
   /** Whether a process has its stream here. */
@@ -54,7 +55,7 @@ export class BackgroundProfiles implements Controller {
   async round(onlyRole?: string): Promise<void> {
     const { member, clock, isHere } = this.#options
     const { store } = member
-    if (readRecord(store, DEFAULT_NAMESPACE, 'profiling', 'off') || member.status().alarms.length > 0) return
+    if (switchedOff(store, '') || member.status().alarms.length > 0) return
     const turn = Math.floor(clock.wall() / limits.profileTurnMs)
     const roles = rolesOf(store)
     const alive = new Set([...roles.values()].flat().map(({ id }) => id))
@@ -62,7 +63,7 @@ export class BackgroundProfiles implements Controller {
     const due = [...roles]
       .filter(([role]) => onlyRole === undefined || role === onlyRole)
       .flatMap(([role, processes]) => inTurn(processes, turn, readRole(store, role).profileShare))
-      .filter(({ path, id }) => isHere(path) && !this.#restsUntil.has(id))
+      .filter(({ path, id }) => isHere(path) && !this.#restsUntil.has(id) && !switchedOff(store, path))
     const taken = due.slice(0, limits.backgroundProfilesMax).map(async ({ path, id }) => {
       this.#restsUntil.set(id, turn + TURNS_MIN)
       const { pauseMs = 0 } = await this.#options.capture(path)

@@ -2,13 +2,12 @@ import { randomUUID } from 'node:crypto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { pathOf } from '../../model/process.js'
-import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import type { CallHandler } from '../../session/stream/calls.js'
 import type { Session } from '../../session/stream/session.js'
-import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
+import { switchedOff } from './switch.js'
 
 /** The command that the SDK answers itself. */
 const COMMAND = 'keeper:profile'
@@ -29,17 +28,6 @@ export interface CaptureRequest {
   readonly heap?: { readonly allowLongPause: boolean }
 }
 
-/** The error for a capture while `keeper profile off` is in force. */
-export function switchedOff(store: StoreReader): KeeperError | undefined {
-  const off = readRecord(store, DEFAULT_NAMESPACE, 'profiling', 'off')?.record
-  if (!off) return undefined
-  const why = off.reason === '' ? '' : `: ${off.reason}`
-  return new KeeperError(
-    'E_SWITCHED_OFF',
-    `profiles are off, by ${off.author}${why}; \`keeper profile on\` allows them`,
-  )
-}
-
 /** Asks the processes with a stream here for profiles, and collects the parts that they send. */
 export class Captures {
   readonly #platform: Platform
@@ -50,15 +38,14 @@ export class Captures {
 
   constructor(platform: Platform) {
     this.#platform = platform
-    this.#unwatch = watchRecords(platform.member, DEFAULT_NAMESPACE, ['profiling'], () => {
-      const error = switchedOff(platform.member.store)
-      if (error) this.#cancelAll(error)
-    })
+    this.#unwatch = watchRecords(platform.member, DEFAULT_NAMESPACE, ['profiling'], () =>
+      this.#cancel((path) => switchedOff(platform.member.store, path)),
+    )
   }
 
   stop(): void {
     this.#unwatch()
-    this.#cancelAll(new KeeperError('E_STOPPED', 'its keeper stops'))
+    this.#cancel(() => new KeeperError('E_STOPPED', 'its keeper stops'))
   }
 
   opened(session: Session): void {
@@ -78,7 +65,7 @@ export class Captures {
   /** A packed profile. Rejects E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
   async take({ instance, ...wanted }: CaptureRequest): Promise<Buffer> {
     const { member, clock } = this.#platform
-    const off = switchedOff(member.store)
+    const off = switchedOff(member.store, instance)
     if (off) throw off
     const session = this.#sessions.get(instance)
     if (!session) throw new KeeperError('E_CONNECTION', 'the process is not connected')
@@ -114,8 +101,11 @@ export class Captures {
     if (last === true) capture.resolve(Buffer.concat(capture.parts))
   }
 
-  #cancelAll(error: KeeperError): void {
+  /** Ends the captures of the processes for which there is an error. */
+  #cancel(errorOf: (path: string) => KeeperError | undefined): void {
     for (const [id, { session, reject }] of this.#captures) {
+      const error = errorOf(pathOf(session.identity))
+      if (!error) continue
       session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, cancel: true }] } })
       reject(error)
     }

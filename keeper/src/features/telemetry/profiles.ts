@@ -6,6 +6,7 @@ import { packProfile, unpackProfile } from '../../base/profile/profile.js'
 import { roleOf } from '../../model/process.js'
 import { selectLive } from '../../model/selector.js'
 import { MemberCall } from '../../runtime/member-call.js'
+import { allRights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { CaptureRequest, Captures } from './captures.js'
 import type { KeptProfile, KeptProfiles } from './kept-profiles.js'
@@ -13,9 +14,14 @@ import type { KeptProfile, KeptProfiles } from './kept-profiles.js'
 /** `ProcessProfile` as JSON: the profile is in base64. */
 type Taken = Omit<ProcessProfile, 'profile'> & { readonly profile?: string; readonly pauseMs?: number }
 
-interface Search {
+interface Whose {
   /** Empty: all processes. */
   readonly target: string
+  /** The principals of a client that may not read all names. */
+  readonly reader?: readonly string[]
+}
+
+interface Search extends Whose {
   readonly beforeRevision: number
 }
 
@@ -62,18 +68,18 @@ export class Profiles {
 
   /** The kept profiles of a target at the members that answer, newest first. */
   async list(
-    target: string,
+    whose: Whose,
     beforeRevision = Number.MAX_SAFE_INTEGER,
   ): Promise<{ profiles: KeptProfile[]; unreachableMembers: string[] }> {
-    const { answers, unreachable } = await this.#list.all({ target, beforeRevision })
+    const { answers, unreachable } = await this.#list.all({ ...whose, beforeRevision })
     const newest = answers.flat().sort((a, b) => b.revision - a.revision || b.wallMs - a.wallMs)
     return { profiles: newest.slice(0, limits.listedProfilesMax), unreachableMembers: unreachable }
   }
 
   /** The newest profiles of a target from before a revision; none for revision 0. */
-  async before(target: string, revision: number): Promise<ProcessProfile[]> {
+  async before(whose: Whose, revision: number): Promise<ProcessProfile[]> {
     if (revision === 0) return []
-    const ids = (await this.list(target, revision)).profiles.slice(0, limits.pastProfilesMax).map(({ id }) => id)
+    const ids = (await this.list(whose, revision)).profiles.slice(0, limits.pastProfilesMax).map(({ id }) => id)
     return (await this.#read.all(ids)).answers.flat().map(viewOf)
   }
 
@@ -84,7 +90,7 @@ export class Profiles {
     const silent = unreachableMembers.length > 0 ? `; ${unreachableMembers.join(', ')} did not answer` : ''
     if (!found) throw new KeeperError('E_NOT_FOUND', `no keeper has this profile${silent}`)
     const { profile = '', ...info } = found
-    const before = await this.before(roleOf(found.instance), beforeRevision)
+    const before = await this.before({ target: roleOf(found.instance) }, beforeRevision)
     return { info, profile: Buffer.from(profile, 'base64'), before }
   }
 
@@ -100,13 +106,16 @@ export class Profiles {
     }
   }
 
-  async #listHere({ target, beforeRevision }: Search): Promise<KeptProfile[]> {
+  async #listHere({ target, reader, beforeRevision }: Search): Promise<KeptProfile[]> {
+    const rights = reader ? this.#platform.access.rightsOf(reader) : allRights
     const { store } = this.#platform.member
     const live = new Set(target === '' ? [] : selectLive(store, target).map(({ path }) => path))
     // A role's earlier processes count, too.
     const matches = (path: string) => target === '' || live.has(path) || `${path}/`.startsWith(`${target}/`)
     const found = (await this.#kept.list()).filter((one) => one.revision < beforeRevision && matches(one.instance))
-    return found.slice(0, limits.listedProfilesMax)
+    const mayKnow = ({ instance }: KeptProfile): boolean =>
+      rights.may('read', instance) || rights.may('command', instance)
+    return found.filter(mayKnow).slice(0, limits.listedProfilesMax)
   }
 
   /** Leaves out files that are gone or damaged. */

@@ -1,14 +1,14 @@
 import { type TelemetryHandlers, toSafe } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
-import { readRecord } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { selectLive } from '../../model/selector.js'
 import { commit } from '../../runtime/transact.js'
 import type { Calls } from '../../session/grpc/calls.js'
+import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
-import { switchedOff } from './captures.js'
 import type { Profiles } from './profiles.js'
 import type { Samples } from './samples.js'
+import { offFor, setProfiling, switchedOff } from './switch.js'
 
 export interface TelemetryContext extends Platform {
   readonly samples: Samples
@@ -20,8 +20,8 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
   const calls = all.inDefaultNamespace()
   const { member, samples, profiles } = context
   return {
-    Usage: calls.unary(async ({ target }) => {
-      const off = readRecord(member.store, DEFAULT_NAMESPACE, 'profiling', 'off')?.record
+    Usage: calls.unary(async ({ target }, { rights }) => {
+      const off = offFor(member.store, rights)
       return { ...(await samples.usage(target)), profilingOff: off ?? null }
     }),
     Series: calls.unary(async ({ instance }) => {
@@ -31,10 +31,10 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
     Revisions: all.unary(({ name, namespace }) =>
       ['', DEFAULT_NAMESPACE].includes(namespace) ? samples.revisions(name) : {},
     ),
-    Profile: calls.serverStream(async ({ target, seconds, beforeRevision, heap, allowLongPause }, sink) => {
-      const off = switchedOff(member.store)
-      if (off) throw off
-      const paths = selectLive(member.store, target).map(({ path }) => path)
+    Profile: calls.serverStream(async ({ target, seconds, beforeRevision, heap, allowLongPause }, sink, { rights }) => {
+      const paths = selectLive(member.store, target).flatMap(({ path }) => (rights.may('command', path) ? path : []))
+      const offs = (paths.length > 0 ? paths : ['']).map((path) => switchedOff(member.store, path))
+      if (offs.every(Boolean)) throw offs[0]
       const cpu = new Map(
         (await samples.usage(target)).processes.map((one) => [`${one.role}/${one.name}`, one.cpu ?? 0]),
       )
@@ -43,12 +43,12 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
       const taken = busiest
         .slice(0, limits.profileProcessesMax)
         .map((instance) => profiles.take({ instance, seconds: length, ...(heap && { heap: { allowLongPause } }) }))
-      const before = await profiles.before(target, toSafe(beforeRevision))
+      const before = await profiles.before({ target, ...readerOf(rights) }, toSafe(beforeRevision))
       sink.send({ profiles: await Promise.all(taken), processes: paths.length, before })
     }),
-    KeptProfiles: calls.unary(async ({ target }) => {
-      const offBy = readRecord(member.store, DEFAULT_NAMESPACE, 'profiling', 'off')?.record.author ?? ''
-      return { ...(await profiles.list(target)), offBy }
+    KeptProfiles: calls.unary(async ({ target }, { rights }) => {
+      const offBy = offFor(member.store, rights)?.author ?? ''
+      return { ...(await profiles.list({ target, ...readerOf(rights) })), offBy }
     }),
     KeptProfile: calls.unary(async ({ id, beforeRevision }, { rights }) => {
       const found = await profiles.get(id, toSafe(beforeRevision))
@@ -58,14 +58,7 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
     SetProfiling: calls.unary(async ({ off, reason, ...request }, caller) => {
       const author = request.author || caller.principal
       const { revision } = await commit(context, caller, (tx) => {
-        if (off === (tx.get('profiling', 'off') !== undefined)) return true
-        tx.set('profiling', 'off', off ? { v: 1, author, reason, wallMs: tx.wallMs } : undefined)
-        tx.note({
-          kind: off ? 'stopped' : 'started',
-          text: `${author} ${off ? 'forbids' : 'allows'} profiles`,
-          author,
-          reason,
-        })
+        setProfiling(tx, caller.rights, { off, author, reason })
         return true
       })
       return { revision }
@@ -74,3 +67,6 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
 }
 
 const DEFAULT_SECONDS = 10
+
+const readerOf = (rights: Rights): { reader?: readonly string[] } =>
+  rights.may('read', '') ? {} : { reader: rights.principals }

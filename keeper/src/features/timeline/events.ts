@@ -3,12 +3,13 @@
 import type { ControlHandlers, EventBatch, EventsRequest__Output, EventView } from '@keeper/proto'
 import { Changes } from '../../base/change-flag.js'
 import { few } from '../../base/few.js'
+import { principalOf } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE, recordPath, type TimelineEntry } from '../../model/records.js'
 import type { Member } from '../../node/types.js'
 import { type Caller, type Calls, type Sink, uint } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
-import { eventsAfter, oldestEvent, startOfLast, type TimelineRecord } from './timeline.js'
+import { eventsAfter, oldestEvent, startOfLast, startOfLastShown, type TimelineRecord } from './timeline.js'
 
 /** Tells followers that the timeline grew: one look per applied entry, however many follow, none when nobody does. */
 class TimelineFeed {
@@ -65,7 +66,12 @@ async function tellEvents(
   const stop = feed.listen(() => changes.note())
   signal.addEventListener('abort', stop, { once: true })
   let after = uint('after', request.after)
-  if (after === 0 && request.last > 0) after = startOfLast(store, namespace, request.last)
+  if (after === 0 && request.last > 0)
+    after = rights.may('all', '')
+      ? startOfLast(store, namespace, request.last)
+      : await startOfLastShown(store, namespace, request.last, ({ entries }) =>
+          entries.some((entry) => shownTo(rights, entry).length > 0),
+        )
   let oldest = oldestEvent(store, namespace)
   for (;;) {
     for (let records = eventsAfter(store, namespace, after); records.length > 0; ) {
@@ -91,7 +97,9 @@ async function tellEvents(
 /** The entry as far as the client may read it. */
 function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   const { kind, about, names = [], author = 'a keeper' } = entry
-  if (kind === 'secret' || kind === 'token') return rights.may('all', '') ? [entry] : []
+  if (kind === 'secret') return rights.may('read', `secret:${names[0]}`) ? [entry] : []
+  if (kind === 'token') return rights.may('all', '') ? [entry] : []
+  if (kind === 'refused' && principalOf(author) === rights.principal) return [entry]
   if ((kind === 'problem' || kind === 'resolved') && about === undefined) return [entry]
   if (kind === 'member' || kind === 'leader' || kind === 'gap' || rights.may('read', about ?? '')) return [entry]
   const readable = about === undefined ? names.filter((name) => name.includes('/') && rights.may('read', name)) : []

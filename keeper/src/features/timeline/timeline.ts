@@ -1,5 +1,6 @@
 /** The timeline: one record for each step of the log that has something to tell, in the log's own order. */
 
+import { setImmediate } from 'node:timers/promises'
 import { limits } from '../../base/limits.js'
 import { everything } from '../../model/read.js'
 import { decodeRecord, type EventRecord, recordKey, recordPath, recordRange } from '../../model/records.js'
@@ -25,6 +26,26 @@ export function startOfLast(store: StoreReader, namespace: string, count: number
   const { kvs } = store.range('system', { ...everything, ...recordRange(namespace, 'event'), ...newest })
   const before = kvs[count]
   return before ? Number(recordPath(before.key).path) : 0
+}
+
+/** As `startOfLast`, but only the records that `isShown` count. */
+export async function startOfLastShown(
+  store: StoreReader,
+  namespace: string,
+  count: number,
+  isShown: (record: EventRecord) => boolean,
+): Promise<number> {
+  const newest = { ...everything, limit: limits.eventsPerPage, sortTarget: 'key', sortOrder: 'descend' } as const
+  let [range, found] = [recordRange(namespace, 'event'), 0]
+  for (;;) {
+    const { kvs } = store.range('system', { ...newest, ...range })
+    for (const { key, value } of kvs) {
+      if (isShown(decodeRecord('event', value)) && ++found === count) return Number(recordPath(key).path) - 1
+      range = { ...range, rangeEnd: key }
+    }
+    if (kvs.length < limits.eventsPerPage) return 0
+    await setImmediate()
+  }
 }
 
 /** The revision of the oldest record that is kept; 0 when there is none. */

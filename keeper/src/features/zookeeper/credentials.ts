@@ -2,13 +2,13 @@
 
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { TLSSocket } from 'node:tls'
-import { asKeeperError } from '../../base/errors.js'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { notTaken } from '../../base/tls.js'
 import { ANONYMOUS, type Gate, type Proof, type Rights } from '../../session/rights.js'
 import { parseNetwork } from '../../store/tree/acl.js'
 import { folderOf } from '../../store/tree/tree.js'
-import type { Acl, AclEntry, Identity } from '../../store/tree/types.js'
+import { type Acl, type AclEntry, Code, type Identity } from '../../store/tree/types.js'
 
 export interface CredentialsOptions {
   readonly access: Gate
@@ -62,6 +62,13 @@ export class Credentials {
   /** Asks the access file. Curator reads the empty `/zookeeper/config` at each connection, so all may. */
   may(permission: 'read' | 'write', path: string): boolean {
     return this.#rights?.may(permission, `zk:${path}`) || (permission === 'read' && path === '/zookeeper/config')
+  }
+
+  /** Logs and counts a request that `may` has refused. Gives the code of its answer. */
+  refuse(permission: 'read' | 'write', path: string): number {
+    const message = `${this.principal} lacks the permission ${permission} on zk:${path.slice(0, 200)}`
+    this.#rights?.refused(new KeeperError('E_PERMISSION', message))
+    return Code.noAuth
   }
 
   /** Is it an ancestor of a path that the client may read? The recipes of clients ask whether each ancestor exists. */

@@ -47,7 +47,7 @@ export function answerRead(xid: number, type: number, from: JuteReader, to: Jute
 /** The node, or why the client does not get it. Sets a watch of the kind `watch`, unless that is 0. */
 function find(path: string, context: ReadContext, watch: number, needed: number = Permission.read): Znode | number {
   const { tree, client, watches, watcher } = context
-  if (!client.may('read', path)) return Code.noAuth
+  if (!client.may('read', path)) return client.refuse('read', path)
   const node = tree.node(path)
   if (!node) return Code.noNode
   if (!permits(node.acl, needed, client.identities)) return Code.noAuth
@@ -58,7 +58,7 @@ function find(path: string, context: ReadContext, watch: number, needed: number 
 function exists(from: JuteReader, { tree, client, watches, watcher }: ReadContext): Answer {
   const [path, isWatched] = [from.text(), from.boolean()]
   if (path.includes('\0')) return Code.badArguments
-  if (!client.may('read', path) && (isWatched || !client.mayPass(path))) return Code.noAuth
+  if (!client.may('read', path) && (isWatched || !client.mayPass(path))) return client.refuse('read', path)
   if (isWatched && !watches.add(watcher, path, Watch.data)) return Code.badArguments
   const node = tree.node(path)
   return node ? (to) => to.stat(node) : Code.noNode
@@ -114,7 +114,7 @@ function addWatch(from: JuteReader, { client, watches, watcher }: ReadContext): 
   const path = from.text()
   const kind = [Watch.persistent, Watch.recursive][from.int()]
   if (kind === undefined || !isValidPath(path)) return Code.badArguments
-  if (!client.may('read', path)) return Code.noAuth
+  if (!client.may('read', path)) return client.refuse('read', path)
   return watches.add(watcher, path, kind) ? (to) => to.int(Code.ok) : Code.badArguments
 }
 
@@ -159,7 +159,7 @@ function setWatches(from: JuteReader, context: ReadContext, lists: readonly Watc
   let code: number = Code.ok
   for (const { list, path } of wanted) {
     const missed = list.missed?.(tree.node(path), seen)
-    if (!client.may('read', path)) code = Code.noAuth
+    if (!client.may('read', path)) code = client.refuse('read', path)
     else if (missed !== undefined) watcher.notify(eventFrame(missed, path))
     else if (!watches.add(watcher, path, list.kind)) code = Code.badArguments
   }

@@ -61,7 +61,10 @@ function readPermitted(type: number, from: JuteReader, client: Credentials): Tre
   const path = from.text()
   const operation = creates.includes(type) ? readCreate(type, path, from, client) : readChange(type, path, from, client)
   if (!path.startsWith('/') || path.includes('\0')) return refused(Code.badArguments)
-  return client.may(type === Op.check ? 'read' : 'write', path) ? operation : refused(Code.noAuth)
+  // A sequential create of `/push` makes `/push0000000002`.
+  const written = operation.kind === 'create' && operation.sequential ? `${path}0000000000` : path
+  const permission = type === Op.check ? 'read' : 'write'
+  return client.may(permission, written) ? operation : refused(client.refuse(permission, written))
 }
 
 function readCreate(type: number, path: string, from: JuteReader, client: Credentials): TreeOperation {

@@ -299,7 +299,10 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     advice: [['Replace the files of the certificate. A keeper reads them without a restart.']],
   }),
   warning: ({ subject, reason }) => ({
-    title: ['Keeper {0} has a warning', subject],
+    title:
+      subject === '_keeper/access'
+        ? ['A part of the access file has no effect']
+        : ['Keeper {0} has a warning', subject],
     detail: [verbatim(reason)],
     advice: [['Take the step that the warning names.']],
   }),

@@ -55,3 +55,6 @@ export const tokenHash = (token: string): string => createHash('sha256').update(
 /** The proven principal in an author as `Rights.sign` wrote it: `token:ci` of `alice (token:ci)`. Empty when it has none. */
 export const principalOf = (author: string): string =>
   /(?:^| \()((?:token|cert|role):[^()]+)\)?$/.exec(author)?.[1] ?? ''
+
+/** Did this principal write the author? All authors without one count as the same client. */
+export const isBy = (author: string, principal: string): boolean => principalOf(author) === principalOf(principal)

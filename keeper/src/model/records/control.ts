@@ -55,7 +55,7 @@ export interface StoppedRecord {
   readonly byAgent?: true
 }
 
-/** `/<ns>/profiling/off`: nobody takes profiles until it is gone. */
+/** `/<ns>/profiling/off`: nobody takes profiles until it is gone. `off/<name>`: of the processes below the name. */
 export interface ProfilingRecord {
   readonly v: 1
   readonly author: string
@@ -127,6 +127,8 @@ export interface AnswerRecord {
 export interface ServesRecord {
   readonly v: 1
   readonly session: string
+  /** Those that the process has proved. Keepers before 0.7.0 give none. */
+  readonly principals?: readonly string[]
   readonly strategies: readonly string[]
   readonly events: readonly { readonly kind: string; readonly role?: string }[]
   readonly schedules: readonly { readonly cron: string; readonly timeZone: string }[]
@@ -138,6 +140,8 @@ export interface HandlingRecord {
   readonly v: 1
   /** `kind` or `kind role` → the revision after which events are for the role. */
   readonly events: Readonly<Record<string, number>>
+  /** Of one of its processes. They decide which events wait for the role while none is there. */
+  readonly principals?: readonly string[]
   /** `timeZone cron` → the time of its last firing, or of its beginning. */
   readonly schedules: Readonly<Record<string, number>>
 }

@@ -16,6 +16,7 @@ import { type Timings, timed } from '../../base/durations.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
+import { Shares } from '../../base/shares.js'
 import type { ClientRequest } from '../../model/records/request.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { ANONYMOUS, askWhileOpen, type Rights } from '../rights.js'
@@ -58,7 +59,7 @@ export class Calls {
   readonly #rightsOf: (call: string) => Rights | undefined
   readonly #methods = new WeakMap<object, unknown>()
   readonly #timings: Timings | undefined
-  #streams = 0
+  readonly #streams = new Shares()
 
   constructor(
     logger: Logger,
@@ -149,26 +150,22 @@ export class Calls {
   ): void {
     // grpc-js emits an error when the client goes away. The signal says that already.
     call.on('error', () => {})
+    const tooMany = (): KeeperError =>
+      new KeeperError(
+        'E_TOO_MANY',
+        `${this.#streamsMax} watches and other streams are open already: watch a prefix in place of many keys`,
+      )
     const run = async () => {
-      if (this.#streams > this.#streamsMax) {
-        throw new KeeperError(
-          'E_TOO_MANY',
-          `${this.#streamsMax} watches and other streams are open already: watch a prefix in place of many keys`,
-        )
-      }
-      await handle(this.#callerOf(call, gone.signal))
+      const caller = this.#callerOf(call, gone.signal)
+      await this.#streams.run(caller.principal, this.#streamsMax, tooMany, () => handle(caller))
     }
     const gone = goneController(call)
-    this.#streams++
     run()
       .then(
         () => call.end(),
         (thrown) => call.emit('error', this.#serviceError(thrown)),
       )
-      .finally(() => {
-        this.#streams--
-        gone.abort()
-      })
+      .finally(() => gone.abort())
   }
 
   #serviceError(thrown: unknown): Partial<ServiceError> {

@@ -13,6 +13,7 @@ import { ownShares } from '../../base/descriptors.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
+import { hasRoom, Shares } from '../../base/shares.js'
 import { type Certificates, serverTls } from '../../base/tls.js'
 import { bearerToken, type Gate, openGate, type Rights } from '../rights.js'
 import type { Connection } from '../types.js'
@@ -51,6 +52,7 @@ export class GrpcListener implements StreamHost {
   readonly #server: Http2Server | Http2SecureServer
   /** Connection → whether its last ping is still unanswered. */
   readonly #connections = new Map<ServerHttp2Session, { waiting: boolean }>()
+  readonly #sessions = new Shares()
   readonly #streams = new Set<SessionStream>()
   readonly #lingering = new Map<SessionStream, number>()
   /** The clients of the calls that grpc-js serves, by CALL_NUMBER. */
@@ -157,7 +159,7 @@ export class GrpcListener implements StreamHost {
     if (stream.destroyed || stream.closed) return
     if (rights instanceof KeeperError) return refuse(stream, rights)
     const attaches = headers[':path'] === ATTACH_PATH
-    const refusal = this.#refusal(attaches)
+    const refusal = this.#refusal(attaches, rights)
     if (refusal) refuse(stream, refusal)
     else if (!attaches)
       this.#inner.emit('stream', stream, { ...headers, [CALL_NUMBER]: this.#number(stream, rights) }, flags, raw)
@@ -172,10 +174,10 @@ export class GrpcListener implements StreamHost {
     return call
   }
 
-  #refusal(attaches: boolean): KeeperError | undefined {
+  #refusal(attaches: boolean, { principal }: Rights): KeeperError | undefined {
     if (this.#draining) return new KeeperError('E_STOPPED', 'this keeper stops')
     const { sessionsMax = ownShares.sessions - this.#lent } = this.#options
-    if (!attaches || this.#streams.size < sessionsMax) return undefined
+    if (!attaches || hasRoom(sessionsMax, this.#streams.size, () => this.#sessions.of(principal))) return undefined
     const why = sessionsMax < limits.sessionsMax ? ': `ulimit -n` allows no more' : ''
     return new KeeperError('E_TOO_MANY', `${sessionsMax} sessions are attached already${why}`)
   }
@@ -183,6 +185,7 @@ export class GrpcListener implements StreamHost {
   #attach(stream: ServerHttp2Stream, rights: Rights): void {
     const session = new SessionStream(stream, this)
     this.#streams.add(session)
+    stream.once('close', this.#sessions.add(rights.principal))
     session.open((connection) => this.#options.accept(connection, rights))
   }
 

@@ -2,11 +2,12 @@
 
 import type { ServerFrame } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
+import { hasRoom } from '../../base/shares.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Gathered } from '../../runtime/cluster-rows.js'
 import type { SessionFeature } from '../feature.js'
 import { Renewals } from '../liveness/lease-renewals.js'
-import { allRights, type Rights } from '../rights.js'
+import { ANONYMOUS, allRights, type Rights } from '../rights.js'
 import { SessionCalls } from '../stream/calls.js'
 import { ClientStream, type ClientStreamHost } from '../stream/client-stream.js'
 import { Requests } from '../stream/requests.js'
@@ -108,8 +109,10 @@ export class SessionHub {
   /** Takes over a stream. `rights` are those of the client that the transport identified. */
   attach(connection: Connection, rights: Rights = allRights): Attached {
     const stream = new ClientStream(this.#host, connection, rights)
+    // The port has judged the share of a principal.
+    const own = (): number => (rights.principal === ANONYMOUS ? this.#streams.size : 0)
     if (this.#draining) stream.goodbye(this.#stopped())
-    else if (this.#streams.size >= this.#parts.limits.sessionsMax)
+    else if (!hasRoom(this.#parts.limits.sessionsMax, this.#streams.size, own))
       stream.goodbye(new KeeperError('E_TOO_MANY', `a member serves at most ${this.#parts.limits.sessionsMax} streams`))
     else this.#streams.add(stream)
     return stream

@@ -174,9 +174,9 @@ export class KeyspaceState {
   }
 
   /** Keys bound to a lease, in order. */
-  leaseKeys(id: bigint): Buffer[] {
+  leaseKeys(id: bigint, limit?: number): Buffer[] {
     const prefix = idBytes(id)
-    return this.tables.leaseKeys.keys(prefix, prefixEnd(prefix)).map((entry) => entry.subarray(8))
+    return this.tables.leaseKeys.keys(prefix, prefixEnd(prefix), limit).map((entry) => entry.subarray(8))
   }
 
   /** Throws E_COMPACTED below and E_FUTURE_REVISION above what can be read; 0 stands for now. */

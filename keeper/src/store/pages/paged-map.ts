@@ -221,11 +221,11 @@ export class PagedMap {
   }
 
   /** All keys with low ≤ key < high, copied. */
-  keys(low: Uint8Array, high: Uint8Array | undefined): Buffer[] {
+  keys(low: Uint8Array, high: Uint8Array | undefined, limit = Number.POSITIVE_INFINITY): Buffer[] {
     const keys: Buffer[] = []
     this.scan(low, high, (page, slot) => {
       keys.push(Buffer.from(keyView(page, slot)))
-      return true
+      return keys.length < limit
     })
     return keys
   }

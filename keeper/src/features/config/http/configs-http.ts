@@ -122,13 +122,18 @@ export class ConfigsHttp implements Route {
     })
     const tags = knownTags(request)
     const reader = readerOf(question)
-    const look = this.#looker(question)
+    const look = this.#looker(question, rights)
     const first = look()
     if (reader && !('error' in first)) push.readers.asks(reader, question.after ?? revisionOfTag(tags[0]))
     const isNews = newsFor(question, tags, this.#context)
     const seen = isNews(first)
       ? first
-      : await this.#polls.next(this.#wanted(question, look), isNews, question.waitMs, response)
+      : await this.#polls.next(
+          { ...this.#wanted(question, look), principal: rights.principal },
+          isNews,
+          question.waitMs,
+          response,
+        )
     if (!seen) return notModified(first)
     if (reader && !('error' in seen)) push.readers.sent(reader, seen)
     return this.#answer(question.name, seen)
@@ -145,10 +150,10 @@ export class ConfigsHttp implements Route {
     return valueAnswer(this.#bodies.of(name, look), headers)
   }
 
-  #looker({ namespace, name, instance, labels }: Question): () => Look {
+  #looker({ namespace, name, instance, labels }: Question, rights: Rights): () => Look {
     const { member } = this.#context
     // The viewer is read once, so it stays the same if its instance record changes meanwhile.
-    const viewer = viewerOf(member.store, namespace, instance, labels)
+    const viewer = viewerOf(member.store, rights, namespace, instance, labels)
     return () => {
       try {
         const { storeEpoch } = member.status().identity

@@ -7,7 +7,9 @@ import { createHash } from 'node:crypto'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { hasRoom } from '../../../base/shares.js'
 import type { Stored } from '../../../model/read.js'
+import { isBy } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard, PendingRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange } from '../../../model/records.js'
 import { Writes } from '../../../model/writes.js'
@@ -48,7 +50,7 @@ export function planParking(
     if (options.action === 'watch') throw declined(known.record)
   }
   const record = pendingRecord(content.hash, plan, options)
-  if (known?.record.id !== record.id) makeRoom(writes, view, known)
+  if (known?.record.id !== record.id) makeRoom(writes, view, known, options.author)
   const hashes = new Set([content.hash, ...plan.drafts.flatMap((draft) => blobsOf(draft.record))])
   compareHashes(writes, view, hashes, hashes.size <= BLOBS_COMPARED_MAX)
   writes.expectUnwritten(recordRange(view.namespace, 'pending'), view.revision)
@@ -130,13 +132,15 @@ function pendingRecord(content: string, plan: ChangeSetPlan, options: PublishOpt
 }
 
 /** Removes the older parked change set of the source. Throws E_TOO_MANY at limits.pendingMax. */
-function makeRoom(writes: Writes, view: PublishView, known: Stored<PendingRecord> | undefined): void {
+function makeRoom(writes: Writes, view: PublishView, known: Stored<PendingRecord> | undefined, author: string): void {
   const others = view.pending().filter(({ record }) => record.id !== known?.record.id)
   if (known) writes.delete(recordKey(view.namespace, 'pending', known.record.id))
   if (others.length < limits.pendingMax) return
   const oldest = others.filter(({ record }) => record.rejected).sort(byAge)[0]
-  if (!oldest) throw new KeeperError('E_TOO_MANY', `${limits.pendingMax} change sets wait for approval already`)
-  writes.delete(recordKey(view.namespace, 'pending', oldest.record.id))
+  const own = (): number => others.filter(({ record }) => isBy(record.author, author)).length
+  if (oldest) writes.delete(recordKey(view.namespace, 'pending', oldest.record.id))
+  else if (!hasRoom(limits.pendingMax, others.length, own))
+    throw new KeeperError('E_TOO_MANY', `${limits.pendingMax} change sets wait for approval already`)
 }
 
 export const byAge = (a: Stored<PendingRecord>, b: Stored<PendingRecord>): number => a.record.wallMs - b.record.wallMs

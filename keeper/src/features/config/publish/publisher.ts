@@ -183,6 +183,7 @@ export class Publisher {
       if (!tx.get('hold', name)) return false
       tx.set('hold', name, undefined)
       tx.note(releasedEntry(name, { author: author || principal }))
+      this.#writer.check({ rights: request.rights, namespace: by.namespace, permission: 'undo' }, tx)
       return true
     })
   }
@@ -228,6 +229,7 @@ export class Publisher {
     try {
       await this.#writer.write({
         ...this.#step({}, options),
+        waitedFor: options.author,
         plan: (view) => planResumption(view, options),
         park: (view, plan) => planParking(view, parkedConfigs(view, parked.record), plan, options),
         guardedBy,
@@ -248,6 +250,7 @@ export class Publisher {
     if (before) return before
     const by = { author: request.author, reason: request.reason, wallMs: this.#clock.wall() }
     const { writes, record } = planRejection(this.#view(namespace), request.id, by)
+    this.#writer.check({ rights: request.rights, namespace, permission: 'approve' }, writes)
     if (request.request) writes.answer(namespace, by.wallMs, request.request, { answer: record })
     if (await this.#writer.propose(request.principal ?? 'system', writes)) return record
     const meanwhile = answered()

@@ -29,7 +29,7 @@ export interface ChangeSetWriterOptions {
 }
 
 /** One change set to write. */
-export interface Step extends Pick<Change, 'rights' | 'permission'> {
+export interface Step extends Pick<Change, 'rights' | 'permission' | 'waitedFor'> {
   readonly namespace: string
   readonly principal: string
   readonly changeSet: string
@@ -74,6 +74,11 @@ export class ChangeSetWriter {
       () => {},
     )
     return run.then(({ result }) => result)
+  }
+
+  /** Throws E_PERMISSION unless the client may do what `writes` do. They change no config. */
+  check(asker: Pick<Step, 'rights' | 'permission' | 'namespace'>, { puts, deletes }: Writes): void {
+    this.#options.checkChange({ ...asker, operations: [...puts, ...deletes], records: [], blob: () => undefined })
   }
 
   /** Proposes `writes` at once. False when a condition fails. */
@@ -133,7 +138,10 @@ export class ChangeSetWriter {
     const warnings = this.#options.checkChange({
       rights: step.rights,
       namespace: step.namespace,
-      permission: step.dryRun ? 'read' : step.permission,
+      waitedFor: step.waitedFor,
+      permission: step.permission,
+      isPlan: step.dryRun,
+      operations: [...plan.puts, ...plan.deletes],
       records: [...plan.drafts, ...(plan.heldDrafts ?? [])].map(({ record }) => record),
       blob,
     })

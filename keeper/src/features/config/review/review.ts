@@ -35,6 +35,7 @@ export function reviewPublish(
   return {
     ...reviewDrafts(view, plan, output, processes),
     refusals: stale ? [...refusals, stale] : refusals,
+    operations: againstLive ? [] : [...plan.puts, ...plan.deletes],
     holds: plan.held,
     guards: plan.guards,
     rollouts: plan.rollouts ?? [],
@@ -65,7 +66,7 @@ function reviewDrafts(
   plan: ChangeSetPlan,
   output: Pick<CompileOutput, 'blobs'>,
   processes: readonly LiveProcess[],
-): Omit<Review, 'refusals' | 'holds' | 'guards' | 'rollouts'> {
+): Omit<Review, 'refusals' | 'operations' | 'holds' | 'guards' | 'rollouts'> {
   const index = new ProcessIndex(processes)
   const affected = new Set<LiveProcess>()
   const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)

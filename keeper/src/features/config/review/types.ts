@@ -3,6 +3,7 @@
 import type { KeeperError } from '../../../base/errors.js'
 import type { ConfigRecord, Guard, Selector } from '../../../model/records/config.js'
 import type { RoleRollout } from '../../../model/rollout/record.js'
+import type { Operation } from '../../../store/types.js'
 import type { TypeChange } from '../compile/diff/type-changes.js'
 import type { HeldName, PathDelta, PlannedName } from '../types.js'
 
@@ -53,6 +54,8 @@ export interface Review {
   readonly configs: readonly ReviewedConfig[]
   /** The same configs, as they would be stored. */
   readonly records: readonly ConfigRecord[]
+  /** What an apply would write. */
+  readonly operations: readonly Operation[]
   /** Errors with which the publish would be refused. */
   readonly refusals: readonly KeeperError[]
   /** Held names, which the publish would leave alone. */

@@ -1,18 +1,20 @@
-import type { ChangesHandlers, RollbackRequest__Output, UndoRequest__Output } from '@keeper/proto'
+import type { ChangesHandlers, PublishResult, RollbackRequest__Output, UndoRequest__Output } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { Shares } from '../../../base/shares.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import type { Calls } from '../../../session/grpc/calls.js'
+import type { Caller, Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
 import { findChangeSet } from '../plan/undo.js'
 import { viewOf } from '../records/view.js'
+import type { UndoRequest } from '../types.js'
 import { wireResult } from './apply.js'
 import { rollbackFromWire } from './configs-service.js'
 import { changeSetView } from './control-service.js'
 import { explain } from './explain.js'
 import { followChange } from './follow.js'
 import { diff, edit, sendFiles } from './live-files.js'
-import { requireChangeSet } from './permitted.js'
+import { requireChangeSet, seenBy } from './permitted.js'
 import { plan } from './plan.js'
 import { type Asker, affectedLimit, askedBy, spreadOf } from './publish-request.js'
 
@@ -20,36 +22,27 @@ import { type Asker, affectedLimit, askedBy, spreadOf } from './publish-request.
 export function changesService(context: ConfigContext, calls: Calls): ChangesHandlers {
   const oneOfFew = atMost(limits.appliesInFlightMax)
   return {
-    Plan: calls.bidi((requests, sink, caller) => oneOfFew(() => plan(context, requests, sink, caller))),
+    Plan: calls.bidi((requests, sink, caller) => oneOfFew(caller, () => plan(context, requests, sink, caller))),
     Follow: calls.serverStream((request, sink, caller) => {
       return followChange(context, request, sink, caller)
     }),
-    Undo: calls.unary(async (request, caller) => {
-      await requireChangeSet(context, caller, ['undo'], { ...request, id: request.changeSet })
-      return wireResult(await context.publisher.undo(undoFromWire(request, caller)))
-    }),
+    Undo: calls.unary((request, caller) => undo(context, request, caller, {})),
     FindChangeSet: calls.unary(async (request, caller) => {
-      await requireChangeSet(context, caller, ['undo', 'read'], { ...request, id: request.changeSet })
+      const id = await requireChangeSet(context, caller, ['undo', 'read'], { ...request, id: request.changeSet })
       await context.member.linearizableRead({ signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const view = viewOf(context.member.store, namespace)
-      const [newest] = view.changeSets(1)
-      const set = changeSetView(context, namespace, findChangeSet(view, request.changeSet), false)
+      const [newest] = seenBy(caller.rights, view).changeSets(1)
+      const set = changeSetView(context, namespace, findChangeSet(view, id), false)
       return { set, afterUndo: newest?.record.undoes !== undefined }
     }),
-    PlanUndo: calls.unary(async (request, caller) => {
-      await requireChangeSet(context, caller, ['read'], { ...request, id: request.changeSet })
-      return wireResult(await context.publisher.undo({ ...undoFromWire(request, caller), dryRun: true }))
-    }),
+    PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
     PlanRollback: calls.unary(async (request, caller) => {
       return wireResult(await context.publisher.rollback({ ...rollbackFromWire(request, caller), dryRun: true }))
     }),
-    GuardedUndo: calls.unary(async ({ undo, maxAffected, dryRun }, caller) => {
-      const request = given('undo', undo)
-      await requireChangeSet(context, caller, [dryRun ? 'read' : 'undo'], { ...request, id: request.changeSet })
-      const affected = affectedLimit(maxAffected)
-      return wireResult(await context.publisher.undo({ ...undoFromWire(request, caller), affected, dryRun }))
-    }),
+    GuardedUndo: calls.unary(({ maxAffected, dryRun, ...request }, caller) =>
+      undo(context, given('undo', request.undo), caller, { affected: affectedLimit(maxAffected), dryRun }),
+    ),
     GuardedRollback: calls.unary(async ({ rollback, maxAffected, dryRun }, caller) => {
       const request = given('rollback', rollback)
       const affected = affectedLimit(maxAffected)
@@ -64,10 +57,10 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     }),
     Explain: calls.unary(async (request, caller) => {
       await context.member.linearizableRead({ signal: caller.signal })
-      return explain(context, request)
+      return explain(context, request, caller.rights)
     }),
-    Edit: calls.bidi((requests, sink, caller) => oneOfFew(() => edit(context, requests, sink, caller))),
-    GuardedEdit: calls.bidi((requests, sink, caller) => oneOfFew(() => edit(context, requests, sink, caller))),
+    Edit: calls.bidi((requests, sink, caller) => oneOfFew(caller, () => edit(context, requests, sink, caller))),
+    GuardedEdit: calls.bidi((requests, sink, caller) => oneOfFew(caller, () => edit(context, requests, sink, caller))),
   }
 }
 
@@ -80,23 +73,22 @@ function given<Request extends UndoRequest__Output | RollbackRequest__Output>(
   throw new KeeperError('E_INVALID_ARGUMENT', `${field} is missing`)
 }
 
-/** Throws E_INVALID_ARGUMENT. */
-function undoFromWire(request: UndoRequest__Output, caller: Asker) {
-  const { namespace, changeSet, author, reason, spreadMs } = request
+async function undo(
+  context: ConfigContext,
+  { namespace, changeSet: id, author, reason, spreadMs }: UndoRequest__Output,
+  caller: Caller,
+  how: Pick<UndoRequest, 'affected' | 'dryRun'>,
+): Promise<PublishResult> {
+  const changeSet = await requireChangeSet(context, caller, [how.dryRun ? 'read' : 'undo'], { namespace, id })
   const who = { author: author || caller.principal, reason, ...askedBy(caller) }
-  return { namespace, changeSet, spreadMs: spreadOf(spreadMs), ...who }
+  return wireResult(
+    await context.publisher.undo({ namespace, changeSet, spreadMs: spreadOf(spreadMs), ...who, ...how }),
+  )
 }
 
 /** Limits how many run at once. Rejects E_TOO_MANY above `max`. */
-function atMost(max: number): (run: () => Promise<void>) => Promise<void> {
-  let running = 0
-  return async (run) => {
-    if (running >= max) throw new KeeperError('E_TOO_MANY', `${max} directories are being looked at already`)
-    running++
-    try {
-      await run()
-    } finally {
-      running--
-    }
-  }
+function atMost(max: number): (caller: Asker, run: () => Promise<void>) => Promise<void> {
+  const running = new Shares()
+  const tooMany = (): KeeperError => new KeeperError('E_TOO_MANY', `${max} directories are being looked at already`)
+  return ({ principal }, run) => running.run(principal, max, tooMany, run)
 }

@@ -12,6 +12,7 @@ import { Changes } from '../../../base/change-flag.js'
 import { KeeperError } from '../../../base/errors.js'
 import { inTurns } from '../../../base/in-turns.js'
 import { limits } from '../../../base/limits.js'
+import { Shares } from '../../../base/shares.js'
 import { audienceLabels } from '../../../model/audience.js'
 import { readConfigs, readRecord } from '../../../model/read.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
@@ -30,22 +31,16 @@ import { type Asker, askedBy, spreadOf } from './publish-request.js'
 /** keeper.v1.Configs: values, history, apply, rollback, holds and the ledger. */
 export function configsService(context: ConfigContext, calls: Calls): ConfigsHandlers {
   const { member } = context
-  let applies = 0
+  const applies = new Shares()
+  const max = limits.appliesInFlightMax
+  const tooMany = (): KeeperError => new KeeperError('E_TOO_MANY', `${max} directories are being applied already`)
   return {
-    Apply: calls.bidi(async (requests, sink, caller) => {
-      if (applies >= limits.appliesInFlightMax) {
-        throw new KeeperError('E_TOO_MANY', `${limits.appliesInFlightMax} directories are being applied already`)
-      }
-      applies++
-      try {
-        await apply(context, requests, sink, caller)
-      } finally {
-        applies--
-      }
-    }),
+    Apply: calls.bidi((requests, sink, caller) =>
+      applies.run(caller.principal, max, tooMany, () => apply(context, requests, sink, caller)),
+    ),
     Get: calls.unary(async (request, caller) => {
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
-      return { ...get(context, request), oldSinceMs }
+      return { ...get(context, request, caller), oldSinceMs }
     }),
     List: calls.unary(async (request, caller) => {
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
@@ -82,10 +77,10 @@ export function rollbackFromWire(request: RollbackRequest__Output, caller: Asker
   return { namespace, name, toRevision, stepsBack, spreadMs: spreadOf(request.spreadMs), ...who }
 }
 
-function get(context: ConfigContext, request: GetConfigRequest__Output): ConfigView {
+function get(context: ConfigContext, request: GetConfigRequest__Output, { rights }: Caller): ConfigView {
   const { store } = context.member
   const namespace = request.namespace || DEFAULT_NAMESPACE
-  const viewer = viewerOf(store, namespace, request.asInstance, request.asLabels)
+  const viewer = viewerOf(store, rights, namespace, request.asInstance, request.asLabels)
   const revision = uint('revision', request.revision)
   const which = { namespace, name: request.name, revision, stepsBack: request.stepsBack }
   return effectiveView(store, which, viewer, context.member.status().identity.storeEpoch)
@@ -184,7 +179,7 @@ async function watchConfig(
   context: ConfigContext,
   request: GetConfigRequest__Output,
   sink: Sink<ConfigView>,
-  { signal }: Caller,
+  { signal, rights }: Caller,
 ): Promise<void> {
   if (uint('revision', request.revision) > 0 || request.stepsBack > 0) {
     throw new KeeperError('E_INVALID_ARGUMENT', 'a watch begins with what is live: no revision, no steps back')
@@ -192,7 +187,7 @@ async function watchConfig(
   const { member } = context
   const namespace = request.namespace || DEFAULT_NAMESPACE
   await member.linearizableRead({ signal })
-  const viewer = viewerOf(member.store, namespace, request.asInstance, request.asLabels)
+  const viewer = viewerOf(member.store, rights, namespace, request.asInstance, request.asLabels)
   const changes = new Changes(signal)
   const stop = watchEffective(context, namespace, request.name, () => changes.note())
   signal.addEventListener('abort', stop, { once: true })

@@ -13,11 +13,11 @@ import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Calls } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
 import { byAge, findPending, pendingDeltas } from '../plan/parking.js'
-import { changeSets, deltasOf, isStale } from '../plan/past.js'
+import { deltasOf, isStale } from '../plan/past.js'
 import { viewOf } from '../records/view.js'
 import type { PublishView } from '../types.js'
 import { wireDelta, wireResult } from './apply.js'
-import { requireChangeSet } from './permitted.js'
+import { requireChangeSet, seenBy } from './permitted.js'
 import { type Asker, askedBy } from './publish-request.js'
 
 /** keeper.v1.Control: parked change sets and the decisions on them, past change sets. */
@@ -41,7 +41,9 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
     ChangeSets: calls.unary(async (request, caller) => {
       await member.linearizableRead({ signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
-      const sets = changeSets(member.store, namespace, Math.min(request.limit || 20, limits.rangeLimitDefault))
+      const sets = seenBy(caller.rights, viewOf(member.store, namespace)).changeSets(
+        Math.min(request.limit || 20, limits.rangeLimitDefault),
+      )
       const viewOfSet = (set: Stored<ChangeSetRecord>) => changeSetView(context, namespace, set, request.diff)
       return { sets: await inTurns(sets, viewOfSet, caller.signal) }
     }),

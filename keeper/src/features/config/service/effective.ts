@@ -4,11 +4,13 @@ import type { ConfigView } from '@keeper/proto'
 import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { inAudience, variantFor } from '../../../model/audience.js'
+import { pathOf } from '../../../model/process.js'
 import { readInstances, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { labelsOf } from '../../../model/records/process.js'
 import { recordKey } from '../../../model/records.js'
 import { meantConfig, rolloutIdOf } from '../../../model/rollout/record.js'
+import type { Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Platform } from '../../feature.js'
 import { historyAt, historyRevisions } from '../records/view.js'
@@ -31,9 +33,17 @@ export interface Which {
  * The labels of the viewer. Throws E_NOT_FOUND for an instance that is not live, E_INVALID_ARGUMENT for an
  * ambiguous name.
  */
-export function viewerOf(store: StoreReader, namespace: string, instance: string, labels: Labels): Viewer {
+export function viewerOf(
+  store: StoreReader,
+  rights: Pick<Rights, 'may'>,
+  namespace: string,
+  instance: string,
+  labels: Labels,
+): Viewer {
   if (instance === '') return Object.keys(labels).length > 0 ? labels : undefined
-  const found = readInstances(store, namespace).filter(({ identity }) => identity.instance === instance)
+  const found = readInstances(store, namespace).filter(
+    ({ identity }) => identity.instance === instance && rights.may('read', pathOf(identity)),
+  )
   const [only] = found
   if (!only) throw new KeeperError('E_NOT_FOUND', `no live process ${instance}`, { instance })
   if (found.length > 1) {

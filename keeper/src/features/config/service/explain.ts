@@ -13,6 +13,7 @@ import { inAudience, variantFor } from '../../../model/audience.js'
 import { readRecord } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { meantConfig, stagedOf } from '../../../model/rollout/record.js'
+import type { Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
 import { type ExplainSource, type Explanation, explainValue, type Layer, leavesOf } from '../compile/refs/explain.js'
 import { at } from '../compile/text/json.js'
@@ -21,11 +22,11 @@ import { historyAt } from '../records/view.js'
 import { viewerOf } from './effective.js'
 
 /** Throws E_NOT_FOUND, E_NOT_IN_AUDIENCE, E_INVALID_ARGUMENT. */
-export function explain({ member }: ConfigContext, request: ExplainRequest__Output): ExplainResponse {
+export function explain({ member }: ConfigContext, request: ExplainRequest__Output, rights: Rights): ExplainResponse {
   const { store } = member
   const { name, pointer } = request
   const namespace = request.namespace || DEFAULT_NAMESPACE
-  const labels = viewerOf(store, namespace, request.asInstance, request.asLabels)
+  const labels = viewerOf(store, rights, namespace, request.asInstance, request.asLabels)
   const live = meantConfig(store, namespace, name)(labels)
   if (!live || live.record.removed) throw new KeeperError('E_NOT_FOUND', `no config ${name}`, { name })
   if (labels && !inAudience(live.record.audience, labels))

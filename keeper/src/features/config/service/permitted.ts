@@ -2,9 +2,11 @@
 
 import { KeeperError } from '../../../base/errors.js'
 import type { Permission } from '../../../model/records/access.js'
+import type { ChangeSetRecord } from '../../../model/records/config.js'
 import { answerOf } from '../../../model/records/request.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Caller } from '../../../session/grpc/calls.js'
+import type { Rights } from '../../../session/rights.js'
 import type { ConfigContext } from '../context.js'
 import { findChangeSet } from '../plan/undo.js'
 import { viewOf } from '../records/view.js'
@@ -12,34 +14,54 @@ import type { PublishView } from '../types.js'
 
 /**
  * Rejects E_PERMISSION unless the caller has one of the permissions on every config of a parked or published change set.
- * A change set that does not exist gets the same refusal.
+ * A change set that does not exist gets the same refusal. Gives `id`; for '' that of the newest one that the caller may see.
  */
 export async function requireChangeSet(
   { member }: ConfigContext,
   { rights, request, signal }: Caller,
   permissions: readonly Permission[],
   { namespace, id }: { readonly namespace: string; readonly id: string },
-): Promise<void> {
-  if (rights.may('all', '')) return
+): Promise<string> {
+  if (rights.may('all', '')) return id
   await member.linearizableRead({ signal })
-  if (answerOf(member.store, namespace || DEFAULT_NAMESPACE, request)) return
-  const names = namesOf(viewOf(member.store, namespace || DEFAULT_NAMESPACE), id)
-  if (permissions.some((permission) => names.every((name) => rights.may(permission, name)))) return
-  const which = id === '' ? 'the newest change set' : `the change set ${id.slice(0, 200)}`
-  throw new KeeperError(
-    'E_PERMISSION',
-    `${rights.principal} lacks the permission ${permissions[0]} on a config of ${which}`,
-  )
-}
-
-/** `id` may also be the name of a config: it stands for itself when nothing is found. */
-function namesOf(view: PublishView, id: string): readonly string[] {
+  if (answerOf(member.store, namespace || DEFAULT_NAMESPACE, request)) return id
+  const view = viewOf(member.store, namespace || DEFAULT_NAMESPACE)
+  const published = publishedAs(seenBy(rights, view), id)
   const parked = view.pending().filter(({ record }) => id !== '' && record.id.startsWith(id))
   const waiting = parked.flatMap(({ record }) => record.changes.map(({ name }) => name))
+  // `id` may also be the name of a config: it stands for itself when nothing is found.
+  const names = published || waiting.length > 0 ? [...waiting, ...(published ? namesOf(published) : [])] : [id]
+  if (permissions.some((permission) => names.every((name) => rights.may(permission, name))))
+    return id || (published?.id ?? '')
+  const which = id === '' ? 'the newest change set' : `the change set ${id.slice(0, 200)}`
+  const message = `${rights.principal} lacks the permission ${permissions[0]} on a config of ${which}`
+  throw rights.refused(new KeeperError('E_PERMISSION', message))
+}
+
+type Past = Pick<PublishView, 'changeSets' | 'rollouts'>
+
+/** Without the change sets of which the client may know no config. */
+export function seenBy(rights: Rights, view: Past): Past {
+  if (rights.may('read', '')) return view
+  const isSeen = (name: string): boolean => rights.may('read', name) || rights.may('undo', name)
+  return {
+    changeSets(limit) {
+      for (let read = limit; ; read *= 10) {
+        const newest = view.changeSets(read)
+        const seen = newest.filter(({ record }) => namesOf(record).some(isSeen))
+        if (seen.length >= limit || newest.length < read) return seen.slice(0, limit)
+      }
+    },
+    rollouts: () => view.rollouts().filter(({ record }) => record.names.some(isSeen)),
+  }
+}
+
+const namesOf = ({ names, removed }: ChangeSetRecord): string[] => [...names, ...removed]
+
+function publishedAs(past: Past, id: string): ChangeSetRecord | undefined {
   try {
-    const { names, removed } = findChangeSet(view, id).record
-    return [...waiting, ...names, ...removed]
+    return findChangeSet(past, id).record
   } catch {
-    return waiting.length > 0 ? waiting : [id]
+    return undefined
   }
 }

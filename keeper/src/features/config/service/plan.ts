@@ -53,7 +53,9 @@ export async function plan(
     againstLive: header.againstLive,
   })
   const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
-  const warnings = context.checkChange?.({ rights, namespace, permission: 'read', records: review.records, blob })
+  const { records, operations } = review
+  const permission = header.againstLive ? 'read' : 'publish'
+  const warnings = context.checkChange?.({ rights, namespace, permission, isPlan: true, records, operations, blob })
   const refusals = [context.publisher.refusedHere() ?? [], review.refusals].flat()
   const diagnostics = [
     ...output.diagnostics,

@@ -48,9 +48,13 @@ export async function beginCommand(actor: Actor, request: CommandRequest): Promi
   return await transact(actor, { principal: author }, (tx) => {
     signal.throwIfAborted()
     const before = tx.get('command', id)
-    const found = selectLive(tx.store, target)
+    const found = selectLive(tx.store, target).filter(({ path }) => rights.may('command', path))
     const answers = before ? readAnswers(tx.store, id) : []
-    for (const role of rolesOf([...found, ...(before?.targets ?? []), ...answers])) rights.require('command', role)
+    for (const role of rolesOf(found)) rights.require('command', role)
+    if (!rolesOf([...(before?.targets ?? []), ...answers]).every((role) => rights.may('command', role)))
+      throw rights.refused(
+        new KeeperError('E_PERMISSION', `the id ${id} belongs to a command for other roles: choose another id`),
+      )
     const done = new Set(answers.flatMap(({ path, state }) => (state === 'done' ? [path] : [])))
     const isRunning = before !== undefined && before.endedWallMs === undefined
     if (before && before.name !== name) throw idTaken(id, `the command ${before.name}`)

@@ -6,7 +6,9 @@ import { hasRecord, isControlPaused, readRecords } from '../../../model/read.js'
 import type { HandlerEvent, LifeStateName, ServesRecord, TaskRecord } from '../../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Tx } from '../../../runtime/transact.js'
+import type { Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
+import { eventFor, type RightsOf, rightsIn } from './permitted.js'
 import { scheduleKey } from './schedules.js'
 
 const minuteMs = 60_000
@@ -17,6 +19,7 @@ export interface Server {
   /** What it handles, as `HandlingRecord` names it. */
   readonly keys: ReadonlySet<string>
   readonly isStopped: boolean
+  readonly rights: Rights
 }
 
 export const eventKey = ({ kind, role }: Pick<HandlerEvent, 'kind' | 'role'>): string =>
@@ -30,12 +33,13 @@ export const keysOf = (event: HandlerEvent): string[] =>
 const preference: readonly LifeStateName[] = ['active', 'joined', 'starting', 'standby', 'draining', 'stopping']
 
 /** The servers of a role, the best first: connected, then active, then the one that has served longest. */
-export const readServers = (store: StoreReader, role: string): Server[] =>
+export const readServers = (store: StoreReader, access: RightsOf, role: string): Server[] =>
   readRecords(store, DEFAULT_NAMESPACE, 'serves', role)
     .map(({ path, record, kv }) => {
       const process = readProcess(store, path)
       return {
         record,
+        rights: rightsIn(access, record),
         keys: new Set([...record.events.map(eventKey), ...record.schedules.map(scheduleKey)]),
         isStopped: process.stopped !== undefined,
         rank: (process.life?.away ? preference.length : 0) + preference.indexOf(lifeStateOf(process)),
@@ -54,7 +58,10 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
   const waiting: [string, TaskRecord][] = []
   let atWork = 0
   for (const [path, task] of tasks) {
-    if (task.session === undefined || !hasRecord(tx.store, 'session', task.session)) waiting.push([path, task])
+    const holder = servers.find(({ record }) => record.session === task.session)
+    const isDenied = holder && !eventFor(holder.rights, task.event)
+    if (task.session === undefined || isDenied || !hasRecord(tx.store, 'session', task.session))
+      waiting.push([path, task])
     else if (now - (task.sinceWallMs ?? now) <= limits.handlerMs) atWork++
     else tasks.set(path, failedTask(task, `it did not end within ${limits.handlerMs / minuteMs} minutes`, now))
   }
@@ -65,9 +72,11 @@ export function assign(tx: Tx, tasks: Map<string, TaskRecord>, servers: readonly
     const { event, next, attempt, failures, reason } = task
     const unassigned = { v: 1, event, ...(next && { next }), attempt } as const
     const handles = ({ keys }: Server): boolean => keysOf(event).some((key) => keys.has(key))
-    const server = servers.find((one) => !one.isStopped && handles(one))
+    const mayHandle = (one: Server): boolean => handles(one) && eventFor(one.rights, event) !== undefined
+    const server = servers.find((one) => !one.isStopped && mayHandle(one))
     if (!server) {
-      if (reason === undefined && !servers.some(handles))
+      if (servers.some(handles) && !servers.some(mayHandle)) tasks.delete(path)
+      else if (reason === undefined && !servers.some(handles))
         tasks.set(path, { ...unassigned, reason: 'no process of the role has a handler for it' })
       continue
     }

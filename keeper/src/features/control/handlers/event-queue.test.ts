@@ -4,6 +4,7 @@ import { silentLogger } from '../../../base/logger.js'
 import { readRecords } from '../../../model/read.js'
 import { Controllers } from '../../../runtime/controller.js'
 import { bySystem, transact } from '../../../runtime/transact.js'
+import { openGate } from '../../../session/rights.js'
 import { ManualClock } from '../../../session/testing/manual-clock.js'
 import { SharedLog } from '../../../session/testing/shared-log.js'
 import { eventQueue } from './event-queue.js'
@@ -16,7 +17,7 @@ async function stage(handling = { events: { 'host.lost': 0 }, schedules: {} }) {
   const [member] = new SharedLog(clock, ['n1']).members
   const actor = { member, clock, logger: silentLogger }
   const write = (plan) => transact(actor, bySystem, plan).then(settle)
-  new Controllers(actor).run(eventQueue(actor))
+  new Controllers(actor).run(eventQueue({ ...actor, access: openGate }))
   await write((tx) => tx.set('handling', 'push/ops', { v: 1, ...handling }))
   return {
     clock,

@@ -14,10 +14,13 @@ import type { Recent, Server } from './assignments.js'
 import { assign, keysOf, readServers, stillRecent } from './assignments.js'
 import type { Found } from './events-of.js'
 import { eventsOf, toldKinds } from './events-of.js'
+import { eventFor, type RightsOf, rightsIn } from './permitted.js'
 import { newestFiring, nextFiring, scheduleKey } from './schedules.js'
 
+type Options = ControllersOptions & { readonly access: RightsOf }
+
 /** Turns what happens into tasks for the roles that handle it. Tasks are written together with the position in the history. */
-export const eventQueue = (options: ControllersOptions): Controller => ({
+export const eventQueue = (options: Options): Controller => ({
   name: 'events',
   runsOn: 'leader',
   watches: [...toldKinds, 'task', 'handling', 'serves', 'stopped', 'paused'],
@@ -42,12 +45,12 @@ interface Role {
 }
 
 class EventQueue implements Reconciler {
-  readonly #options: ControllersOptions
+  readonly #options: Options
   readonly #cursor: HistoryCursor
   readonly #roles = new Map<string, Role>()
   #recent: Recent = new Map()
 
-  constructor(options: ControllersOptions, scope: Scope) {
+  constructor(options: Options, scope: Scope) {
     this.#options = options
     this.#cursor = new HistoryCursor(options, scope, 'handlers')
     for (const kind of ['handling', 'task'] as const)
@@ -96,13 +99,17 @@ class EventQueue implements Reconciler {
   /** Writes the next state of a role's tasks. Gives the time of its next firing or retry. */
   #plan(tx: Tx, role: Role, happened: readonly Happened[], recent: Recent): number {
     const { storeEpoch } = this.#options.member.status().identity
-    role.servers ??= readServers(tx.store, role.name)
+    role.servers ??= readServers(tx.store, this.#options.access, role.name)
     const tasks = new Map(role.tasks)
     const handling = this.#withoutUnserved(tx, role, role.servers, tasks)
-    for (const { revision, subject, event } of happened)
-      if (keysOf(event).some((key) => revision > (handling.events[key] ?? Number.POSITIVE_INFINITY)))
-        // Revisions come again after a restore.
-        this.#add(tasks, `${role.name}/${subject}`, event, String(storeEpoch))
+    const readers = [...role.servers.map(({ rights }) => rights), rightsIn(this.#options.access, handling)]
+    for (const { revision, subject, event } of happened) {
+      const isAsked = keysOf(event).some((key) => revision > (handling.events[key] ?? Number.POSITIVE_INFINITY))
+      const reader = isAsked ? readers.find((rights) => eventFor(rights, event)) : undefined
+      const shown = reader && eventFor(reader, event)
+      // Revisions come again after a restore.
+      if (shown) this.#add(tasks, `${role.name}/${subject}`, shown, String(storeEpoch))
+    }
     const { fired, dueAt } = this.#fire(tx, role, handling, tasks)
     assign(tx, tasks, role.servers, recent)
     if (handling !== role.handling || Object.keys(fired).length > 0) {
@@ -130,7 +137,7 @@ class EventQueue implements Reconciler {
     const without = (all: Readonly<Record<string, number>>): Record<string, number> =>
       Object.fromEntries(Object.entries(all).filter(([key]) => !gone.includes(key)))
     const handling = {
-      v: 1,
+      ...role.handling,
       events: without(role.handling.events),
       schedules: without(role.handling.schedules),
     } as const

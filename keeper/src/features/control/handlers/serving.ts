@@ -8,10 +8,12 @@ import { DEFAULT_NAMESPACE, decodeRecord } from '../../../model/records.js'
 import type { Controller, Reconciler } from '../../../runtime/controller.js'
 import type { Actor } from '../../../runtime/transact.js'
 import { bySystem, transact } from '../../../runtime/transact.js'
+import type { Rights } from '../../../session/rights.js'
 import type { CallStream } from '../../../session/stream/calls.js'
 import { sendJson } from '../../../session/stream/calls.js'
 import type { Session } from '../../../session/stream/session.js'
 import { eventKey, failedTask } from './assignments.js'
+import { deniedParts, eventFor, type RightsOf, rightsIn } from './permitted.js'
 import { faultOfSchedule, scheduleKey } from './schedules.js'
 
 const namespace = DEFAULT_NAMESPACE
@@ -26,11 +28,11 @@ export class Serving implements Controller {
   readonly name = 'handlers'
   readonly runsOn = 'every-member'
   readonly watches = ['task'] as const
-  readonly #platform: Actor
+  readonly #platform: Actor & { readonly access: RightsOf }
   /** By session id. */
-  readonly #streams = new Map<string, CallStream>()
+  readonly #streams = new Map<string, { readonly stream: CallStream; readonly rights: Rights }>()
 
-  constructor(platform: Actor) {
+  constructor(platform: Actor & { readonly access: RightsOf }) {
     this.#platform = platform
   }
 
@@ -49,23 +51,23 @@ export class Serving implements Controller {
   async serve(session: Session, body: Body, stream: CallStream): Promise<void> {
     const id = String(session.id)
     const { record, faults } = this.#recordOf(session, body)
-    for (const fault of faults) sendJson(stream, { fault })
+    for (const fault of [...faults, ...deniedParts(session.rights, record)]) sendJson(stream, { fault })
     await this.#register(session, record, stream.signal)
     stream.signal.throwIfAborted()
-    this.#streams.set(id, stream)
+    this.#streams.set(id, { stream, rights: session.rights })
     this.#giveAll(roleOf(pathOf(session.identity)), id)
     try {
       await new Promise<void>((resolve) => {
         stream.signal.addEventListener('abort', () => resolve(), { once: true })
       })
     } finally {
-      if (this.#streams.get(id) === stream) this.#streams.delete(id)
+      if (this.#streams.get(id)?.stream === stream) this.#streams.delete(id)
     }
   }
 
   /** Hands a message to a process; false when it has no stream here. */
   tell(session: string, message: object): boolean {
-    const stream = this.#streams.get(session)
+    const stream = this.#streams.get(session)?.stream
     if (stream) sendJson(stream, message)
     return stream !== undefined
   }
@@ -103,7 +105,10 @@ export class Serving implements Controller {
   }
 
   #give(task: string, { session, event, attempt }: TaskRecord): void {
-    if (session !== undefined) this.tell(session, { task, attempt, event })
+    const { stream, rights } = this.#streams.get(session ?? '') ?? {}
+    // The leader takes a task away from a process that has lost the permission.
+    const shown = rights && eventFor(rights, event)
+    if (stream && shown) sendJson(stream, { task, attempt, event: shown })
   }
 
   #recordOf(session: Session, { strategies = [], events = [], schedules = [] }: Body) {
@@ -130,6 +135,7 @@ export class Serving implements Controller {
     const record: ServesRecord = {
       v: 1,
       session: String(session.id),
+      principals: session.rights.principals,
       strategies: (strategies as unknown[]).map(String),
       events: (events as Body[]).map(({ kind, role }) => ({
         kind: String(kind),
@@ -154,8 +160,12 @@ export class Serving implements Controller {
       const before = tx.get('handling', roleOf(path))
       const kinds = record.events.map((event) => [eventKey(event), tx.store.revision('system')])
       const firings = record.schedules.map((schedule) => [scheduleKey(schedule), record.wallMs])
+      // Each process may have a principal of its own, and the record must not change with each of them.
+      const isAlike =
+        before?.principals && rightsIn(this.#platform.access, before).readScope() === session.rights.readScope()
       const after: HandlingRecord = {
         v: 1,
+        principals: (isAlike && before.principals) || session.rights.principals,
         events: { ...Object.fromEntries(kinds), ...before?.events },
         schedules: { ...Object.fromEntries(firings), ...before?.schedules },
       }

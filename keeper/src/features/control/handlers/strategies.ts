@@ -1,12 +1,15 @@
 import type { CancelTimer } from '../../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { hasRoom } from '../../../base/shares.js'
 import { readStop } from '../../../model/process.js'
 import { readRecords } from '../../../model/read.js'
+import type { ServesRecord } from '../../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { MemberCall } from '../../../runtime/member-call.js'
 import type { Platform } from '../../feature.js'
 import type { DiscoverQuestion } from '../service.js'
+import { mayAnswer, rightsIn } from './permitted.js'
 import type { Serving } from './serving.js'
 
 const namespace = DEFAULT_NAMESPACE
@@ -23,11 +26,16 @@ interface Asked {
   readonly question: DiscoverQuestion
 }
 
+interface Open {
+  readonly session: string
+  readonly resolve: (reply: Reply) => void
+}
+
 /** Asks named strategies: each question goes to a process that serves the strategy, wherever its stream is. */
 export class Strategies {
   readonly #platform: Platform
   readonly #serving: Serving
-  readonly #open = new Map<number, { readonly session: string; readonly resolve: (reply: Reply) => void }>()
+  readonly #open = new Map<number, Open>()
   /** Sessions that did not answer in time → until when others are asked first, by the monotonic clock. */
   readonly #late = new Map<string, number>()
   #ids = 0
@@ -51,7 +59,7 @@ export class Strategies {
   async choose(question: DiscoverQuestion): Promise<readonly string[]> {
     const { strategy = '' } = question
     for (let turn = 0; turn < limits.strategyTurnsMax; turn++) {
-      const { path, session } = this.#pick(strategy)
+      const { path, session } = this.#pick(strategy, question.role)
       const { names = [], reason, moved } = await this.#ask(path, { session, question })
       if (reason !== undefined) throw new KeeperError('E_STRATEGY', `strategy ${strategy}: ${reason}`)
       if (!moved) return names
@@ -70,13 +78,18 @@ export class Strategies {
   }
 
   /** In turn; those that are stopped or owe an answer last. */
-  #pick(strategy: string): { path: string; session: string } {
-    const { store } = this.#platform.member
+  #pick(strategy: string, role: string): { path: string; session: string } {
+    const { member, access } = this.#platform
+    const { store } = member
     const all = readRecords(store, namespace, 'serves').map(({ path, record }) => ({ path, ...record }))
-    const serving = all.filter(({ strategies }) => strategies.includes(strategy))
+    const serves = (one: ServesRecord, name: string): boolean =>
+      one.strategies.includes(name) && mayAnswer(rightsIn(access, one), name, role)
+    const serving = all.filter((one) => serves(one, strategy))
     if (serving.length === 0) {
-      const known = [...new Set(all.flatMap(({ strategies }) => strategies))].sort().join(', ') || 'none'
-      throw new KeeperError('E_NOT_FOUND', `no process serves the strategy ${strategy}; there are: ${known}`)
+      const names = all.flatMap((one) => one.strategies.filter((name) => serves(one, name)))
+      const known = [...new Set(names)].sort().join(', ') || 'none'
+      const whose = access.isEnforced ? ` with the permission command on ${role}` : ''
+      throw new KeeperError('E_NOT_FOUND', `no process${whose} serves the strategy ${strategy}; there are: ${known}`)
     }
     const now = this.#platform.clock.monotonic()
     for (const [session, until] of this.#late) if (until <= now) this.#late.delete(session)
@@ -93,6 +106,10 @@ export class Strategies {
     })
   }
 
+  #openAt(session: string): Open[] {
+    return [...this.#open.values()].filter((one) => one.session === session)
+  }
+
   #isLate(session: string): void {
     this.#late.set(session, this.#platform.clock.monotonic() + limits.strategyLateMs)
   }
@@ -106,14 +123,14 @@ export class Strategies {
         this.#open.delete(id)
         resolve(reply)
       }
-      if (this.#open.size >= limits.strategyAsksMax)
+      if (!hasRoom(limits.strategyAsksMax, this.#open.size, () => this.#openAt(session).length))
         return reject(new KeeperError('E_TOO_MANY', `${limits.strategyAsksMax} questions wait for strategies already`))
       this.#open.set(id, { session, resolve: finish })
       cancel = this.#platform.clock.setTimer(limits.strategyMs, () => {
         this.#isLate(session)
         this.#open.delete(id)
         // Questions behind this one cost their callers nothing where another process serves the strategy.
-        for (const other of [...this.#open.values()]) if (other.session === session) other.resolve({ moved: true })
+        for (const other of this.#openAt(session)) other.resolve({ moved: true })
         reject(
           new KeeperError('E_TIMEOUT', `strategy ${question.strategy} did not answer within ${limits.strategyMs} ms`),
         )

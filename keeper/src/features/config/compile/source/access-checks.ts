@@ -1,3 +1,4 @@
+import { doubtsOf } from '../../../../model/access-doubts.js'
 import { eachTemplate, placeholdersIn } from '../refs/placeholders.js'
 import type { Remark } from '../text/finding.js'
 import { isArray, isObject, type Json } from '../text/json.js'
@@ -21,5 +22,7 @@ export function accessProblems(lines: Json): Remark[] {
       rule: 'access/locked',
       message: 'nobody could change this file afterwards: add a line with `may: [all]` and without `on`',
     })
+  for (const { line, at, message } of isArray(lines) ? doubtsOf(lines) : [])
+    remarks.push({ severity: 'warning', rule: 'access/no-effect', pointer: `/${line}${at}`, message })
   return remarks
 }

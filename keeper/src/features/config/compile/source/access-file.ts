@@ -23,7 +23,10 @@ export const accessSchema: object = {
       on: {
         type: 'array',
         minItems: 1,
-        items: text('^[^*]+$', 'A name with all names below it, without *: push/, push/room, kv:jobs/, zk:/app.'),
+        items: text(
+          '^[^*]+$',
+          'A name with all names below it, without *: push/, push/room, kv:jobs/, zk:/app, secret:push/, source:push, strategy:nearest.',
+        ),
       },
       as: text('^[^/*]+/[^/*]+$', 'The role that `join` is for: push/room.'),
     },

@@ -1,0 +1,59 @@
+/**
+ * Limits that one client cannot use up for the others. Any client may fill the limit. A reserve above it is for the clients that
+ * have little, so a cluster with one client gets the whole limit.
+ */
+
+import { limits } from './limits.js'
+
+/** Is there room for one more, of which the client has `own()` and all have `total`? */
+export function hasRoom(max: number, total: number, own: () => number): boolean {
+  if (total < max) return true
+  const reserve = Math.max(limits.reserveMin, Math.ceil(max * limits.reserveShare))
+  return total < max + reserve && own() < Math.min(max, reserve) / limits.reserveClients
+}
+
+/** Counts what each client has open. */
+export class Shares {
+  readonly #open = new Map<string, number>()
+  #total = 0
+
+  get total(): number {
+    return this.#total
+  }
+
+  of(client: string): number {
+    return this.#open.get(client) ?? 0
+  }
+
+  hasRoom(client: string, max: number): boolean {
+    return hasRoom(max, this.#total, () => this.of(client))
+  }
+
+  /** Gives the function that ends the use. */
+  add(client: string): () => void {
+    this.#count(client, 1)
+    let isOpen = true
+    return () => {
+      if (isOpen) this.#count(client, -1)
+      isOpen = false
+    }
+  }
+
+  /** Counts `work` while it runs. Rejects with `refusal()` without room. */
+  async run<Result>(client: string, max: number, refusal: () => Error, work: () => Promise<Result>): Promise<Result> {
+    if (!this.hasRoom(client, max)) throw refusal()
+    const end = this.add(client)
+    try {
+      return await work()
+    } finally {
+      end()
+    }
+  }
+
+  #count(client: string, change: number): void {
+    const count = this.of(client) + change
+    this.#total += change
+    if (count === 0) this.#open.delete(client)
+    else this.#open.set(client, count)
+  }
+}

@@ -1,0 +1,69 @@
+/** What the operations of a change set's transaction do, as names that need a permission. */
+
+import { readRecord } from '../../model/read.js'
+import { decodeRecord, type RecordKind, type RecordTypes, recordPath } from '../../model/records.js'
+import type { Operation, StoreReader } from '../../store/types.js'
+
+/** The client needs its permission on each of the names, or with `anyOf` on one. */
+export interface Effect {
+  readonly names: readonly string[]
+  readonly anyOf?: true
+  /** This permission does as well. */
+  readonly or?: 'undo' | 'approve'
+  /** What the names are, for a client that may not read them. */
+  readonly what: string
+}
+
+type Effects = {
+  readonly [Kind in RecordKind]?: (
+    path: string,
+    before: () => RecordTypes[Kind] | undefined,
+    after: () => RecordTypes[Kind] | undefined,
+  ) => Effect | undefined
+}
+
+const bookkeeping = (): undefined => undefined
+
+const effects: Effects = {
+  config: (name) => ({ names: [name], what: 'a config that this change set changes or removes' }),
+  hold: (name) => ({ names: [name], or: 'undo', what: 'a config that this change set holds or releases' }),
+  source(_source, before, after) {
+    const [was, is] = [before, after].map((read) => new Map(Object.entries(read()?.published ?? {})))
+    const names = new Set([...(was?.keys() ?? []), ...(is?.keys() ?? [])])
+    return {
+      names: [...names].filter((name) => was?.get(name) !== is?.get(name)),
+      what: 'a config that this change set gives to a source or takes from one',
+    }
+  },
+  pending(_id, before) {
+    const parked = before()
+    // A rejected one makes room for any other.
+    if (!parked || parked.rejected) return undefined
+    const names = parked.changes.map(({ name }) => name)
+    const what = 'a config of the parked change set that this one would replace'
+    // A parked undo cannot be approved after one of its configs has changed, so it must not block that change.
+    return { names, or: 'approve', what, ...(parked.intervention && { anyOf: true }) }
+  },
+  // Only ended rollouts are deleted.
+  rollout: (_id, _before, after) => ({ names: after()?.names ?? [], what: 'a config of the rollout' }),
+  history: bookkeeping,
+  changeset: bookkeeping,
+  event: bookkeeping,
+  request: bookkeeping,
+}
+
+/** A write of any other kind is for administrators. */
+const unlisted: Effect = { names: ['_keeper/store'], what: 'the cluster' }
+
+export function effectOf(store: StoreReader, operation: Operation): Effect | undefined {
+  if (operation.kind !== 'put' && operation.kind !== 'delete') return unlisted
+  const { namespace, path, ...named } = recordPath(operation.key)
+  const kind = named.kind as RecordKind
+  const effect = effects[kind] as ((...of: unknown[]) => Effect | undefined) | undefined
+  if (!effect) return unlisted
+  return effect(
+    path,
+    () => readRecord(store, namespace, kind, path)?.record,
+    () => (operation.kind === 'put' ? decodeRecord(kind, operation.value) : undefined),
+  )
+}

@@ -1,0 +1,63 @@
+/**
+ * Who may put a secret into a config. A secret that a line names is for those with a permission on `secret:NAME`. Any other
+ * belongs to the configs that name it.
+ */
+
+import { readRecord, readRecords } from '../../model/read.js'
+import type { AccessLine, Permission } from '../../model/records/access.js'
+import type { ConfigRecord } from '../../model/records/config.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { secretUses } from '../../model/secret-uses.js'
+import type { Rights } from '../../session/rights.js'
+import type { StoreReader } from '../../store/types.js'
+import { Grants, reservedBy } from './policy.js'
+import { lacks } from './rules.js'
+
+/** Throws E_PERMISSION. Otherwise a client could send the secret of another team to a process of its own. */
+export function requireSecrets(
+  store: StoreReader,
+  rights: Rights,
+  permission: Permission,
+  { records, namespace }: { readonly records: readonly ConfigRecord[]; readonly namespace: string },
+): void {
+  if (rights.may(permission, '')) return
+  let users: ReadonlyMap<string, readonly string[]> | undefined
+  const mayOn = (name: string): boolean => rights.may(permission, name) || rights.may('publish', name)
+  for (const { name: config, secrets = [] } of records)
+    for (const { name } of secrets) {
+      if (rights.isReserved(`secret:${name}`)) {
+        // On-call takes a value back without any right on the password beside it.
+        if (mayOn(`secret:${name}`) || (permission !== 'publish' && names(store, namespace, config, name))) continue
+        throw lacks(rights, permission, `secret:${name}`)
+      }
+      users ??= usersOf(store, namespace)
+      if (users.get(name)?.some(mayOn) === false)
+        throw lacks(rights, permission, `the configs that have the secret ${name}`)
+    }
+}
+
+const names = (store: StoreReader, namespace: string, config: string, secret: string): boolean =>
+  readRecord(store, namespace, 'config', config)?.record.secrets?.some(({ name }) => name === secret) === true
+
+/** A secret that no live config names goes with the parked change sets that do, because they may be published unasked. */
+function usersOf(store: StoreReader, namespace: string): ReadonlyMap<string, readonly string[]> {
+  const parked = new Map<string, string[]>()
+  for (const { record } of readRecords(store, namespace, 'pending'))
+    for (const secret of record.rejected ? [] : (record.secrets ?? []))
+      parked.set(secret, [...(parked.get(secret) ?? []), ...record.changes.map(({ name }) => name)])
+  return new Map([...parked, ...secretUses(store, namespace)])
+}
+
+/** Warnings for the live configs that keep a secret which these lines give only to others. */
+export function foreignSecrets(store: StoreReader, lines: readonly AccessLine[]): string[] {
+  const isReserved = reservedBy(lines)
+  const holders = lines.filter(({ on = [] }) => on.some((name) => name.startsWith('secret:')))
+  const all = [...new Set(holders.map(({ who }) => who))].map((who) => new Grants(lines, [who]))
+  const isOwn = (secret: string, config: string): boolean =>
+    all.some((grants) => grants.lineFor('publish', secret) && grants.lineFor('publish', config))
+  return (all.length > 0 ? [...secretUses(store, DEFAULT_NAMESPACE)] : []).flatMap(([name, configs]) =>
+    configs
+      .filter((config) => isReserved(`secret:${name}`) && !isOwn(`secret:${name}`, config))
+      .map((config) => `${config} keeps getting the secret ${name}, though no team may publish both`),
+  )
+}

@@ -1,0 +1,57 @@
+/** Which questions and events a process may get. Any member can tell, by the principals in its record. */
+
+import { KeeperError } from '../../../base/errors.js'
+import { ACCESS_CONFIG } from '../../../model/records/access.js'
+import type { HandlerEvent, ServesRecord } from '../../../model/records/control.js'
+import { allRights, type Gate, type Rights } from '../../../session/rights.js'
+
+export type RightsOf = Pick<Gate, 'rightsOf'>
+
+/** An older keeper has checked the process by its own rules. */
+export const rightsIn = (access: RightsOf, { principals }: Pick<ServesRecord, 'principals'>): Rights =>
+  principals ? access.rightsOf(principals) : allRights
+
+const mayServe = (rights: Rights, strategy: string): boolean =>
+  !rights.isReserved(`strategy:${strategy}`) || rights.may('command', `strategy:${strategy}`)
+
+/** A strategy steers the traffic of the role that it is asked about, and sees the callers' keys. */
+export const mayAnswer = (rights: Rights, strategy: string, role: string): boolean =>
+  rights.may('command', role) && mayServe(rights, strategy)
+
+/** The event without the names that the client may not read; undefined if none is left. */
+export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | undefined {
+  const { role, configs, problem, schedule } = event
+  if (schedule !== undefined || rights.may('all', '')) return event
+  const mayRead = (name: string): boolean => rights.may('read', name)
+  const shown = {
+    ...event,
+    ...(configs && { configs: configs.filter(mayRead) }),
+    ...(problem && { problem: { ...problem, processes: problem.processes.filter(mayRead) } }),
+  }
+  if (role !== undefined) return mayRead(role) ? shown : undefined
+  if (shown.configs) return shown.configs.length > 0 ? shown : undefined
+  if (problem?.subject === ACCESS_CONFIG) return undefined
+  if (problem?.kind === 'source-refused') return mayRead(`source:${problem.subject}`) ? shown : undefined
+  // Hosts and keepers are for every reader.
+  return rights.mayBelow('read', '') ? shown : undefined
+}
+
+/** Why some handlers and strategies of a process get nothing. They are registered all the same, for a later permission. */
+export function deniedParts(rights: Rights, { strategies, events }: ServesRecord): string[] {
+  const denied = (what: string, lacked: string): string => {
+    const message = `${what} is never called: ${rights.principal} lacks the permission ${lacked}`
+    return rights.refused(new KeeperError('E_PERMISSION', message)).message
+  }
+  const maySome = (permission: 'read' | 'command'): boolean =>
+    rights.may(permission, '') || rights.mayBelow(permission, '')
+  return [
+    ...strategies.flatMap((name) => {
+      if (!mayServe(rights, name)) return denied(`the strategy ${name}`, `command on strategy:${name}`)
+      return maySome('command') ? [] : denied(`the strategy ${name}`, 'command on the roles that it chooses from')
+    }),
+    ...events.flatMap(({ kind, role }) => {
+      const mayRead = role === undefined ? maySome('read') : rights.may('read', role)
+      return mayRead ? [] : denied(`the handler of ${kind}`, `read on ${role ?? 'any name'}`)
+    }),
+  ]
+}

@@ -1,0 +1,69 @@
+/** `keeper profile off` and `on`. A client switches the processes that it may command. */
+
+import { KeeperError } from '../../base/errors.js'
+import { readRecords } from '../../model/read.js'
+import { isBy, kindOf } from '../../model/records/access.js'
+import type { ProfilingRecord } from '../../model/records/control.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { Tx } from '../../runtime/transact.js'
+import type { Rights } from '../../session/rights.js'
+import type { StoreReader } from '../../store/types.js'
+
+interface Switch {
+  readonly path: string
+  /** `push/`, `push/room/`; '' for all processes. */
+  readonly below: string
+  readonly record: ProfilingRecord
+}
+
+const readSwitches = (store: StoreReader): Switch[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'profiling').map(({ path, record }) => ({
+    path,
+    below: path.slice('off/'.length),
+    record,
+  }))
+
+/** The error for a capture of this process while profiles are off. For '': while they are off for all. */
+export function switchedOff(store: StoreReader, process: string): KeeperError | undefined {
+  const off = readSwitches(store).find(({ below }) => `${process}/`.startsWith(below))?.record
+  if (!off) return undefined
+  const why = off.reason === '' ? '' : `: ${off.reason}`
+  return new KeeperError(
+    'E_SWITCHED_OFF',
+    `profiles are off, by ${off.author}${why}; \`keeper profile on\` allows them`,
+  )
+}
+
+/** The widest switch that is off for a process that the client may read. */
+export const offFor = (store: StoreReader, rights: Rights): ProfilingRecord | undefined =>
+  readSwitches(store).find(({ below }) => rights.may('read', below) || rights.mayBelow('read', below))?.record
+
+/** Throws E_PERMISSION if profiles would stay off for a process of the client. */
+export function setProfiling(
+  tx: Tx,
+  rights: Rights,
+  { off, author, reason }: { readonly off: boolean; readonly author: string; readonly reason: string },
+): void {
+  tx.list('profiling')
+  const switches = readSwitches(tx.store)
+  const names = rights.may('command', '') ? [''] : rights.names('command').filter(isOfProcesses)
+  const isOwn = ({ below, record }: Switch): boolean =>
+    rights.may('command', below) || isBy(record.author, rights.principal)
+  const wider = switches.find((one) => !isOwn(one) && names.some((name) => name.startsWith(one.below)))
+  if (wider && !off) rights.require('command', wider.below)
+  const changed = off
+    ? names.filter((name) => !switches.some(({ below }) => below === name))
+    : switches.filter(isOwn).map(({ below }) => below)
+  if (changed.length === 0) return
+  for (const below of changed)
+    tx.set(
+      'profiling',
+      below === '' ? 'off' : `off/${below}`,
+      off ? { v: 1, author, reason, wallMs: tx.wallMs } : undefined,
+    )
+  const some = changed.includes('') ? undefined : changed
+  const text = `${author} ${off ? 'forbids' : 'allows'} profiles${some ? ` of ${some.join(', ')}` : ''}`
+  tx.note({ kind: off ? 'stopped' : 'started', text, author, reason, ...(some && { names: some }) })
+}
+
+const isOfProcesses = (name: string): boolean => name.endsWith('/') && kindOf(name) === undefined

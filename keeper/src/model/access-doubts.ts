@@ -1,0 +1,119 @@
+/** The parts of an access file that have no effect, or not the one that they seem to have. Pure. */
+
+import { type AccessLine, kindOf, type NameKind, type Permission } from './records/access.js'
+
+export interface Doubt {
+  /** Index of the line. */
+  readonly line: number
+  /** JSON pointer of the part, within its line. */
+  readonly at: string
+  readonly message: string
+}
+
+type Part = readonly [at: string, message: string]
+
+/** The permissions that mean something on each kind of name. */
+const permissionsOn: Readonly<Record<NameKind | 'plain', readonly Permission[]>> = {
+  plain: ['read', 'publish', 'undo', 'approve', 'command', 'deploy', 'agent'],
+  kv: ['read', 'write'],
+  zk: ['read', 'write'],
+  secret: ['read', 'publish', 'write', 'undo', 'approve'],
+  source: ['read', 'publish', 'undo', 'approve', 'deploy'],
+  strategy: ['command'],
+}
+
+/** `lines` need not fit the schema. */
+export const doubtsOf = (lines: readonly unknown[]): Doubt[] =>
+  lines.flatMap((one, line) =>
+    (isLine(one) ? [...invisible(one), ...ofWho(one), ...ofAs(one), ...ofOn(one)] : []).map(([at, message]) => ({
+      line,
+      at,
+      message,
+    })),
+  )
+
+function isLine(value: unknown): value is AccessLine {
+  const { who, may, on = [], as = '' } = (value ?? {}) as Partial<AccessLine>
+  return Array.isArray(may) && Array.isArray(on) && [who, as, ...on].every((one) => typeof one === 'string')
+}
+
+const unseen = /(?! )[\p{C}\p{Z}\p{Default_Ignorable_Code_Point}]|^ | $/u
+
+function invisible({ who, as = '', on = [] }: AccessLine): Part[] {
+  const texts: Part[] = [['/who', who], ['/as', as], ...on.map((name, at): Part => [`/on/${at}`, name])]
+  return texts.flatMap(([at, text]): Part[] => {
+    const code = unseen.exec(text)?.[0].codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')
+    if (code === undefined) return []
+    const shown = text.replace(new RegExp(unseen, 'gu'), '·')
+    return [
+      [
+        at,
+        `"${shown}" has the invisible character U+${code}, so it does not match the name that it looks like: remove it`,
+      ],
+    ]
+  })
+}
+
+function ofWho({ who }: AccessLine): Part[] {
+  if (unseen.test(who)) return []
+  if (who.startsWith('token:') && !/^token:[\p{L}\p{N}_.@*-]+$/u.test(who))
+    return [
+      [
+        '/who',
+        `no token can be ${who}: a name has letters, digits, "_", ".", "@" and "-", and each needs its own line`,
+      ],
+    ]
+  if (who.startsWith('role:') && !who.includes('*') && !/^role:[^/]+\/[^/]+$/.test(who))
+    return [['/who', `no process is ${who}: write role:CLUSTER/ROLE or role:CLUSTER/*`]]
+  return []
+}
+
+function ofAs({ may, on, as }: AccessLine): Part[] {
+  if (as === undefined) return []
+  if (may.length === 0) return [['/as', '`as` has no effect: an empty `may` shuts the principal out of everything']]
+  if (may.includes('all') && !on)
+    return [
+      [
+        '/as',
+        `\`as\` does not limit \`all\`, so this line makes an administrator: write \`may: [join]\`, or \`on: [${as}]\``,
+      ],
+    ]
+  return may.includes('join') ? [] : [['/as', '`as` has no effect without `join`: `on` limits the other permissions']]
+}
+
+function ofOn({ may, on }: AccessLine): Part[] {
+  if (!on) return []
+  if (may.length === 0) return [['/on', '`on` has no effect: an empty `may` shuts the principal out of everything']]
+  if (may.every((one) => one === 'join'))
+    return [['/on', '`on` has no effect on `join`, which is for the role in `as`']]
+  const meant = (name: string): readonly Permission[] => permissionsOn[kindOf(name) ?? 'plain']
+  const names = on.flatMap((name, at): Part[] => {
+    const isUsed = may.includes('all') || meant(name).some((one) => may.includes(one))
+    const fault = faultOf(name) ?? (isUsed ? undefined : `it takes ${meant(name).join(', ')}`)
+    return fault === undefined ? [] : [[`/on/${at}`, `${name} has no effect in this line: ${fault}`]]
+  })
+  const unused = may.flatMap((one, at): Part[] =>
+    one === 'all' || one === 'join' || on.some((name) => meant(name).includes(one))
+      ? []
+      : [
+          [
+            `/may/${at}`,
+            `\`${one}\` has no effect on these names: it is for ${one === 'write' ? 'kv:, zk: and secret:' : 'configs and roles'}`,
+          ],
+        ],
+  )
+  return names.length > 0 ? names : unused
+}
+
+/** Why nothing has this name. */
+function faultOf(name: string): string | undefined {
+  const kind = kindOf(name)
+  if (kind === 'zk')
+    return /^zk:(?:\/|$)/.test(name) ? undefined : 'a path of ZooKeeper begins with a slash, as in zk:/app'
+  if (kind !== undefined) return undefined
+  if (/^[^/]*:/.test(name)) return 'the kinds of names are kv:, zk:, secret:, source: and strategy:'
+  if (/^\.?\/|\/\/|,/.test(name)) return 'write one name such as push/ or push/room'
+  if (name.startsWith('_keeper/roles')) return 'name the role itself, which covers its file'
+  if (/^_keeper\/(?!agent|strategies|settings|$)/.test(name)) return 'the files of the cluster need `all` without `on`'
+  return undefined
+}

@@ -1,0 +1,16 @@
+import type { StoreReader } from '../store/types.js'
+import { readConfigs } from './read.js'
+import { stagedOf } from './rollout/record.js'
+
+/** Secret → the live configs that name it, sorted. */
+export function secretUses(store: StoreReader, namespace: string): ReadonlyMap<string, readonly string[]> {
+  const uses = new Map<string, string[]>()
+  for (const { record } of readConfigs(store, namespace)) {
+    // Until its rollout ends, the revision before is live, too.
+    const staged = stagedOf(store, namespace, record)
+    const before = staged?.rollout.record.ended ? undefined : staged?.before?.record
+    const names = [...(record.secrets ?? []), ...(before?.secrets ?? [])].map(({ name }) => name)
+    for (const name of new Set(names)) uses.set(name, [...(uses.get(name) ?? []), record.name].sort())
+  }
+  return uses
+}
