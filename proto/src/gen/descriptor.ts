@@ -2048,6 +2048,14 @@ export const descriptor: object = {
         "applied": {
          "type": "uint32",
          "id": 8
+        },
+        "source": {
+         "type": "string",
+         "id": 9
+        },
+        "sourceReadable": {
+         "type": "bool",
+         "id": 10
         }
        }
       },
@@ -3846,6 +3854,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 2
+        },
+        "source": {
+         "type": "string",
+         "id": 3
         }
        }
       },
@@ -3870,6 +3882,10 @@ export const descriptor: object = {
         "revision": {
          "type": "uint64",
          "id": 5
+        },
+        "source": {
+         "type": "string",
+         "id": 6
         }
        }
       },

@@ -1,5 +1,6 @@
-import type { LiveFile__Output } from '@keeper/proto'
+import type { FilesRequest, LiveFile__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
+import { plainName } from '../../model/sources.js'
 import type { Context } from './context.js'
 import { untilAnswered } from './repeating.js'
 
@@ -12,19 +13,21 @@ export interface LiveText {
   readonly revision: string
 }
 
-/** Of these configs, the base of each first; of all when there are none. Rejects E_NOT_FOUND. */
-export function fetchFiles(context: Context, names: readonly string[]): Promise<LiveText[]> {
-  return untilAnswered((reached) => fetchOnce(context, names, reached), context)
+/** Of these configs, the base of each first; of all when there are none. `source` leaves out all others. Rejects E_NOT_FOUND. */
+export function fetchFiles(context: Context, names: readonly string[], source = ''): Promise<LiveText[]> {
+  return untilAnswered((reached) => fetchOnce(context, { names: [...names], source }, reached), context)
 }
 
-async function fetchOnce(context: Context, names: readonly string[], reached: () => void): Promise<LiveText[]> {
+async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => void): Promise<LiveText[]> {
   const { client, namespace, signal } = context
-  const stream = await client.watch<LiveFile__Output>('changes', 'Files', { namespace, names: [...names] })
+  const stream = await client.watch<LiveFile__Output>('changes', 'Files', { namespace, ...wanted })
   reached()
   signal.addEventListener('abort', () => stream.cancel())
   const files: LiveText[] = []
   let pieces: Buffer[] = []
-  for await (const { path, bytes, last, config, revision } of stream) {
+  for await (const { path, bytes, last, config, revision, source } of stream) {
+    if (wanted.source && source === '')
+      throw new KeeperError('E_UNSUPPORTED', 'this keeper cannot choose files by their source: upgrade it')
     pieces.push(bytes)
     if (!last) continue
     files.push({ path, bytes: Buffer.concat(pieces), config, revision })
@@ -36,7 +39,8 @@ async function fetchOnce(context: Context, names: readonly string[], reached: ()
 
 /** The file with the config's own name, which the others are laid over. */
 export function baseOf(name: string, files: readonly LiveText[]): LiveText | undefined {
+  const stem = plainName(name)
   const isBase = ({ path }: LiveText) =>
-    path.startsWith(`${name}.`) && !path.slice(name.length + 1).includes('.') && !path.slice(name.length).includes('/')
+    path.startsWith(`${stem}.`) && !path.slice(stem.length + 1).includes('.') && !path.slice(stem.length).includes('/')
   return files.find(isBase) ?? files[0]
 }

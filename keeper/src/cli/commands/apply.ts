@@ -1,5 +1,4 @@
 import { stat } from 'node:fs/promises'
-import { resolve } from 'node:path'
 import { createInterface } from 'node:readline/promises'
 import type { ApplyHeader, ApplyResponse__Output, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
@@ -8,6 +7,7 @@ import { placeOf } from '../../base/host.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type Context, withContext } from '../client/context.js'
 import { sendTree } from '../client/send-tree.js'
+import { sourceHeader } from '../client/stored-name.js'
 import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
 import { waitForPublished, waitForUnchanged } from '../client/waiting-for-rollout.js'
 import { readPlanFile } from '../files/plan-file.js'
@@ -70,7 +70,8 @@ interface Sending {
 }
 
 /** A directory as it is now, or the files of a plan as they were. */
-async function whatToSend(path: string, options: Options, { namespace }: Context): Promise<Sending> {
+async function whatToSend(path: string, options: Options, context: Context): Promise<Sending> {
+  const { namespace } = context
   const { reason, dryRun = false } = options
   const maxAffected = maxAffectedOf(options)
   const limit = maxAffected === undefined ? {} : { maxAffected }
@@ -79,7 +80,8 @@ async function whatToSend(path: string, options: Options, { namespace }: Context
     (found) => found.isFile(),
     () => false,
   )
-  if (!isFile) return { header: { ...(await headerOf(path, options)), ...common }, tree: await readDirectory(path) }
+  if (!isFile)
+    return { header: { ...(await headerOf(context, path, options)), ...common }, tree: await readDirectory(path) }
   if (options.source !== undefined || options.takeover || options.release.length > 0)
     throw new KeeperError('E_INVALID_ARGUMENT', 'a plan has its --source, --takeover and --release: make it with those')
   const { header, tree } = await readPlanFile(path)
@@ -89,11 +91,10 @@ async function whatToSend(path: string, options: Options, { namespace }: Context
   return { header: { ...header, author: await authorOf(), ...common, refuseTypeChanges: false }, tree }
 }
 
-const headerOf = async (dir: string, options: Options): Promise<ApplyHeader> => ({
-  source: options.source ?? `dir:${resolve(dir)}`,
+const headerOf = async (context: Context, dir: string, options: Options): Promise<ApplyHeader> => ({
+  ...(await sourceHeader(context, dir, options)),
   author: await authorOf(dir),
   takeover: options.takeover ?? false,
-  release: options.release,
   gitCommit: await commitOf(dir),
   refuseTypeChanges: !options.acceptTypes,
   place: placeOf(dir),

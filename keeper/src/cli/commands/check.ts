@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import type { TestReport } from '../../features/config/compile/config/expectations.js'
-import { settingsName } from '../../features/config/compile/source/settings.js'
 import type { CompileOutput, SourceFile, SourceTree } from '../../features/config/compile/types.js'
+import { SETTINGS_CONFIG } from '../../model/sources.js'
 import { withContext } from '../client/context.js'
 import { compileDirectory, printFound } from '../files/compiled.js'
 import { readDirectory } from '../files/read-directory.js'
@@ -48,7 +48,7 @@ Tests stand in _keeper/tests/*.yaml, a list of:
         const found = [...compiled.diagnostics, ...tests.diagnostics]
         printFound(output, found, dir)
         const errors = found.filter((one) => one.severity === 'error').length
-        const configs = compiled.configs.filter(({ name }) => name !== settingsName).length
+        const configs = compiled.configs.filter(({ name }) => name !== SETTINGS_CONFIG).length
         printVerdict(output, configs, tests, errors)
         return errors === 0 ? ExitCode.done : ExitCode.invalidConfig
       }),

@@ -4,6 +4,7 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { diffValues } from '../../features/config/compile/diff/diff.js'
 import { type Context, withContext } from '../client/context.js'
+import { storedName } from '../client/stored-name.js'
 import { readDirectory } from '../files/read-directory.js'
 import { parseAs, parseRevision } from '../input/arguments.js'
 import { paint } from '../output/output.js'
@@ -32,7 +33,8 @@ export function diffCommand(): Command {
     )
     .action(
       withContext<Options, [string, string | undefined, string | undefined]>(
-        async (context, [name, from, to], options) => {
+        async (context, [given, from, to], options) => {
+          const name = await storedName(context, given)
           if (options.live !== undefined) {
             if (from !== undefined || options.as !== undefined)
               throw new KeeperError('E_INVALID_ARGUMENT', '--live takes a name alone')

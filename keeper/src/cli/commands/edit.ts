@@ -5,6 +5,7 @@ import { decodeSource } from '../../features/config/compile/text/text.js'
 import { type Context, withContext } from '../client/context.js'
 import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
 import { sendEdit } from '../client/send-edit.js'
+import { storedName } from '../client/stored-name.js'
 import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { Draft } from '../files/editor.js'
@@ -30,9 +31,10 @@ export function editCommand(): Command {
       '\nExamples:\n  keeper edit push/room --reason "fewer connections until the disk is replaced"\n  EDITOR="code --wait" keeper edit push/room --file push/room@zone=bj.yaml --reason "only in bj" --wait 100%\n  keeper pull push/room -o config/push/room.yaml && keeper release push/room     take it into the source, then let go',
     )
     .action(
-      withContext<Options, [string]>(async (context, [name], options) => {
+      withContext<Options, [string]>(async (context, [given], options) => {
         const wait = parseWait(options, context.output)
         const maxAffected = maxAffectedOf(options)
+        const name = await storedName(context, given)
         const file = fileOf(name, options.file, await fetchFiles(context, [name]))
         const { live } = await fetchLive(context, name)
         const header: EditHeader = {

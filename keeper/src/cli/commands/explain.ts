@@ -2,6 +2,7 @@ import type { ExplainedLayer__Output, ExplainResponse__Output, Explanation__Outp
 import { Command } from 'commander'
 import { oneLine } from '../../base/one-line.js'
 import { withContext } from '../client/context.js'
+import { storedName } from '../client/stored-name.js'
 import { parseAs } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
@@ -20,8 +21,10 @@ export function explainCommand(): Command {
       '\nExamples:\n  keeper explain push/room#/redis/addr --as room-7\n  keeper explain push/room --as cluster=push,role=room,zone=bj',
     )
     .action(
-      withContext<{ as?: string }, [string]>(async ({ client, output, namespace }, [which], options) => {
-        const [name = '', pointer = ''] = which.split(/#(.*)/s)
+      withContext<{ as?: string }, [string]>(async (context, [which], options) => {
+        const { client, output, namespace } = context
+        const [given = '', pointer = ''] = which.split(/#(.*)/s)
+        const name = await storedName(context, given)
         const request = { namespace, name, pointer, ...parseAs(options.as) }
         const found = await client.call<ExplainResponse__Output>('changes', 'Explain', request)
         if (output.json) output.value(plain(found))
@@ -45,7 +48,9 @@ function explanationLines(
   indent: string,
 ): string[] {
   const [from, ...below] = layers
-  const value = valueJson === '' ? 'not there' : cut(valueJson)
+  const absent =
+    indent !== '' && layers.length === 0 ? 'not in the source of the config that refers to it' : 'not there'
+  const value = valueJson === '' ? absent : cut(valueJson)
   return [
     `${indent}${paint(output, 'bold', `${indent === '' ? '' : name}${indent === '' && pointer !== '' ? '' : '#'}${pointer}`)} ${value}`,
     ...(from ? [`${indent}  ${from.effect === 'deleted' ? 'deleted in' : 'from'} ${layerWords(output, from)}`] : []),

@@ -2,6 +2,7 @@ import type { ConfigView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { withContext } from '../client/context.js'
+import { storedName } from '../client/stored-name.js'
 import { atPointer, parseAs, parseRevision } from '../input/arguments.js'
 import { markOld } from '../output/old.js'
 
@@ -31,8 +32,10 @@ export function getCommand(): Command {
       '\nExamples:\n  keeper get push/room\n  keeper get push/room --as room-7 --path /redis/addr --raw\n  keeper get push/room#/redis/addr\n  keeper get push/room --revision ~1',
     )
     .action(
-      withContext<Options, [string]>(async ({ client, output, namespace }, [which], options) => {
-        const [name = '', inName] = which.split(/#(.*)/s)
+      withContext<Options, [string]>(async (context, [which], options) => {
+        const { client, output, namespace } = context
+        const [given = '', inName] = which.split(/#(.*)/s)
+        const name = await storedName(context, given)
         const { path = inName } = options
         const view = await client.call<ConfigView__Output>('configs', 'Get', {
           name,

@@ -9,6 +9,7 @@ import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { few } from '../../base/few.js'
 import { type Context, withContext } from '../client/context.js'
+import { storedName } from '../client/stored-name.js'
 import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { parseRevision } from '../input/arguments.js'
@@ -40,7 +41,8 @@ function historyCommand(): Command {
       '\nExamples:\n  keeper history push/room\n  keeper history push/room --limit 3 --diff\n  keeper history --changesets --output json',
     )
     .action(
-      withContext<HistoryOptions, [string | undefined]>(async (context, [name], options) => {
+      withContext<HistoryOptions, [string | undefined]>(async (context, [given], options) => {
+        const name = given && (await storedName(context, given))
         const { limit, diff = false, changesets = false } = options
         if (!/^\d{1,6}$/.test(limit))
           throw new KeeperError('E_INVALID_ARGUMENT', `--limit: expected a whole number from 1 on, got "${limit}"`)
@@ -139,7 +141,7 @@ function rollbackCommand(): Command {
     .action(
       withContext<RollbackOptions, [string]>(async (context, [name], options) => {
         const wait = parseWait(options, context.output)
-        const result = await goBack(context, name, options)
+        const result = await goBack(context, await storedName(context, name), options)
         const code = printPublished(context.output, result)
         if (code !== 0 || !wait || !result.changed) return code
         return waitForPublished(context, result, wait)
@@ -179,7 +181,9 @@ function releaseCommand(): Command {
     .argument('<name>', 'config, e.g. push/room')
     .addHelpText('after', '\nExamples:\n  keeper release push/room')
     .action(
-      withContext<object, [string]>(async ({ client, output, namespace }, [name]) => {
+      withContext<object, [string]>(async (context, [given]) => {
+        const { client, output, namespace } = context
+        const name = await storedName(context, given)
         const { released } = await client.call<{ released: boolean }>('configs', 'Release', {
           name,
           namespace,

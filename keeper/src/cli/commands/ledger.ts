@@ -6,6 +6,7 @@ import { pathOf } from '../../model/process.js'
 import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
 import { following } from '../client/repeating.js'
+import { storedName } from '../client/stored-name.js'
 
 import { markOld } from '../output/old.js'
 import { ago, type Output, paint, table } from '../output/output.js'
@@ -21,7 +22,8 @@ export function ledgerCommand(): Command {
     .option('--follow', 'go on with every change')
     .addHelpText('after', '\nExamples:\n  keeper ledger push/room\n  keeper ledger push/room --follow')
     .action(
-      withContext<{ follow?: boolean }, [string | undefined]>(async (context, [name], options) => {
+      withContext<{ follow?: boolean }, [string | undefined]>(async (context, [given], options) => {
+        const name = given && (await storedName(context, given))
         const { client, output, namespace } = context
         const request = { name: name ?? '', namespace }
         if (!options.follow) {

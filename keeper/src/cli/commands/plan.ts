@@ -6,6 +6,7 @@ import { placeOf } from '../../base/host.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type Context, withContext } from '../client/context.js'
 import { sendTree } from '../client/send-tree.js'
+import { sourceHeader } from '../client/stored-name.js'
 import { writePlanFile } from '../files/plan-file.js'
 import { readDirectory } from '../files/read-directory.js'
 import { parseShare } from '../input/arguments.js'
@@ -54,12 +55,11 @@ export function planCommand(): Command {
     )
 }
 
-const headerOf = async (dir: string, options: Options, { namespace }: Context): Promise<ApplyHeader> => ({
-  source: options.source ?? `dir:${resolve(dir)}`,
+const headerOf = async (dir: string, options: Options, context: Context): Promise<ApplyHeader> => ({
+  ...(await sourceHeader(context, dir, options)),
   author: await authorOf(dir),
-  namespace,
+  namespace: context.namespace,
   takeover: options.takeover ?? false,
-  release: options.release,
   gitCommit: await commitOf(dir),
   ...(options.maxAffected !== undefined && { maxAffected: parseShare('--max-affected', options.maxAffected) }),
   place: placeOf(dir),

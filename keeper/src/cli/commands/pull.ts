@@ -6,10 +6,12 @@ import { makeFolder } from '../../base/make-folder.js'
 import { readTree } from '../../features/config/compile/source/read-tree.js'
 import { type Context, withContext } from '../client/context.js'
 import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
+import { storedName } from '../client/stored-name.js'
 
 interface Options {
   o?: string
   all?: string
+  source?: string
 }
 
 /** `keeper pull`: the texts of what is live, back into files. */
@@ -22,15 +24,17 @@ export function pullCommand(): Command {
       'write its base to this file, or all of its files below this folder; without it to the terminal',
     )
     .option('--all <dir>', 'write every live file below this directory')
+    .option('--source <name>', 'only the files of this source')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper pull push/room\n  keeper pull push/room -o config/push/room.yaml\n  keeper pull --all ./config && git diff',
+      '\nExamples:\n  keeper pull push/room\n  keeper pull push/room -o config/push/room.yaml\n  keeper pull --all ./config && git diff\n  keeper pull --all ./billing --source billing',
     )
     .action(
-      withContext<Options, [string | undefined]>(async (context, [name], options) => {
-        if ((name === undefined) === (options.all === undefined))
+      withContext<Options, [string | undefined]>(async (context, [given], options) => {
+        if ((given === undefined) === (options.all === undefined))
           throw new KeeperError('E_INVALID_ARGUMENT', 'give a config, or --all DIR')
-        const files = await fetchFiles(context, name === undefined ? [] : [name])
+        const name = given && (await storedName(context, given, options.source))
+        const files = await fetchFiles(context, name === undefined ? [] : [name], options.source)
         if (options.all !== undefined) return pullAll(context, options.all, files)
         await pullOne(context, name ?? '', files, options.o)
         return 0
@@ -61,6 +65,10 @@ async function pullAll(context: Context, dir: string, files: readonly LiveText[]
   await makeFolder(dir)
   const changed = await writeAll(dir, files)
   tell(context, dir, changed, files)
+  if (files.some(({ path }) => path.startsWith('_sources/')))
+    context.output.error(
+      `note · sources have files of the same name, so some are in ${join(dir, '_sources')}: --source NAME gives one source`,
+    )
   const live = new Set(files.map(({ path }) => path))
   const extra = (await readTree(dir)).files.map(({ path }) => path).filter((path) => !live.has(path))
   const { output } = context

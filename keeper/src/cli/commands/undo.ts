@@ -9,6 +9,7 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
+import { storedName } from '../client/stored-name.js'
 import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
@@ -42,7 +43,7 @@ export function undoCommand(): Command {
       withContext<Options, [string | undefined]>(async (context, [what = ''], options) => {
         const { output } = context
         const wait = parseWait(options, output)
-        const changeSet = await whichChangeSet(context, what, options)
+        const changeSet = await whichChangeSet(context, await storedName(context, what), options)
         if (changeSet === undefined) return ExitCode.failed
         const result = await takeBack(context, changeSet, options)
         const code = printPublished(output, result)

@@ -7,6 +7,7 @@ import type {
 import { Command } from 'commander'
 import { type Context, withContext } from '../client/context.js'
 import { following } from '../client/repeating.js'
+import { storedName } from '../client/stored-name.js'
 import { parseAs } from '../input/arguments.js'
 
 /** `keeper watch`: one JSON line per update, beginning with the value as it is. */
@@ -20,7 +21,8 @@ export function watchCommand(): Command {
       '\nExamples:\n  keeper watch push/room\n  keeper watch push/room --as cluster=push,role=room,zone=bj | jq .value',
     )
     .action(
-      withContext<{ as?: string }, [string]>(async (context, [name], options) => {
+      withContext<{ as?: string }, [string]>(async (context, [given], options) => {
+        const name = await storedName(context, given)
         const request = { name, namespace: context.namespace, ...parseAs(options.as) }
         await sayWhenAbsent(context, name)
         for await (const view of views(context, request)) {

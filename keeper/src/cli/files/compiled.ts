@@ -38,7 +38,7 @@ const progressMs = 250
 export const printFound = (output: Output, diagnostics: readonly Diagnostic[], dir: string): void =>
   printDiagnostics(output, diagnostics.map(asWire), dir)
 
-const asWire = (diagnostic: Diagnostic) => ({
+const asWire = ({ missingRef: _, ...diagnostic }: Diagnostic) => ({
   ...diagnostic,
   line: diagnostic.line ?? 0,
   column: diagnostic.column ?? 0,

@@ -4,6 +4,7 @@ import { ANONYMOUS, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Grants, needed } from './policy.js'
 import { type Asker, lacks, type Rule } from './rules.js'
+import { isOfSource, lackedSource, mayOnSource, type SourceUse } from './sources.js'
 import { table } from './table.js'
 
 /** What a client needs of the gate that identified it. */
@@ -42,7 +43,17 @@ export class Client implements Rights, Asker {
 
   may(permission: Permission, name: string): boolean {
     const grants = this.#grants()
-    return !(grants instanceof KeeperError) && grants.lineFor(permission, name) !== undefined
+    if (grants instanceof KeeperError) return false
+    return isOfSource(name)
+      ? mayOnSource(this, grants, permission, name)
+      : grants.lineFor(permission, name) !== undefined
+  }
+
+  requireSource(use: SourceUse): void {
+    const grants = this.#grants()
+    if (grants instanceof KeeperError) throw this.refused(grants)
+    const lacked = lackedSource(this, grants, use)
+    if (lacked !== undefined) throw lacks(this, use.permission, lacked)
   }
 
   names(permission: Permission): readonly string[] {

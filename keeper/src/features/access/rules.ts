@@ -9,12 +9,15 @@ import { parseSelector, selectPaths } from '../../model/selector.js'
 import { id64 } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
+import type { SourceUse } from './sources.js'
 
 /** The client that a rule is applied to. */
 export interface Asker extends Pick<Rights, 'principal' | 'may' | 'mayBelow' | 'require' | 'refused'> {
   readonly store: StoreReader
   /** On any name. */
   maySome(permission: Permission): boolean
+  /** Throws unless the client may apply or plan a directory as this source. */
+  requireSource(use: SourceUse): void
 }
 
 /** What one operation demands. */

@@ -6,6 +6,7 @@ import type { Member } from '../../node/types.js'
 import { type Calls, uint } from '../../session/grpc/calls.js'
 import type { AccessGate } from './gate.js'
 import { Grants, needed } from './policy.js'
+import { isOfSource } from './sources.js'
 import type { Tokens } from './tokens.js'
 
 /** keeper.v1.Access: tokens, and what the access file says of a principal. */
@@ -46,6 +47,12 @@ function verdict(gate: AccessGate, tokens: Tokens, { who, action, name }: CheckA
     return { allowed: true, reason: 'the token of `keeper access init` may do all' }
   const { lines = [] } = gate
   const grants = new Grants(lines, [who])
+  if (isOfSource(name) && !grants.shutOutBy) {
+    if (!gate.rightsOf([who]).may(permission, name))
+      return { allowed: false, reason: `no line gives ${who} ${permission} on ${name}, by name or by its source` }
+    if (!grants.lineFor(permission, name))
+      return { allowed: true, reason: 'by the permission on its source, or on all configs of that source' }
+  }
   const found = grants.shutOutBy ?? grants.lineFor(permission, name)
   if (found) {
     const line = lines.indexOf(found) + 1

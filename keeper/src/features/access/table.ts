@@ -19,6 +19,7 @@ import {
   requireTxn,
   type Wanted,
 } from './rules.js'
+import type { SourceUse } from './sources.js'
 import * as views from './views.js'
 
 type Body = Readonly<Record<string, unknown>>
@@ -126,6 +127,8 @@ export const table: Readonly<Record<string, Rule>> = {
       }
     },
   },
+  /** The source that a directory is applied or planned as. */
+  source: { needs: ['read', 'publish', 'deploy'], check: (use: SourceUse, asker) => asker.requireSource(use) },
   'Changes.Follow': {
     needs: ['read', 'publish', 'deploy', 'undo'],
     check: ({ names }: Wire.FollowRequest__Output, asker) => requireKnown(names.length > 0 ? names : [''], asker),

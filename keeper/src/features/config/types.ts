@@ -219,6 +219,8 @@ export interface EditRequest extends ChangeRequest {
   /** Of the config whose text was edited. */
   readonly baseRevision: number
   readonly compile: (tree: SourceTree) => Promise<CompileOutput>
+  /** Gets the result of each attempt, with the diagnostics that the client may read. */
+  readonly onCompiled?: (output: CompileOutput) => void
 }
 
 export interface ReleaseRequest {

@@ -155,7 +155,7 @@ export interface ParkedIntervention {
   readonly holds: readonly string[]
   /** Id of the change set that it takes back. */
   readonly undoes?: string
-  /** Revision of all the configs that an edit was compiled with: none may have been published since. */
+  /** Revision at which an edit was compiled: no config of its source may have been published since. */
   readonly compiledAt?: number
 }
 

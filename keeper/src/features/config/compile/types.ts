@@ -29,6 +29,8 @@ export interface Diagnostic {
   readonly pointer?: string
   /** What is wrong and what was expected, one line: `expected integer, got "lots"`. */
   readonly message: string
+  /** Of the rule `ref/missing`: where the reference leads. */
+  readonly missingRef?: { readonly name: string; readonly pointer: string }
 }
 
 export type CompiledOverlay = ConfigOverlay

@@ -13,6 +13,7 @@ import {
 import type { Route } from '../../../http/listener.js'
 import { LongPolls } from '../../../http/long-polls.js'
 import { readJson } from '../../../http/query.js'
+import { isOwnFile } from '../../../model/sources.js'
 import { publicError } from '../../../session/grpc/wire-status.js'
 import { allRights, askWhileOpen, type Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
@@ -135,6 +136,8 @@ export class ConfigsHttp implements Route {
           response,
         )
     if (!seen) return notModified(first)
+    // An own file may pass to another source during the wait.
+    if (isOwnFile(question.name)) rights.ask('http config', question)
     if (reader && !('error' in seen)) push.readers.sent(reader, seen)
     return this.#answer(question.name, seen)
   }

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { systemClock } from '../../../base/clock.js'
 import { limits } from '../../../base/limits.js'
+import { historyKey, historyRevisions } from '../../../model/history.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import { encodeRecord, recordKey } from '../../../model/records.js'
 import { scopeOf } from '../../../runtime/testing/scope.js'
-import { historyKey, historyRevisions } from '../records/view.js'
 import { compiled, type Files, makeShop, put, type Shop } from '../testing/shop.js'
 import { BlobCollector } from '../upkeep/blob-collector.js'
 
@@ -183,13 +183,14 @@ describe('a parked intervention', () => {
     expect(await approve(shop, parked?.id)).toMatchObject({ changed: true })
   })
 
-  test('of an edit is stale once anything was published that it was not compiled with', async () => {
+  test('of an edit is stale once its source has published, whatever other sources publish', async () => {
     const shop = await withRoom()
     const { parked } = await edit(shop, 'push/room', { 'push/room.yaml': '{}\n' })
     await shop.publish({ 'center/a.yaml': 'a: 1\n' }, { source: 'dir:b' })
+    await shop.publish({ ...room(1), 'push/common.yaml': 'addr: b\n' })
     await expect(approve(shop, parked?.id)).rejects.toMatchObject({
       code: 'E_PENDING_STALE',
-      details: { names: ['center/a'] },
+      details: { names: ['push/common'] },
     })
   })
 
@@ -197,7 +198,7 @@ describe('a parked intervention', () => {
     const shop = await withRoom()
     const ids: (string | undefined)[] = []
     for (const a of [1, 1, 2]) {
-      await shop.publish({ 'center/a.yaml': `a: ${a}\n` }, { source: 'dir:b' })
+      await shop.publish({ ...room(1), 'push/common.yaml': `addr: ${a}\n` })
       ids.push((await edit(shop, 'push/room', { 'push/room.yaml': '{}\n' })).parked?.id)
     }
     expect([ids[1] === ids[0], ids[2] === ids[0], parkedIn(shop).map(({ id }) => id)]).toEqual([true, false, [ids[2]]])

@@ -10,9 +10,10 @@ import type { Rollout } from '../../../model/rollout/record.js'
 import type { Draft } from '../../../model/rollout/staging.js'
 import { deployGuards, onTheirWay } from '../../../model/rollout/staging.js'
 import { writeEnd, writeLastStep } from '../../../model/rollout/writes.js'
+import { prefixOf } from '../../../model/sources.js'
 import { Writes } from '../../../model/writes.js'
 import { blobsOf, digestOf } from '../records/digest.js'
-import { ownersOf, prefixOf } from '../records/owners.js'
+import { ownersOf, sourceFinder } from '../records/owners.js'
 import { writeDrafts, writeHold } from '../records/writes.js'
 import type { ChangeSetPlan, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
@@ -101,11 +102,13 @@ export const draftsOf = (view: PublishView, content: readonly ConfigRecord[], ch
     return { record: { ...parked, variants: carryRevisions(parked, before), changeSet }, before }
   })
 
-/** Configs that were published after the intervention was compiled. */
-export const publishedSince = (view: PublishView, { compiledAt }: ParkedIntervention): string[] =>
-  compiledAt === undefined
-    ? []
-    : view.configs().flatMap(({ record, modRevision }) => (modRevision > compiledAt ? [record.name] : []))
+/** Configs of the same source that were published after the intervention was compiled. */
+export function publishedSince(view: PublishView, { compiledAt, holds: [edited = ''] }: ParkedIntervention): string[] {
+  if (compiledAt === undefined) return []
+  const sourceOf = sourceFinder(view)
+  const newer = view.configs().flatMap(({ record, modRevision }) => (modRevision > compiledAt ? [record.name] : []))
+  return newer.filter((name) => sourceOf(name) === sourceOf(edited))
+}
 
 /**
  * Ends a rollout that `drafts` take back. Its source counts as not having published it. Otherwise a corrected program

@@ -1,13 +1,14 @@
 import { expect, test, vi } from 'vitest'
 import { limits } from '../../../base/limits.js'
+import { historyRevisions } from '../../../model/history.js'
 import { scopeOf } from '../../../runtime/testing/scope.js'
 import { surplusEvents } from '../../timeline/timeline.js'
 import { digestOf } from '../records/digest.js'
-import { historyRevisions, viewOf } from '../records/view.js'
+import { viewOf } from '../records/view.js'
 import { longClock } from '../testing/long-clock.js'
 import { compiled, makeShop } from '../testing/shop.js'
 import { Sweeper } from '../upkeep/sweeper.js'
-import { liveFiles } from './edit.js'
+import { filesOf } from './edit.js'
 
 const NAME = '_keeper/roles/push/room'
 const yaml = (program, count) => ({ [`${NAME}.yaml`]: `deploy: { command: [${program}], count: ${count} } # rooms\n` })
@@ -38,7 +39,7 @@ test.each([
   await shop.publish(scaled)
   await undo()
   const view = viewOf(shop.member.store, 'default')
-  const [{ path, bytes }] = liveFiles(view)
+  const [{ path, bytes }] = filesOf(view, view.config(NAME).record)
   expect([path, shop.value(NAME).deploy]).toMatchObject([`${NAME}.${extension}`, { command: ['a'], count: 5 }])
   expect(digestOf(compiled({ [path]: Buffer.from(bytes).toString() }).configs[0])).toBe(
     digestOf(view.config(NAME).record),

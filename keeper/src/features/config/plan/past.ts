@@ -1,10 +1,10 @@
 /** What past change sets and revisions changed, from their records. */
 
+import { historyAt, historyRevisions } from '../../../model/history.js'
 import { everything, type Stored } from '../../../model/read.js'
 import type { ChangeSetRecord, HistoryRecord, PendingRecord } from '../../../model/records/config.js'
 import { decodeRecord, recordRange } from '../../../model/records.js'
 import type { StoreReader } from '../../../store/types.js'
-import { historyAt, historyRevisions } from '../records/view.js'
 import type { ConfigDelta, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 

@@ -22,6 +22,7 @@ import {
 import { WHOLESALE_CONFIGS, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, HeldName, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
+import { withDependents } from './dependents.js'
 import { accessGuards, everybody, guardsOf } from './guards.js'
 import { carryRevisions } from './variants.js'
 
@@ -120,17 +121,25 @@ function propose(
   const folder: Record<string, string> = Object.fromEntries(
     output.configs.map((config) => [config.name, digestOf(config)]),
   )
+  // An edit has also changed the configs that depend on the held one.
+  const dependents = withDependents(
+    options.release.filter((name) => view.hold(name)),
+    output.configs,
+  )
+  const isReleased = (name: string): boolean =>
+    options.release.includes(name) || (dependents.has(name) && !view.hold(name))
   const claimed = output.configs.filter(
-    ({ name }) => !(Object.hasOwn(before, name) && before[name] === folder[name]) || options.release.includes(name),
+    ({ name }) => !(Object.hasOwn(before, name) && before[name] === folder[name]) || isReleased(name),
   )
   const gone = Object.keys(before).filter((name) => !Object.hasOwn(folder, name))
+  const names = claimed.map((config) => config.name)
+  const rivals = rivalsOf(view, names, options.source)
   const wanted = [
     ...claimed.flatMap((config) => draftOf(view, config, folder[config.name] ?? '', options)),
-    ...gone.flatMap((name) => removalOf(view, name, options)),
+    ...[...gone, ...rivals.flatMap(({ ownFiles }) => ownFiles)].flatMap((name) => removalOf(view, name, options)),
   ]
   const held = wanted.flatMap(({ record }) => heldName(view, record.name, options))
   const isHeld = new Set(held.map(({ name }) => name))
-  const names = claimed.map((config) => config.name)
   return {
     drafts: wanted.filter(({ record }) => !isHeld.has(record.name)),
     held,
@@ -138,7 +147,7 @@ function propose(
     claimed: Object.fromEntries(names.map((name) => [name, folder[name] ?? ''])),
     published: publishedAs(folder, before, isHeld),
     tree: treeDigest(folder),
-    rivals: rivalsOf(view, names, options.source),
+    rivals,
   }
 }
 

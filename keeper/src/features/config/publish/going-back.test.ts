@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { historyKey, historyRevisions } from '../../../model/history.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import { recordKey } from '../../../model/records.js'
-import { historyKey, historyRevisions } from '../records/view.js'
 import { compiled, type Files, makeShop, type Shop } from '../testing/shop.js'
 
 const room = (max: number): Files => ({ 'push/room.yaml': `max: ${max}\n` })

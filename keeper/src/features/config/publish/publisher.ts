@@ -11,9 +11,11 @@ import { transact } from '../../../runtime/transact.js'
 import type { Rights } from '../../../session/rights.js'
 import type { Compare } from '../../../store/types.js'
 import type { CheckChange } from '../../access/types.js'
-import type { Diagnostic } from '../compile/types.js'
-import { editedTree, planEdit, requireBase } from '../plan/edit.js'
+import type { CompileOutput, Diagnostic } from '../compile/types.js'
+import { planEdit, requireBase } from '../plan/edit.js'
+import { compileEdit } from '../plan/edit-scope.js'
 import { parkedContent, planLastStep } from '../plan/intervention.js'
+import { asStored } from '../plan/own-files.js'
 import {
   findPending,
   parkedConfigs,
@@ -107,24 +109,28 @@ export class Publisher {
     checkPublish(request)
     const options = await this.#publishOptions(request)
     const { recompile, guardedBy } = request
-    let { output } = request
+    let compiled = request.output
+    let stored = { output: compiled, release: options.release }
     let idle: readonly Diagnostic[] = []
     const plan = (view: PublishView) => {
       this.#requireAllowed()
-      idle = idleReleases(view, options.release)
-      return reviewed(view, planChangeSet(view, output, view.source(request.source), options), { ...request, output })
+      stored = asStored(view, { ...request, output: compiled })
+      const { output, release } = stored
+      idle = idleReleases(view, release)
+      const planned = planChangeSet(view, output, view.source(request.source), { ...options, release })
+      return reviewed(view, planned, { ...request, output })
     }
     const result = await this.#writer.write({
       ...this.#step(request, options),
       plan,
-      blobs: () => output.blobs,
-      park: (view, parked) => planParking(view, output.configs, parked, options),
+      blobs: () => compiled.blobs,
+      park: (view, parked) => planParking(view, stored.output.configs, parked, { ...options, release: stored.release }),
       again: async () => {
-        if (recompile) output = await recompile()
+        if (recompile) compiled = await recompile()
       },
       ...(guardedBy !== undefined && { guardedBy }),
     })
-    return { ...result, diagnostics: [...output.diagnostics, ...idle, ...result.diagnostics] }
+    return { ...result, diagnostics: [...stored.output.diagnostics, ...idle, ...result.diagnostics] }
   }
 
   /** The owners of all prefixes. A takeover needs them from before its compile. */
@@ -156,22 +162,24 @@ export class Publisher {
   }
 
   /**
-   * Replaces source files of one live config, compiled together with all live configs, and holds the name. Parks
+   * Replaces source files of one live config, compiled within its source, and holds the name. Parks
    * the change if a guard stops it. Rejects E_NOT_FOUND, E_MOVED when the config changed after the editor read it,
    * E_INVALID_CONFIG, E_SETTINGS_DIFFER.
    */
   async edit(request: EditRequest): Promise<PublishResult> {
     checkRollback(request)
     const options = this.#options(request, { source: 'edit', action: 'edit' })
-    let blobs: ReadonlyMap<string, Uint8Array> = noBlobs()
+    let output: CompileOutput | undefined
     const plan = async (view: PublishView) => {
       this.#requireAllowed()
       requireBase(view, request)
-      const output = await request.compile(editedTree(view, request.files))
-      blobs = output.blobs
+      output = await compileEdit(view, request)
+      request.onCompiled?.(output)
       return planEdit(view, output, request, options)
     }
-    return this.#writer.write({ ...this.#intervening(request, options), blobs: () => blobs, plan })
+    const blobs = (): ReadonlyMap<string, Uint8Array> => output?.blobs ?? noBlobs()
+    const result = await this.#writer.write({ ...this.#intervening(request, options), blobs, plan })
+    return { ...result, diagnostics: [...(output?.diagnostics ?? []), ...result.diagnostics] }
   }
 
   /** Releases a name. False when it was not held. */

@@ -8,19 +8,11 @@ import { KeeperError } from '../../../base/errors.js'
 import { few } from '../../../base/few.js'
 import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
+import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { PublishedTree, SourceRecord } from '../../../model/records/config.js'
+import { isOwnFile, prefixesOf, prefixOf, qualifierOf, type SourcesView, sourceOf } from '../../../model/sources.js'
 import type { Owners, PublishOptions, PublishView } from '../types.js'
 import { digestOf } from './digest.js'
-
-/**
- * The first segment of a name. A role file belongs to the cluster that it speaks of. Each other file below `_keeper/`
- * is its own prefix.
- */
-export function prefixOf(name: string): string {
-  const [first = name, second, third] = name.split('/', 3)
-  if (first !== '_keeper' || second === undefined) return first
-  return second === 'roles' && third !== undefined ? third : `${first}/${second}`
-}
 
 /** A source that owns a prefix which another source asks for. */
 export interface Rival {
@@ -29,6 +21,8 @@ export interface Rival {
   readonly prefixes: readonly string[]
   /** The requested names that it publishes; if there are none, its names below the prefix. */
   readonly names: readonly string[]
+  /** Its own files with qualified names, if it loses all its configs. The takeover removes them. */
+  readonly ownFiles: readonly string[]
 }
 
 export function ownersOf(view: Pick<PublishView, 'sources'>): Owners {
@@ -43,9 +37,25 @@ export function ownersOf(view: Pick<PublishView, 'sources'>): Owners {
   }
 }
 
-export const prefixesOf = (record: Pick<SourceRecord, 'published'>): readonly string[] => [
-  ...new Set(Object.keys(record.published).map(prefixOf)),
-]
+/** Tells the source of a name. It reads the records of all sources once. */
+export function sourceFinder(view: PublishView): (name: string) => string | undefined {
+  const all = view.sources()
+  const { prefixes } = ownersOf({ sources: () => all })
+  const published = new Map(all.map(({ source, stored }) => [source, stored.record.published]))
+  const sources: SourcesView = {
+    ...view,
+    ownerOf: (prefix) => prefixes.get(prefix),
+    publishes: (source, name) => Object.hasOwn(published.get(source) ?? {}, name),
+  }
+  return (name) => sourceOf(sources, name)
+}
+
+/** Does a source lose all its configs with these prefixes? Its own files then have no use, and go with the configs. */
+export function losesAll({ published }: SourceRecord, prefixes: ReadonlySet<string>): boolean {
+  const configs = Object.keys(published).filter((name) => !isOwnFile(name))
+  const isLost = (name: string): boolean => prefixes.has(prefixOf(name))
+  return configs.some(isLost) && configs.every((name) => isLost(name) || name === ACCESS_CONFIG)
+}
 
 export function rivalsOf(view: PublishView, names: readonly string[], source: string): readonly Rival[] {
   const wanted = new Set(names.map(prefixOf))
@@ -55,8 +65,10 @@ export function rivalsOf(view: PublishView, names: readonly string[], source: st
     const theirs = Object.keys(other.stored.record.published).filter((name) => wanted.has(prefixOf(name)))
     if (theirs.length === 0) return []
     const shared = theirs.filter((name) => asked.has(name))
-    const prefixes = [...new Set(theirs.map(prefixOf))]
-    return [{ ...other, prefixes, names: shared.length > 0 ? shared : theirs }]
+    const { record } = other.stored
+    const ownFiles = losesAll(record, wanted) ? Object.keys(record.published).filter(qualifierOf) : []
+    const prefixes = [...new Set([...theirs, ...ownFiles].map(prefixOf))]
+    return [{ ...other, prefixes, ownFiles, names: shared.length > 0 ? shared : theirs }]
   })
 }
 

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { seededRandom } from '../../../base/testing/seeded-random.js'
+import { historyRevisions } from '../../../model/history.js'
 import { makeShop, type Shop } from '../testing/shop.js'
-import { historyRevisions } from './view.js'
 
 /** Room for six revisions of a value of 10 KB, whose file has the very same bytes. */
 vi.mock('../../../base/limits.js', async (original) => {

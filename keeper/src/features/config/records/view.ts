@@ -1,43 +1,16 @@
-import { decodeText } from '../../../base/codec.js'
 import { limits } from '../../../base/limits.js'
 import { readDoomed } from '../../../model/doomed.js'
 import { readUnhealthy } from '../../../model/health.js'
+import { historyAt, historyRevisions } from '../../../model/history.js'
 import { everything, readConfigs, readRecord, readRecords, type Stored } from '../../../model/read.js'
-import type { ChangeSetRecord, HistoryRecord } from '../../../model/records/config.js'
+import type { ChangeSetRecord } from '../../../model/records/config.js'
 import { readPlaced } from '../../../model/records/deploy.js'
 import { decodeRecord, recordKey, recordPath, recordRange } from '../../../model/records.js'
 import { readRoleNames, roleFileName } from '../../../model/role.js'
 import { readRollouts } from '../../../model/rollout/record.js'
-import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { PublishView } from '../types.js'
 import { ProcessLabels } from './process-labels.js'
-
-/** The key of a name's history record at a revision. */
-export const historyKey = (namespace: string, name: string, revision: number): Uint8Array =>
-  recordKey(namespace, 'history', name, revisionSuffix(revision))
-
-const SUFFIX = /^\d{16}$/
-
-/** Revisions in a name's history, ascending. Excludes longer names with the same beginning. */
-export function historyRevisions(store: StoreReader, namespace: string, name: string): number[] {
-  const range = recordRange(namespace, 'history', name)
-  const { kvs } = store.range('system', { ...everything, ...range, keysOnly: true })
-  return kvs.flatMap((kv) => {
-    const suffix = decodeText(kv.key.subarray(range.key.length))
-    return SUFFIX.test(suffix) ? [Number(suffix)] : []
-  })
-}
-
-export function historyAt(
-  store: StoreReader,
-  namespace: string,
-  name: string,
-  revision: number,
-): HistoryRecord | undefined {
-  const kv = store.get('system', historyKey(namespace, name, revision))
-  return kv && decodeRecord('history', kv.value)
-}
 
 function newestChangeSets(store: StoreReader, namespace: string, limit: number): Stored<ChangeSetRecord>[] {
   const range = recordRange(namespace, 'changeset')

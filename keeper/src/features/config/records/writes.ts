@@ -2,6 +2,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { few } from '../../../base/few.js'
 import { limits } from '../../../base/limits.js'
 import { DOOMED_KEY } from '../../../model/doomed.js'
+import { historyKey } from '../../../model/history.js'
 import type { ConfigRecord, HoldRecord } from '../../../model/records/config.js'
 import { recordKey, recordRange, type TimelineEntry } from '../../../model/records.js'
 import { revisionsNeededBy } from '../../../model/rollout/operating.js'
@@ -10,7 +11,6 @@ import type { Writes } from '../../../model/writes.js'
 import { revisionSuffix } from '../../../store/keys/key-range.js'
 import type { PublishOptions, PublishView } from '../types.js'
 import { blobsOf } from './digest.js'
-import { historyKey } from './view.js'
 
 /** Change sets with more configs compare whole key ranges, because each condition counts as an operation. */
 export const WHOLESALE_CONFIGS = 1_000

@@ -20,7 +20,7 @@ import type { CompileOutput, Diagnostic, SourceTree } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import type { ConfigDelta, Owners, PathDelta, PublishResult } from '../types.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
-import { checkCluster, publishRequest } from './publish-request.js'
+import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
 import { diagnosticOf, type TreeBounds, TreeGatherer } from './tree-gatherer.js'
 
 /** Reads the directory that a client sends. Throws E_TOO_LARGE, E_FRAME_ORDER, E_INVALID_ARGUMENT. */
@@ -77,7 +77,8 @@ async function gatheredAndPublished(
   // Read before the compile, because a takeover is from the source that owned the prefix when the client asked.
   const seen = header.takeover ? await context.publisher.owners(namespace) : undefined
   const output = await context.compiler.compile(tree)
-  caller.rights.ask('compiled', { names: output.configs.map(({ name }) => name), takeover: header.takeover })
+  await context.member.linearizableRead({ signal: caller.signal })
+  requireDirectory(caller, header, output)
   return { header, result: await publish(context, header, { output, seen }, caller) }
 }
 
@@ -142,7 +143,7 @@ export const wirePath = ({ pointer, before = '', after = '' }: PathDelta): PathC
 })
 
 export const wireDiagnostics = (diagnostics: readonly Diagnostic[]): WireDiagnostic[] =>
-  diagnostics.slice(0, limits.diagnosticsMax).map((diagnostic) => ({ ...diagnostic }))
+  diagnostics.slice(0, limits.diagnosticsMax).map(({ missingRef: _, ...diagnostic }) => diagnostic)
 
 const bringsProgram = (rollout: Rollout | undefined): boolean =>
   rollout !== undefined && !rollout.record.ended && rollout.record.roles.some(({ restarts }) => restarts)

@@ -14,14 +14,17 @@ import { inTurns } from '../../../base/in-turns.js'
 import { limits } from '../../../base/limits.js'
 import { Shares } from '../../../base/shares.js'
 import { audienceLabels } from '../../../model/audience.js'
+import { historyAt, historyRevisions } from '../../../model/history.js'
 import { readConfigs, readRecord } from '../../../model/read.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { isOwnFile } from '../../../model/sources.js'
 import { fencedRows } from '../../../session/fenced.js'
 import { type Caller, type Calls, type Sink, uint } from '../../../session/grpc/calls.js'
 import type { ConfigContext } from '../context.js'
 import { deltaAt } from '../plan/past.js'
-import { historyAt, historyRevisions } from '../records/view.js'
+import { sourceFinder } from '../records/owners.js'
+import { viewOf } from '../records/view.js'
 import type { ConfigDelta } from '../types.js'
 import { apply, wirePath, wireResult } from './apply.js'
 import { effectiveView, viewerOf, watchEffective } from './effective.js'
@@ -44,7 +47,7 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
     }),
     List: calls.unary(async (request, caller) => {
       await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
-      return { configs: await list(context, request.namespace || DEFAULT_NAMESPACE, request.prefix) }
+      return { configs: await list(context, request.namespace || DEFAULT_NAMESPACE, request.prefix, caller) }
     }),
     Watch: calls.serverStream((request, sink, caller) => {
       return watchConfig(context, request, sink, caller)
@@ -86,13 +89,20 @@ function get(context: ConfigContext, request: GetConfigRequest__Output, { rights
   return effectiveView(store, which, viewer, context.member.status().identity.storeEpoch)
 }
 
-async function list(context: ConfigContext, namespace: string, prefix: string): Promise<ConfigSummary[]> {
+async function list(
+  context: ConfigContext,
+  namespace: string,
+  prefix: string,
+  { rights }: Asker,
+): Promise<ConfigSummary[]> {
   const { store } = context.member
   const { rows } = await context.push.cluster.query({ namespace })
+  const sourceOf = sourceFinder(viewOf(store, namespace))
   return readConfigs(store, namespace)
     .filter(({ record }) => record.name.startsWith(prefix))
     .map(({ record, modRevision }) => {
       const entries = rows.filter(({ name }) => name === record.name)
+      const source = isOwnFile(record.name) ? sourceOf(record.name) : undefined
       return {
         name: record.name,
         revision: modRevision,
@@ -102,6 +112,7 @@ async function list(context: ConfigContext, namespace: string, prefix: string): 
         variants: record.variants.length,
         processes: entries.length,
         applied: entries.filter((entry) => entry.current).length,
+        ...(source !== undefined && { source, sourceReadable: rights.may('read', `source:${source}`) }),
       }
     })
 }
@@ -194,6 +205,8 @@ async function watchConfig(
   const which = { namespace, name: request.name, revision: 0, stepsBack: 0 }
   let sent = ''
   while (!signal.aborted) {
+    // An own file may pass to another source without a change of the access file.
+    rights.require('read', request.name)
     const view = existing(() => effectiveView(member.store, which, viewer, member.status().identity.storeEpoch))
     const identity = view ? `${view.removed} ${view.hash}` : sent
     if (view && identity !== sent) sink.send(view)

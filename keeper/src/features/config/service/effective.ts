@@ -4,6 +4,7 @@ import type { ConfigView } from '@keeper/proto'
 import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { inAudience, variantFor } from '../../../model/audience.js'
+import { historyAt, historyRevisions } from '../../../model/history.js'
 import { pathOf } from '../../../model/process.js'
 import { readInstances, readRecord } from '../../../model/read.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
@@ -13,7 +14,6 @@ import { meantConfig, rolloutIdOf } from '../../../model/rollout/record.js'
 import type { Rights } from '../../../session/rights.js'
 import type { StoreReader } from '../../../store/types.js'
 import type { Platform } from '../../feature.js'
-import { historyAt, historyRevisions } from '../records/view.js'
 
 export type Labels = Readonly<Record<string, string>>
 

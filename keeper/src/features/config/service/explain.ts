@@ -10,6 +10,7 @@ import { decodeText } from '../../../base/codec.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { inAudience, variantFor } from '../../../model/audience.js'
+import { historyAt } from '../../../model/history.js'
 import { readRecord } from '../../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { meantConfig, stagedOf } from '../../../model/rollout/record.js'
@@ -18,7 +19,8 @@ import type { StoreReader } from '../../../store/types.js'
 import { type ExplainSource, type Explanation, explainValue, type Layer, leavesOf } from '../compile/refs/explain.js'
 import { at } from '../compile/text/json.js'
 import type { ConfigContext } from '../context.js'
-import { historyAt } from '../records/view.js'
+import { sourceFinder } from '../records/owners.js'
+import { viewOf } from '../records/view.js'
 import { viewerOf } from './effective.js'
 
 /** Throws E_NOT_FOUND, E_NOT_IN_AUDIENCE, E_INVALID_ARGUMENT. */
@@ -62,6 +64,7 @@ const sourceOf = (store: StoreReader, namespace: string, behind: number): Explai
     const record = (staged && staged.rollout.revision === behind ? staged.before : newest)?.record
     return record?.removed ? undefined : record
   },
+  sourceOf: sourceFinder(viewOf(store, namespace)),
   blob: (hash) => store.blob(hash),
 })
 

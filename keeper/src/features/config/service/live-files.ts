@@ -11,26 +11,30 @@ import type {
 } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { groupBy } from '../../../base/lists.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { escapedSource, plainName, qualifierOf } from '../../../model/sources.js'
 import { type Caller, type Sink, uint } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
-import type { CompileOutput, SourceFile, SourceTree } from '../compile/types.js'
+import type { CompileOutput, SourceFile } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { comparisonOf } from '../plan/deltas.js'
-import { liveFiles } from '../plan/edit.js'
+import { byPath, filesOf } from '../plan/edit.js'
+import { sourceFinder } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
 import { ProcessIndex } from '../review/process-index.js'
 import { reviewConfig } from '../review/review-config.js'
+import type { EditRequest, PublishView } from '../types.js'
 import { refusals, wireDiagnostics, wireResult } from './apply.js'
 import { recordAt } from './effective.js'
 import { wireConfig } from './plan.js'
 import { type Asker, affectedLimit, askedBy, spreadOf } from './publish-request.js'
 import { TreeGatherer } from './tree-gatherer.js'
 
-/** Rejects E_NOT_FOUND for a name that is not live. */
+/** Rejects E_NOT_FOUND for a name that is not live, and for a source without a config that the client may read. */
 export async function sendFiles(
   { member }: ConfigContext,
-  { namespace, names }: FilesRequest__Output,
+  { namespace, names, source }: FilesRequest__Output,
   sink: Sink<WireFile>,
   { signal, rights }: Caller,
 ): Promise<void> {
@@ -42,14 +46,50 @@ export async function sendFiles(
     if (live.record.removed)
       throw new KeeperError('E_NOT_FOUND', `${name} was removed at r${live.modRevision}`, { name })
   }
-  for (const file of liveFiles(view, names.length > 0 ? new Set(names) : undefined)) {
-    if (!rights.may('read', file.config)) continue
+  const asked = new Set(names)
+  const files = liveFiles(
+    view,
+    (config, itsSource) =>
+      (asked.size === 0 || asked.has(config)) && (source === '' || source === itsSource) && rights.may('read', config),
+  )
+  if (source !== '' && files.length === 0)
+    throw new KeeperError(
+      'E_NOT_FOUND',
+      `no source ${source} has a config that you may read: \`keeper status\` lists the sources`,
+    )
+  for (const file of files) {
     for (let at = 0; at === 0 || at < file.bytes.length; at += limits.blobChunkBytes) {
       const bytes = Buffer.from(file.bytes.subarray(at, at + limits.blobChunkBytes))
       const last = at + limits.blobChunkBytes >= file.bytes.length
       if (!sink.send({ ...file, bytes, last })) await sink.writable()
     }
   }
+}
+
+interface LiveFile extends SourceFile {
+  readonly config: string
+  readonly revision: number
+  readonly source: string
+}
+
+/**
+ * The files of live configs, by path. Where own files of several sources have one path, those with a qualified name lie
+ * below `_sources/SOURCE/`, which the compiler ignores. Throws E_NOT_FOUND for a deleted file.
+ */
+function liveFiles(view: PublishView, isWanted: (config: string, source: string) => boolean): LiveFile[] {
+  const sourceOf = sourceFinder(view)
+  const configs = view
+    .configs()
+    .filter(({ record }) => !record.removed && isWanted(record.name, sourceOf(record.name) ?? ''))
+  const alike = groupBy(configs, ({ record }) => plainName(record.name))
+  const files = configs.flatMap(({ record, modRevision }) => {
+    const source = sourceOf(record.name) ?? ''
+    const clashes = qualifierOf(record.name) !== undefined && alike.get(plainName(record.name))?.length !== 1
+    const folder = clashes ? `_sources/${escapedSource(source)}/` : ''
+    const about = { config: record.name, revision: modRevision, source }
+    return filesOf(view, record).map(({ path, bytes }) => ({ path: `${folder}${path}`, bytes, ...about }))
+  })
+  return files.sort(byPath)
 }
 
 /** Compares two revisions, in the form of a plan. Throws E_NOT_FOUND. */
@@ -72,20 +112,17 @@ export async function edit(
   caller: Caller,
 ): Promise<void> {
   const { header, files } = await gatherEdit(requests)
-  const mayRead = (path: string): boolean =>
-    /^(?:_shared\/|_keeper\/settings\.)/.test(path) || caller.rights.may('read', path.replace(/[.@][^/]*$/, ''))
-  for (const { path } of files) if (!mayRead(path)) caller.rights.require('read', path)
   let output: CompileOutput | undefined
-  const compile = async (tree: SourceTree) => {
-    // First without the files that the client may not read, because a reference to one would show its values.
-    const readable = tree.files.filter(({ path }) => mayRead(path))
-    const part = await context.compiler.compile({ ...tree, files: readable })
-    output = part.ok && readable.length < tree.files.length ? await context.compiler.compile(tree) : part
-    output = { ...output, diagnostics: output.diagnostics.filter(({ file }) => file === '' || mayRead(file)) }
-    return output
+  const request: EditRequest = {
+    ...editOf(header, caller),
+    files,
+    compile: (tree) => context.compiler.compile(tree),
+    onCompiled(compiled) {
+      output = compiled
+    },
   }
   try {
-    sink.send(wireResult(await context.publisher.edit({ ...editOf(header, caller), files, compile })))
+    sink.send(wireResult(await context.publisher.edit(request)))
   } catch (error) {
     if (!(error instanceof KeeperError) || !refusals.has(error.code)) throw error
     const diagnostics = wireDiagnostics(output?.diagnostics ?? [])

@@ -5,19 +5,23 @@ import { asKeeperError } from '../../../base/errors.js'
 import { audienceLabels } from '../../../model/audience.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { wireRollout } from '../../../model/rollout/planned.js'
+import { isOwnFile } from '../../../model/sources.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
+import { asStored } from '../plan/own-files.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
+import { sourceFinder } from '../records/owners.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import { keyOrderNotes } from '../review/key-order.js'
 import { reviewPublish } from '../review/review.js'
 import type { LiveProcess, Outcome, Review, ReviewedConfig } from '../review/types.js'
+import type { PublishView } from '../types.js'
 import { gather, wireDiagnostics } from './apply.js'
-import { checkCluster, publishRequest } from './publish-request.js'
+import { checkCluster, publishRequest, requireDirectory } from './publish-request.js'
 
 export async function plan(
   context: ConfigContext,
@@ -30,24 +34,20 @@ export async function plan(
   const namespace = header.namespace || DEFAULT_NAMESPACE
   const { clusterId, storeEpoch } = context.member.status().identity
   checkCluster(header, clusterId)
-  const output = await context.compiler.compile(tree)
-  rights.ask('compiled', { names: output.configs.map(({ name }) => name), takeover: header.takeover })
-  const request = publishRequest(header, output, caller)
+  const compiled = await context.compiler.compile(tree)
   await context.member.linearizableRead({ signal })
+  const source = header.againstLive ? sourceOfFolder(viewOf(context.member.store, namespace), compiled) : undefined
+  const asked = { ...header, source: source ?? header.source, dryRun: true }
+  requireDirectory(caller, asked, compiled)
+  const request = publishRequest(asked, compiled, caller)
   const [{ processes, unreachable }, readers] = await Promise.all([
     liveProcesses(context, namespace),
     context.push.cluster.readers(),
   ])
-  const options = {
-    takeover: false,
-    release: [],
-    gitCommit: '',
-    ...request,
-    changeSet: '',
-    wallMs: context.clock.wall(),
-  }
-  const labels = new ProcessLabels()
-  const view = { ...viewOf(context.member.store, namespace, labels, options.wallMs), readers }
+  const wallMs = context.clock.wall()
+  const view = { ...viewOf(context.member.store, namespace, new ProcessLabels(), wallMs), readers }
+  const { output, release } = asStored(view, request)
+  const options = { takeover: false, gitCommit: '', ...request, release, changeSet: '', wallMs }
   const review = reviewPublish(view, output, options, processes, {
     planned: request.planned,
     againstLive: header.againstLive,
@@ -67,6 +67,12 @@ export async function plan(
   const summary = summaryOf({ ...output, diagnostics }, { ...review, refusals })
   sink.send({ summary: { ...summary, clusterId, storeEpoch, unreachableMembers: unreachable } })
   for (const config of review.configs) if (!sink.send({ config: wireConfig(config) })) await sink.writable()
+}
+
+/** The source that publishes the first config of a folder. */
+function sourceOfFolder(view: PublishView, { configs }: CompileOutput): string | undefined {
+  const first = configs.find(({ name }) => !isOwnFile(name))
+  return first && sourceFinder(view)(first.name)
 }
 
 /** The live processes of a namespace, asked of all members. */

@@ -2,9 +2,12 @@ import type { ApplyHeader__Output } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { isOwnFile } from '../../../model/sources.js'
 import { type Caller, uint } from '../../../session/grpc/calls.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { AffectedLimit, PlannedName, PublishRequest } from '../types.js'
+
+const DEFAULT_SOURCE = 'cli'
 
 /** Who asks, and by which request. */
 export type Asker = Pick<Caller, 'principal' | 'request' | 'rights'>
@@ -20,7 +23,7 @@ export const askedBy = ({ principal, request, rights }: Asker): Asker => ({
 export function publishRequest(header: ApplyHeader__Output, output: CompileOutput, caller: Asker): PublishRequest {
   return {
     namespace: header.namespace || DEFAULT_NAMESPACE,
-    source: header.source || 'cli',
+    source: header.source || DEFAULT_SOURCE,
     output,
     author: header.author || caller.principal,
     reason: header.reason,
@@ -36,6 +39,16 @@ export function publishRequest(header: ApplyHeader__Output, output: CompileOutpu
     ...(header.place !== '' && { place: header.place }),
     ...(header.asPlanned && { planned: header.planned.map(plannedName) }),
   }
+}
+
+/** Throws E_PERMISSION unless the client may send these configs as this source. The plan has the changes to check. */
+export function requireDirectory({ rights }: Asker, header: ApplyHeader__Output, { configs }: CompileOutput): void {
+  const { takeover, dryRun } = header
+  const names = configs.map(({ name }) => name)
+  // The names of own files depend on the source.
+  rights.ask('compiled', { names: names.filter((name) => !isOwnFile(name)), takeover })
+  const where = { namespace: header.namespace || DEFAULT_NAMESPACE, source: header.source || DEFAULT_SOURCE }
+  rights.ask('source', { ...where, names, takeover, permission: dryRun ? 'read' : 'publish' })
 }
 
 /** The limit of affected processes; 0 means none. Throws E_INVALID_ARGUMENT. */

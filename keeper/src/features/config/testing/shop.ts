@@ -2,6 +2,7 @@
 
 import { systemClock } from '../../../base/clock.js'
 import { seededRandom } from '../../../base/testing/seeded-random.js'
+import { historyKey } from '../../../model/history.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
 import type { ProcessIdentity } from '../../../model/records/process.js'
 import { encodeRecord, recordKey } from '../../../model/records.js'
@@ -9,7 +10,6 @@ import { type LogMember, SharedLog } from '../../../session/testing/shared-log.j
 import { compileTree } from '../compile/config/compiler.js'
 import { tree } from '../compile/testing/tree.js'
 import { Publisher } from '../publish/publisher.js'
-import { historyKey } from '../records/view.js'
 import type { PublishRequest, PublishResult } from '../types.js'
 
 export type Files = Readonly<Record<string, string>>

@@ -11,6 +11,8 @@ export interface ConfigSummary {
   'variants'?: (number);
   'processes'?: (number);
   'applied'?: (number);
+  'source'?: (string);
+  'sourceReadable'?: (boolean);
 }
 
 export interface ConfigSummary__Output {
@@ -22,4 +24,6 @@ export interface ConfigSummary__Output {
   'variants': (number);
   'processes': (number);
   'applied': (number);
+  'source': (string);
+  'sourceReadable': (boolean);
 }

@@ -4,9 +4,11 @@
 export interface FilesRequest {
   'namespace'?: (string);
   'names'?: (string)[];
+  'source'?: (string);
 }
 
 export interface FilesRequest__Output {
   'namespace': (string);
   'names': (string)[];
+  'source': (string);
 }

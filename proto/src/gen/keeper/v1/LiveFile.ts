@@ -8,6 +8,7 @@ export interface LiveFile {
   'last'?: (boolean);
   'config'?: (string);
   'revision'?: (number | string | Long);
+  'source'?: (string);
 }
 
 export interface LiveFile__Output {
@@ -16,4 +17,5 @@ export interface LiveFile__Output {
   'last': (boolean);
   'config': (string);
   'revision': (string);
+  'source': (string);
 }

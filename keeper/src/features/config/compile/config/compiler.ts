@@ -1,9 +1,10 @@
 import { nobody } from '../../../../model/audience.js'
+import { SETTINGS_CONFIG } from '../../../../model/sources.js'
 import { locate } from '../formats/locate.js'
 import { SchemaCompiler } from '../schema/schema.js'
 import type { ConfigGroup } from '../source/group.js'
 import { settingsPath } from '../source/naming.js'
-import { defaultSettings, readSettings, type Settings, settingsName } from '../source/settings.js'
+import { defaultSettings, readSettings, type Settings } from '../source/settings.js'
 import { TreeGroups } from '../source/tree-groups.js'
 import { canonicalJson, hashOf, sha256 } from '../text/canonical.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../types.js'
@@ -122,7 +123,7 @@ function settingsConfig({ value }: Settings, file: SourceFile): ConfigResult | u
   const bytes = canonicalJson(value)
   const [hash, fileHash] = [sha256(bytes), hashOf(file.bytes)]
   const files = [{ path: file.path, hash: fileHash }]
-  const config = { name: settingsName, audience: nobody, overlays: [], variants: [{ overlays: [], hash }], files }
+  const config = { name: SETTINGS_CONFIG, audience: nobody, overlays: [], variants: [{ overlays: [], hash }], files }
   const blobs = new Map([
     [hash, bytes],
     [fileHash, file.bytes],

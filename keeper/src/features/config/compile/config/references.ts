@@ -3,7 +3,7 @@ import { audienceText, covers } from '../overlays/audience.js'
 import type { Ref } from '../refs/placeholders.js'
 import { BoundRefs } from '../refs/resolve.js'
 import { type RefTarget, refTarget } from '../refs/target.js'
-import { type Finding, inFile } from '../text/finding.js'
+import { type Finding, inFile, type Remark } from '../text/finding.js'
 import type { ConfigContext } from './config.js'
 import type { ConfigReader } from './read-config.js'
 import type { ConfigResults } from './result.js'
@@ -47,7 +47,7 @@ export function bindRefs(
     const problem = circle.includes(ref.name)
       ? inCircle(circle)
       : target === undefined
-        ? missing(ref.name)
+        ? missing(ref)
         : uncovered(group.name, ref.name, context)
     if (problem) findings.push(...inFile(file, [{ ...problem, pointer }]))
     else if (target === 'broken') isBlocked = true
@@ -56,7 +56,12 @@ export function bindRefs(
   return { refs, isBlocked }
 }
 
-const missing = (name: string) => ({ rule: 'ref/missing', message: `there is no config ${name} in this directory` })
+/** It is the same for a config of another source, and for one that the client may not read. */
+const missing = (ref: Ref): Remark => ({
+  rule: 'ref/missing',
+  message: `there is no config ${ref.name} in this directory, and a reference reaches no other source`,
+  missingRef: { name: ref.name, pointer: ref.pointer },
+})
 
 const inCircle = (circle: readonly string[]) => ({
   rule: 'ref/cycle',

@@ -58,7 +58,7 @@ function upwards(pointer: string): string[] {
 }
 
 function diagnostic(finding: Finding, position?: { line: number; column: number }): Diagnostic {
-  const { severity, rule, file, message, pointer } = finding
+  const { severity, rule, file, message, pointer, missingRef } = finding
   const line = finding.line ?? position?.line
   const column = finding.column ?? position?.column
   return {
@@ -69,6 +69,7 @@ function diagnostic(finding: Finding, position?: { line: number; column: number 
     ...(column !== undefined && { column }),
     ...(pointer !== undefined && { pointer: short(pointer) }),
     message: short(message),
+    ...(missingRef && { missingRef }),
   }
 }
 

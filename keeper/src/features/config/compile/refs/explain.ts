@@ -2,6 +2,7 @@ import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { matches } from '../../../../model/audience.js'
 import type { ConfigFile, ConfigOverlay, ConfigVariant } from '../../../../model/records/config.js'
+import { plainName } from '../../../../model/sources.js'
 import { hasIndexedKeys } from '../formats/indexed-keys.js'
 import { type Format, formatOf, placesOf } from '../formats/parse.js'
 import { touches } from '../overlays/overlays.js'
@@ -19,12 +20,15 @@ interface Explainable {
   readonly variants: readonly Pick<ConfigVariant, 'overlays' | 'hash'>[]
   readonly files: readonly ConfigFile[]
   readonly schemaHash?: string
+  readonly refs?: readonly string[]
 }
 
 /** The configs and blobs that an explanation is made from. */
 export interface ExplainSource {
   /** A config as it is live (or was compiled); undefined when there is none. */
   config(name: string): Explainable | undefined
+  /** The source of a config. Absent when all configs have the same one. */
+  sourceOf?(name: string): string | undefined
   /** Bytes of a value, source file or schema. */
   blob(hash: string): Uint8Array | undefined
 }
@@ -102,7 +106,7 @@ function explain(
   const bytes = variant && source.blob(variant.hash)
   const value = bytes && at(JSON.parse(decodeText(bytes)), pointer)
   const found = layersOf(config, variant?.overlays ?? [], pointer, source)
-  const refs = refsOf(found[0], labels, source)
+  const refs = refsOf(config, found[0], labels, source)
   return { name, pointer, ...(value !== undefined && { value }), layers: found.map(({ layer }) => layer), refs }
 }
 
@@ -208,8 +212,9 @@ function defaultLayers(config: Explainable, pointer: string, source: ExplainSour
   return [{ layer: { ...layer, ...place(file, found.pointer) }, rest: '' }]
 }
 
-/** The targets of the references in the strongest layer. */
+/** The targets of the references in the strongest layer. One that is gone or in another source has no value and no layer. */
 function refsOf(
+  config: Explainable,
   strongest: FoundLayer | undefined,
   labels: Readonly<Record<string, string>>,
   source: ExplainSource,
@@ -220,7 +225,11 @@ function refsOf(
     if (one.kind !== 'ref') return []
     // The reference is the whole value, so the pointer goes on inside its target.
     const rest = one.text === text ? strongest.rest : ''
-    return [{ text: one.text, from: explain(one.name, one.pointer + rest, labels, source) }]
+    const name = config.refs?.find((stored) => plainName(stored) === one.name) ?? one.name
+    const pointer = one.pointer + rest
+    const isInReach = source.config(name) && source.sourceOf?.(name) === source.sourceOf?.(config.name)
+    const from = isInReach ? explain(name, pointer, labels, source) : { name, pointer, layers: [], refs: [] }
+    return [{ text: one.text, from }]
   })
 }
 

@@ -96,7 +96,7 @@ describe('a reference that may not be', () => {
     ).toEqual([
       'error _shared/y.yaml:1:4 /a: _shared/y may not take from push/gate: every config may refer to it, and push/gate is only for cluster=push role=gate',
       'error push/common.yaml:1:4 /x: push/common may not take from push/gate: it is for cluster=push, and push/gate is only for cluster=push role=gate',
-      'error push/room.yaml:1:4 /a: there is no config push/nowhere in this directory',
+      'error push/room.yaml:1:4 /a: there is no config push/nowhere in this directory, and a reference reaches no other source',
       'error push/room.yaml:2:4 /b: push/room may not take from push/gate: it is for cluster=push role=room, and push/gate is only for cluster=push role=gate',
       'error push/room.yaml:3:4 /c: _shared/x has nothing at /none',
       `error push/room.yaml:4:4 /d: ${ref('_shared/x')} is an object: inside a text only text, numbers and booleans can stand`,

@@ -85,8 +85,8 @@ test('what is wrong with the settings is told at once, each at its place', () =>
 test('a setting for a config that is not there is warned of', () => {
   const text = 'audiences:\n  push/rom: nobody\nflatProperties: [old/*]\n'
   expect(told({ ...settings(text), 'push/room.yaml': 'a: 1' })).toEqual([
-    'warning _keeper/settings.yaml:2:3 /audiences/push~1rom: no config push/rom',
-    'warning _keeper/settings.yaml:3:18 /flatProperties/0: no config below old',
+    'warning _keeper/settings.yaml:2:3 /audiences/push~1rom: no config push/rom in this directory, and settings reach no other source',
+    'warning _keeper/settings.yaml:3:18 /flatProperties/0: no config below old in this directory, and settings reach no other source',
   ])
 })
 

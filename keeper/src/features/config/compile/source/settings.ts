@@ -27,8 +27,6 @@ export interface Settings {
   readonly value?: Json
 }
 
-export const settingsName = '_keeper/settings'
-
 /** Settings without a file. */
 export const defaultSettings: Settings = {
   overlayOrder: defaultOverlayOrder,
@@ -140,7 +138,7 @@ function overlaps(declared: DeclaredAudiences, names: readonly string[]): Remark
   return [...found.values()]
 }
 
-/** A name that is no config's is most likely misspelled. */
+/** A name that is no config's is misspelled, or belongs to another source. */
 function idle(value: Json, { all }: DeclaredAudiences, names: readonly string[]): Remark[] {
   const flat = (at(value, '/flatProperties') ?? []) as readonly string[]
   const patterns = [
@@ -154,7 +152,8 @@ function idle(value: Json, { all }: DeclaredAudiences, names: readonly string[])
   return patterns
     .filter(({ pattern }) => !isUsed(pattern))
     .map(({ pattern, pointer, spot }) => {
-      const message = pattern.endsWith('/*') ? `no config below ${pattern.slice(0, -2)}` : `no config ${pattern}`
+      const none = pattern.endsWith('/*') ? `no config below ${pattern.slice(0, -2)}` : `no config ${pattern}`
+      const message = `${none} in this directory, and settings reach no other source`
       return { severity: 'warning', rule: 'settings/unused', pointer, spot, message }
     })
 }

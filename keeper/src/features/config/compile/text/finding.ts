@@ -2,7 +2,7 @@ import { limits } from '../../../../base/limits.js'
 import type { Diagnostic } from '../types.js'
 
 /** A diagnostic whose line and column are not looked up yet. Its place is an offset, a pointer, or the file alone. */
-export interface Finding {
+export interface Finding extends Pick<Diagnostic, 'missingRef'> {
   readonly severity: Diagnostic['severity']
   readonly rule: string
   readonly file: string

@@ -1,0 +1,59 @@
+import { resolve } from 'node:path'
+import type { ConfigSummary__Output, ListConfigsResponse__Output } from '@keeper/proto'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { few } from '../../base/few.js'
+import { isOwnFile, plainName, qualifiedName } from '../../model/sources.js'
+import type { Context } from './context.js'
+
+/**
+ * The name in the store for a name that the user gave. `_shared/redis` means that of the only source
+ * that the user may read, or else the config of that name. `_shared/redis@billing` and `source` choose a source. Any other name
+ * stays as it is. Rejects E_INVALID_ARGUMENT if several sources fit.
+ */
+export async function storedName(context: Context, given: string, source?: string): Promise<string> {
+  if (!isOwnFile(given)) return given
+  const all = await readable(context, given.replace(/@.*/s, ''))
+  const fitting = all.filter(
+    (one) => (source === undefined || one.source === source) && spellingsOf(one).includes(given),
+  )
+  const live = preferring(fitting, ({ removed }) => !removed)
+  const found = preferring(live, ({ sourceReadable }) => sourceReadable)
+  const names = found.map(({ name }) => name)
+  if (names.length <= 1) return names[0] ?? given
+  if (!names.includes(given))
+    throw new KeeperError('E_INVALID_ARGUMENT', `several sources have ${given}: give one of ${few(names)}`, { names })
+  const others = few(names.filter((name) => name !== given))
+  context.output.error(
+    `note · ${given} is that of the source ${found[names.indexOf(given)]?.source}; there is also ${others}`,
+  )
+  return given
+}
+
+/** The source of a directory, and the names of `--release` as the store has them. */
+export async function sourceHeader(
+  context: Context,
+  dir: string,
+  { source = `dir:${resolve(dir)}`, release }: { readonly source?: string; readonly release: readonly string[] },
+): Promise<{ source: string; release: string[] }> {
+  return { source, release: await Promise.all(release.map((name) => storedName(context, name, source))) }
+}
+
+const preferring = <One>(all: readonly One[], isBetter: (one: One) => boolean): readonly One[] =>
+  all.some(isBetter) ? all.filter(isBetter) : all
+
+function spellingsOf({ name, source }: ConfigSummary__Output): string[] {
+  const plain = plainName(name)
+  return [name, plain, qualifiedName(plain, source), `${plain}@${source}`]
+}
+
+/** Empty for a client without the permission `read`. */
+async function readable(context: Context, prefix: string): Promise<ConfigSummary__Output[]> {
+  const { client, namespace } = context
+  try {
+    return (await client.call<ListConfigsResponse__Output>('configs', 'List', { namespace, prefix, orOld: true }))
+      .configs
+  } catch (thrown) {
+    if (asKeeperError(thrown).code === 'E_PERMISSION') return []
+    throw thrown
+  }
+}

@@ -1,0 +1,230 @@
+/**
+ * Who may use a source, `source:NAME`, and its own files: its settings and `_shared/`. A source that a line names is for
+ * those with the permission on that name. Any other source goes with its configs.
+ */
+
+import { historyAt, historyRevisions } from '../../model/history.js'
+import { everything, readNamespaces, readPaths, readRecord, readRecords } from '../../model/read.js'
+import { type Permission, principalOf } from '../../model/records/access.js'
+import { recordPath, recordRange } from '../../model/records.js'
+import { roleOfFile } from '../../model/role.js'
+import { isOwnFile, prefixOf, qualifierOf, SETTINGS_CONFIG, sourceOf } from '../../model/sources.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Grants } from './policy.js'
+
+const SOURCE = 'source:'
+
+/** The client that the rules are applied to. */
+export interface SourceAsker {
+  readonly store: StoreReader
+  readonly principal: string
+  /** Does any line have the name in `on`? */
+  isReserved(name: string): boolean
+}
+
+/** A directory that a client applies or plans as a source. */
+export interface SourceUse {
+  readonly namespace: string
+  readonly source: string
+  /** Its configs, by their plain names. */
+  readonly names: readonly string[]
+  readonly takeover: boolean
+  /** `read`: a plan or a dry run. */
+  readonly permission: 'publish' | 'read'
+}
+
+/** Is it `source:NAME` or a source's own file? Then `mayOnSource` answers for it. */
+export const isOfSource = (name: string): boolean => name.startsWith(SOURCE) || isOwnFile(name)
+
+/** As `Rights.may`. The access file counts for all namespaces, so the answer must hold in each that has the name. */
+export function mayOnSource(asker: SourceAsker, grants: Grants, permission: Permission, name: string): boolean {
+  if (grants.lineFor(permission, '')) return true
+  const named = name.startsWith(SOURCE) ? name.slice(SOURCE.length) : qualifierOf(name)
+  if (named !== undefined) return mayWhole(asker, grants, permission, named)
+  // `on: [_shared/]` is about the plain names only.
+  if (byLine(grants, permission, name)) return true
+  const sources = catalogOf(asker.store).sourcesOf(name)
+  return sources.length > 0 && sources.every((source) => mayWhole(asker, grants, permission, source))
+}
+
+/** The `source:NAME` that the client lacks for this use; undefined if it lacks none. */
+export function lackedSource(asker: SourceAsker, grants: Grants, use: SourceUse): string | undefined {
+  const { namespace, source, names, takeover, permission } = use
+  const catalog = catalogOf(asker.store)
+  const losers = takeover ? new Set(names.flatMap((name) => (isOwnFile(name) ? [] : prefixOf(name)))) : []
+  const named = [source, ...[...losers].flatMap((prefix) => catalog.ownerOf(namespace, prefix) ?? [])]
+    .map((one) => `${SOURCE}${one}`)
+    .filter((name) => asker.isReserved(name))
+  const permissions: Permission[] = permission === 'read' ? ['read', 'publish', 'deploy'] : ['publish', 'deploy']
+  const lacked = named.find((name) => !permissions.some((one) => grants.lineFor(one, name)))
+  if (lacked !== undefined || asker.isReserved(`${SOURCE}${source}`)) return lacked
+  return permissions.some((one) => mayJoinIn(asker, grants, one, use)) ? undefined : `${SOURCE}${source}`
+}
+
+/** The permission on the source as a whole, and so on its own files. */
+function mayWhole(asker: SourceAsker, grants: Grants, permission: Permission, source: string): boolean {
+  if (asker.isReserved(`${SOURCE}${source}`)) return grants.lineFor(permission, `${SOURCE}${source}`) !== undefined
+  const found = catalogOf(asker.store).contentsOf(source)
+  if (found.length === 0) return permission === 'publish' && mayFound(asker, grants, permission, source)
+  const filled = found.filter((content) => content.configs.length > 0 || content.ownFiles.length > 0)
+  return (filled.length > 0 ? filled : found).every((content) => content.isAllFor(asker, grants, permission))
+}
+
+/** Teams may share one repository, so the permission on one of its configs is enough to publish as the source. */
+function mayJoinIn(asker: SourceAsker, grants: Grants, permission: Permission, use: SourceUse): boolean {
+  if (grants.lineFor(permission, '')) return true
+  const catalog = catalogOf(asker.store)
+  const all = catalog.contentsOf(use.source)
+  const here = all.find(({ namespace }) => namespace === use.namespace)
+  const isPermitted = (name: string): boolean => covers(grants, permission, name)
+  if (here && here.configs.length > 0) {
+    if (here.configs.some(isPermitted)) return true
+    const addsNothing = use.names.every((name) => isOwnFile(name) || here.prefixes.has(prefixOf(name)))
+    return addsNothing && here.ownFiles.some((name) => qualifierOf(name) === undefined && isPermitted(name))
+  }
+  // The configs of a newcomer would give it the source's own files, or take them from their team.
+  if (catalog.hasOwnFiles(use.source)) return mayWhole(asker, grants, permission, use.source)
+  return mayFound(asker, grants, permission, use.source)
+}
+
+/** A new source may have any name but that of another team's cluster. */
+function mayFound(asker: SourceAsker, grants: Grants, permission: Permission, source: string): boolean {
+  const cluster = `${source}/`
+  if (!asker.isReserved(cluster)) return grants.hasSome(permission)
+  return grants.names(permission).some((name) => name.startsWith(cluster) || cluster.startsWith(name))
+}
+
+/** The permission on a plain name itself. No `on` has ever covered the settings. */
+const byLine = (grants: Grants, permission: Permission, name: string): boolean =>
+  name !== SETTINGS_CONFIG && grants.lineFor(permission, name) !== undefined
+
+/** A role file counts as its role, so a publisher needs no `deploy` for the own files beside it. */
+const covers = (grants: Grants, permission: Permission, name: string): boolean =>
+  byLine(grants, permission, roleOfFile(name) ?? name)
+
+/** What one source has in one namespace. */
+class Content {
+  readonly namespace: string
+  /** Without its own files. */
+  readonly configs: readonly string[]
+  readonly ownFiles: readonly string[]
+  readonly prefixes: ReadonlySet<string>
+  readonly #publishers: readonly string[]
+  /** A source may have 50,000 configs, and a list asks once for each own file. */
+  readonly #covered = new WeakMap<Grants, Map<Permission, boolean>>()
+
+  constructor(namespace: string, names: readonly string[], authors: readonly string[]) {
+    this.namespace = namespace
+    this.configs = names.filter((name) => !isOwnFile(name))
+    this.ownFiles = names.filter(isOwnFile)
+    this.prefixes = new Set(names.map(prefixOf))
+    this.#publishers = authors.map(principalOf)
+  }
+
+  /** A source without configs is for those who published it. */
+  isAllFor({ principal }: SourceAsker, grants: Grants, permission: Permission): boolean {
+    const isCovered = (name: string): boolean => qualifierOf(name) === undefined && covers(grants, permission, name)
+    if (this.configs.length === 0) {
+      if (this.ownFiles.length > 0 && this.ownFiles.every(isCovered)) return true
+      return this.#publishers.includes(principal) && grants.hasSome(permission)
+    }
+    const known = this.#covered.get(grants) ?? new Map<Permission, boolean>()
+    this.#covered.set(grants, known)
+    if (!known.has(permission)) known.set(permission, this.configs.every(isCovered))
+    return known.get(permission) === true
+  }
+}
+
+interface Entry {
+  readonly source: string
+  readonly modRevision: number
+  readonly content: Content
+}
+
+/** The sources of all namespaces at one revision of the store. */
+class Catalog {
+  readonly revision: number
+  readonly #store: StoreReader
+  readonly #namespaces: readonly string[]
+  readonly #entries: readonly Entry[]
+
+  /** Takes the sources that have not changed from `before`, because their records may have megabytes. */
+  constructor(store: StoreReader, before: Catalog | undefined) {
+    this.revision = store.revision('system')
+    this.#store = store
+    this.#namespaces = readNamespaces(store)
+    const known = new Map(
+      (before ? before.#entries : []).map((one) => [`${one.content.namespace}/${one.source} ${one.modRevision}`, one]),
+    )
+    this.#entries = this.#namespaces.flatMap((namespace) =>
+      store
+        .range('system', { ...everything, ...recordRange(namespace, 'source'), keysOnly: true })
+        .kvs.map(({ key, modRevision }): Entry => {
+          const source = recordPath(key).path
+          const content = (): Content => readContent(store, namespace, source)
+          return known.get(`${namespace}/${source} ${modRevision}`) ?? { source, modRevision, content: content() }
+        }),
+    )
+  }
+
+  /** A source whose first change set is parked has the configs of that change set. */
+  contentsOf(source: string): Content[] {
+    const published = this.#entries.flatMap((one) => (one.source === source ? one.content : []))
+    if (published.length > 0) return published
+    return this.#namespaces.flatMap((namespace) =>
+      readRecords(this.#store, namespace, 'pending')
+        .filter(({ record }) => record.source === source && !record.intervention)
+        .map(({ record: { changes, author } }) => {
+          const names = changes.map(({ name }) => name)
+          return new Content(namespace, names, [author])
+        }),
+    )
+  }
+
+  ownerOf(namespace: string, prefix: string): string | undefined {
+    return this.#entries.find(({ content }) => content.namespace === namespace && content.prefixes.has(prefix))?.source
+  }
+
+  /** The source of a name in each namespace that has one. */
+  sourcesOf(name: string): string[] {
+    return this.#namespaces.flatMap((namespace) => this.#sourceIn(namespace, name) ?? [])
+  }
+
+  /** Removed ones count, because they have a history. */
+  hasOwnFiles(source: string): boolean {
+    return this.#namespaces.some((namespace) =>
+      ['_shared', '_keeper']
+        .flatMap((folder) => readPaths(this.#store, namespace, 'config', folder))
+        .some((name) => isOwnFile(name) && this.#sourceIn(namespace, name) === source),
+    )
+  }
+
+  #sourceIn(namespace: string, name: string): string | undefined {
+    return sourceOf(
+      {
+        ownerOf: (prefix) => this.ownerOf(namespace, prefix),
+        publishes: (source, one) =>
+          this.contentsOf(source).some((content) => content.namespace === namespace && content.ownFiles.includes(one)),
+        historyRevisions: (one) => historyRevisions(this.#store, namespace, one),
+        historyAt: (one, revision) => historyAt(this.#store, namespace, one, revision),
+      },
+      name,
+    )
+  }
+}
+
+function readContent(store: StoreReader, namespace: string, source: string): Content {
+  const { published = {}, trees = [] } = readRecord(store, namespace, 'source', source)?.record ?? {}
+  const authors = trees.map(({ author }) => author)
+  return new Content(namespace, Object.keys(published), authors)
+}
+
+const catalogs = new WeakMap<StoreReader, Catalog>()
+
+function catalogOf(store: StoreReader): Catalog {
+  const known = catalogs.get(store)
+  if (known?.revision === store.revision('system')) return known
+  const catalog = new Catalog(store, known)
+  catalogs.set(store, catalog)
+  return catalog
+}

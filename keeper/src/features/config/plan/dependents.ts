@@ -1,0 +1,25 @@
+import { groupBy } from '../../../base/lists.js'
+import { plainName, SETTINGS_CONFIG } from '../../../model/sources.js'
+import type { CompiledConfig } from '../compile/types.js'
+
+/** The names, and all that `next` leads to from them. */
+export function reach(names: Iterable<string>, next: (name: string) => readonly string[]): Set<string> {
+  const found = new Set(names)
+  for (const name of found) for (const one of next(name)) found.add(one)
+  return found
+}
+
+/** The names, and those of a source's configs that depend on them by references or by the settings. */
+export function withDependents(
+  names: readonly string[],
+  configs: readonly Pick<CompiledConfig, 'name' | 'refs'>[],
+): Set<string> {
+  if (names.length === 0) return new Set()
+  const pairs = configs.flatMap(({ name, refs = [] }) => refs.map((target) => ({ name, target })))
+  const readers = groupBy(pairs, ({ target }) => target)
+  const next = (target: string): readonly { name: string }[] =>
+    plainName(target) === SETTINGS_CONFIG && configs.some(({ name }) => name === target)
+      ? configs
+      : (readers.get(target) ?? [])
+  return reach(names, (target) => next(target).map(({ name }) => name))
+}

@@ -1,0 +1,129 @@
+/**
+ * Compiles an edit within the source of its config. It takes the edited configs, those that depend on them, and what
+ * these refer to. So no other config changes, and an error in another config does not stop the edit.
+ */
+
+import { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
+import { plainName, SETTINGS_CONFIG } from '../../../model/sources.js'
+import { audienceText } from '../compile/overlays/audience.js'
+import { nameOf } from '../compile/source/naming.js'
+import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../compile/types.js'
+import { digestOf } from '../records/digest.js'
+import { sourceFinder } from '../records/owners.js'
+import type { EditRequest, PublishView } from '../types.js'
+import { reach, withDependents } from './dependents.js'
+import { byPath, filesOf } from './edit.js'
+import { renamed } from './own-files.js'
+
+/** The live configs of one source, by their plain names. */
+type Scope = ReadonlyMap<string, ConfigRecord>
+
+/**
+ * Gives the configs that the edit may change, by their names in the store. A new reference to a config that the client
+ * may not read is an error, like one to a config that does not exist. Throws E_INVALID_ARGUMENT for a file of no live
+ * config of the source, E_PERMISSION for one that the client may not read.
+ */
+export async function compileEdit(view: PublishView, request: EditRequest): Promise<CompileOutput> {
+  const { files, rights, compile } = request
+  const source = sourceFinder(view)
+  const scope = scopeOf(view, request.name, source)
+  const edited = new Set(files.map(({ path }) => editedBy(path, scope, request)))
+  const mayRead = (name: string): boolean =>
+    scope.has(name) && (rights?.may('read', scope.get(name)?.name ?? '') ?? true)
+  const treeOf = (names: Iterable<string>, replacing: readonly SourceFile[]): SourceTree => {
+    const live = [...names, SETTINGS_CONFIG]
+      .flatMap((name) => scope.get(name) ?? [])
+      .flatMap((one) => filesOf(view, one))
+    const all = new Map([...live, ...replacing].map((file) => [file.path, file]))
+    return { files: [...all.values()].sort(byPath), problems: [] }
+  }
+  // Compiled without their targets, the files tell their references and show no value.
+  const alone = await compile(treeOf(edited, files))
+  const refs = alone.diagnostics.flatMap(({ missingRef }) => missingRef?.name ?? [])
+  if (alone.code !== undefined || alone.diagnostics.length >= limits.diagnosticsMax) {
+    // The list of references is not whole.
+    if (alone.code !== undefined || ![...scope.keys()].every(mayRead)) return alone
+    refs.push(...scope.keys())
+  }
+  if (!refs.every(mayRead)) {
+    const forbidden = newRefs(await compile(treeOf(edited, [])), alone).filter(({ name }) => !mayRead(name))
+    if (forbidden.length > 0) return { ...alone, diagnostics: forbidden.map(({ diagnostic }) => diagnostic) }
+  }
+  const storedName = (name: string): string => scope.get(name)?.name ?? name
+  const changing = new Set([...withDependents([...edited].map(storedName), [...scope.values()])].map(plainName))
+  const needed = reach([...changing, ...refs], (name) => scope.get(name)?.refs?.map(plainName) ?? [])
+  const output = needed.size === edited.size ? alone : await compile(treeOf(needed, files))
+  const configs = output.configs.filter(({ name }) => changing.has(name))
+  const stored = renamed({ ...output, configs }, new Map([...scope].map(([name, record]) => [name, record.name])))
+  const published = view.source(source(request.name) ?? '')?.record.published ?? {}
+  const warnings = audienceWarnings(view, stored, published)
+  return { ...stored, diagnostics: shown([...output.diagnostics, ...warnings], edited, mayRead) }
+}
+
+function scopeOf(view: PublishView, edited: string, sourceOf: (name: string) => string | undefined): Scope {
+  const source = sourceOf(edited)
+  const own = view
+    .configs()
+    .flatMap(({ record }) => (!record.removed && sourceOf(record.name) === source ? record : []))
+  // A source may have a file under both names, after a rollback of the one that it removed. The edited one counts.
+  const ordered = [...own, ...own.filter(({ name }) => name === edited)]
+  return new Map(ordered.map((record) => [plainName(record.name), record]))
+}
+
+/** The plain name of the config that a file is part of. */
+function configOf(path: string): string | undefined {
+  const naming = nameOf(path)
+  if (naming.kind === 'settings') return SETTINGS_CONFIG
+  return 'name' in naming ? naming.name : undefined
+}
+
+function editedBy(path: string, scope: Scope, { name, rights }: EditRequest): string {
+  const config = configOf(path) ?? path
+  const record = scope.get(config)
+  rights?.require('read', record?.name ?? config)
+  if (record) return config
+  throw new KeeperError('E_INVALID_ARGUMENT', `${path} is no file of a live config in the source of ${name}`, { path })
+}
+
+/** The references that only `after` has. A reference that was there shows nothing that the config does not show. */
+function newRefs(before: CompileOutput, after: CompileOutput): { name: string; diagnostic: Diagnostic }[] {
+  const known = new Set(before.diagnostics.map(({ missingRef }) => JSON.stringify(missingRef)))
+  return after.diagnostics.flatMap((diagnostic) => {
+    const { missingRef } = diagnostic
+    return missingRef && !known.has(JSON.stringify(missingRef)) ? [{ name: missingRef.name, diagnostic }] : []
+  })
+}
+
+/** Releases before 0.7.0 compiled an edit with the settings of any source. */
+function audienceWarnings(
+  view: PublishView,
+  output: CompileOutput,
+  published: Readonly<Record<string, string>>,
+): Diagnostic[] {
+  if (output.configs.some(({ name }) => plainName(name) === SETTINGS_CONFIG)) return []
+  return output.configs.flatMap(({ name, audience, files }): Diagnostic[] => {
+    const live = view.config(name)?.record
+    if (!live || digestOf(live) === published[name]) return []
+    const [before, after] = [audienceText(live.audience), audienceText(audience)]
+    if (before === after) return []
+    const message = `${name} was for ${before}, and the settings of its source make it for ${after}: put its audience into _keeper/settings.yaml of that source`
+    return [{ severity: 'warning', rule: 'settings/audience-lost', file: files[0]?.path ?? '', message }]
+  })
+}
+
+/** An error in a file that the client may not read could quote it, so only the fact remains. */
+function shown(
+  all: readonly Diagnostic[],
+  edited: ReadonlySet<string>,
+  mayRead: (name: string) => boolean,
+): Diagnostic[] {
+  const isReadable = ({ file }: Diagnostic): boolean => file === '' || mayRead(configOf(file) ?? '')
+  // The settings name configs that a part of the source lacks.
+  const relevant = all.filter(({ rule }) => rule !== 'settings/unused' || edited.has(SETTINGS_CONFIG))
+  const readable = relevant.filter(isReadable)
+  if (!relevant.some((one) => one.severity === 'error' && !isReadable(one))) return readable
+  const message = 'with this edit, a config of the source that you may not read has an error'
+  return [...readable, { severity: 'error', rule: 'edit/hidden', file: '', message }]
+}

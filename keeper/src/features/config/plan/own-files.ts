@@ -1,0 +1,104 @@
+/** Gives a source's own files, its settings and `_shared/`, the names that they have in the store. */
+
+import { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
+import {
+  isOwnFile,
+  plainName,
+  prefixesOf,
+  prefixOf,
+  qualifiedName,
+  qualifiedNamesSince,
+  qualifierOf,
+} from '../../../model/sources.js'
+import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
+import { losesAll, ownersOf, sourceFinder } from '../records/owners.js'
+import type { PublishRequest, PublishView } from '../types.js'
+
+type Naming = Pick<
+  PublishRequest,
+  'source' | 'output' | 'action' | 'rights' | 'dryRun' | 'planned' | 'takeover' | 'release'
+>
+
+/**
+ * The compiled configs and the released names of a request, by their names in the store. Throws E_NOT_OWNER or
+ * E_UNAVAILABLE while a member does not know qualified names, and E_INVALID_ARGUMENT for a name that gets too long.
+ */
+export function asStored(view: PublishView, request: Naming): { output: CompileOutput; release: readonly string[] } {
+  const { output, release = [], source } = request
+  const own = output.configs.filter(({ name }) => isOwnFile(name))
+  if (own.length === 0 && !release.some(isOwnFile)) return { output, release }
+  const published = view.source(source)?.record.published ?? {}
+  const names = new Map(Object.keys(published).flatMap((name) => (isOwnFile(name) ? [[plainName(name), name]] : [])))
+  const fresh = own.map(({ name }) => name).filter((name) => !names.has(name))
+  const keepsPlain = fresh.length > 0 ? plainNames(view, request, prefixesOf({ published })) : () => true
+  for (const name of fresh) names.set(name, keepsPlain(name) ? name : newQualifiedName(view, name, request))
+  const stored = renamed(output, names)
+  return {
+    output: { ...stored, diagnostics: [...stored.diagnostics, ...stored.configs.flatMap(audienceWarning)] },
+    release: release.map((name) => names.get(name) ?? name),
+  }
+}
+
+/**
+ * Tells whether a new own file gets its plain name. The name must be free, and the client must be allowed to publish it,
+ * because lines such as `on: [_shared/]` open the plain names to others.
+ */
+function plainNames(view: PublishView, request: Naming, ownPrefixes: readonly string[]): (name: string) => boolean {
+  const { source, output, rights, dryRun, planned = [], takeover } = request
+  const sourceOf = sourceFinder(view)
+  const { prefixes } = ownersOf(view)
+  const wanted = new Set(output.configs.flatMap(({ name }) => (isOwnFile(name) ? [] : prefixOf(name))))
+  const givesWay = (other: string | undefined): boolean => {
+    const record = other === undefined || other === source ? undefined : view.source(other)?.record
+    const names = Object.keys(record?.published ?? {})
+    if (!record || names.length === 0) return true
+    return wanted.size > 0 ? losesAll(record, wanted) : takeover === true && names.every(isOwnFile)
+  }
+  const onlyPlans = dryRun && rights?.may('publish', `source:${source}`) === false
+  const isPermitted = (name: string): boolean => rights?.may(onlyPlans ? 'read' : 'publish', name) ?? true
+  return (name) => {
+    const qualified = qualifiedName(name, source)
+    if (ownPrefixes.includes(prefixOf(qualified)) || view.config(qualified)) return false
+    if (planned.some((one) => one.name === qualified)) return false
+    return givesWay(prefixes.get(prefixOf(name))) && givesWay(sourceOf(name)) && isPermitted(name)
+  }
+}
+
+function newQualifiedName(view: PublishView, plain: string, { source, action }: Naming): string {
+  if (view.clusterVersion < qualifiedNamesSince)
+    throw new KeeperError(
+      // A watched directory tries again by itself, and a new cluster has no version at first.
+      action === 'watch' || view.clusterVersion === 0 ? 'E_UNAVAILABLE' : 'E_NOT_OWNER',
+      `${plain}: each source has its own settings and _shared/ from cluster version ${qualifiedNamesSince} on, and the cluster has ${view.clusterVersion}: upgrade every member first`,
+    )
+  const name = qualifiedName(plain, source)
+  if (Buffer.byteLength(name) <= limits.nameBytesMax) return name
+  const message = `${plain} and the name of its source are longer than ${limits.nameBytesMax} bytes together: give a shorter --source`
+  throw new KeeperError('E_INVALID_ARGUMENT', message)
+}
+
+/** Unchanged configs stay the same objects, because their digests are cached by object. */
+const lastRenamed = new WeakMap<CompiledConfig, CompiledConfig>()
+
+/** Renames configs and their references. `names`: plain name → name in the store. */
+export function renamed(output: CompileOutput, names: ReadonlyMap<string, string>): CompileOutput {
+  const stored = (name: string): string => names.get(name) ?? name
+  const configs = output.configs.map((config) => {
+    const name = stored(config.name)
+    const refs = config.refs?.map(stored).sort()
+    const isRight = (one: CompiledConfig): boolean => one.name === name && one.refs?.join() === refs?.join()
+    if (isRight(config)) return config
+    const last = lastRenamed.get(config)
+    const next = last && isRight(last) ? last : { ...config, name, ...(refs && { refs }) }
+    lastRenamed.set(config, next)
+    return next
+  })
+  return { ...output, configs }
+}
+
+function audienceWarning({ name, audience, files }: CompiledConfig): Diagnostic[] {
+  if (audience.nobody || qualifierOf(name) === undefined) return []
+  const message = `processes must ask for this config as ${name}: move it to the folder of a cluster to give it a plain name`
+  return [{ severity: 'warning', rule: 'settings/qualified-name', file: files[0]?.path ?? '', message }]
+}

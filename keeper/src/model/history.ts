@@ -1,0 +1,34 @@
+/** Reads the history of a config. */
+
+import { decodeText } from '../base/codec.js'
+import { revisionSuffix } from '../store/keys/key-range.js'
+import type { StoreReader } from '../store/types.js'
+import { everything } from './read.js'
+import type { HistoryRecord } from './records/config.js'
+import { decodeRecord, recordKey, recordRange } from './records.js'
+
+/** The key of a name's history record at a revision. */
+export const historyKey = (namespace: string, name: string, revision: number): Uint8Array =>
+  recordKey(namespace, 'history', name, revisionSuffix(revision))
+
+const SUFFIX = /^\d{16}$/
+
+/** Revisions in a name's history, ascending. Excludes longer names with the same beginning. */
+export function historyRevisions(store: StoreReader, namespace: string, name: string): number[] {
+  const range = recordRange(namespace, 'history', name)
+  const { kvs } = store.range('system', { ...everything, ...range, keysOnly: true })
+  return kvs.flatMap((kv) => {
+    const suffix = decodeText(kv.key.subarray(range.key.length))
+    return SUFFIX.test(suffix) ? [Number(suffix)] : []
+  })
+}
+
+export function historyAt(
+  store: StoreReader,
+  namespace: string,
+  name: string,
+  revision: number,
+): HistoryRecord | undefined {
+  const kv = store.get('system', historyKey(namespace, name, revision))
+  return kv && decodeRecord('history', kv.value)
+}

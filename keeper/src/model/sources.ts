@@ -1,0 +1,80 @@
+/**
+ * Which source a config belongs to, and the names of a source's own files: its settings and `_shared/`. Every source
+ * has the same plain names for them, such as `_shared/redis`. The store gives the plain name to one source at most.
+ * The others have a qualified name, `_shared/redis@billing`.
+ */
+
+import type { HistoryRecord, SourceRecord } from './records/config.js'
+
+/** The config that `_keeper/settings.yaml` becomes. */
+export const SETTINGS_CONFIG = '_keeper/settings'
+
+/** Members of an older cluster version would take a qualified name for a file of every source. */
+export const qualifiedNamesSince = 10
+
+/** Is it a source's settings or a config of its `_shared/`, by the plain or the qualified name? */
+export const isOwnFile = (name: string): boolean =>
+  name.startsWith('_shared/') || name === SETTINGS_CONFIG || name.startsWith(`${SETTINGS_CONFIG}@`)
+
+/** No file gives such a name, because `@` in a file name begins the label of an overlay. */
+const QUALIFIER = /@([^@/]+)$/
+
+/** The name of a source as one segment of a name or a path. */
+export const escapedSource = (source: string): string => source.replace(/[%/@#]/g, encodeURIComponent)
+
+/** `_shared/redis@billing` for `_shared/redis` of the source `billing`. */
+export const qualifiedName = (plain: string, source: string): string => `${plain}@${escapedSource(source)}`
+
+/** The name as the files of its source have it. */
+export const plainName = (name: string): string => (isOwnFile(name) ? name.replace(QUALIFIER, '') : name)
+
+/** The source in a qualified name; undefined for any other name. */
+export const qualifierOf = (name: string): string | undefined =>
+  isOwnFile(name) ? QUALIFIER.exec(name)?.[1]?.replace(/%(?:25|2F|40|23)/g, decodeURIComponent) : undefined
+
+/**
+ * The first segment of a name. A role file belongs to the cluster that it speaks of. Each other file below `_keeper/`
+ * is its own prefix. A qualified name has its source in the prefix: `_shared@billing`.
+ */
+export function prefixOf(name: string): string {
+  const [first = name, second, third] = name.split('/', 3)
+  if (first === '_shared') return `${first}${name.slice(plainName(name).length)}`
+  if (first !== '_keeper' || second === undefined) return first
+  return second === 'roles' && third !== undefined ? third : `${first}/${second}`
+}
+
+export const prefixesOf = (record: Pick<SourceRecord, 'published'>): readonly string[] => [
+  ...new Set(Object.keys(record.published).map(prefixOf)),
+]
+
+/** The part of one namespace that tells the source of a name. */
+export interface SourcesView {
+  /** The source that publishes below a prefix. */
+  ownerOf(prefix: string): string | undefined
+  publishes(source: string, ownFile: string): boolean
+  /** Ascending. */
+  historyRevisions(name: string): readonly number[]
+  historyAt(name: string, revision: number): HistoryRecord | undefined
+}
+
+const interventions: ReadonlySet<string> = new Set(['undo', 'rollback', 'edit'])
+
+/** The source that published a name last; undefined when its history has no publish. */
+function lastPublisherOf(view: SourcesView, name: string): string | undefined {
+  for (const revision of view.historyRevisions(name).toReversed()) {
+    const entry = view.historyAt(name, revision)
+    // The history has the commit behind the source.
+    if (entry && !interventions.has(entry.action)) return entry.source.replace(/ @ [^ ]+$/, '')
+  }
+  return undefined
+}
+
+/** The source of a config, live or not; undefined when it has none. */
+export function sourceOf(view: SourcesView, name: string): string | undefined {
+  const qualifier = qualifierOf(name)
+  if (qualifier !== undefined) return qualifier
+  const owner = view.ownerOf(prefixOf(name))
+  if (owner !== undefined && (!isOwnFile(name) || view.publishes(owner, name))) return owner
+  // An own file that was removed does not pass to the next owner of `_shared/`, because it has a history.
+  return lastPublisherOf(view, name) ?? owner
+}
