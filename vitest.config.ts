@@ -55,6 +55,7 @@ export default defineConfig({
     alias: [
       { find: '@keeper/proto/wire', replacement: source('./proto/src/wire.ts') },
       { find: '@keeper/proto', replacement: source('./proto/src/index.ts') },
+      { find: '@keeper/agent/mask', replacement: source('./agent/src/mask.ts') },
       { find: '@keeper/agent/wanted', replacement: source('./agent/src/wanted.ts') },
       { find: '@keeper/sdk/testing', replacement: source('./sdk/src/testing/index.ts') },
       { find: '@keeper/sdk/host-lock', replacement: source('./sdk/src/edge/host-lock.ts') },

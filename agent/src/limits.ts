@@ -40,8 +40,12 @@ export const limits = {
   checkCharsMax: 16 * MiB,
   /** A reason has so much of the beginning of a check's output, and of its end. */
   checkKeptChars: 600,
-  /** So many characters in a row that a config with secrets has too are hidden in a reason. */
+  /** So many characters in a row that a config with secrets has too are hidden in a reason. A shorter secret counts only as a word. */
   secretPieceChars: 6,
+  /** So many bytes of the start of a secret are hidden in front of a cut. A shorter line of a secret is not looked for. */
+  secretStartBytes: 8,
+  /** The places in a text at which a cut secret is looked for. */
+  secretCutsMax: 8,
   /** A program has this time to die of a reload signal, before it is probed. */
   reloadMs: 1_000,
   /** A session stays so long after its program died of a change. */

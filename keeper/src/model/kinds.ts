@@ -92,6 +92,18 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   hold: { whenFull: 'refuse', retention: 'At most one for each config; `keeper release` deletes it.' },
   pending: { whenFull: 'refuse', retention: 'At most `pendingMax`; it expires after `pendingAgeMs`.' },
   secret: { whenFull: 'refuse', retention: 'At most `secretsMax`.' },
+  // A full store must let a secret be removed.
+  retired: {
+    whenFull: 'allow',
+    retention: [
+      {
+        unused: (_store, nowMs) => (retired) =>
+          nowMs - (retired.values.at(-1)?.untilWallMs ?? 0) > limits.retiredKeptMs,
+        keptMs: limits.sweepAllMs,
+      },
+      { keptMax: limits.secretsMax },
+    ],
+  },
   seat: { whenFull: 'allow', retention: LEASE },
   rollout: { whenFull: 'allow', retention: 'A new rollout deletes the ended ones beyond `endedRolloutsMax`.' },
   event: { whenFull: 'allow', retention: 'The timeline deletes those beyond `eventsMax` or `eventAgeMs`.' },

@@ -37,7 +37,7 @@ import type { AbilityRecord, PinRecord, TrialRecord } from './records/placing.js
 import type { ProblemRecord } from './records/problem.js'
 import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
-import type { SecretRecord } from './records/secret.js'
+import type { RetiredRecord, SecretRecord } from './records/secret.js'
 import type { RolloutRecord } from './rollout/record.js'
 
 export const DEFAULT_NAMESPACE = 'default'
@@ -118,6 +118,7 @@ export interface RecordTypes {
   lastword: FinalStateRecord
   member: MemberRecord
   secret: SecretRecord
+  retired: RetiredRecord
   token: TokenRecord
   credential: CredentialRecord
   host: HostRecord

@@ -3,6 +3,7 @@ import type { CheckedHello } from './hub/hello.js'
 import type { CallHandler } from './stream/calls.js'
 import type { Session } from './stream/session.js'
 import type { LedgerEntry } from './types.js'
+import type { Masking } from './wire/free-text.js'
 
 export type FrameKind = Exclude<ClientFrame__Output['kind'], undefined>
 
@@ -28,4 +29,6 @@ export interface SessionFeature {
   ended?(session: Session): void
   /** Which configs the process runs with. The session's final state keeps them. */
   configs?(session: Session): readonly LedgerEntry[]
+  /** The secrets of a process. The hub takes them out of its frames and calls before any feature sees those. */
+  maskOf?(namespace: string, labels: Session['labels']): Masking
 }

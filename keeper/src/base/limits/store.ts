@@ -4,6 +4,15 @@ export const storeLimits = {
   secretBytesMax: 64 * 1024, // a secret
   secretNameChars: 128, // name of a secret
   secretsMax: 10_000, // secrets in a namespace
+  retiredValuesMax: 8, // former values of a secret that are masked
+  retiredKeptMs: 90 * 86_400_000, // time after the last change of a secret for which they are masked
+  retiredBytesMax: 400 * 1024,
+  maskedRevisionsMax: 100, // changes of the secrets, audience or overlays of a config after which its former secrets are still masked
+  maskedProcessesMax: 20_000,
+  masksMax: 1_000,
+  maskedDepthMax: 8,
+  /** Agents cut their reasons there. */
+  agentReasonChars: 500,
   secretKeyFileBytesMax: 64 * 1024,
   // store
   storeBytesMax: 2 * 1024 * 1024 * 1024, // all data, without its history; then writes that need room fail

@@ -9,7 +9,7 @@ import type { SourceState } from './types.js'
 /** What the services and routes of configs work with. */
 export interface ConfigContext extends Platform {
   readonly hub: Pick<SessionHub, 'clusterInstances' | 'nameOf'>
-  readonly push: Pick<ConfigPush, 'cluster' | 'readers'>
+  readonly push: Pick<ConfigPush, 'cluster' | 'readers' | 'maskOf'>
   readonly publisher: Publisher
   readonly checkChange?: CheckChange | undefined
   readonly compiler: TreeCompiler

@@ -14,6 +14,7 @@ import { recordRange } from '../../model/records.js'
 import { secretUses } from '../../model/secret-uses.js'
 import type { Member } from '../../node/types.js'
 import { commit, transact } from '../../runtime/transact.js'
+import { resealRetired, retire } from './retired.js'
 
 export interface SecretsOptions {
   readonly member: Member
@@ -83,6 +84,7 @@ export class Secrets {
         throw new KeeperError('E_TOO_MANY', `there may be ${limits.secretsMax} secrets`)
       const version = (before?.version ?? 0) + 1
       const sealed = this.#seal(keys, by.namespace, name, text)
+      retire(tx, name)
       tx.set('secret', name, {
         v: 1,
         author: by.author || by.principal,
@@ -121,6 +123,7 @@ export class Secrets {
         throw new KeeperError('E_SECRET_IN_USE', `${usedBy.join(', ') || 'a hidden config'} names ${name}`, { usedBy })
       // No config is written meanwhile, and so none that names it.
       tx.expectUnwritten(recordRange(by.namespace, 'config'), tx.store.revision('system'))
+      retire(tx, name)
       tx.set('secret', name, undefined)
       return null
     })
@@ -128,7 +131,8 @@ export class Secrets {
   }
 
   /** Seals with the newest key what another one sealed. Rejects E_SECRET_KEY when an older key is missing. */
-  reseal(by: Asking): Promise<{ resealed: number; already: number }> {
+  async reseal(by: Asking): Promise<{ resealed: number; already: number }> {
+    await resealRetired(this.#options, by.namespace, this.#keys())
     return transact(this.#options, by, (tx) => {
       const keys = this.#keys()
       const all = tx.list('secret')

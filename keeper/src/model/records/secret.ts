@@ -1,5 +1,6 @@
 /** Records of secrets: sealed, and how texts name them. */
 
+import { limits } from '../../base/limits.js'
 import type { Sealed } from '../../base/sealing.js'
 
 /** `/<ns>/secret/<name>`: a secret, sealed; its bytes stand nowhere else. */
@@ -11,6 +12,34 @@ export interface SecretRecord {
   readonly author: string
   readonly reason: string
   readonly wallMs: number
+}
+
+/** No former value is stored before this cluster version. */
+export const retiredSince = 10
+
+/** A former value of a secret, and the time in which it was the present one. */
+export interface RetiredValue {
+  readonly sealed: Sealed
+  readonly fromWallMs: number
+  readonly untilWallMs: number
+}
+
+/** `/<ns>/retired/<name>`: the last values that a secret has had, oldest first. They are masked, and sent to nobody. */
+export interface RetiredRecord {
+  readonly v: 1
+  readonly values: readonly RetiredValue[]
+}
+
+/** The former values after `ended` was replaced or removed. */
+export function withRetired(
+  before: readonly RetiredValue[] | undefined,
+  ended: SecretRecord,
+  wallMs: number,
+): RetiredValue[] {
+  const values = [...(before ?? []), { sealed: ended.sealed, fromWallMs: ended.wallMs, untilWallMs: wallMs }]
+  while (values.length > limits.retiredValuesMax || JSON.stringify(values).length > limits.retiredBytesMax)
+    values.shift()
+  return values
 }
 
 /** What is sealed of a secret: beside it a salt, so that no hash of a value with the secret can be guessed at. */

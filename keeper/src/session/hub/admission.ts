@@ -4,18 +4,21 @@ import type { Hello__Output } from '@keeper/proto'
 import type { Clock } from '../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import type { Logger } from '../../base/logger.js'
+import { labelsOf } from '../../model/records/process.js'
 import type { Member } from '../../node/types.js'
 import { type ClientStream, garbageNumber } from '../stream/client-stream.js'
 import { Session } from '../stream/session.js'
 import type { Opened, SessionLog } from '../stream/session-records.js'
 import type { SessionLimits } from '../wire/options.js'
 import type { AdmissionRate } from './admission-rate.js'
-import { type CheckedHello, checkHello } from './hello.js'
+import type { SessionFeatures } from './features.js'
+import { type CheckedHello, checkHello, readHeld } from './hello.js'
 
 export interface AdmissionOptions {
   readonly member: Member
   readonly clock: Pick<Clock, 'monotonic'>
   readonly log: SessionLog
+  readonly features: Pick<SessionFeatures, 'mask'>
   readonly gate: AdmissionRate
   readonly limits: SessionLimits
   readonly logger: Logger
@@ -43,9 +46,10 @@ export class Admission {
   /** Never rejects: the goodbye tells the client of any failure. */
   async admit(stream: ClientStream, frame: Hello__Output): Promise<void> {
     try {
-      const hello = this.#check(stream, frame)
+      const checked = this.#check(stream, frame)
       await this.#admitted()
-      await this.#catchUp(hello)
+      await this.#catchUp(checked)
+      const hello = this.#masked(checked, frame)
       const opened = await this.#open(stream, hello)
       if (stream.ended) return
       this.#options.install(stream, this.#session(stream, hello, opened), hello, opened)
@@ -83,6 +87,14 @@ export class Admission {
     if (clusterId !== own) return
     const seen = Math.max(0, ...[...held.values()].map((each) => (each.storeEpoch === storeEpoch ? each.revision : 0)))
     if (seen > member.store.revision('system')) await member.linearizableRead()
+  }
+
+  /** After the catch-up, because a member that lags behind may not know a secret of the process. */
+  #masked(hello: CheckedHello, { held }: Hello__Output): CheckedHello {
+    const { features, limits } = this.#options
+    if (held.every(({ reason }) => reason === '')) return hello
+    features.mask({ namespace: hello.namespace, labels: labelsOf(hello.identity) }, held)
+    return { ...hello, held: readHeld(held, limits) }
   }
 
   #open(stream: ClientStream, hello: CheckedHello): Promise<Opened> {

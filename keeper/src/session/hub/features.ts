@@ -4,10 +4,11 @@ import type { FrameHandler, FrameKind, SessionFeature } from '../feature.js'
 import type { CallHandler } from '../stream/calls.js'
 import type { Session } from '../stream/session.js'
 import type { LedgerEntry } from '../types.js'
+import { maskFreeText } from '../wire/free-text.js'
 import type { CheckedHello } from './hello.js'
 
 /** The features that the hub serves, as one. */
-export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' | 'calls'>> {
+export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' | 'calls' | 'maskOf'>> {
   readonly #all: SessionFeature[] = []
   readonly #handlers = new Map<string, FrameHandler>()
   readonly #calls = new Map<string, CallHandler>()
@@ -30,7 +31,12 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
   }
 
   callOf(method: string): CallHandler | undefined {
-    return this.#calls.get(method)
+    const handler = this.#calls.get(method)
+    if (!handler) return undefined
+    return (session, body, stream) => {
+      this.mask(session, body)
+      return handler(session, body, stream)
+    }
   }
 
   opened(session: Session, hello: CheckedHello): Partial<Welcome> {
@@ -55,6 +61,11 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
 
   ended(session: Session): void {
     for (const feature of this.#all) feature.ended?.(session)
+  }
+
+  /** Masks the free text of a message of a process, in place. */
+  mask({ namespace, labels }: Pick<Session, 'namespace' | 'labels'>, message: object): void {
+    maskFreeText(message, () => this.#all.find((feature) => feature.maskOf)?.maskOf?.(namespace, labels))
   }
 
   configs(session: Session): readonly LedgerEntry[] {

@@ -45,6 +45,7 @@ export class FrameHandlers {
     const handler = own ?? (frame.kind && parts.features.handlerOf(frame.kind))
     if (handler) {
       session.rights.ask(`frame ${frame.kind}`, frame)
+      if (frame.kind !== 'heartbeat' && frame.kind !== 'requests') parts.features.mask(session, frame)
       handler(session, frame)
     } else {
       const what = frame.kind ?? 'unknown'

@@ -4,6 +4,7 @@ import { invalid } from '../../../http/query.js'
 import { inAudience } from '../../../model/audience.js'
 import { meantConfig } from '../../../model/rollout/record.js'
 import type { Rights } from '../../../session/rights.js'
+import { maskFreeText } from '../../../session/wire/free-text.js'
 import type { ConfigContext } from '../context.js'
 import type { Reader, ReaderReport } from '../ledger/http-readers.js'
 import { readAs, readNamespace } from './question.js'
@@ -25,7 +26,11 @@ export function takeAcks(context: ConfigContext, rights: Rights, body: unknown):
     rights.ask('http ack', ack.reader)
     check(context, ack)
   }
-  for (const { reader, word } of acks) context.push.readers.reports(reader, word)
+  for (const { reader, word } of acks) {
+    // HTTP sends no secrets, but the process may have them by a session or a rendered file.
+    maskFreeText(word, () => context.push.maskOf(reader.namespace, reader.labels))
+    context.push.readers.reports(reader, { ...word, reason: word.reason.slice(0, limits.reasonBytesMax) })
+  }
 }
 
 function readAck(given: unknown): HttpAck {
@@ -43,7 +48,7 @@ function readAck(given: unknown): HttpAck {
   const word = {
     revision: revision as number,
     state: state as ReaderReport['state'],
-    reason: reason.slice(0, limits.reasonBytesMax),
+    reason,
   }
   return { reader, word }
 }

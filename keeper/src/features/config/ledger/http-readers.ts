@@ -9,7 +9,6 @@ import { meantConfig } from '../../../model/rollout/record.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey } from '../push/interest.js'
-import type { SecretValues } from '../push/secret-values.js'
 import { type Target, targetOf } from '../push/target.js'
 
 /** A process and the config that it reads. `labels` hold its cluster, role and instance, too. */
@@ -42,7 +41,6 @@ export interface ReadersOptions {
     readonly httpReaderSilentMs: number
     readonly httpReaderForgottenMs: number
   }
-  readonly secrets: Pick<SecretValues, 'redact'>
   /** Rows of a config changed. */
   changed(name: string): void
 }
@@ -86,7 +84,7 @@ export class Readers {
     if (row && row.revision > report.revision && row.state !== 'sent') return
     const wanted = this.#target(reader)
     const hash = wanted.revision === report.revision ? wanted.hash : row?.revision === report.revision ? row.hash : ''
-    this.#set(reader, { ...report, hash, reason: this.#redacted(reader, report.reason) })
+    this.#set(reader, { ...report, hash })
   }
 
   /** Ledger rows of a config, without processes that have a row by their session; `known` holds their `processKey`s. */
@@ -141,12 +139,6 @@ export class Readers {
         reader: true,
       },
     ]
-  }
-
-  /** HTTP sends no secrets, but the process may have one from elsewhere. */
-  #redacted(reader: Reader, text: string): string {
-    const names = (this.#config(reader)?.record.secrets ?? []).map(({ name }) => name)
-    return this.#options.secrets.redact(reader.namespace, names, text)
   }
 
   #config({ namespace, name, labels }: Reader) {

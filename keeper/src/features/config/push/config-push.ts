@@ -13,9 +13,11 @@ import {
   State,
   type Subscribed,
 } from '../../../session/types.js'
+import type { Masking } from '../../../session/wire/free-text.js'
 import { applyAckBatch } from '../ledger/acks.js'
 import { ClusterLedger } from '../ledger/cluster-ledger.js'
 import type { Readers } from '../ledger/http-readers.js'
+import type { Masks } from './masks.js'
 import { Outbox } from './outbox.js'
 import { type ConfigPushOptions, makeParts, type PushParts } from './parts.js'
 import { subscribe, unsubscribe } from './subscribing.js'
@@ -85,6 +87,14 @@ export class ConfigPush implements SessionFeature {
   /** Processes that read by HTTP. */
   get readers(): Readers {
     return this.#parts.readers
+  }
+
+  get masks(): Masks {
+    return this.#parts.masks
+  }
+
+  maskOf(namespace: string, labels: Readonly<Record<string, string>>): Masking {
+    return this.masks.of(namespace, labels)
   }
 
   stats(): PushStats {
@@ -175,6 +185,7 @@ export class ConfigPush implements SessionFeature {
   close(): void {
     this.#changes.stop()
     this.cluster.close()
+    this.masks.close()
   }
 
   #subscriptions(session: Session): readonly Subscription[] {

@@ -61,8 +61,6 @@ export class Interest<S extends Subscriber> {
   #targets = new Map<string, Target>()
   /** Values with their secrets in place, by the hash of the value that names the secrets. */
   #filled = new Map<string, Filled>()
-  /** Secrets that the config names or once named: processes may still have them. */
-  readonly #named = new Set<string>()
 
   constructor(source: InterestSource, namespace: string, name: string) {
     this.#source = source
@@ -122,12 +120,6 @@ export class Interest<S extends Subscriber> {
     )
   }
 
-  /** The text of a process without the secrets that it was sent. */
-  redacted(text: string): string {
-    if (text === '' || this.#named.size === 0) return text
-    return this.#source.secrets.redact(this.namespace, this.#named, text)
-  }
-
   /** Forgets a group without members. */
   discard(group: Group<S>): this {
     if (group.members.length === 0) this.groups.delete(group.key)
@@ -167,7 +159,6 @@ export class Interest<S extends Subscriber> {
   }
 
   #fill(): void {
-    for (const name of this.secrets) this.#named.add(name)
     const hashes = new Set(
       this.#records().flatMap(({ secrets, variants }) => (secrets ? variants.map(({ hash }) => hash) : [])),
     )

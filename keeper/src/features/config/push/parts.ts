@@ -11,6 +11,7 @@ import type { SessionLimits } from '../../../session/wire/options.js'
 import { Readers } from '../ledger/http-readers.js'
 import { Ledger } from '../ledger/ledger.js'
 import { InterestIndex } from './interest.js'
+import { Masks } from './masks.js'
 import { PushCache } from './push-cache.js'
 import { SecretValues } from './secret-values.js'
 import type { Subscription } from './subscription.js'
@@ -34,6 +35,7 @@ export interface PushParts extends Required<Omit<ConfigPushOptions, 'limits' | '
   readonly cache: PushCache
   readonly readers: Readers
   readonly ledger: Ledger
+  readonly masks: Masks
 }
 
 export function makeParts(options: ConfigPushOptions): PushParts {
@@ -55,7 +57,6 @@ export function makeParts(options: ConfigPushOptions): PushParts {
     store,
     clock,
     limits,
-    secrets,
     member: memberId,
     changed: (name) => ledger.changed(name),
   })
@@ -73,5 +74,6 @@ export function makeParts(options: ConfigPushOptions): PushParts {
     blob: (hash) => store.blob(hash),
     pieces: (hash) => store.blobPieces(hash),
   })
-  return { onRefused: () => {}, ...options, limits, storeEpoch, index, cache, readers, ledger }
+  const masks = new Masks({ member, clock, secrets })
+  return { onRefused: () => {}, ...options, limits, storeEpoch, index, cache, readers, ledger, masks }
 }

@@ -108,46 +108,6 @@ test('without the secret, or the key, a process is told why; what it holds stays
   expect(late.pushes).toHaveLength(1)
 })
 
-test('a process whose words hold a secret is quoted without it', async () => {
-  const { hub, log, put } = openHub()
-  await put('pw', 'hunter2"')
-  log.publish({ 'push/room': { value: { pw: '${secret:pw}' } } })
-  const client = await TestClient.join(hub, 'room-1', { subscriptions })
-  const reason = 'bad password hunter2" in {"pw":"hunter2\\""}'
-  client.ack(client.pushes.at(-1), { state: 'ACK_STATE_REJECTED', reason })
-  expect(hub.configs.ledger()).toMatchObject([{ state: 'rejected', reason: 'bad password *** in {"pw":"***"}' }])
-  await put('pw', 'other')
-  client.ack(client.pushes.at(-1), { state: 'ACK_STATE_REJECTED', reason: 'neither hunter2" nor other' })
-  expect(hub.configs.ledger()).toMatchObject([{ reason: 'neither *** nor ***' }])
-  client.disconnect()
-  const back = await TestClient.join(hub, 'room-1', {
-    subscriptions,
-    held: [{ name: 'push/room', hash: 'x', state: 'ACK_STATE_REJECTED', reason, revision: 1, storeEpoch: 1 }],
-  })
-  expect(back.welcome).toBeDefined()
-  expect(JSON.stringify(hub.configs.ledger())).not.toContain('hunter2')
-})
-
-test('so is one whose words hold a secret that the config named before', async () => {
-  const { hub, log, put } = openHub()
-  await put('pw', 'hunter2')
-  log.publish({ 'push/room': { value: { pw: '${secret:pw}' } } })
-  const client = await TestClient.join(hub, 'room-1', { subscriptions })
-  log.publish({ 'push/room': { value: { pw: 'none' } } })
-  client.ack(client.pushes.at(-1), { state: 'ACK_STATE_REJECTED', reason: 'it was hunter2' })
-  expect(hub.configs.ledger()).toMatchObject([{ state: 'rejected', reason: 'it was ***' }])
-})
-
-test('of two secrets that begin alike no tail is left', async () => {
-  const { hub, log, put } = openHub()
-  await put('pw', 'abc')
-  await put('token', 'abcdef')
-  log.publish({ 'push/room': { value: ['${secret:pw}', '${secret:token}'] } })
-  const client = await TestClient.join(hub, 'room-1', { subscriptions })
-  client.ack(client.pushes.at(-1), { state: 'ACK_STATE_REJECTED', reason: 'neither abc nor abcdef' })
-  expect(hub.configs.ledger()).toMatchObject([{ reason: 'neither *** nor ***' }])
-})
-
 test('secrets are listed without their bytes, kept while a config names them, and sealed anew with a newer key', async () => {
   const { log, member, clock, secrets, put } = openHub()
   await put('pw', 'one')

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto'
 import { decodeText, encodeText } from '../../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
-import type { SealingKeys } from '../../../base/sealing.js'
+import type { Sealed, SealingKeys } from '../../../base/sealing.js'
 import { type SecretPlain, secretContext, secretPlaceholder } from '../../../model/records/secret.js'
 import { decodeRecord, recordKey } from '../../../model/records.js'
 import type { StoreReader } from '../../../store/types.js'
@@ -26,14 +26,10 @@ interface Opened extends SecretPlain {
 type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 
 const mark = Buffer.from('${secret:')
-/** Values of a secret that are remembered, because a late report of a process may quote an older one. */
-const rememberedMax = 4
 
 export class SecretValues {
   readonly #store: StoreReader
   readonly #keys: SealingKeys | undefined
-  /** Opened texts by the secret's context, the newest last. */
-  readonly #opened = new Map<string, string[]>()
 
   constructor(store: StoreReader, keys: SealingKeys | undefined) {
     this.#store = store
@@ -64,45 +60,19 @@ export class SecretValues {
     return text.replace(secretPlaceholder, (_all, name: string) => this.#open(namespace, name).text)
   }
 
-  /** `text` without the bytes of the secrets `names`, as they are and as JSON, URLs and base64 write them. */
-  redact(namespace: string, names: Iterable<string>, text: string): string {
-    if (text === '') return text
-    const known = [...names].flatMap((name) => this.#known(namespace, name))
-    const forms = known.flatMap(formsOf).sort((a, b) => b.length - a.length)
-    return forms.reduce((rest, form) => rest.replaceAll(form, MASK), text)
+  /** Throws E_SECRET_KEY, E_CORRUPT. No message quotes the secret. */
+  unseal(namespace: string, name: string, sealed: Sealed): SecretPlain {
+    if (!this.#keys) throw new KeeperError('E_SECRET_KEY', `this keeper has no key to open the secret ${name}`)
+    return JSON.parse(decodeText(this.#keys.open(sealed, secretContext(namespace, name))))
   }
 
-  /** The present text of a secret, opened for this if need be, and earlier ones that were opened here. */
-  #known(namespace: string, name: string): readonly string[] {
-    try {
-      this.#open(namespace, name)
-    } catch {
-      // A secret that does not open was never sent from here.
-    }
-    return this.#opened.get(secretContext(namespace, name)) ?? []
-  }
-
-  /** Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. No message quotes the secret. */
+  /** Throws E_SECRET_UNKNOWN, and as `unseal`. */
   #open(namespace: string, name: string): Opened {
     const kv = this.#store.get('system', recordKey(namespace, 'secret', name))
     if (!kv) throw new KeeperError('E_SECRET_UNKNOWN', `there is no secret ${name}`)
-    const { sealed } = decodeRecord('secret', kv.value)
-    if (!this.#keys) throw new KeeperError('E_SECRET_KEY', `this keeper has no key to open the secret ${name}`)
-    const context = secretContext(namespace, name)
-    const plain: SecretPlain = JSON.parse(decodeText(this.#keys.open(sealed, context)))
-    const before = (this.#opened.get(context) ?? []).filter((text) => text !== plain.text)
-    this.#opened.set(context, [...before, plain.text].slice(-rememberedMax))
-    return { ...plain, revision: kv.modRevision }
+    return { ...this.unseal(namespace, name, decodeRecord('secret', kv.value).sealed), revision: kv.modRevision }
   }
 }
-
-const MASK = '***'
-
-/** The secret itself, and as JSON, URLs and base64 write it. */
-const formsOf = (secret: string): string[] => [
-  ...[secret, JSON.stringify(secret).slice(1, -1)],
-  ...[encodeURIComponent(secret), Buffer.from(secret).toString('base64')],
-]
 
 function namesIn(value: Json, found = new Set<string>()): ReadonlySet<string> {
   if (typeof value === 'string') for (const [, name = ''] of value.matchAll(secretPlaceholder)) found.add(name)

@@ -80,7 +80,7 @@ function takeHeld(subscription: Subscription, held: Held, storeEpoch: number): v
   subscription.runRevision = subscription.revision
   subscription.state = held.state
   subscription.taken = held.taken
-  subscription.reason = subscription.interest.redacted(held.reason)
+  subscription.reason = held.reason
   subscription.atUnixMs = held.atUnixMs
   subscription.interest.ledgerDirty = true
 }

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest'
+import { Mask } from './mask.js'
+
+const pem = '-----BEGIN KEY-----\nMIIEvQIBADANBgkqhkiG9w0BAQEFAASC\nAQAB\n-----END KEY-----\n'
+const base64 = (text: string): string => Buffer.from(text).toString('base64')
+
+test.each([
+  [
+    'as JSON, a URL and base64 write it',
+    ['p"ä ss/word'],
+    `p\\"ä ss/word p%22%C3%A4%20ss%2Fword ${base64('p"ä ss/word')}`,
+    '*** *** ***',
+  ],
+  ['inside a Basic login', ['long-password'], `Basic ${base64('bot:long-password')}`, 'Basic Ym90Omxv***cmQ='],
+  ['that begins like another', ['abc', 'abcdef'], 'neither abc nor abcdef', 'neither *** nor ***'],
+  ['that overlaps another', ['first-middle', 'middle-last'], '(first-middle-last)', '(***)'],
+  [
+    'that is short, as a word only',
+    ['a', 'pw1'],
+    'a bad pw12, :pw1@ \\npw1 %3Apw1',
+    '*** bad pw12, :***@ \\n*** %3A***',
+  ],
+  ['line by line', [pem], '1 | MIIEvQIBADANBgkqhkiG9w0BAQEFAASC\n', '1 | ***\n'],
+  ['in front of a cut', ['long-password-1'], 'got "long-passwo…", then long-pass', 'got "***…", then ***'],
+  [
+    'and not its start in the middle of a text',
+    ['postgres://u:pw@db'],
+    'postgres://u:x is bad',
+    'postgres://u:x is bad',
+  ],
+])('a secret is hidden %s', (_how, secrets, text, shown) => {
+  expect(new Mask(secrets).text(text)).toBe(shown)
+})
+
+test('a stream shows the same wherever its pages end', () => {
+  const mask = new Mask(['pässword-pässword!', pem])
+  const bytes = Buffer.from(`a pässword-pässword-pässword! b\n${pem}c päss\n`)
+  for (let size = 1; size <= bytes.length; size++) {
+    const parts: Buffer[] = []
+    let held: Buffer = Buffer.alloc(0)
+    for (let at = 0; at < bytes.length; at += size) {
+      const page = mask.page(Buffer.concat([held, bytes.subarray(at, at + size)]), false)
+      parts.push(page.shown)
+      held = page.held
+    }
+    expect(Buffer.concat(parts).toString()).toBe('a pässword-*** b\n***c päss\n')
+  }
+})
+
+test('a stream that begins inside a secret does not show the rest', () => {
+  expect(new Mask(['long-password']).page(Buffer.from('g-password@db\n'), true).shown.toString()).toBe('***@db\n')
+})

@@ -1,0 +1,166 @@
+/**
+ * The mask of each process: the values of secrets that it could get, and no others. With a value that it never had, the mask
+ * would tell it whether a guess is right.
+ */
+
+import { Mask } from '@keeper/agent/mask'
+import type { Clock } from '../../../base/clock.js'
+import { asKeeperError, type KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
+import { countRecords, readRecord } from '../../../model/read.js'
+import { type RetiredValue, retiredSince, withRetired } from '../../../model/records/secret.js'
+import { DEFAULT_NAMESPACE, decodeRecord } from '../../../model/records.js'
+import type { Member } from '../../../node/types.js'
+import { type RecordChange, watchRecords } from '../../../runtime/record-watch.js'
+import type { Masking } from '../../../session/wire/free-text.js'
+import { SecretUses } from './secret-uses.js'
+import type { SecretValues } from './secret-values.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** A value of a secret, and the time in which it was the present one. */
+interface Value extends RetiredValue {
+  readonly secret: string
+}
+
+interface Sources {
+  readonly member: Member
+  readonly clock: Pick<Clock, 'wall'>
+  readonly secrets: SecretValues
+}
+
+const FOR_EVER = Number.POSITIVE_INFINITY
+
+export class Masks {
+  readonly #sources: Sources
+  readonly #byNamespace = new Map<string, NamespaceMasks>()
+
+  constructor(sources: Sources) {
+    this.#sources = sources
+    // It watches from the start, because it keeps the former values that cannot be stored yet.
+    this.#byNamespace.set(DEFAULT_NAMESPACE, new NamespaceMasks(sources, DEFAULT_NAMESPACE))
+  }
+
+  /** For a process that has, or had, these labels. Undefined for one without secrets. */
+  of(namespace: string, ...labels: readonly Labels[]): Masking {
+    return this.#in(namespace)?.of(labels)
+  }
+
+  /** The values that the configs of such a process have at present. Those that do not open are left out. */
+  present(namespace: string, labels: Labels): readonly string[] {
+    return this.#in(namespace)?.present(labels) ?? []
+  }
+
+  close(): void {
+    for (const masks of this.#byNamespace.values()) masks.close()
+  }
+
+  /** Undefined for a namespace without secrets. */
+  #in(namespace: string): NamespaceMasks | undefined {
+    const known = this.#byNamespace.get(namespace)
+    if (known?.isUsed) return known
+    const { store } = this.#sources.member
+    if (!(['secret', 'retired'] as const).some((kind) => countRecords(store, namespace, kind) > 0)) return undefined
+    const masks = known ?? new NamespaceMasks(this.#sources, namespace)
+    masks.isUsed = true
+    this.#byNamespace.set(namespace, masks)
+    return masks
+  }
+}
+
+class NamespaceMasks {
+  /** The namespace has had a secret. */
+  isUsed = false
+  readonly close: () => void
+  readonly #sources: Sources
+  readonly #namespace: string
+  readonly #uses: SecretUses
+  readonly #byLabels = new Map<string, Masking>()
+  readonly #present = new Map<string, readonly string[]>()
+  /** The processes of a role share one mask. */
+  readonly #byValues = new Map<string, Masking>()
+  /** Former values that are not stored, because a member is older. */
+  readonly #unstored = new Map<string, readonly RetiredValue[]>()
+
+  constructor(sources: Sources, namespace: string) {
+    this.#sources = sources
+    this.#namespace = namespace
+    this.#uses = new SecretUses(sources.member.store, namespace)
+    const kinds = ['config', 'secret', 'retired', 'rollout'] as const
+    this.close = watchRecords(sources.member, namespace, kinds, (change) => this.#changed(change))
+  }
+
+  of(labels: readonly Labels[]): Masking {
+    return cached(this.#byLabels, JSON.stringify(labels), limits.maskedProcessesMax, () => {
+      const values = labels
+        .flatMap((one) => this.#uses.of(one))
+        .flatMap(({ secret, fromMs, untilMs }) =>
+          this.#valuesOf(secret).filter((value) => value.fromWallMs <= untilMs && value.untilWallMs >= fromMs),
+        )
+      const distinct = new Map(values.map((value) => [value.sealed.nonce, value]))
+      const key = [...distinct.keys()].sort().join()
+      return cached(this.#byValues, key, limits.masksMax, () => this.#maskOf([...distinct.values()]))
+    })
+  }
+
+  present(labels: Labels): readonly string[] {
+    return cached(this.#present, JSON.stringify(labels), limits.maskedProcessesMax, () => {
+      const uses = this.#uses.of(labels).filter(({ untilMs, isLogin }) => untilMs === FOR_EVER && !isLogin)
+      return [...new Set(uses.map(({ secret }) => secret))]
+        .flatMap((secret) => this.#valuesOf(secret).filter(({ untilWallMs }) => untilWallMs === FOR_EVER))
+        .map((value) => this.#open(value))
+        .filter((text) => typeof text === 'string')
+    })
+  }
+
+  #changed({ kind, path, prevKv }: RecordChange): void {
+    const { member, clock } = this.#sources
+    this.#byLabels.clear()
+    this.#present.clear()
+    if (kind === '' || kind === 'config') this.#uses.changed(kind === '' ? undefined : path)
+    if (kind !== 'secret') return
+    this.#byValues.clear()
+    if (prevKv && member.store.clusterVersion() < retiredSince)
+      this.#unstored.set(
+        path,
+        withRetired(this.#unstored.get(path), decodeRecord('secret', prevKv.value), clock.wall()),
+      )
+  }
+
+  #valuesOf(secret: string): Value[] {
+    const { store } = this.#sources.member
+    const present = readRecord(store, this.#namespace, 'secret', secret)?.record
+    return [
+      ...(this.#unstored.get(secret) ?? []),
+      ...(readRecord(store, this.#namespace, 'retired', secret)?.record.values ?? []),
+      ...(present ? [{ sealed: present.sealed, fromWallMs: present.wallMs, untilWallMs: FOR_EVER }] : []),
+    ].map((value) => ({ ...value, secret }))
+  }
+
+  /** Another keeper may have sent a present value that does not open here. The key of a former value may be gone for good. */
+  #maskOf(values: readonly Value[]): Masking {
+    const texts: string[] = []
+    for (const value of values) {
+      const text = this.#open(value)
+      if (typeof text === 'string') texts.push(text)
+      else if (value.untilWallMs === FOR_EVER) return text
+    }
+    return texts.length > 0 ? new Mask(texts) : undefined
+  }
+
+  #open({ secret, sealed }: Value): string | KeeperError {
+    try {
+      return this.#sources.secrets.unseal(this.#namespace, secret, sealed).text
+    } catch (thrown) {
+      return asKeeperError(thrown)
+    }
+  }
+}
+
+function cached<Made>(known: Map<string, Made>, key: string, sizeMax: number, make: () => Made): Made {
+  if (known.has(key)) return known.get(key) as Made
+  if (known.size >= sizeMax) known.clear()
+  const made = make()
+  known.set(key, made)
+  return made
+}

@@ -1,0 +1,111 @@
+/** Which configs name or once named secrets, for which processes, and when. Read from the history, so every member knows it. */
+
+import { limits } from '../../../base/limits.js'
+import { hashFor } from '../../../model/audience.js'
+import { everything, readPaths, readRecord } from '../../../model/read.js'
+import type { ConfigRecord } from '../../../model/records/config.js'
+import { decodeRecord, recordRange } from '../../../model/records.js'
+import { roleFileName } from '../../../model/role.js'
+import { stagedOf } from '../../../model/rollout/record.js'
+import type { StoreReader } from '../../../store/types.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** A time in which a process could get the value of a secret. Wall times; `untilMs` is infinite while it can. */
+export interface Use {
+  readonly secret: string
+  readonly fromMs: number
+  readonly untilMs: number
+  /** The login of its artefact, which only the agent gets. */
+  readonly isLogin: boolean
+}
+
+/** Revisions in a row that give the same secrets to the same processes. */
+interface Period {
+  readonly record: ConfigRecord
+  readonly fromMs: number
+  /** The revision that ended it. */
+  next?: { readonly record: ConfigRecord; readonly wallMs: number }
+  /** By the hash of a variant. */
+  readonly named: Map<string, readonly string[]>
+}
+
+const namesOf = ({ secrets = [], removed }: ConfigRecord): string[] => (removed ? [] : secrets.map(({ name }) => name))
+
+const shapeOf = (record: ConfigRecord): string =>
+  JSON.stringify([record.audience, namesOf(record), record.overlays.length > 0 && [record.overlays, record.variants]])
+
+const holds = (bytes: Uint8Array | undefined, text: string): boolean =>
+  bytes !== undefined && Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).includes(text)
+
+export class SecretUses {
+  readonly #store: StoreReader
+  readonly #namespace: string
+  /** By config, oldest first. Configs that never named a secret are absent. */
+  readonly #periods = new Map<string, readonly Period[]>()
+  /** The configs to read again; undefined: all. */
+  #stale: Set<string> | undefined
+
+  constructor(store: StoreReader, namespace: string) {
+    this.#store = store
+    this.#namespace = namespace
+  }
+
+  /** Without a name: any config. */
+  changed(config?: string): void {
+    if (config === undefined) this.#stale = undefined
+    else this.#stale?.add(config)
+  }
+
+  /** Of a process with these labels. */
+  of(labels: Labels): Use[] {
+    if (!this.#stale) this.#periods.clear()
+    for (const name of this.#stale ?? readPaths(this.#store, this.#namespace, 'config')) this.#read(name)
+    this.#stale = new Set()
+    const roleFile = roleFileName(`${labels.cluster}/${labels.role}`)
+    return [...this.#periods].flatMap(([name, periods]) =>
+      periods.flatMap((period) => {
+        const isLogin = name === roleFile
+        const secrets = isLogin ? namesOf(period.record) : this.#named(period, labels)
+        return secrets.map((secret) => ({ secret, fromMs: period.fromMs, untilMs: this.#endOf(period), isLogin }))
+      }),
+    )
+  }
+
+  /** A secret in the overlay of other processes is none of this one. */
+  #named({ record, named }: Period, labels: Labels): readonly string[] {
+    const hash = hashFor(record, labels)
+    if (hash === '') return []
+    if (record.overlays.length === 0) return namesOf(record)
+    const names = named.get(hash) ?? namesOf(record).filter((one) => holds(this.#store.blob(hash), `{secret:${one}}`))
+    named.set(hash, names)
+    return names
+  }
+
+  /** Processes get a replaced revision until the rollout of the next one ends. */
+  #endOf({ next }: Period): number {
+    const rollout = next && stagedOf(this.#store, this.#namespace, next.record)?.rollout.record
+    return (rollout ? rollout.ended?.wallMs : next?.wallMs) ?? Number.POSITIVE_INFINITY
+  }
+
+  #read(name: string): void {
+    const { kvs } = this.#store.range('system', { ...everything, ...recordRange(this.#namespace, 'history', name) })
+    const live = readRecord(this.#store, this.#namespace, 'config', name)?.record
+    // Most revisions name no secret, and need no decoding.
+    const revisions = kvs
+      .filter(({ value }, at) => holds(value, '"secrets"') || holds(kvs[at - 1]?.value, '"secrets"'))
+      .map(({ value }) => decodeRecord('history', value))
+      .flatMap(({ config, wallMs }) => (config.name === name ? [{ record: config, wallMs }] : []))
+    // The history of a config that has not changed for long is deleted.
+    if (live) revisions.push({ record: live, wallMs: revisions.at(-1)?.wallMs ?? 0 })
+    const periods: Period[] = []
+    for (const { record, wallMs } of revisions) {
+      const open = periods.at(-1)?.next ? undefined : periods.at(-1)
+      if (open && shapeOf(open.record) === shapeOf(record)) continue
+      if (open) open.next = { record, wallMs }
+      if (namesOf(record).length > 0) periods.push({ record, fromMs: wallMs, named: new Map() })
+    }
+    if (periods.length > 0) this.#periods.set(name, periods.slice(-limits.maskedRevisionsMax))
+    else this.#periods.delete(name)
+  }
+}

@@ -1,0 +1,65 @@
+/** Takes the secrets of a process out of its free text, before any handler sees, cuts, stores or logs that. */
+
+import type { Mask } from '@keeper/agent/mask'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+
+/** The mask of a process; undefined if it has no secrets; an error if this keeper cannot open one of them. */
+export type Masking = Mask | KeeperError | undefined
+
+/** The fields with text for people, in frames, in the bodies of calls and in agents' reports. A new field takes one of these names. */
+const textFields: ReadonlySet<string> = new Set([
+  ...['reason', 'why', 'error', 'description'],
+  ...['fault', 'probeFault', 'commandFault', 'keysFault', 'restartFor'],
+])
+
+/** Keys, values and names that go to their receivers as they are. */
+const dataFields: ReadonlySet<string> = new Set([
+  ...['requests', 'calls', 'telemetry'],
+  ...['args', 'options', 'to', 'labels', 'addresses'],
+])
+
+/** SDKs cut at a number of bytes, between characters. Agents cut at a number of characters. */
+function isAtLimit(text: string): boolean {
+  const spare = limits.reasonBytesMax - Buffer.byteLength(text)
+  return (spare >= 0 && spare < 4) || text.length === limits.agentReasonChars
+}
+
+function maskedText(text: string, masking: Masking): string {
+  if (masking instanceof KeeperError) return `hidden, because it may hold a secret: ${masking.message}`
+  return masking ? masking.text(text, isAtLimit(text)) : text
+}
+
+const jsonToken = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
+
+/** JSON stays JSON, and its numbers keep their digits. */
+function maskedJson(json: string, masking: Masking): string {
+  if (masking instanceof KeeperError) return JSON.stringify(maskedText(json, masking))
+  if (!masking) return json
+  try {
+    JSON.parse(json)
+  } catch {
+    return masking.text(json)
+  }
+  return json.replace(jsonToken, (token) => {
+    const text: string = token.startsWith('"') ? JSON.parse(token) : token
+    const masked = masking.whole(text)
+    return masked === text ? token : JSON.stringify(masked)
+  })
+}
+
+/** Masks the free text of a decoded message in place. `maskingOf` is asked only if there is some. */
+export function maskFreeText(message: unknown, maskingOf: () => Masking, depth = 0): void {
+  if (typeof message !== 'object' || message === null || depth > limits.maskedDepthMax) return
+  const fields = message as Record<string, unknown>
+  for (const key of Object.keys(fields)) {
+    const value = fields[key]
+    if (typeof value === 'string') {
+      if (value !== '' && textFields.has(key)) fields[key] = maskedText(value, maskingOf())
+    } else if (value instanceof Uint8Array) {
+      // A larger result is dropped.
+      if (key === 'result' && value.length > 0 && value.length <= limits.commandBytesMax)
+        fields[key] = Buffer.from(maskedJson(Buffer.from(value).toString(), maskingOf()))
+    } else if (!dataFields.has(key)) maskFreeText(value, maskingOf, depth + 1)
+  }
+}
