@@ -68,6 +68,8 @@ test.skipIf(noCertificates())(
     expect(await app.codes(auth('keeper', token), exists('/'), exists('/dc'), create('/dc/app'))).toEqual([0, 0, 0, 0])
     for (const request of [children('/dc'), exists('/dc', true), exists('/own'), create('/dc/apple')])
       expect(await app.codes(request)).toEqual([noAuth])
+    // It would make /dc/app0000000001.
+    expect(await app.codes(create('/dc/app', '', 2))).toEqual([noAuth])
     await app.must(multi(create('/dc/app/a'), create('/dc/b')))
     expect([await admin.names('/dc'), await admin.names('/dc/app')]).toEqual([['app'], []])
 

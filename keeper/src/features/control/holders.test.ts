@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { silentLogger } from '../../base/logger.js'
 import { Controllers } from '../../runtime/controller.js'
 import { bySystem, transact } from '../../runtime/transact.js'
-import { openGate } from '../../session/rights.js'
+import { allRights, openGate } from '../../session/rights.js'
 import { ManualClock } from '../../session/testing/manual-clock.js'
 import { SharedLog } from '../../session/testing/shared-log.js'
 import { Serving } from './handlers/serving.js'
@@ -66,7 +66,7 @@ test('a task inside a snapshot reaches the connected handler', async () => {
   new Controllers(actor).run(serving)
   const sent = []
   const stream = { signal: new AbortController().signal, send: (part) => sent.push(JSON.parse(Buffer.from(part))) }
-  const session = { id: 1n, identity: { cluster: 'push', role: 'job', instance: 'job-0' } }
+  const session = { id: 1n, rights: allRights, identity: { cluster: 'push', role: 'job', instance: 'job-0' } }
   void serving.serve(session, { events: [{ kind: 'host.lost' }] }, stream)
   await expect.poll(() => serving.tell('1', {})).toBe(true)
   const task = { v: 1, event: { id: 'e' }, attempt: 1, session: '1' }

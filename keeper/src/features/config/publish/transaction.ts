@@ -18,6 +18,7 @@ import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
 import type { ChangeSetPlan, Published, PublishOptions, PublishResult, PublishView } from '../types.js'
 import { keptAnswer, publishAnswerOf, stepsOf } from './answers.js'
+import { hidingSecrets } from './unknown-secrets.js'
 
 export interface ChangeSetWriterOptions {
   readonly member: Member
@@ -124,7 +125,7 @@ export class ChangeSetWriter {
   async #planAndWrite(step: Step): Promise<PublishResult | undefined> {
     const { member, clock } = this.#options
     const view = viewOf(member.store, step.namespace, this.#labelsOf(step.namespace), clock.wall())
-    const first = await step.plan(view)
+    const first = await hidingSecrets(step, () => step.plan(view))
     const readers = first.wantsReaders ? await this.#options.readers() : []
     const plan = readers.length > 0 ? await step.plan({ ...view, readers }) : first
     const [problem] = plan.problems

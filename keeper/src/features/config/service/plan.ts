@@ -13,6 +13,7 @@ import type { ConfigContext } from '../context.js'
 import { asStored } from '../plan/own-files.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
+import { hidingSecrets } from '../publish/unknown-secrets.js'
 import { sourceFinder } from '../records/owners.js'
 import { ProcessLabels } from '../records/process-labels.js'
 import { viewOf } from '../records/view.js'
@@ -48,10 +49,13 @@ export async function plan(
   const view = { ...viewOf(context.member.store, namespace, new ProcessLabels(), wallMs), readers }
   const { output, release } = asStored(view, request)
   const options = { takeover: false, gitCommit: '', ...request, release, changeSet: '', wallMs }
-  const review = reviewPublish(view, output, options, processes, {
-    planned: request.planned,
-    againstLive: header.againstLive,
-  })
+  const review = await hidingSecrets({ rights, permission: 'publish' }, () =>
+    reviewPublish(view, output, options, processes, {
+      planned: request.planned,
+      againstLive: header.againstLive,
+    }),
+  )
+
   const blob = (hash: string) => output.blobs.get(hash) ?? view.blob(hash)
   const { records, operations } = review
   const permission = header.againstLive ? 'read' : 'publish'

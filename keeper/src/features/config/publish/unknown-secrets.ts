@@ -1,0 +1,19 @@
+import { KeeperError } from '../../../base/errors.js'
+import type { Permission } from '../../../model/records/access.js'
+import type { Rights } from '../../../session/rights.js'
+
+/** Runs a plan. A missing secret of another team is refused as if it existed, so that the error does not tell. */
+export async function hidingSecrets<Plan>(
+  { rights, permission }: { readonly rights?: Rights | undefined; readonly permission: Permission },
+  plan: () => Plan | Promise<Plan>,
+): Promise<Plan> {
+  try {
+    return await plan()
+  } catch (error) {
+    const missing = error instanceof KeeperError && error.code === 'E_SECRET_UNKNOWN' ? error.details.missing : []
+    for (const name of (missing as string[]).map((one) => `secret:${one}`))
+      if (rights?.isReserved(name) && !rights.may(permission, '') && !rights.may('read', name))
+        rights.require(permission, name)
+    throw error
+  }
+}
