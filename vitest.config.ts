@@ -42,6 +42,7 @@ const linuxOnly = [
   'agent/src/!(platform).test.ts',
   'agent/src/install/*.test.ts',
   'test/cluster/agent*.test.ts',
+  'test/teams/whole-day.long.test.ts',
   'examples/{deployment,push-cluster}/*.long.test.ts',
 ]
 

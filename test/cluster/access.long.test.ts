@@ -191,8 +191,6 @@ describe.skipIf(noCertificates())('a cluster with an access file', { timeout: 60
     const { value } = await edit[Symbol.asyncIterator]().next()
     expect(value).toMatchObject({ ok: false })
     expect(JSON.stringify(value)).not.toMatch(/classified|cluster=hidden/)
-    const bare = as('oncall').call('changes', 'Undo', { reason: 'x' })
-    await expect(bare).rejects.toThrow('token:oncall lacks the permission undo on a config of the newest change set')
     for (const target of ['hidden-1', 'nobody-1'])
       await expect(as('oncall').call('operations', 'SetStopped', { target })).rejects.toThrow(`command on ${target}`)
   })

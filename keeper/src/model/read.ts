@@ -55,8 +55,8 @@ export const readPaths = (store: StoreReader, namespace: string, kind: RecordKin
 export const hasRecord = (store: StoreReader, kind: RecordKind, path: string): boolean =>
   store.get('system', recordKey(DEFAULT_NAMESPACE, kind, path)) !== undefined
 
-export const countRecords = (store: StoreReader, namespace: string, kind: RecordKind): number =>
-  store.range('system', { ...everything, ...recordRange(namespace, kind), countOnly: true }).count
+export const countRecords = (store: StoreReader, namespace: string, kind: RecordKind, ...path: string[]): number =>
+  store.range('system', { ...everything, ...recordRange(namespace, kind, ...path), countOnly: true }).count
 
 /** The name of a member; its id while it has none. */
 export const readMemberName = (store: StoreReader, id: number): string =>

@@ -116,8 +116,8 @@ export const secrets = (view: { secrets?: Wire.SecretSummary[] }, asker: Asker):
     .map((one) => ({ ...one, ...secret(one, asker) })),
 })
 
-/** A reference to a hidden config keeps its value, which the config that refers to it has anyway, and loses its origin. */
+/** A hidden config loses its value, too: after a rollback it differs from the one in the config that refers to it. */
 export const explanation = (one: Wire.Explanation, asker: Asker): Wire.Explanation =>
   asker.may('read', one.name ?? '')
     ? { ...one, refs: (one.refs ?? []).map((ref) => ({ ...ref, from: explanation(ref.from ?? {}, asker) })) }
-    : { ...one, layers: [], refs: [] }
+    : { ...one, valueJson: '"(hidden)"', layers: [], refs: [] }

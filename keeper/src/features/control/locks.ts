@@ -3,13 +3,14 @@ import { limits } from '../../base/limits.js'
 import { hasRoom } from '../../base/shares.js'
 import { nextEpoch } from '../../model/epoch.js'
 import { pathOf } from '../../model/process.js'
-import { countRecords, readPaths } from '../../model/read.js'
+import { countRecords } from '../../model/read.js'
 import type { LockRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import { onEachChange } from '../../runtime/record-watch.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import { transact } from '../../runtime/transact.js'
+import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
 import type { SessionEnds } from './holders.js'
 import { isProcessOf } from './holders.js'
@@ -67,9 +68,10 @@ export class Locks {
     if (before && this.#ends.waitMs(before) > 0) return before
     // A session that ended or has a newer stream meanwhile must not get it.
     if (!tx.get('session', String(id))) throw new KeeperError('E_SESSION_UNKNOWN', 'the session of this process ended')
-    const own = (): number =>
-      readPaths(tx.store, DEFAULT_NAMESPACE, 'lock').filter((one) => rights.may('write', `kv:${one}`)).length
-    if (!before && !hasRoom(limits.locksMax, countRecords(tx.store, DEFAULT_NAMESPACE, 'lock'), own))
+    if (
+      !before &&
+      !hasRoom(limits.locksMax, countRecords(tx.store, DEFAULT_NAMESPACE, 'lock'), () => ownLocks(tx, rights))
+    )
       throw new KeeperError('E_TOO_MANY', `the cluster has ${limits.locksMax} locks: release some`)
     const lock: LockRecord = {
       v: 1,
@@ -83,6 +85,13 @@ export class Locks {
     tx.set('lock', name, lock)
     return lock
   }
+}
+
+/** The locks below the names that the client may write. */
+function ownLocks({ store }: Tx, rights: Rights): number {
+  if (rights.may('write', 'kv:')) return Number.POSITIVE_INFINITY
+  const folders = rights.names('write').flatMap((name) => /^kv:(.+)\/$/s.exec(name)?.[1] ?? [])
+  return folders.reduce((sum, folder) => sum + countRecords(store, DEFAULT_NAMESPACE, 'lock', folder), 0)
 }
 
 function unlessConflict(thrown: unknown): undefined {
