@@ -44,6 +44,9 @@ const packageFolders: Record<string, readonly string[]> = {
   'cross-spawn': ['cli'],
   yauzl: ['cli/import/zip.ts'],
   commander: ['cli'],
+  '@peculiar/x509': ['cli/init/authority.ts'],
+  'reflect-metadata': ['cli/init/authority.ts'],
+  asn1: ['features/access/revocation-lists.ts'],
   croner: ['features/config', 'features/control', 'features/deploy'],
   'jsonc-parser': ['features/config', 'cli'],
 }

@@ -15,6 +15,11 @@ export const accessLimits = {
   refusalsLoggedMax: 10, // refusals of one client that get a log line in a period; the first also gets an event
   refusedClientsMax: 100, // clients whose refusals are logged apart in a period
   revocationListBytesMax: 16 * 1024 * 1024, // the file of `--client-crl-file`
+  certificateChainMax: 10, // CAs above a client’s certificate that count for revocation
+  initAuthorityMs: 3_653 * 86_400_000, // time for which a CA of `keeper init` is valid
+  initNameCharsMax: 64, // characters of a name in a certificate of `keeper init`
+  /** How long before their making the certificates of `keeper init` are valid. */
+  initBackdateMs: 86_400_000,
   /** How often a keeper looks at the ends of tokens, the revocation lists and the file of `keeper access init`. */
   accessLookMs: 500,
   /** How long a client waits while its keeper asks for the newest tokens and access file. */
