@@ -96,6 +96,7 @@ export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
   const { endpoints, tls } = host.connection
   return {
     ...Object.fromEntries(inherited.map((name) => [name, process.env[name]])),
+    ...(tls && !tls.ca && { NODE_EXTRA_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS }),
     HOME: user.home,
     USER: user.name,
     LOGNAME: user.name,
@@ -116,6 +117,9 @@ export function environmentOf(host: Host, launch: Launch): NodeJS.ProcessEnv {
     KEEPER_ADDRESSES: pairs(addresses),
     KEEPER_ENDPOINTS: endpoints.join(','),
     KEEPER_CACERT: tls?.ca && resolve(tls.ca),
+    KEEPER_TLS_SERVER_NAME: tls?.serverName,
+    // Without a CA file the agent trusts what Node trusts, and so must its processes.
+    ...(tls && !tls.ca && { KEEPER_TLS: 'on' }),
     KEEPER_TOKEN: token,
   }
 }

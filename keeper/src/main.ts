@@ -182,12 +182,13 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
 }
 
 function certificates({ tls, peerTls }: KeeperOptions, clock: Clock, logger: Logger, parts: Parts) {
-  const open = (files: CertificateFiles) => {
-    const opened = new FileCertificates(files, clock, logger.child({ module: 'certificates' }))
+  const open = (files: CertificateFiles, clients?: FileCertificates) => {
+    const opened = new FileCertificates(files, clock, logger.child({ module: 'certificates' }), clients)
     parts.onClose(() => opened.close())
     return opened
   }
-  return { tls: tls && open(tls), peerTls: peerTls && open({ ...peerTls, mutual: true }) }
+  const clients = tls && open(tls)
+  return { tls: clients, peerTls: peerTls && open({ ...peerTls, mutual: true }, clients) }
 }
 
 /** Client addresses that are told to processes: none, where the keeper listens on all of its own and was told no better. */

@@ -52,7 +52,7 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
     const store = await openStore(options)
     const parts = await join(options, {
       runtime,
-      transport: grpcTransport(options.tls, options.token),
+      transport: grpcTransport(options.tls, options.token, options.endpoints),
       store,
       takeUsage: usage.take,
       ...(profiling && capture && { captureProfile: capture }),

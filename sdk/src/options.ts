@@ -47,6 +47,8 @@ export interface JoinOptions {
   /**
    * TLS: files in PEM, read again for each connection. `ca` signed the keepers' certificates (without it, those that
    * Node trusts); `cert` and `key` are shown where keepers ask for them. KEEPER_CACERT, KEEPER_CERT, KEEPER_KEY.
+   * `serverName` is the name in the keepers' certificates, where `endpoints` have another. KEEPER_TLS_SERVER_NAME.
+   * `{}` turns TLS on without any of them. KEEPER_TLS=on.
    */
   readonly tls?: TlsFiles
   /** Proves who the process is; it is sent only over TLS or loopback. KEEPER_TOKEN. */
@@ -143,8 +145,11 @@ function mapOf(option: 'labels' | 'addresses', options: JoinOptions, env: NodeJS
   return { ...inherited, ...texts(option, options[option] || {}) }
 }
 
-const tlsFrom = ({ KEEPER_CACERT: ca, KEEPER_CERT: cert, KEEPER_KEY: key }: NodeJS.ProcessEnv): TlsFiles | undefined =>
-  ca || cert || key ? { ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }) } : undefined
+function tlsFrom(env: NodeJS.ProcessEnv): TlsFiles | undefined {
+  const { KEEPER_CACERT: ca, KEEPER_CERT: cert, KEEPER_KEY: key, KEEPER_TLS_SERVER_NAME: serverName } = env
+  const tls = { ...(ca && { ca }), ...(cert && { cert }), ...(key && { key }), ...(serverName && { serverName }) }
+  return Object.keys(tls).length > 0 || env.KEEPER_TLS === 'on' ? tls : undefined
+}
 
 function tlsOf(given: TlsFiles | undefined): TlsFiles | undefined {
   if (!given) return undefined
@@ -153,6 +158,8 @@ function tlsOf(given: TlsFiles | undefined): TlsFiles | undefined {
     const file = given[name]
     if (file !== undefined) tls[name] = fileOf(`tls: ${name}`, pathOf(file))
   }
+  const serverName = textOf('tls: serverName', given.serverName)
+  if (serverName) tls.serverName = serverName
   if ((tls.cert === undefined) !== (tls.key === undefined))
     throw wrong('tls: cert and key go together (KEEPER_CERT, KEEPER_KEY)')
   return tls

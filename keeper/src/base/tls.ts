@@ -1,3 +1,4 @@
+import { constants } from 'node:crypto'
 import type { TLSSocket } from 'node:tls'
 
 /** Certificates of one port, PEM. They may be renewed while the keeper runs: read them when a connection is made. */
@@ -6,6 +7,8 @@ export interface Certificates {
   readonly key: string
   /** Who signs the certificates of the others. */
   readonly ca?: string | undefined
+  /** `ca` as node:tls needs it, where that differs: see `trustOf`. */
+  readonly trust?: string | undefined
   /** Must clients show a certificate that `ca` signed? */
   readonly mutual: boolean
   /** Other certificates stand here from now on; gives back what ends the calls. */
@@ -13,20 +16,19 @@ export interface Certificates {
 }
 
 /** What a server of node:tls takes; also its `setSecureContext`. Who shows no certificate is refused by us, with a word. */
-export const serverTls = ({ cert, key, ca, mutual }: Certificates) => ({
+export const serverTls = ({ cert, key, ca, trust = ca, mutual }: Certificates) => ({
   cert,
   key,
   requestCert: mutual,
   rejectUnauthorized: false,
-  ...(ca === undefined ? {} : { ca }),
+  ...(trust === undefined ? {} : { ca: trust }),
+  // A resumed session has no chain, so nobody could tell that its CA was revoked or has ended.
+  ...(mutual && { secureOptions: constants.SSL_OP_NO_TICKET }),
 })
 
 export const NONE_SHOWN = 'none was shown'
 
-/**
- * Why the certificate of a client is refused; undefined when it is accepted. A session that is
- * resumed counts as authorized although it began without a certificate.
- */
+/** Why the certificate of a client is refused; undefined when it is accepted. */
 export function notTaken(socket: TLSSocket): string | undefined {
   if (Object.keys(socket.getPeerCertificate() ?? {}).length === 0) return NONE_SHOWN
   return socket.authorized ? undefined : String(socket.authorizationError)

@@ -48,6 +48,12 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
       fromEnv('KEEPER_CERT'),
     )
     .option('--key <file>', 'TLS: the key of --cert, PEM (env KEEPER_KEY)', fromEnv('KEEPER_KEY'))
+    .option(
+      '--tls-server-name <name>',
+      'TLS: the name in the keepers’ certificates, as behind a port forward (env KEEPER_TLS_SERVER_NAME)',
+      fromEnv('KEEPER_TLS_SERVER_NAME'),
+    )
+    .option('--tls', 'TLS with the CAs that Node trusts (env KEEPER_TLS=on)', env.KEEPER_TLS === 'on' || undefined)
     .option('--namespace <name>', 'namespace of configs and processes', 'default')
     .addOption(
       new Option('--output <format>', 'text, or json: one JSON value per line')

@@ -3,11 +3,11 @@ import type { Member } from '../node/types.js'
 import type { SessionHub } from '../session/hub/hub.js'
 import type { HistogramReading, LabelledReading, Reading } from './metrics.js'
 
-/** When the first certificate that this keeper shows ends; nothing without TLS. */
+/** When the first certificate that this keeper shows or trusts ends; nothing without TLS. */
 export function certificateReadings(certificates: readonly { readonly endsMs: number }[]): readonly Reading[] {
   if (certificates.length === 0) return []
   const read = () => Math.min(...certificates.map(({ endsMs }) => endsMs)) / 1000
-  const help = 'When the first certificate of this keeper ends, seconds since the Unix epoch.'
+  const help = 'When the first certificate in this keeper’s chains and CA files ends, seconds since the Unix epoch.'
   return [{ name: 'keeper_certificate_end_seconds', help, type: 'gauge', read }]
 }
 

@@ -74,7 +74,7 @@ function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Pr
       cancel()
       signal?.removeEventListener('abort', onAbort)
     }
-    const socket = openSocket(parseHostPort(address), tls && { cert: tls.cert, key: tls.key, ca: tls.ca })
+    const socket = openSocket(parseHostPort(address), tls && { cert: tls.cert, key: tls.key, ca: tls.trust ?? tls.ca })
     const connection = new Connection(socket, clock, {
       onFrame: (found) => {
         if (challenged) {

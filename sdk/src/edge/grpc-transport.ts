@@ -23,9 +23,13 @@ const errorTrailer = 'keeper-error-bin'
 const attach = '/keeper.v1.Sessions/Attach'
 
 /** Streams to keepers over gRPC, with TLS where there are files. Throws E_INVALID_ARGUMENT when they cannot be used. */
-export function grpcTransport(tls: TlsFiles | undefined, source: TokenSource = {}): Transport {
+export function grpcTransport(
+  tls: TlsFiles | undefined,
+  source: TokenSource = {},
+  given: readonly string[] = [],
+): Transport {
   const token = tokenReader(source)
-  const security = new Security(tls)
+  const security = new Security(tls, given)
   const troubles = new TlsTroubles(tls)
   const open = (endpoint: string, events: StreamEvents) => {
     const onFrame = (frame: ServerFrame__Output) => {
@@ -33,7 +37,7 @@ export function grpcTransport(tls: TlsFiles | undefined, source: TokenSource = {
       events.onFrame(frame)
     }
     const onClosed = (error: KeeperClientError | undefined) => events.onClosed(troubles.explain(endpoint, error))
-    return new GrpcStream(endpoint, security.now(), { ...events, onFrame, onClosed }, token())
+    return new GrpcStream(endpoint, security.now(endpoint), { ...events, onFrame, onClosed }, token())
   }
   return { open }
 }

@@ -1,14 +1,17 @@
-import { type SecureContext, secureContext, type TlsFiles, tlsTrouble } from '@keeper/proto/wire'
+import type { ConnectionOptions } from 'node:tls'
+import { expecting, placeOf, type SecureContext, secureContext, type TlsFiles, tlsTrouble } from '@keeper/proto/wire'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 
 /** What secures each new connection, from files that may be renewed. */
 export class Security {
   readonly #files: TlsFiles | undefined
+  readonly #given: readonly string[]
   #last: SecureContext | undefined
 
-  /** Throws E_INVALID_ARGUMENT for files that cannot be used. */
-  constructor(files: TlsFiles | undefined) {
+  /** `given`: the endpoints of the options. Throws E_INVALID_ARGUMENT for files that cannot be used. */
+  constructor(files: TlsFiles | undefined, given: readonly string[]) {
+    this.#given = given
     this.#files = files
     try {
       this.#last = files && secureContext(files)
@@ -18,13 +21,16 @@ export class Security {
   }
 
   /** As the files are now; while they are being written, as they were. Undefined without any. */
-  now(): { secureContext: SecureContext } | undefined {
+  now(endpoint: string): ConnectionOptions | undefined {
     try {
       this.#last = this.#files && secureContext(this.#files)
     } catch {
       // as they were
     }
-    return this.#last && { secureContext: this.#last }
+    const name = this.#files?.serverName
+    // A keeper that the others named may have a certificate for its own address only.
+    const own = this.#given.includes(endpoint) ? [] : [placeOf(endpoint).host]
+    return this.#last && { secureContext: this.#last, ...(name !== undefined && expecting(name, ...own)) }
   }
 }
 

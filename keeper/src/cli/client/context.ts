@@ -30,6 +30,8 @@ export interface GlobalOptions {
   cacert?: string
   cert?: string
   key?: string
+  tls?: boolean
+  tlsServerName?: string
   tokenFile?: string
 }
 
@@ -87,11 +89,12 @@ function namespaceOf({ namespace }: GlobalOptions): string {
 }
 
 /** Undefined for plain connections. */
-export function tlsFiles({ cacert, cert, key }: GlobalOptions): TlsFiles | undefined {
+export function tlsFiles({ cacert, cert, key, tls, tlsServerName }: GlobalOptions): TlsFiles | undefined {
   if ((cert === undefined) !== (key === undefined))
     throw new KeeperError('E_INVALID_ARGUMENT', '--cert and --key go together')
-  if (cacert === undefined && cert === undefined) return undefined
+  if (cacert === undefined && cert === undefined && tlsServerName === undefined && !tls) return undefined
   return {
+    ...(tlsServerName === undefined ? {} : { serverName: tlsServerName }),
     ...(cacert === undefined ? {} : { ca: cacert }),
     ...(cert === undefined || key === undefined ? {} : { cert, key }),
   }

@@ -9,11 +9,11 @@ import { every } from '../../runtime/controller.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import type { Gate } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
-import { RevocationLists } from './certificates.js'
 import { checkChange } from './changes.js'
 import { AccessGate } from './gate.js'
 import { newToken, takeInitFile } from './init-file.js'
 import { Refusals } from './refusals.js'
+import { RevocationLists } from './revocation-lists.js'
 import { accessService } from './service.js'
 import { Tokens } from './tokens.js'
 import type { CheckChange } from './types.js'
@@ -26,7 +26,7 @@ export interface AccessOptions {
   readonly closed?: boolean | undefined
   readonly clientCrlFile?: string | undefined
   readonly tls: Certificates | undefined
-  readonly peerTls: Certificates | undefined
+  readonly peerTls: { readonly sharedAuthority: string | undefined } | undefined
 }
 
 export interface AccessFeature extends Feature {
@@ -49,10 +49,17 @@ export function accessFeature(
   const { closed = false, clientCrlFile, dataDir } = options
   const revocations = clientCrlFile === undefined ? undefined : new RevocationLists(clientCrlFile)
   const refusals = new Refusals(platform)
-  const gate = new AccessGate({ member, clock, closed, revocations, onRefused: (...one) => refusals.note(...one) })
+  const gate = new AccessGate({
+    member,
+    clock,
+    closed,
+    revocations,
+    tls: options.tls,
+    onRefused: (...one) => refusals.note(...one),
+  })
   const tokens = new Tokens(platform)
   const author = `\`keeper access init\` at ${options.name}`
-  const warnings = (): string[] => warningsOf(gate, options, clock.wall())
+  const warnings = (): string[] => [...warningsOf(gate, options, clock.wall()), ...peerWarnings(options)]
   const logged = new Set<string>()
   const warn = ({ message }: { message: string }): void => {
     if (!logged.has(message)) logger.warn({}, message)
@@ -128,17 +135,16 @@ export function accessFeature(
 
 function warningsOf(gate: AccessGate, options: AccessOptions, nowMs: number): string[] {
   const step = `run \`keeper access init --data-dir ${options.dataDir}\`, then publish _keeper/access.yaml (docs/access.md)`
-  if (gate.lines) return [...peerWarnings(options), ...endingHosts(gate, nowMs)]
+  if (gate.lines) return endingHosts(gate, nowMs)
   if (gate.isEnforced) return [`this keeper is closed and lets nobody in: ${step}`]
   const isLocal = [options.listenClient, options.listenHttp].every(({ host }) => isLoopback(host))
   return isLocal ? [] : [`every client that reaches this keeper may do everything: ${step}`]
 }
 
-function peerWarnings({ tls, peerTls }: AccessOptions): string[] {
-  const authorities = (pem = ''): string[] => pem.replace(/\s/g, '').match(/BEGINCERTIFICATE-+[^-]+/g) ?? []
-  if (!authorities(tls?.ca).some((one) => authorities(peerTls?.ca).includes(one))) return []
+function peerWarnings({ peerTls }: AccessOptions): string[] {
+  if (peerTls?.sharedAuthority === undefined) return []
   return [
-    'one CA signs clients and keepers, so each client can pose as a keeper: give --peer-trusted-ca-file a CA of its own',
+    `one CA signs clients and keepers, so each client can pose as a keeper: give --peer-trusted-ca-file a CA of its own, without "${peerTls.sharedAuthority}" and the CAs above it`,
   ]
 }
 

@@ -7,7 +7,7 @@ import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Listeners } from '../../base/listeners.js'
-import { NONE_SHOWN, notTaken } from '../../base/tls.js'
+import { type Certificates, NONE_SHOWN, notTaken } from '../../base/tls.js'
 import { doubtsOf } from '../../model/access-doubts.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, tokenHash } from '../../model/records/access.js'
@@ -16,9 +16,10 @@ import type { Member } from '../../node/types.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import { ANONYMOUS, certificateRefusal, type Gate, type Proof, type Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
-import { type ClientCertificate, certificateOf, type RevocationLists } from './certificates.js'
+import { CertificateReader, type ClientCertificate } from './certificates.js'
 import { type Authority, Client } from './client.js'
 import { Grants, linesOf, reservedBy } from './policy.js'
+import type { RevocationLists } from './revocation-lists.js'
 
 export interface GateOptions {
   readonly member: Pick<Member, 'store' | 'status' | 'onApplied' | 'onReplaced' | 'linearizableRead'>
@@ -27,6 +28,7 @@ export interface GateOptions {
   readonly closed: boolean
   readonly revocations?: RevocationLists | undefined
   readonly onRefused?: (principal: string, error: KeeperError) => void
+  readonly tls?: Pick<Certificates, 'ca'> | undefined
 }
 
 const everything = new Grants([{ who: '*', may: ['all'] }], [ANONYMOUS])
@@ -44,6 +46,7 @@ export class AccessGate implements Gate, Authority {
   readonly #anonymous = new Client([ANONYMOUS], this, () => (this.isEnforced ? unproven(NO_PROOF) : everything))
   /** By connection: its certificate, or why it is not taken. */
   readonly #certificates = new WeakMap<Socket, ClientCertificate | string>()
+  readonly #reader: CertificateReader
   /** By the principals of a client, for the lines as they are. */
   readonly #grants = new Map<string, Grants>()
   /** By address, in this second. */
@@ -60,6 +63,7 @@ export class AccessGate implements Gate, Authority {
 
   constructor(options: GateOptions) {
     this.#options = options
+    this.#reader = new CertificateReader(options.tls)
     this.#read()
     const kinds = ['config', 'token', 'credential'] as const
     this.close = watchRecords(options.member, DEFAULT_NAMESPACE, kinds, ({ kind, path, kv }) => {
@@ -173,7 +177,8 @@ export class AccessGate implements Gate, Authority {
   }
 
   #certificateOf(socket: Socket): ClientCertificate | string {
-    const shown = this.#certificates.get(socket) ?? notTaken(socket as TLSSocket) ?? certificateOf(socket as TLSSocket)
+    const shown =
+      this.#certificates.get(socket) ?? notTaken(socket as TLSSocket) ?? this.#reader.of(socket as TLSSocket)
     this.#certificates.set(socket, shown)
     return shown
   }

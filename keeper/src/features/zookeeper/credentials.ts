@@ -1,6 +1,6 @@
 /** Who the client of a connection is: to Keeper's access file, and to the ACLs of nodes. A request must pass both. */
 
-import { createHash, timingSafeEqual } from 'node:crypto'
+import { createHash, timingSafeEqual, X509Certificate } from 'node:crypto'
 import { TLSSocket } from 'node:tls'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -50,7 +50,8 @@ export class Credentials {
     const { socket } = proof
     this.identities = [{ scheme: 'ip', id: (socket.remoteAddress ?? '').replace(/^::ffff:/, '') }]
     if (socket instanceof TLSSocket && notTaken(socket) === undefined) {
-      const subject = socket.getPeerX509Certificate()?.subject ?? ''
+      // `getPeerX509Certificate` would take the CAs off the socket, and revocation needs them.
+      const { subject = '' } = new X509Certificate(socket.getPeerCertificate().raw)
       this.identities.push({ scheme: 'x509', id: subject.split('\n').reverse().join(',') })
     }
   }

@@ -1,0 +1,109 @@
+/** Chains of certificates: who signed whom, and how a CA file is given to OpenSSL. */
+
+import { X509Certificate } from 'node:crypto'
+
+/** The certificates of a PEM text, in its order. Like node:tls, it stops at a damaged one. */
+export function certificatesIn(pem = ''): X509Certificate[] {
+  const found: X509Certificate[] = []
+  for (const [one] of pem.matchAll(/-----BEGIN (?:\w+ )?CERTIFICATE-----[^-]+-----END (?:\w+ )?CERTIFICATE-----/g)) {
+    try {
+      found.push(new X509Certificate(one))
+    } catch {
+      break
+    }
+  }
+  return found
+}
+
+/** Milliseconds since the Unix epoch. */
+export const endOf = ({ validTo }: X509Certificate): number => Date.parse(validTo)
+
+/** `O=Acme, CN=issuing` */
+export const nameOf = ({ subject = '' }: X509Certificate): string => subject.replaceAll('\n', ', ')
+
+/** A CA that was renewed with its key, or signed by a second root, is the same CA. */
+export const isSameAuthority = (one: X509Certificate, other: X509Certificate): boolean =>
+  one.subject === other.subject && one.publicKey.equals(other.publicKey)
+
+const isSignedBy = (one: X509Certificate, issuer: X509Certificate): boolean =>
+  one.checkIssued(issuer) && one.verify(issuer.publicKey)
+
+export const isRoot = (one: X509Certificate): boolean => one.subject === one.issuer && one.verify(one.publicKey)
+
+/** Of those that signed `one`, the last to end. */
+const issuerIn = (pool: readonly X509Certificate[], one: X509Certificate): X509Certificate | undefined =>
+  pool.filter((issuer) => isSignedBy(one, issuer)).sort((a, b) => endOf(b) - endOf(a))[0]
+
+/** `leaf` and the CAs above it, as far as they are known. Like OpenSSL, it prefers a `trusted` issuer to a `shown` one. */
+export function chainOf(
+  leaf: X509Certificate,
+  trusted: readonly X509Certificate[],
+  shown: readonly X509Certificate[] = [],
+): X509Certificate[] {
+  const chain: X509Certificate[] = []
+  const unused = (pool: readonly X509Certificate[]): X509Certificate[] => pool.filter((one) => !chain.includes(one))
+  for (let one: X509Certificate | undefined = leaf; one; ) {
+    chain.push(one)
+    one = issuerIn(unused(trusted), one) ?? issuerIn(unused(shown), one)
+  }
+  return chain
+}
+
+const SERVER_AUTH = '1.3.6.1.5.5.7.3.1'
+const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2'
+
+/**
+ * What `openssl x509 -addtrust` and `-addreject` append to a certificate (X509_CERT_AUX), for TLS servers, clients or both.
+ * Node's servers ignore `allowPartialTrustChain`, but they read these settings.
+ */
+const settings = {
+  server: '300c300a06082b06010505070301',
+  client: '300c300a06082b06010505070302',
+  both: '3016301406082b0601050507030106082b06010505070302',
+  neither: '3016a01406082b0601050507030106082b06010505070302',
+} as const
+
+function trustedFor(one: X509Certificate, use: keyof typeof settings): string {
+  const text = Buffer.concat([one.raw, Buffer.from(settings[use], 'hex')]).toString('base64')
+  return `-----BEGIN TRUSTED CERTIFICATE-----\n${text.replace(/.{1,64}/g, '$&\n')}-----END TRUSTED CERTIFICATE-----\n`
+}
+
+/** A setting overrides the CA's own extended key usage, so it repeats that. */
+function useOf({ keyUsage = [SERVER_AUTH, CLIENT_AUTH] }: X509Certificate): keyof typeof settings {
+  if (keyUsage.includes(SERVER_AUTH)) return keyUsage.includes(CLIENT_AUTH) ? 'both' : 'server'
+  return keyUsage.includes(CLIENT_AUTH) ? 'client' : 'neither'
+}
+
+/**
+ * The `ca` option of node:tls for a CA file. A chain may end at an issuing CA of the file whose own issuer is not there.
+ * No chain may pass through one of `barred`.
+ */
+export function trustOf(ca: string, barred: readonly X509Certificate[], nowMs: number): string {
+  const all = certificatesIn(ca)
+  // OpenSSL does not check the dates of such a CA.
+  const isValid = (one: X509Certificate): boolean => Date.parse(one.validFrom) <= nowMs && nowMs < endOf(one)
+  const tops = all.filter((one) => one.subject !== one.issuer && isValid(one) && !issuerIn(all, one))
+  // Of two copies of a certificate, OpenSSL keeps the first. Settings that the file has itself must hold.
+  const own = ca.includes('BEGIN TRUSTED CERTIFICATE') ? [] : tops.map((one) => trustedFor(one, useOf(one)))
+  return [...own, ...barred.map((one) => trustedFor(one, 'neither')), ca].join('')
+}
+
+export interface Authorities {
+  /** CAs of clients that the peer port must refuse, although they may stand below a CA that it trusts. */
+  readonly barred: readonly X509Certificate[]
+  /** A CA of clients whose certificates pass at the peer port all the same. */
+  readonly shared: X509Certificate | undefined
+}
+
+/** How the clients' CA file stands to a keeper's peer certificate and CA file, all PEM. */
+export function authoritiesOf(
+  clientsCa: string | undefined,
+  peer: { readonly cert: string; readonly ca?: string | undefined },
+): Authorities {
+  const [clients, peers, own] = [certificatesIn(clientsCa), certificatesIn(peer.ca), certificatesIn(peer.cert)]
+  const needed = [...peers, ...(own[0] ? chainOf(own[0], [...peers, ...clients], own) : [])]
+  const barred = clients.filter((one) => !isRoot(one) && !needed.some(({ subject }) => subject === one.subject))
+  const passes = (one: X509Certificate): boolean =>
+    chainOf(one, [...peers, ...clients], own).some((above) => peers.some((peer) => isSameAuthority(peer, above)))
+  return { barred, shared: clients.find((one) => !barred.includes(one) && passes(one)) }
+}

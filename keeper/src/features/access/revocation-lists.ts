@@ -1,0 +1,87 @@
+/**
+ * The lists that revoke certificates (RFC 5280). `asn1` reads them entry by entry. A parser that builds the whole tree, as that
+ * of `keeper init` does, would stop a keeper for seconds on a company's list.
+ */
+
+import { readFileSync, statSync } from 'node:fs'
+import asn1 from 'asn1'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+
+/** The file of `--client-crl-file`: one list in DER, or any number in PEM. It is trusted as the CA's file is. */
+export class RevocationLists {
+  readonly #file: string
+  #stamp = ''
+  #revoked: ReadonlySet<string> = new Set()
+
+  /** Throws as `refresh`. */
+  constructor(file: string) {
+    this.#file = file
+    this.refresh()
+  }
+
+  /** A certificate whose CAs are not known counts as revoked. */
+  revokes({ ids }: { readonly ids: readonly string[] | undefined }): boolean {
+    return ids?.some((id) => this.#revoked.has(id)) ?? true
+  }
+
+  /** Reads the file if it has changed, and says so. Throws E_INVALID_ARGUMENT; the last good lists hold then. */
+  refresh(): boolean {
+    try {
+      const { ctimeMs, size, ino } = statSync(this.#file)
+      const stamp = `${ctimeMs} ${size} ${ino}`
+      if (stamp === this.#stamp) return false
+      this.#stamp = stamp
+      if (size > limits.revocationListBytesMax) throw new Error(`more than ${limits.revocationListBytesMax} bytes`)
+      const bytes = readFileSync(this.#file)
+      const pem = [...bytes.toString('latin1').matchAll(/BEGIN X509 CRL-+([^-]*)/g)]
+      const lists = pem.length > 0 ? pem.map(([, text = '']) => Buffer.from(text, 'base64')) : [bytes]
+      this.#revoked = new Set(lists.flatMap(revokedBy))
+      return true
+    } catch (cause) {
+      const message = `${this.#file}: expected a certificate revocation list in PEM or DER: ${(cause as Error).message}`
+      throw new KeeperError('E_INVALID_ARGUMENT', message, {}, { cause })
+    }
+  }
+}
+
+const INTEGER = 0x02
+const SEQUENCE = 0x30
+const VERSION = 0xa0
+const TIMES: readonly (number | null)[] = [0x17, 0x18]
+
+/** How a list names a certificate, which is given in DER: by issuer and serial number. */
+export function revocationIdOf(certificate: Buffer): string {
+  const fields = signedPartOf(certificate)
+  if (fields.peek() === VERSION) take(fields, VERSION)
+  const serial = take(fields, INTEGER)
+  take(fields, SEQUENCE)
+  return idOf(take(fields, SEQUENCE).toString('base64'), serial)
+}
+
+function revokedBy(list: Buffer): string[] {
+  const fields = signedPartOf(list)
+  if (fields.peek() === INTEGER) take(fields, INTEGER)
+  take(fields, SEQUENCE)
+  const issuer = take(fields, SEQUENCE).toString('base64')
+  if (!TIMES.includes(fields.peek())) throw new Error('it is something else')
+  while (TIMES.includes(fields.peek())) take(fields, fields.peek() ?? 0)
+  if (fields.peek() !== SEQUENCE) return []
+  const ids: string[] = []
+  for (const entries = enter(fields); entries.remain > 0; ) ids.push(idOf(issuer, take(enter(entries), INTEGER)))
+  return ids
+}
+
+const idOf = (issuer: string, serial: Buffer): string => `${issuer} ${serial.toString('hex')}`
+
+const signedPartOf = (der: Buffer): asn1.BerReader => enter(enter(new asn1.BerReader(der)))
+
+const enter = (reader: asn1.BerReader): asn1.BerReader => new asn1.BerReader(take(reader, SEQUENCE))
+
+/** The content of the next value. Throws unless it has this tag. */
+function take(reader: asn1.BerReader, tag: number): Buffer {
+  const content = reader.peek() === tag ? reader.readString(tag, true) : null
+  // The reader takes a length of 2 GiB or more for a negative one.
+  if (content === null || reader.length < 0) throw new Error('it is cut off, or something else')
+  return content
+}
