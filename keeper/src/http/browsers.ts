@@ -25,14 +25,17 @@ export function foreignRequest(
   path: string,
   known: KnownHosts,
 ): { status: number; body: string } | undefined {
-  const { host, origin, 'sec-fetch-site': site = 'none' } = headers
+  const { host, origin, 'sec-fetch-site': site } = headers
   const takesAnyHost = !isLoopback(known.listens) && forPrograms.test(path) && origin === undefined
   // Only HTTP/1.0 has no Host, and no browser speaks it.
   if (host !== undefined && !takesAnyHost && !isKnown(host, known))
     return { status: 421, body: 'this keeper does not know itself by that Host: start it with --http-host NAME\n' }
   if (method === 'GET' || method === 'HEAD') return undefined
   const isOwn = origin === undefined || origin.toLowerCase().replace(/^https?:\/\//, '') === host?.toLowerCase()
-  if (isOwn && (site === 'none' || site === 'same-origin')) return undefined
+  // A proxy may have changed Host, so the browser's own verdict comes first.
+  if (site === 'same-origin' || (site === 'none' && isOwn)) return undefined
+  // Browsers give no verdict over plain HTTP. Another site's page may set a header only after a preflight, which no keeper grants.
+  if (site === undefined && (isOwn || headers['x-keeper-console'] !== undefined)) return undefined
   return { status: 403, body: 'a page of another site may not write here (E_PERMISSION)\n' }
 }
 

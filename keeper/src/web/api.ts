@@ -47,7 +47,9 @@ const getDetail = async <Name extends keyof Details>(name: Name, query: Query): 
   (await send(urlOf(name, query), { signal: AbortSignal.timeout(3 * graceMs) })).json()
 
 export async function act(name: ActionName, request: ActionRequest): Promise<ActionResult> {
-  const init = { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(request) }
+  // The second header tells the keeper behind a proxy that this is its own page.
+  const headers = { 'content-type': 'application/json', 'x-keeper-console': '1' }
+  const init = { method: 'POST', headers, body: JSON.stringify(request) }
   return (await send(urlOf(`actions/${name}`), init)).json()
 }
 

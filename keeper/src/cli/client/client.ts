@@ -275,7 +275,21 @@ export function asTyped(error: grpc.ServiceError, endpoint: string): KeeperError
   if (error.code === GrpcStatus.unimplemented) {
     return new KeeperError('E_UNSUPPORTED', `${endpoint} does not know this request`, { endpoint }, { cause: error })
   }
+  const proxied = fromProxy(error, endpoint)
+  if (proxied) return proxied
   return new KeeperError('E_INTERNAL', error.details || error.message, { endpoint }, { cause: error })
+}
+
+/** A keeper answers every call with HTTP's 200, so another status comes from a proxy or from another server. */
+function fromProxy(error: grpc.ServiceError, endpoint: string): KeeperError | undefined {
+  const status = /^Received HTTP status code (\d+)/.exec(error.details ?? '')?.[1]
+  if (status === undefined) return undefined
+  const [code, advice] =
+    status === '413'
+      ? (['E_TOO_LARGE', 'raise its limit for requests, in nginx with `client_max_body_size 0`'] as const)
+      : (['E_CONNECTION', 'it must pass gRPC on to a keeper’s client port'] as const)
+  const message = `a proxy at ${endpoint} answered with HTTP status ${status}: ${advice}`
+  return new KeeperError(code, message, { endpoint }, { cause: error })
 }
 
 /** A proxy whose keeper dies resets the stream, which gRPC calls cancelled or internal. */
