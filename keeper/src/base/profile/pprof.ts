@@ -15,15 +15,11 @@ import type { Profile } from './profile.js'
 export function pprofOf({ frames, stacks, samples, durationMs, heap }: Profile): Buffer {
   const strings = new StringTable()
   const type = (name: string, unit: string) => new ValueType({ type: strings.dedup(name), unit: strings.dedup(unit) })
-  const functions = frames.map(
-    ([name, file], at) =>
-      new PprofFunction({
-        id: at + 1,
-        name: strings.dedup(name),
-        systemName: strings.dedup(name),
-        filename: strings.dedup(file),
-      }),
-  )
+  const functions = frames.map(([plain, file, line], at) => {
+    // pprof adds up functions by their names alone.
+    const name = strings.dedup(plain === '(anonymous)' ? `anonymous@${file}:${line}` : plain)
+    return new PprofFunction({ id: at + 1, name, systemName: name, filename: strings.dedup(file), startLine: line })
+  })
   const locations = frames.map(
     ([, , line], at) => new Location({ id: at + 1, line: [new Line({ functionId: at + 1, line })] }),
   )

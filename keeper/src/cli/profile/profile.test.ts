@@ -39,6 +39,13 @@ test('pprof has each stack from the innermost function outwards', () => {
   expect(Number(profile.sample[0].value[1])).toBe(700_000_000)
 })
 
+test('pprof has a name of its own for each anonymous function', () => {
+  const frames = one.frames.map(([, file, line]) => ['(anonymous)', file, line])
+  const { function: functions, stringTable } = Profile.decode(gunzipSync(pprofOf(addProfiles([{ ...one, frames }]))))
+  const names = functions.map(({ name }) => stringTable.strings[Number(name)])
+  expect(names.sort()).toEqual(['anonymous@a.js:1', 'anonymous@a.js:5', 'anonymous@b.js:9'])
+})
+
 test('names of functions and processes are text in a flame graph', () => {
   const html = flameGraph(addProfiles([one]), '<img src=x>')
   expect(html.match(/<\/script>/g)).toHaveLength(1)

@@ -38,7 +38,13 @@ test('a process is listed with its labels, under names that Prometheus takes', (
     targets: ['[::1]:9100'],
     labels: { __scheme__: 'https', __metrics_path__: '/own/metrics' },
   })
-  for (const odd of ['', 'nowhere', 'user@host:1', 'a b:1', 'host:1?x=1']) expect(at(odd), odd).toBeUndefined()
+  expect(at('https://app.example/metrics')?.targets).toEqual(['app.example:443'])
+  expect(at('http://[::1]/metrics')?.targets).toEqual(['[::1]:80'])
+  expect(at('host:1/stats?format=prometheus&a%20b=1&name=x%2Fy#top')).toMatchObject({
+    targets: ['host:1'],
+    labels: { __metrics_path__: '/stats', __param_format: 'prometheus', __param_name: 'x/y' },
+  })
+  for (const odd of ['', 'nowhere', 'user@host:1', 'a b:1', 'ftp://host/x']) expect(at(odd), odd).toBeUndefined()
 })
 
 test('a silent process is listed for an hour or until its name is back, one that left is not', () => {

@@ -120,16 +120,21 @@ export function targetOf({
 }: Pick<ProcessIdentity, 'cluster' | 'role' | 'instance' | 'labels' | 'addresses' | 'version'>):
   | TargetGroup
   | undefined {
-  const [, scheme, target, path] =
-    /^(?:(https?):\/\/)?([^\s/?#@]+:\d{1,5})(\/[^\s?#]*)?$/.exec(addresses.metrics ?? '') ?? []
-  if (target === undefined) return undefined
+  const [, scheme, host, given, path, query] =
+    /^(?:(https?):\/\/)?([^\s/?#@]+?)(?::(\d{1,5}))?(\/[^\s?#]*)?(\?[^\s#]*)?(?:#\S*)?$/.exec(
+      addresses.metrics ?? '',
+    ) ?? []
+  const port = given ?? (scheme && { http: '80', https: '443' }[scheme])
+  if (host === undefined || port === undefined) return undefined
+  // Prometheus takes one value for each parameter. Before version 3 it refuses the whole list for another kind of name.
+  const parameters = [...new URLSearchParams(query)].filter(([name]) => /^\w+$/.test(name)).reverse()
   const { zone, ...others } = labels
   const meta = Object.entries({ ...others, ...(version && { version }) }).map(([name, value]) => [
     `__meta_keeper_${name.replace(/[^a-zA-Z0-9_]/g, '_')}`,
     value,
   ])
   return {
-    targets: [target],
+    targets: [`${host}:${port}`],
     labels: {
       ...Object.fromEntries(meta),
       instance,
@@ -138,6 +143,7 @@ export function targetOf({
       ...(zone !== undefined && { zone }),
       ...(scheme && { __scheme__: scheme }),
       ...(path && { __metrics_path__: path }),
+      ...Object.fromEntries(parameters.map(([name, value]) => [`__param_${name}`, value])),
     },
   }
 }
