@@ -8,6 +8,7 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, type GlobalOptions, tlsFiles, withContext } from '../client/context.js'
+import { agentName, withNameAdvice } from '../input/agent-name.js'
 import { parseEndpoints, parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { ago, table } from '../output/output.js'
@@ -29,7 +30,7 @@ const collect = (value: string, before: string[] = []): string[] => [...before, 
 export const agentCommand = (): Command =>
   new Command('agent')
     .description('run the processes that the keepers place on this host')
-    .option('--name <host>', 'the name of this host among the keepers; default: its host name')
+    .option('--name <host>', 'the name of this host, as in its certificate or token; default: its host name', agentName)
     .option('--label <labels>', 'of the host and its processes: zone=bj,disk=ssd', collect)
     .option(
       '--allow-user <user>',
@@ -128,8 +129,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   } catch (error) {
     const typed = typedError(error)
     if (typed.code !== 'E_PERMISSION') throw typed
-    const message = `${typed.message}; --name must also be the name in the agent's certificate or token`
-    throw new KeeperError(typed.code, message, typed.details, { cause: error })
+    throw new KeeperError(typed.code, withNameAdvice(typed.message, settings.name), typed.details, { cause: error })
   } finally {
     // The children would keep this process alive. By then the exit code is set.
     setImmediate(() => process.exit())

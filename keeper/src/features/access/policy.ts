@@ -104,8 +104,12 @@ export function reservedBy(lines: readonly AccessLine[]): (name: string) => bool
 function namesOf(permission: Permission, line: AccessLine, principals: readonly string[]): readonly string[] {
   if (permission === 'join') return line.as === undefined ? [] : [line.as]
   if (permission !== 'agent') return line.on ?? ['']
-  return principals.filter((one) => fits(line.who, one)).map((one) => one.slice(one.indexOf(':') + 1))
+  return principals.filter((one) => fits(line.who, one)).map(hostOf)
 }
+
+/** The host whose agent a principal may be: `h7` of `cert:h7`, and of `cert:spiffe://corp/hosts/h7`. */
+export const hostOf = (principal: string): string =>
+  /^cert:spiffe:\/\/.*\/([^/]+)$/.exec(principal)?.[1] ?? principal.slice(principal.indexOf(':') + 1)
 
 /** The lines of the file's value. What the schema would refuse gives no permission. */
 export function linesOf(bytes: Uint8Array | undefined): readonly AccessLine[] {

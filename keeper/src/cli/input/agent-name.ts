@@ -1,0 +1,15 @@
+/** The name of an agent, which must fit its certificate or token. */
+
+import { hostOf } from '../../features/access/policy.js'
+
+/** The value of `--name`. A SPIFFE ID stands for its last segment. */
+export const agentName = (text: string): string => hostOf(`cert:${text}`)
+
+/** A keeper's refusal of the agent `name`, with what to change. */
+export function withNameAdvice(refusal: string, name: string): string {
+  const principal = /\b(?:cert|token):\S+/.exec(refusal)?.[0]
+  if (principal === undefined) return refusal
+  const [own, line] = [hostOf(principal), `{ who: '${principal}', may: [agent] }`]
+  if (own === name) return `${refusal}; the access file needs the line ${line}`
+  return `${refusal}; an agent has the name in its certificate or token: start it with --name ${own}, under a line such as ${line}`
+}
