@@ -13,6 +13,7 @@ const one = (name: string, load: () => Promise<Command>): Entry => ({
 
 /** All commands, in the order of `keeper --help`. */
 const entries: readonly Entry[] = [
+  one('init', async () => (await import('./commands/init.js')).initCommand()),
   one('serve', async () => (await import('./commands/serve.js')).serveCommand()),
   one('plan', async () => (await import('./commands/plan.js')).planCommand()),
   one('apply', async () => (await import('./commands/apply.js')).applyCommand()),

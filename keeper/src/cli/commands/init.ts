@@ -1,0 +1,134 @@
+import { join } from 'node:path'
+import { Command } from 'commander'
+import { limits } from '../../base/limits.js'
+import { type Context, withContext } from '../client/context.js'
+import type { Written } from '../init/cluster.js'
+import { ADMIN, endpointOf, type Host, type HostOptions, keepersOf, wrong } from '../init/hosts.js'
+import { shellWord } from '../init/texts.js'
+import { table } from '../output/output.js'
+
+interface Options extends HostOptions {
+  readonly days: string
+  readonly ca?: boolean
+}
+
+const FOLDER = 'keeper-cluster'
+const collect = (value: string, before: string[] = []): string[] => [...before, value]
+const load = () => import('../init/cluster.js')
+
+const addExamples = `  keeper init add cluster --agents h3=10.0.0.6 --team push/ --allow-user push --label zone=bj
+  keeper init add cluster --keepers n4=10.0.0.7
+  keeper init add cluster --clients room.push`
+const renewExamples = '  keeper init renew cluster\n  keeper init renew cluster n1 h3 --days 90'
+
+/** `keeper init`, with `add` and `renew`. Commander gives all options to `init`, wherever they stand. */
+export function initCommand(): Command {
+  const add = new Command('add')
+    .description('add hosts or clients to the folder, with the options of `keeper init`')
+    .argument('[folder]', 'that `keeper init` wrote', FOLDER)
+    .addHelpText('after', `\nExamples:\n${addExamples}`)
+    .action(withContext<Options, [string]>(addHosts))
+  const renew = new Command('renew')
+    .description('replace keys and certificates in the folder, for --days; options and units stay')
+    .argument('[folder]', 'that `keeper init` wrote', FOLDER)
+    .argument('[names...]', 'hosts, clients or admin; default: all')
+    .option('--ca', 'also extend both CAs to ten years from today; their keys stay')
+    .addHelpText('after', `\nExamples:\n${renewExamples}`)
+    .action(withContext<Options, [string, string[]]>(renewHosts))
+  return new Command('init')
+    .description('write certificates, options and systemd units for each host of a closed cluster with TLS')
+    .argument('[folder]', 'gets a folder for each host, and admin/ with the CAs and the access file', FOLDER)
+    .option('--keepers <hosts>', '[NAME=]ADDRESS[:PORT],…; the name defaults to the address', collect)
+    .option('--alias <names>', 'further DNS names or addresses in the certificates of these keepers', collect)
+    .option('--agents <hosts>', '[NAME=]ADDRESS,…; a host may also be a keeper', collect)
+    .option('--clients <names>', 'certificates for people, services or CI: NAME,… is cert:NAME', collect)
+    .option('--team <names>', 'these agents run only the roles below these names: push/', collect)
+    .option('--label <labels>', 'of these agents: zone=bj,disk=ssd', collect)
+    .option('--allow-user <user>', 'a user that their programs may run as; default: keeper-run', collect)
+    .option('--allow-dir <dir>', 'a folder with their artefacts; default: /srv/keeper', collect)
+    .option('--days <number>', 'for which the certificates are valid', '365')
+    .addHelpText(
+      'after',
+      `
+Examples:
+  keeper init cluster --keepers 10.0.0.1,10.0.0.2,10.0.0.3 --agents 10.0.0.4,10.0.0.5
+  keeper init cluster --keepers n1=a.example,n2=b.example,n3=c.example --agents a.example
+${addExamples}
+${renewExamples}
+
+It contacts no host, and only \`renew\` overwrites keys and certificates. A keeper listens on PORT (7400), PORT + 1 for
+its peers and PORT + 80 for HTTP.`,
+    )
+    .action(withContext<Options, [string]>(create))
+    .addCommand(add)
+    .addCommand(renew)
+}
+
+function daysOf({ days }: Options): number {
+  const most = Math.floor(limits.initAuthorityMs / 86_400_000) - 1
+  if (!/^[1-9]\d*$/.test(days) || Number(days) > most) throw wrong(`--days: expected 1 to ${most}, got "${days}"`)
+  return Number(days)
+}
+
+const pathOf = (folder: string, ...below: string[]): string => shellWord(join(folder, ...below))
+const installStep = (folder: string): string =>
+  `Copy each host’s folder from ${folder} to the host, and run there as root: sh install.sh`
+const applyAccess = (folder: string): string => `keeper apply ${pathOf(folder, ADMIN, 'access')} --source access`
+
+const clientSteps = (hosts: readonly Host[]): string[] =>
+  hosts
+    .filter(({ address }) => address === undefined)
+    .map(({ name }) => `Give cert:${name} a line in the access file, and publish the file`)
+
+async function create(context: Context, [folder]: [string], options: Options): Promise<number> {
+  const written = await (await load()).createCluster(folder, options, daysOf(options))
+  const keepers = keepersOf(written.hosts)
+  if (keepers.length % 2 === 0)
+    context.output.error(
+      `${keepers.length} keepers survive no more losses than ${keepers.length - 1}: prefer an odd number`,
+    )
+  return report(context, folder, written, [
+    `${installStep(folder)} [PACKAGE]`,
+    `. ${pathOf(folder, ADMIN, 'env')}`,
+    `KEEPER_TOKEN=$(ssh root@${keepers[0]?.address} keeper access init --data-dir /var/lib/keeper/data) ${applyAccess(folder)}`,
+    ...clientSteps(written.hosts),
+    `Keep ${pathOf(folder, ADMIN)} safe, and off the hosts: it has the CAs’ keys and the secret key`,
+  ])
+}
+
+async function addHosts(context: Context, [folder]: [string], options: Options): Promise<number> {
+  const written = await (await load()).addHosts(folder, options, daysOf(options))
+  const { hosts, missingLines } = written
+  return report(context, folder, written, [
+    ...missingLines.map((line) => `Add to your access file, and publish it: ${line.trim()}`),
+    ...(hosts.some(({ agent }) => agent) && missingLines.length === 0 ? [applyAccess(folder)] : []),
+    ...keepersOf(hosts).map((host) => `keeper member add ${shellWord(`${host.name}=${endpointOf(host, 'peer')}`)}`),
+    ...(hosts.some(({ address }) => address) ? [`${installStep(folder)} [PACKAGE]`] : []),
+    ...clientSteps(hosts),
+  ])
+}
+
+async function renewHosts(context: Context, [folder, names]: [string, string[]], options: Options): Promise<number> {
+  const { keepers, alias, agents, clients, team, label, allowUser, allowDir, ca = false } = options
+  if (keepers || alias || agents || clients || team || label || allowUser || allowDir)
+    throw wrong('renew takes only --days and --ca; name the hosts behind the folder: keeper init renew cluster n1')
+  const written = await (await load()).renewHosts(folder, names, daysOf(options), ca)
+  const hasHosts = written.hosts.some(({ address }) => address)
+  return report(context, folder, written, hasHosts ? [`${installStep(folder)}. Nothing needs a restart`] : [])
+}
+
+function report({ output }: Context, folder: string, written: Written, next: readonly string[]): number {
+  const hosts = written.hosts.map(({ name, address, keeper, agent }) => ({
+    name,
+    folder: join(folder, name),
+    ...(address !== undefined && { address }),
+    duties: [keeper && 'keeper', agent && 'agent', address === undefined && 'client'].filter(Boolean),
+  }))
+  if (output.json) output.value({ folder, hosts, next })
+  else {
+    const rows = hosts.map((one) => [one.folder, one.address ?? '-', one.duties.join(', ')])
+    output.line(table(['FOLDER', 'ADDRESS', 'IS'], rows, ''))
+    if (next.length > 0) output.line(`\nNext:\n${next.map((step, at) => `  ${at + 1}. ${step}`).join('\n')}`)
+  }
+  return 0
+}

@@ -1,0 +1,203 @@
+/** What `keeper init`, `init add` and `init renew` write. */
+
+import { randomBytes } from 'node:crypto'
+import { resolve } from 'node:path'
+import { parse as parseYaml } from 'yaml'
+import { systemRandom } from '../../base/random.js'
+import { newSealingKey } from '../../base/sealing.js'
+import { Authority, type Pair, type Subject } from './authority.js'
+import { exists, type Files, readFile, writeFiles } from './folder.js'
+import { ADMIN, checkHosts, type Host, type HostOptions, keepersOf, withHosts, wrong } from './hosts.js'
+import { accessHead, accessLine, agentUnit, environment, installScript, keeperOptions, keeperUnit } from './texts.js'
+
+/** `admin/cluster.json`: what a later `add` or `renew` must know. */
+interface Inventory {
+  readonly v: 1
+  readonly id: string
+  readonly hosts: readonly Host[]
+}
+
+interface Cluster extends Inventory {
+  readonly folder: string
+  readonly clients: Authority
+  readonly peers: Authority
+  readonly days: number
+}
+
+export interface Written {
+  /** The hosts and clients that got files, each with its new duties only. */
+  readonly hosts: readonly Host[]
+  /** Lines for the access file that the user must add. */
+  readonly missingLines: readonly string[]
+}
+
+const INVENTORY = `${ADMIN}/cluster.json`
+const SECRET_KEY = `${ADMIN}/secret.key`
+const ACCESS_FILE = `${ADMIN}/access/_keeper/access.yaml`
+const admin: Host = { name: ADMIN }
+
+/** Writes the folders of a new cluster. Rejects E_INVALID_ARGUMENT, and then has changed no file. */
+export async function createCluster(folder: string, options: HostOptions, days: number): Promise<Written> {
+  if (exists(folder, INVENTORY))
+    throw wrong(`${folder} has a cluster already: use \`keeper init add\`, \`keeper init renew\` or another folder`)
+  const hosts = withHosts([], options)
+  if (keepersOf(hosts).length === 0)
+    throw wrong('--keepers: name the keepers’ addresses, such as 10.0.0.1,10.0.0.2,10.0.0.3')
+  const id = randomBytes(4).toString('hex')
+  const clients = await Authority.create(`Keeper clients CA ${id}`)
+  const peers = await Authority.create(`Keeper peers CA ${id}`)
+  const cluster: Cluster = { v: 1, id, hosts, folder, clients, peers, days }
+  const secretKey = `${newSealingKey(systemRandom)}\n`
+  writeFiles(folder, {
+    ...pairFiles(`${ADMIN}/clients-ca`, clients.pair),
+    ...pairFiles(`${ADMIN}/peers-ca`, peers.pair),
+    ...(await certificates(cluster, [admin, ...hosts])),
+    ...settings(cluster, [admin, ...hosts], () => secretKey),
+    [SECRET_KEY]: secretKey,
+    [ACCESS_FILE]: accessHead + agentLines(hosts).join(''),
+    ...inventoryFile(cluster),
+  })
+  return { hosts, missingLines: [] }
+}
+
+/** Adds folders, or a duty to a folder, and appends the agents' lines to the access file. Rejects as `createCluster`. */
+export async function addHosts(folder: string, options: HostOptions, days: number): Promise<Written> {
+  const known = await openCluster(folder, days)
+  const cluster: Cluster = { ...known, hosts: withHosts(known.hosts, options) }
+  const added = cluster.hosts.flatMap((host, at) => (host === known.hosts[at] ? [] : newDuties(host, known.hosts[at])))
+  if (added.length === 0) throw wrong('name what to add: --keepers, --agents or --clients')
+  const files = {
+    ...(await certificates(cluster, added)),
+    ...settings(cluster, added, () => readFile(folder, SECRET_KEY)),
+  }
+  // Both duties of a host have these files.
+  for (const { name } of known.hosts)
+    for (const path of [`${name}/clients-ca.pem`, `${name}/install.sh`])
+      if (path in files && exists(folder, path)) delete files[path]
+  const lines = agentLines(added)
+  const access = lines.length > 0 ? appended(folder, lines) : undefined
+  writeFiles(folder, files, { ...(access && { [ACCESS_FILE]: access }), ...inventoryFile(cluster) })
+  return { hosts: added, missingLines: access ? [] : lines }
+}
+
+/** Replaces the keys and certificates of `names`, or of all. With `ca` it extends both CAs first. Rejects as `createCluster`. */
+export async function renewHosts(
+  folder: string,
+  names: readonly string[],
+  days: number,
+  ca: boolean,
+): Promise<Written> {
+  if (ca && names.length > 0) throw wrong('--ca changes the files of every host: leave out the names')
+  const known = await openCluster(folder, days)
+  const cluster = ca
+    ? { ...known, clients: await known.clients.extended(), peers: await known.peers.extended() }
+    : known
+  const all = [admin, ...cluster.hosts]
+  const unknown = names.find((name) => !all.some((host) => host.name === name))
+  if (unknown !== undefined)
+    throw wrong(`${folder} has no ${unknown}; it has ${all.map(({ name }) => name).join(', ')}`)
+  const hosts = all.filter(({ name }) => names.length === 0 || names.includes(name))
+  const peersCa = ca && { [`${ADMIN}/peers-ca.pem`]: cluster.peers.pair.cert }
+  writeFiles(folder, {}, { ...(await certificates(cluster, hosts)), ...peersCa })
+  return { hosts, missingLines: [] }
+}
+
+async function openCluster(folder: string, days: number): Promise<Cluster> {
+  if (!exists(folder, INVENTORY))
+    throw wrong(`${folder} has no ${INVENTORY}: name the folder that \`keeper init\` wrote`)
+  const opened = async <T>(path: string, open: (text: string) => T | Promise<T>): Promise<T> => {
+    const text = readFile(folder, path)
+    try {
+      return await open(text)
+    } catch (cause) {
+      throw wrong(`${folder}/${path} cannot be used: ${(cause as Error).message}`)
+    }
+  }
+  const authority = (name: string): Promise<Authority> => {
+    const key = readFile(folder, `${ADMIN}/${name}.key`)
+    return opened(`${ADMIN}/${name}.pem`, (cert) => Authority.open({ cert, key }))
+  }
+  const inventory = await opened(INVENTORY, (text) => {
+    const read = JSON.parse(text) as Inventory
+    if (read.v !== 1 || !/^\w+$/.test(read.id)) throw new Error('this release did not write it')
+    checkHosts(read.hosts)
+    return read
+  })
+  return { ...inventory, folder, days, clients: await authority('clients-ca'), peers: await authority('peers-ca') }
+}
+
+const inventoryFile = ({ v, id, hosts }: Inventory): Files => ({
+  [INVENTORY]: `${JSON.stringify({ v, id, hosts }, undefined, 2)}\n`,
+})
+
+const newDuties = ({ keeper, agent, ...host }: Host, before: Host | undefined): Host => ({
+  ...host,
+  ...(keeper && !before?.keeper && { keeper }),
+  ...(agent && !before?.agent && { agent }),
+})
+
+const agentLines = (hosts: readonly Host[]): string[] => hosts.filter(({ agent }) => agent).map(accessLine)
+
+/** The access file with more lines; undefined if the user has moved it, or given it a form that takes none at its end. */
+function appended(folder: string, lines: readonly string[]): string | undefined {
+  try {
+    const text = readFile(folder, ACCESS_FILE).replace(/\n?$/, '\n') + lines.join('')
+    return Array.isArray(parseYaml(text)) ? text : undefined
+  } catch {
+    return undefined
+  }
+}
+
+const pairFiles = (path: string, { cert, key }: Pair): Files => ({ [`${path}.pem`]: cert, [`${path}.key`]: key })
+
+/** Of the files of a holder that is no host. */
+const clientFile = ({ name }: Host): string => (name === ADMIN ? ADMIN : 'client')
+
+/** New keys and certificates, with the certificates of the CAs that each holder trusts. */
+async function certificates({ clients, peers, days }: Cluster, hosts: readonly Host[]): Promise<Files> {
+  const daysLeft = Math.floor((Math.min(clients.endsMs, peers.endsMs) - Date.now()) / 86_400_000)
+  if (days > daysLeft)
+    throw wrong(`the CAs end in ${daysLeft} days: give fewer --days, or extend them with \`keeper init renew --ca\``)
+  const files: Files = {}
+  for (const host of hosts) {
+    const { name, address, keeper, agent } = host
+    const sign = async (file: string, by: Authority, usages: Subject['usages'], ...all: string[]): Promise<void> => {
+      Object.assign(
+        files,
+        pairFiles(`${name}/${file}`, await by.sign({ name, addresses: [...new Set(all)], usages }, days)),
+      )
+    }
+    files[`${name}/clients-ca.pem`] = clients.pair.cert
+    if (address === undefined) await sign(clientFile(host), clients, ['clientAuth'])
+    if (agent) await sign('agent', clients, ['clientAuth'])
+    if (!keeper || address === undefined) continue
+    // Loopback is for port forwards.
+    await sign('clients', clients, ['serverAuth'], address, ...keeper.aliases, 'localhost', '127.0.0.1')
+    await sign('peers', peers, ['serverAuth', 'clientAuth'], address, ...keeper.aliases)
+    files[`${name}/peers-ca.pem`] = peers.pair.cert
+  }
+  return files
+}
+
+/** All files that a renewal leaves alone. */
+function settings({ folder, id, hosts: all }: Cluster, hosts: readonly Host[], secretKey: () => string): Files {
+  const linesOf = (values: readonly string[]): string => values.map((value) => `${value}\n`).join('')
+  const filesOf = (host: Host): Files => ({
+    ...(host.address === undefined
+      ? { env: environment(resolve(folder, host.name), clientFile(host), all) }
+      : { 'install.sh': installScript(id) }),
+    ...(host.keeper && {
+      'keeper.yaml': keeperOptions(host, all),
+      'keeper.service': keeperUnit,
+      'secret.key': secretKey(),
+    }),
+    ...(host.agent && {
+      'keeper-agent.service': agentUnit(host, host.agent, all),
+      'agent-users': linesOf(host.agent.users),
+      'agent-dirs': linesOf(host.agent.dirs),
+    }),
+  })
+  return Object.fromEntries(
+    hosts.flatMap((host) => Object.entries(filesOf(host)).map(([file, text]) => [`${host.name}/${file}`, text])),
+  )
+}

@@ -1,0 +1,51 @@
+/** The folder of `keeper init` on disk. */
+
+import { randomBytes } from 'node:crypto'
+import { lstatSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { KeeperError } from '../../base/errors.js'
+import { wrong } from './hosts.js'
+
+/** Texts by their paths below the folder. */
+export type Files = Record<string, string>
+
+const modeOf = (path: string): number => (path.endsWith('.key') ? 0o600 : path.endsWith('.sh') ? 0o755 : 0o644)
+
+export const exists = (folder: string, path: string): boolean =>
+  attempt(`read ${folder}`, () => lstatSync(join(folder, path), { throwIfNoEntry: false })) !== undefined
+
+/** Throws E_INVALID_ARGUMENT. */
+export const readFile = (folder: string, path: string): string =>
+  attempt(`read ${join(folder, path)}`, () => readFileSync(join(folder, path), 'utf8'))
+
+/**
+ * Writes all files beside their places, then renames them, so that a full disk changes nothing. Only the owner can enter
+ * the folders that it makes. Throws E_INVALID_ARGUMENT, also when a file of `created` exists.
+ */
+export function writeFiles(folder: string, created: Files, replaced: Files = {}): void {
+  const inTheWay = Object.keys(created).find((path) => exists(folder, path))
+  if (inTheWay !== undefined) throw wrong(`${join(folder, inTheWay)} exists, so nothing was written: move it away`)
+  const files = Object.entries({ ...created, ...replaced }).map(([path, text]) => [join(folder, path), text] as const)
+  const ending = `.${randomBytes(4).toString('hex')}`
+  const drafts: string[] = []
+  attempt(`write to ${folder}`, () => {
+    try {
+      for (const [path, text] of files) {
+        mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
+        drafts.push(path + ending)
+        writeFileSync(path + ending, text, { mode: modeOf(path), flag: 'wx', flush: true })
+      }
+      for (const [path] of files) renameSync(path + ending, path)
+    } finally {
+      for (const draft of drafts) rmSync(draft, { force: true })
+    }
+  })
+}
+
+function attempt<T>(what: string, act: () => T): T {
+  try {
+    return act()
+  } catch (cause) {
+    throw new KeeperError('E_INVALID_ARGUMENT', `cannot ${what}: ${(cause as Error).message}`, {}, { cause })
+  }
+}

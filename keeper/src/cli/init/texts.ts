@@ -1,0 +1,187 @@
+/** The options, units and scripts that `keeper init` writes. Pure. */
+
+import { isIP } from 'node:net'
+import { stringify } from 'yaml'
+import { ADMIN, type AgentSettings, endpointOf, endpointsOf, type Host, keepersOf } from './hosts.js'
+
+/** One word for `sh`. */
+export const shellWord = (text: string): string =>
+  /^[\w./:=,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
+
+/** One argument of `ExecStart`, where systemd would expand `%` and `$`. */
+const unitWord = (text: string): string =>
+  /^[\w./:=,-]+$/.test(text) ? text : JSON.stringify(text).replace(/[%$]/g, '$&$&')
+
+/** The file for `keeper serve -f`. */
+export function keeperOptions(host: Host, hosts: readonly Host[]): string {
+  const { name, address = '', keeper } = host
+  const first = keepersOf(hosts).filter((one) => !one.keeper?.joins)
+  // A host's own DNS name often resolves to loopback there.
+  const listens = isIP(address) || address === 'localhost' ? address : '0.0.0.0'
+  const cluster = keeper?.joins
+    ? { join: first.map((one) => endpointOf(one, 'peer'))[0] }
+    : { initialCluster: first.map((one) => `${one.name}=${endpointOf(one, 'peer')}`).join(',') }
+  const options = {
+    name,
+    listenClient: endpointOf(host, 'client', listens),
+    listenPeer: endpointOf(host, 'peer', listens),
+    listenHttp: endpointOf(host, 'http', listens),
+    ...(listens !== address && {
+      advertiseClient: endpointOf(host, 'client'),
+      advertisePeer: endpointOf(host, 'peer'),
+    }),
+    ...cluster,
+    dataDir: '/var/lib/keeper/data',
+    closed: true,
+    secretKeyFile: '/etc/keeper/secret.key',
+    certFile: '/etc/keeper/clients.pem',
+    keyFile: '/etc/keeper/clients.key',
+    trustedCaFile: '/etc/keeper/clients-ca.pem',
+    clientCertAuth: true,
+    peerCertFile: '/etc/keeper/peers.pem',
+    peerKeyFile: '/etc/keeper/peers.key',
+    peerTrustedCaFile: '/etc/keeper/peers-ca.pem',
+  }
+  return `# /etc/keeper/keeper.yaml: options of \`keeper serve\`, in camelCase\n${stringify(options, { lineWidth: 0 })}`
+}
+
+const unit = (name: string, description: string, service: string): string => `# /etc/systemd/system/${name}.service
+[Unit]
+Description=${description}
+Wants=network-online.target
+After=network-online.target
+StartLimitIntervalSec=0
+
+[Service]
+${service}
+
+[Install]
+WantedBy=multi-user.target
+`
+
+export const keeperUnit: string = unit(
+  'keeper',
+  'Keeper',
+  `User=keeper
+# glibc returns the memory of large values, and V8 gets a young generation of the same size on every Node.
+Environment=MALLOC_MMAP_THRESHOLD_=262144 MALLOC_TRIM_THRESHOLD_=4194304 MALLOC_ARENA_MAX=1
+Environment=NODE_OPTIONS=--max-semi-space-size=32
+ExecStart=/usr/local/bin/keeper serve -f /etc/keeper/keeper.yaml
+Restart=always
+RestartSec=2
+StateDirectory=keeper
+StateDirectoryMode=0700
+# Each process holds a connection.
+LimitNOFILE=131072
+NoNewPrivileges=yes
+ProtectSystem=strict
+ProtectHome=yes
+PrivateTmp=yes`,
+)
+
+export function agentUnit({ name, address = '' }: Host, agent: AgentSettings, hosts: readonly Host[]): string {
+  const options = [
+    ['--name', name, '--address', address, '--data-dir', `/var/lib/keeper-agent/${name}`],
+    ...agent.labels.map((label) => ['--label', label]),
+    ...agent.users.map((user) => ['--allow-user', user]),
+    ...agent.dirs.map((dir) => ['--allow-dir', dir]),
+  ]
+  return unit(
+    'keeper-agent',
+    'Keeper agent',
+    `Environment=KEEPER_ENDPOINTS=${endpointsOf(hosts)}
+Environment=KEEPER_CACERT=/etc/keeper/clients-ca.pem KEEPER_CERT=/etc/keeper/agent.pem KEEPER_KEY=/etc/keeper/agent.key
+ExecStart=/usr/local/bin/keeper agent ${options.flat().map(unitWord).join(' ')}
+Restart=always
+RestartSec=1
+# The processes outlive the agent, and the next agent adopts them.
+KillMode=process
+# When the host shuts down, the agent drains and stops them first. This must exceed \`drain\` and \`stop\` of each role together.
+TimeoutStopSec=10min
+Delegate=yes
+# The end of one process for want of memory must not end the others.
+OOMPolicy=continue
+LimitNOFILE=1048576
+TasksMax=infinity`,
+  )
+}
+
+/** It installs the duties whose units lie beside it, so one script fits each host, also after `keeper init add`. */
+export const installScript = (clusterId: string): string => `#!/bin/sh
+# Installs this folder on its host and starts the units. Run it as root, and again after \`keeper init renew\`.
+#   sh install.sh [--replace] [PACKAGE]
+# PACKAGE is keeper-VERSION.tgz, for a host without /usr/local/bin/keeper.
+# Certificates are replaced. Options, units and secret.key on the host stay, unless --replace is given.
+set -eu
+here=$(dirname "$0") cluster=${clusterId} replace=no
+if [ "\${1-}" = --replace ]; then replace=yes; shift; fi
+
+fail() { echo "install.sh: $1" >&2; exit 1; }
+has_user() { id -u "$1" >/dev/null 2>&1; }
+add_user() { has_user "$1" || useradd --system --user-group --shell /usr/sbin/nologin "$1"; }
+# put OWNER MODE FILE FOLDER
+put() { install -o "$1" -m "$2" "$here/$3" "$4/$3.new"; mv -f "$4/$3.new" "$4/$3"; }
+put_once() {
+  if [ $replace = yes ] || [ ! -e "$4/$3" ]; then put "$@"
+  elif ! cmp -s "$here/$3" "$4/$3"; then echo "install.sh: $4/$3 differs and stays; --replace overwrites it" >&2; fi
+}
+
+[ "$(id -u)" = 0 ] || fail 'run it as root'
+if [ $replace = no ] && [ -e /etc/keeper/clients-ca.pem ] && ! grep -qsx $cluster /etc/keeper/cluster-id; then
+  fail '/etc/keeper belongs to another cluster; --replace overwrites it'
+fi
+umask 022
+if [ $# -gt 0 ]; then
+  npm install --prefix /opt/keeper --no-audit --no-fund "$(realpath "$1")"
+  ln -sf /opt/keeper/node_modules/.bin/keeper /usr/local/bin/keeper
+fi
+[ -x /usr/local/bin/keeper ] || fail '/usr/local/bin/keeper is missing: give the path of keeper-VERSION.tgz'
+
+# The agent's processes read the CA, so all users may enter the folder.
+install -d -o root -m 755 /etc/keeper
+echo $cluster > /etc/keeper/cluster-id
+put root 644 clients-ca.pem /etc/keeper
+units=
+if [ -e "$here/keeper.service" ]; then
+  add_user keeper
+  for file in clients.key peers.key; do put keeper 600 $file /etc/keeper; done
+  for file in clients.pem peers.pem peers-ca.pem; do put root 644 $file /etc/keeper; done
+  put_once keeper 600 secret.key /etc/keeper
+  put_once root 644 keeper.yaml /etc/keeper
+  put_once root 644 keeper.service /etc/systemd/system
+  units=keeper.service
+fi
+if [ -e "$here/keeper-agent.service" ]; then
+  while read -r user; do add_user "$user"; done < "$here/agent-users"
+  while IFS= read -r dir; do mkdir -p "$dir"; done < "$here/agent-dirs"
+  put root 600 agent.key /etc/keeper
+  put root 644 agent.pem /etc/keeper
+  put_once root 644 keeper-agent.service /etc/systemd/system
+  units="$units keeper-agent.service"
+fi
+systemctl daemon-reload
+systemctl enable --now $units
+`
+
+/** Points the command line and the SDK at the cluster. `sh` cannot tell where a sourced file lies, so `folder` is absolute. */
+export function environment(folder: string, file: string, hosts: readonly Host[]): string {
+  const variables = {
+    KEEPER_ENDPOINTS: endpointsOf(hosts),
+    KEEPER_CACERT: `${folder}/clients-ca.pem`,
+    KEEPER_CERT: `${folder}/${file}.pem`,
+    KEEPER_KEY: `${folder}/${file}.key`,
+  }
+  const lines = Object.entries(variables).map(([name, value]) => `export ${name}=${shellWord(value)}\n`)
+  return `# Read this file with ". FILE". If you move the folder, change the paths.\n${lines.join('')}`
+}
+
+/** The line of the access file that lets a host's agent in. */
+export function accessLine({ name, agent }: Host): string {
+  const on = agent?.on.length ? `, on: [${agent.on.map((one) => `'${one}'`).join(', ')}]` : ''
+  return `- { who: 'cert:${name}', may: [agent]${on} }\n`
+}
+
+export const accessHead: string = `# Who may do what. Publish it with \`keeper apply ${ADMIN}/access --source access\`.
+- { who: 'cert:${ADMIN}', may: [all] }
+- { who: 'token:admin-*', may: [all] }
+`
