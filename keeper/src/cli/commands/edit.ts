@@ -28,7 +28,7 @@ export function editCommand(): Command {
   return guardOption(waitOptions(command))
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper edit push/room --reason "fewer connections until the disk is replaced"\n  EDITOR="code --wait" keeper edit push/room --file push/room@zone=bj.yaml --reason "only in bj" --wait 100%\n  keeper pull push/room -o config/push/room.yaml && keeper release push/room     take it into the source, then let go',
+      '\nIt is compiled with the settings and _shared/ of its own source.\n\nExamples:\n  keeper edit _shared/redis --reason "new address"     also changes the configs that refer to it\n  keeper edit push/room --reason "fewer connections until the disk is replaced"\n  EDITOR="code --wait" keeper edit push/room --file push/room@zone=bj.yaml --reason "only in bj" --wait 100%\n  keeper pull push/room -o config/push/room.yaml && keeper release push/room     take it into the source, then let go',
     )
     .action(
       withContext<Options, [string]>(async (context, [given], options) => {

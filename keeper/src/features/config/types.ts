@@ -205,6 +205,8 @@ export interface RollbackRequest extends ChangeRequest {
   /** The revision to take the values of; or `stepsBack`, counted from the newest. */
   readonly toRevision?: number
   readonly stepsBack?: number
+  /** Without it, the configs that depend on an own file of a source stay as they are. */
+  readonly compile?: EditRequest['compile'] | undefined
 }
 
 export interface UndoRequest extends ChangeRequest {

@@ -49,7 +49,7 @@ export interface ConfigRecord {
   readonly overlays: readonly ConfigOverlay[]
   readonly variants: readonly ConfigVariant[]
   readonly files: readonly ConfigFile[]
-  /** Names of the configs whose values it takes by `${ref:…}`, sorted; absent when it takes none. */
+  /** Plain names of the configs of its source whose values it takes by `${ref:…}`, sorted; absent when it takes none. */
   readonly refs?: readonly string[]
   /** Absent when it names none. */
   readonly secrets?: readonly SecretUse[]

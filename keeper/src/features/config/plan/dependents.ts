@@ -17,9 +17,10 @@ export function withDependents(
   if (names.length === 0) return new Set()
   const pairs = configs.flatMap(({ name, refs = [] }) => refs.map((target) => ({ name, target })))
   const readers = groupBy(pairs, ({ target }) => target)
-  const next = (target: string): readonly { name: string }[] =>
-    plainName(target) === SETTINGS_CONFIG && configs.some(({ name }) => name === target)
-      ? configs
-      : (readers.get(target) ?? [])
-  return reach(names, (target) => next(target).map(({ name }) => name))
+  const own = new Set(configs.map(({ name }) => name))
+  return reach(names, (target) => {
+    if (!own.has(target)) return []
+    const plain = plainName(target)
+    return plain === SETTINGS_CONFIG ? [...own] : (readers.get(plain)?.map(({ name }) => name) ?? [])
+  })
 }

@@ -7,10 +7,9 @@ import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import type { ConfigRecord } from '../../../model/records/config.js'
 import { plainName, SETTINGS_CONFIG } from '../../../model/sources.js'
-import { audienceText } from '../compile/overlays/audience.js'
+import type { Rights } from '../../../session/rights.js'
 import { nameOf } from '../compile/source/naming.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../compile/types.js'
-import { digestOf } from '../records/digest.js'
 import { sourceFinder } from '../records/owners.js'
 import type { EditRequest, PublishView } from '../types.js'
 import { reach, withDependents } from './dependents.js'
@@ -20,21 +19,27 @@ import { renamed } from './own-files.js'
 /** The live configs of one source, by their plain names. */
 type Scope = ReadonlyMap<string, ConfigRecord>
 
+interface Edit extends Pick<EditRequest, 'name' | 'files' | 'compile'> {
+  readonly rights?: Rights | undefined
+  /** `files` are all files of the config, so a live file that they lack goes. */
+  readonly isWhole?: boolean
+}
+
 /**
  * Gives the configs that the edit may change, by their names in the store. A new reference to a config that the client
  * may not read is an error, like one to a config that does not exist. Throws E_INVALID_ARGUMENT for a file of no live
  * config of the source, E_PERMISSION for one that the client may not read.
  */
-export async function compileEdit(view: PublishView, request: EditRequest): Promise<CompileOutput> {
+export async function compileEdit(view: PublishView, request: Edit): Promise<CompileOutput> {
   const { files, rights, compile } = request
-  const source = sourceFinder(view)
-  const scope = scopeOf(view, request.name, source)
+  const scope = scopeOf(view, request.name)
   const edited = new Set(files.map(({ path }) => editedBy(path, scope, request)))
   const mayRead = (name: string): boolean =>
     scope.has(name) && (rights?.may('read', scope.get(name)?.name ?? '') ?? true)
   const treeOf = (names: Iterable<string>, replacing: readonly SourceFile[]): SourceTree => {
     const live = [...names, SETTINGS_CONFIG]
       .flatMap((name) => scope.get(name) ?? [])
+      .filter(({ name }) => !(request.isWhole && replacing.length > 0 && name === request.name))
       .flatMap((one) => filesOf(view, one))
     const all = new Map([...live, ...replacing].map((file) => [file.path, file]))
     return { files: [...all.values()].sort(byPath), problems: [] }
@@ -53,16 +58,16 @@ export async function compileEdit(view: PublishView, request: EditRequest): Prom
   }
   const storedName = (name: string): string => scope.get(name)?.name ?? name
   const changing = new Set([...withDependents([...edited].map(storedName), [...scope.values()])].map(plainName))
-  const needed = reach([...changing, ...refs], (name) => scope.get(name)?.refs?.map(plainName) ?? [])
+  const needed = reach([...changing, ...refs], (name) => scope.get(name)?.refs ?? [])
   const output = needed.size === edited.size ? alone : await compile(treeOf(needed, files))
   const configs = output.configs.filter(({ name }) => changing.has(name))
   const stored = renamed({ ...output, configs }, new Map([...scope].map(([name, record]) => [name, record.name])))
-  const published = view.source(source(request.name) ?? '')?.record.published ?? {}
-  const warnings = audienceWarnings(view, stored, published)
-  return { ...stored, diagnostics: shown([...output.diagnostics, ...warnings], edited, mayRead) }
+  return { ...stored, diagnostics: shown(output.diagnostics, edited, mayRead) }
 }
 
-function scopeOf(view: PublishView, edited: string, sourceOf: (name: string) => string | undefined): Scope {
+/** The live configs in the source of a config. */
+export function scopeOf(view: PublishView, edited: string): Scope {
+  const sourceOf = sourceFinder(view)
   const source = sourceOf(edited)
   const own = view
     .configs()
@@ -79,7 +84,7 @@ function configOf(path: string): string | undefined {
   return 'name' in naming ? naming.name : undefined
 }
 
-function editedBy(path: string, scope: Scope, { name, rights }: EditRequest): string {
+function editedBy(path: string, scope: Scope, { name, rights }: Edit): string {
   const config = configOf(path) ?? path
   const record = scope.get(config)
   rights?.require('read', record?.name ?? config)
@@ -93,23 +98,6 @@ function newRefs(before: CompileOutput, after: CompileOutput): { name: string; d
   return after.diagnostics.flatMap((diagnostic) => {
     const { missingRef } = diagnostic
     return missingRef && !known.has(JSON.stringify(missingRef)) ? [{ name: missingRef.name, diagnostic }] : []
-  })
-}
-
-/** Releases before 0.7.0 compiled an edit with the settings of any source. */
-function audienceWarnings(
-  view: PublishView,
-  output: CompileOutput,
-  published: Readonly<Record<string, string>>,
-): Diagnostic[] {
-  if (output.configs.some(({ name }) => plainName(name) === SETTINGS_CONFIG)) return []
-  return output.configs.flatMap(({ name, audience, files }): Diagnostic[] => {
-    const live = view.config(name)?.record
-    if (!live || digestOf(live) === published[name]) return []
-    const [before, after] = [audienceText(live.audience), audienceText(audience)]
-    if (before === after) return []
-    const message = `${name} was for ${before}, and the settings of its source make it for ${after}: put its audience into _keeper/settings.yaml of that source`
-    return [{ severity: 'warning', rule: 'settings/audience-lost', file: files[0]?.path ?? '', message }]
   })
 }
 

@@ -78,21 +78,11 @@ function newQualifiedName(view: PublishView, plain: string, { source, action }: 
   throw new KeeperError('E_INVALID_ARGUMENT', message)
 }
 
-/** Unchanged configs stay the same objects, because their digests are cached by object. */
-const lastRenamed = new WeakMap<CompiledConfig, CompiledConfig>()
-
-/** Renames configs and their references. `names`: plain name → name in the store. */
+/** `names`: plain name → name in the store. References keep the plain names, which hold when a config changes its source. */
 export function renamed(output: CompileOutput, names: ReadonlyMap<string, string>): CompileOutput {
-  const stored = (name: string): string => names.get(name) ?? name
   const configs = output.configs.map((config) => {
-    const name = stored(config.name)
-    const refs = config.refs?.map(stored).sort()
-    const isRight = (one: CompiledConfig): boolean => one.name === name && one.refs?.join() === refs?.join()
-    if (isRight(config)) return config
-    const last = lastRenamed.get(config)
-    const next = last && isRight(last) ? last : { ...config, name, ...(refs && { refs }) }
-    lastRenamed.set(config, next)
-    return next
+    const name = names.get(config.name) ?? config.name
+    return name === config.name ? config : { ...config, name }
   })
   return { ...output, configs }
 }

@@ -7,6 +7,7 @@ import { markOperating } from '../../../model/rollout/operating.js'
 import type { Change, Draft, Staging } from '../../../model/rollout/staging.js'
 import { planStaging } from '../../../model/rollout/staging.js'
 import { writeBeginning } from '../../../model/rollout/writes.js'
+import { plainName } from '../../../model/sources.js'
 import { Writes } from '../../../model/writes.js'
 import type { CompiledConfig, CompileOutput, Diagnostic } from '../compile/types.js'
 import { blobsOf, digestOf } from '../records/digest.js'
@@ -54,17 +55,24 @@ export function planChangeSet(
   if (drafts.length > 0) writeDrafts(writes, view, drafts, options, staging.roles.length > 0)
   if (staging.roles.length > 0) writeBeginning(writes, view, drafts, staging, options)
   writeSources(writes, view, source, proposal, options)
-  expectTargets(writes, view, drafts)
+  expectTargets(writes, view, drafts, proposal.published)
   writeReleases(writes, view, drafts, options)
   writeSuperseded(writes, view, options)
   return checked(view, change, staging, writes, options)
 }
 
 /** Configs that the change set references must be unchanged, because their values are compiled into it. */
-function expectTargets(writes: Writes, view: PublishView, drafts: readonly Draft[]): void {
+function expectTargets(
+  writes: Writes,
+  view: PublishView,
+  drafts: readonly Draft[],
+  published: Proposal['published'],
+): void {
   if (drafts.length > WHOLESALE_CONFIGS) return
   const own = new Set(drafts.map(({ record }) => record.name))
-  const targets = new Set(drafts.flatMap(({ record }) => record.refs ?? []).filter((name) => !own.has(name)))
+  const refs = new Set(drafts.flatMap(({ record }) => record.refs ?? []))
+  const targets =
+    refs.size > 0 ? Object.keys(published).filter((name) => refs.has(plainName(name)) && !own.has(name)) : []
   for (const name of targets) writes.expect(recordKey(view.namespace, 'config', name), view.config(name))
 }
 

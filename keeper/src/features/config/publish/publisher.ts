@@ -1,7 +1,7 @@
 import type { Clock } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import type { Random } from '../../../base/random.js'
-import type { PendingRecord } from '../../../model/records/config.js'
+import type { ConfigRecord, PendingRecord } from '../../../model/records/config.js'
 import { answerOf, type ClientRequest } from '../../../model/records/request.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import { findRollout } from '../../../model/rollout/writes.js'
@@ -11,10 +11,11 @@ import { transact } from '../../../runtime/transact.js'
 import type { Rights } from '../../../session/rights.js'
 import type { Compare } from '../../../store/types.js'
 import type { CheckChange } from '../../access/types.js'
-import type { CompileOutput, Diagnostic } from '../compile/types.js'
+import type { Diagnostic } from '../compile/types.js'
 import { planEdit, requireBase } from '../plan/edit.js'
 import { compileEdit } from '../plan/edit-scope.js'
 import { parkedContent, planLastStep } from '../plan/intervention.js'
+import { lostAudiences } from '../plan/lost-audiences.js'
 import { asStored } from '../plan/own-files.js'
 import {
   findPending,
@@ -27,6 +28,7 @@ import {
 } from '../plan/parking.js'
 import { idleReleases, planChangeSet, releasedEntry } from '../plan/plan.js'
 import { planRollback } from '../plan/rollback.js'
+import { withRolledBackDependents } from '../plan/rollback-dependents.js'
 import { staleness } from '../plan/staleness.js'
 import { planUndo } from '../plan/undo.js'
 import { ownersOf } from '../records/owners.js'
@@ -111,13 +113,13 @@ export class Publisher {
     const { recompile, guardedBy } = request
     let compiled = request.output
     let stored = { output: compiled, release: options.release }
-    let idle: readonly Diagnostic[] = []
+    let warnings = compiled.diagnostics
     const plan = (view: PublishView) => {
       this.#requireAllowed()
       stored = asStored(view, { ...request, output: compiled })
       const { output, release } = stored
-      idle = idleReleases(view, release)
       const planned = planChangeSet(view, output, view.source(request.source), { ...options, release })
+      warnings = [...output.diagnostics, ...idleReleases(view, release), ...lostAudiences(view, recordsOf(planned))]
       return reviewed(view, planned, { ...request, output })
     }
     const result = await this.#writer.write({
@@ -130,7 +132,7 @@ export class Publisher {
       },
       ...(guardedBy !== undefined && { guardedBy }),
     })
-    return { ...result, diagnostics: [...stored.output.diagnostics, ...idle, ...result.diagnostics] }
+    return warned(result, warnings)
   }
 
   /** The owners of all prefixes. A takeover needs them from before its compile. */
@@ -146,8 +148,15 @@ export class Publisher {
   async rollback(request: RollbackRequest): Promise<PublishResult> {
     checkRollback(request)
     const options = this.#options(request, { source: 'rollback', action: 'rollback' })
-    const plan = (view: PublishView) => planRollback(view, request, options)
-    return this.#writer.write({ ...this.#intervening(request, options), plan })
+    let warnings: readonly Diagnostic[] = []
+    const plan = async (view: PublishView) => {
+      // A member that must not compile still rolls back.
+      const asked = { ...request, compile: this.refusedHere() ? undefined : request.compile }
+      const found = await withRolledBackDependents(view, planRollback(view, request, options), asked, options)
+      warnings = found.diagnostics
+      return found.plan
+    }
+    return warned(await this.#writer.write({ ...this.#intervening(request, options), plan }), warnings)
   }
 
   /**
@@ -169,17 +178,17 @@ export class Publisher {
   async edit(request: EditRequest): Promise<PublishResult> {
     checkRollback(request)
     const options = this.#options(request, { source: 'edit', action: 'edit' })
-    let output: CompileOutput | undefined
+    let warnings: readonly Diagnostic[] = []
     const plan = async (view: PublishView) => {
       this.#requireAllowed()
       requireBase(view, request)
-      output = await compileEdit(view, request)
+      const output = await compileEdit(view, request)
       request.onCompiled?.(output)
-      return planEdit(view, output, request, options)
+      const planned = planEdit(view, output, request, options)
+      warnings = [...output.diagnostics, ...lostAudiences(view, recordsOf(planned))]
+      return { ...planned, blobs: output.blobs }
     }
-    const blobs = (): ReadonlyMap<string, Uint8Array> => output?.blobs ?? noBlobs()
-    const result = await this.#writer.write({ ...this.#intervening(request, options), blobs, plan })
-    return { ...result, diagnostics: [...(output?.diagnostics ?? []), ...result.diagnostics] }
+    return warned(await this.#writer.write({ ...this.#intervening(request, options), plan }), warnings)
   }
 
   /** Releases a name. False when it was not held. */
@@ -339,6 +348,13 @@ export class Publisher {
     return viewOf(this.#member.store, namespace || DEFAULT_NAMESPACE)
   }
 }
+
+const recordsOf = ({ drafts }: ChangeSetPlan): ConfigRecord[] => drafts.map(({ record }) => record)
+
+const warned = (result: PublishResult, warnings: readonly Diagnostic[]): PublishResult => ({
+  ...result,
+  diagnostics: [...warnings, ...result.diagnostics],
+})
 
 /** Adds E_MOVED and E_TYPE_CHANGED to the problems of the plan, if the request asks for these checks. */
 function reviewed(view: PublishView, plan: ChangeSetPlan, request: PublishRequest): ChangeSetPlan {

@@ -38,7 +38,9 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     }),
     PlanUndo: calls.unary((request, caller) => undo(context, request, caller, { dryRun: true })),
     PlanRollback: calls.unary(async (request, caller) => {
-      return wireResult(await context.publisher.rollback({ ...rollbackFromWire(request, caller), dryRun: true }))
+      return wireResult(
+        await context.publisher.rollback({ ...rollbackFromWire(context, request, caller), dryRun: true }),
+      )
     }),
     GuardedUndo: calls.unary(({ maxAffected, dryRun, ...request }, caller) =>
       undo(context, given('undo', request.undo), caller, { affected: affectedLimit(maxAffected), dryRun }),
@@ -46,7 +48,9 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
     GuardedRollback: calls.unary(async ({ rollback, maxAffected, dryRun }, caller) => {
       const request = given('rollback', rollback)
       const affected = affectedLimit(maxAffected)
-      return wireResult(await context.publisher.rollback({ ...rollbackFromWire(request, caller), affected, dryRun }))
+      return wireResult(
+        await context.publisher.rollback({ ...rollbackFromWire(context, request, caller), affected, dryRun }),
+      )
     }),
     Diff: calls.unary(async (request, caller) => {
       await context.member.linearizableRead({ signal: caller.signal })

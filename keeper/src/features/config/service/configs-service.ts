@@ -25,7 +25,7 @@ import type { ConfigContext } from '../context.js'
 import { deltaAt } from '../plan/past.js'
 import { sourceFinder } from '../records/owners.js'
 import { viewOf } from '../records/view.js'
-import type { ConfigDelta } from '../types.js'
+import type { ConfigDelta, RollbackRequest } from '../types.js'
 import { apply, wirePath, wireResult } from './apply.js'
 import { effectiveView, viewerOf, watchEffective } from './effective.js'
 import { ledgerChanges, ledgerEntries, ledgerView } from './ledger-view.js'
@@ -57,7 +57,7 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
       return history(context, request, caller.signal)
     }),
     Rollback: calls.unary(async (request, caller) => {
-      return wireResult(await context.publisher.rollback(rollbackFromWire(request, caller)))
+      return wireResult(await context.publisher.rollback(rollbackFromWire(context, request, caller)))
     }),
     Release: calls.unary(async ({ name, namespace, author }, caller) => {
       return { released: await context.publisher.release({ name, namespace, author, ...askedBy(caller) }) }
@@ -73,11 +73,12 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
 }
 
 /** Throws E_INVALID_ARGUMENT. */
-export function rollbackFromWire(request: RollbackRequest__Output, caller: Asker) {
+export function rollbackFromWire({ compiler }: ConfigContext, request: RollbackRequest__Output, caller: Asker) {
   const { name, namespace, author, reason, stepsBack } = request
   const toRevision = uint('to_revision', request.toRevision)
   const who = { author: author || caller.principal, reason, ...askedBy(caller) }
-  return { namespace, name, toRevision, stepsBack, spreadMs: spreadOf(request.spreadMs), ...who }
+  const compile: RollbackRequest['compile'] = (tree) => compiler.compile(tree)
+  return { namespace, name, toRevision, stepsBack, spreadMs: spreadOf(request.spreadMs), compile, ...who }
 }
 
 function get(context: ConfigContext, request: GetConfigRequest__Output, { rights }: Caller): ConfigView {

@@ -10,6 +10,7 @@ import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
+import { lostAudiences } from '../plan/lost-audiences.js'
 import { asStored } from '../plan/own-files.js'
 import { accessWarnings, idleReleases } from '../plan/plan.js'
 import { slotWarnings } from '../plan/slot-notes.js'
@@ -64,6 +65,7 @@ export async function plan(
   const diagnostics = [
     ...output.diagnostics,
     ...idleReleases(view, options.release),
+    ...lostAudiences(view, review.records),
     ...accessWarnings(warnings),
     ...slotWarnings(view, review.records, blob),
     ...(await keyOrderNotes(view, output)),

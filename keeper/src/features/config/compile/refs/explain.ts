@@ -2,7 +2,7 @@ import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
 import { matches } from '../../../../model/audience.js'
 import type { ConfigFile, ConfigOverlay, ConfigVariant } from '../../../../model/records/config.js'
-import { plainName } from '../../../../model/sources.js'
+import { isOwnFile, qualifiedName } from '../../../../model/sources.js'
 import { hasIndexedKeys } from '../formats/indexed-keys.js'
 import { type Format, formatOf, placesOf } from '../formats/parse.js'
 import { touches } from '../overlays/overlays.js'
@@ -20,7 +20,6 @@ interface Explainable {
   readonly variants: readonly Pick<ConfigVariant, 'overlays' | 'hash'>[]
   readonly files: readonly ConfigFile[]
   readonly schemaHash?: string
-  readonly refs?: readonly string[]
 }
 
 /** The configs and blobs that an explanation is made from. */
@@ -225,10 +224,11 @@ function refsOf(
     if (one.kind !== 'ref') return []
     // The reference is the whole value, so the pointer goes on inside its target.
     const rest = one.text === text ? strongest.rest : ''
-    const name = config.refs?.find((stored) => plainName(stored) === one.name) ?? one.name
+    const own = source.sourceOf?.(config.name)
+    const names = own !== undefined && isOwnFile(one.name) ? [qualifiedName(one.name, own), one.name] : [one.name]
+    const name = names.find((stored) => source.config(stored) && source.sourceOf?.(stored) === own)
     const pointer = one.pointer + rest
-    const isInReach = source.config(name) && source.sourceOf?.(name) === source.sourceOf?.(config.name)
-    const from = isInReach ? explain(name, pointer, labels, source) : { name, pointer, layers: [], refs: [] }
+    const from = name ? explain(name, pointer, labels, source) : { name: one.name, pointer, layers: [], refs: [] }
     return [{ text: one.text, from }]
   })
 }
