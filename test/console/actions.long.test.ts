@@ -36,8 +36,11 @@ describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 
     expect(await page.locator('dialog [type=submit]').isDisabled()).toBe(true)
     await page.getByLabel('Reason').fill(reason)
     await tab.shows(name, 'dialog [type=submit]:enabled')
+    const sent = page.waitForRequest((request) => request.method() === 'POST')
     await page.keyboard.press('Enter')
     await tab.shows(answer, 'dialog')
+    // Behind a proxy without TLS, the keeper knows its own page by this header.
+    expect((await sent).headers()).toHaveProperty('x-keeper-console')
     await page.keyboard.press('Escape')
   }
 

@@ -31,7 +31,7 @@ export class TestAuthority {
   readonly #name: string
 
   /** With `by` it is an issuing CA below that one. */
-  constructor(folder: string, name: string, by?: TestAuthority, days = 2) {
+  constructor(folder: string, name: string, by?: TestAuthority, days = 3_650) {
     this.#folder = folder
     this.#name = name
     const subject = ['-subj', `/CN=${name}`, '-keyout', this.#file('key'), '-out', this.ca]

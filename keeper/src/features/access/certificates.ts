@@ -2,7 +2,7 @@
 
 import { X509Certificate } from 'node:crypto'
 import type { DetailedPeerCertificate, TLSSocket } from 'node:tls'
-import { certificatesIn, chainOf, endOf, isSameAuthority } from '../../base/certificate-chain.js'
+import { certificatesIn, chainOf, endOf, isSameAuthority, nameOf } from '../../base/certificate-chain.js'
 import { limits } from '../../base/limits.js'
 import { revocationIdOf } from './revocation-lists.js'
 
@@ -13,6 +13,8 @@ export interface ClientCertificate {
   readonly ids: readonly string[] | undefined
   /** The first end in its chain. */
   readonly endsMs: number
+  /** The name of the CA that has this end; undefined if the certificate itself has it. */
+  readonly endingAuthority: string | undefined
 }
 
 /** Reads the certificates of clients against a CA file that may be renewed. */
@@ -38,10 +40,12 @@ export class CertificateReader {
     // Node links the certificates that a client sent by their names alone, so a client could put a false CA among them.
     const chain = chainOf(new X509Certificate(own.raw), this.#trusted, issuersOf(own))
     const isWhole = chain.some((one) => this.#trusted.some((ca) => ca === one || isSameAuthority(ca, one)))
+    const first = chain.reduce((earliest, one) => (endOf(one) < endOf(earliest) ? one : earliest))
     return {
       principals: [...new Set(names)].map((name) => `cert:${name}`),
       ids: isWhole ? chain.map(({ raw }) => revocationIdOf(raw)) : undefined,
-      endsMs: Math.min(...chain.map(endOf)),
+      endsMs: endOf(first),
+      endingAuthority: first === chain[0] ? undefined : nameOf(first),
     }
   }
 }

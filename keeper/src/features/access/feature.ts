@@ -153,8 +153,8 @@ function endingHosts({ hostCertificates }: AccessGate, nowMs: number): string[] 
   const lines = [...hostCertificates]
     .filter(({ endsMs }) => Math.abs(endsMs - nowMs) <= limits.certificateWarnMs)
     .map(
-      ({ principals: [principal = 'cert:'], endsMs }) =>
-        `the certificate of the agent ${principal} is valid until ${new Date(endsMs).toISOString()}: renew it`,
+      ({ principals: [principal = 'cert:'], endsMs, endingAuthority }) =>
+        `the certificate of the agent ${principal} is valid until ${new Date(endsMs).toISOString()}: renew ${endingAuthority ? `its CA "${endingAuthority}"` : 'it'}`,
     )
   return [...new Set(lines)]
 }
