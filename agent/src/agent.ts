@@ -2,7 +2,8 @@ import { once } from 'node:events'
 import { mkdir, realpath } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { type AllowList, readAllowList } from './allow-list.js'
+import { type AllowList, offerOf, readAllowList } from './allow-list.js'
+import { roleOfName } from './bindings.js'
 import { withDefaultUser } from './default-user.js'
 import { AgentError, reasonOf } from './errors.js'
 import type { AgentOptions, Host } from './host.js'
@@ -29,13 +30,14 @@ import type {
   Used,
   WantedArtefact,
 } from './protocol.js'
+import { Secrets } from './secrets.js'
 import { requireTools } from './shell.js'
 import { folderOf, newState, type Saved } from './state-file.js'
 import { Supervisor } from './supervisor.js'
 import { Trials } from './trials.js'
 import { isSameArtefact, wantedBy } from './wanted.js'
 
-const features: readonly Feature[] = ['trials', 'data', 'process-values']
+const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets']
 
 /**
  * Runs an agent until `signal` aborts. The caller must then end the process: the programs run on, and the next agent adopts
@@ -74,6 +76,7 @@ export class Agent {
   readonly #link: Link
   readonly #supervisors = new Map<string, Supervisor>()
   readonly #trials: Trials
+  #unscrubbed: Supervisor[] = []
   #inventory: Inventory | undefined
   #ability: Ability | undefined
   #fetched: readonly Fetched[] = []
@@ -95,6 +98,7 @@ export class Agent {
         this.#login(artefact),
       ),
       data: machine.openData(join(options.dataDir, 'data')),
+      secrets: new Secrets(),
       informed: new Promise((resolve) => {
         this.#tellInformed = resolve
       }),
@@ -109,6 +113,7 @@ export class Agent {
     for (const saved of machine.readStates(dataDir, tell)) this.#supervise(saved)
     this.#every(limits.lookMs, () => {
       for (const supervisor of this.#supervisors.values()) supervisor.look()
+      this.#scrubInTurn()
     })
     this.#every(limits.usageMs, () => void Promise.all([this.#lookAtDisk(), this.#link.showRenewedCertificate()]))
     this.#every(limits.tidyMs, () => void this.#tidy().catch(() => {}))
@@ -125,6 +130,7 @@ export class Agent {
   }
 
   async close(): Promise<void> {
+    for (const supervisor of this.#supervisors.values()) this.#scrub(supervisor)
     await this.#link.leave()
     await Promise.all([...this.#supervisors.values()].map(({ file }) => file.save()))
   }
@@ -156,6 +162,7 @@ export class Agent {
       )
     }
     const supervisor = this.#find(request.path)
+    this.#scrub(supervisor)
     if (request.kind === 'logs') return supervisor.log.read(request)
     supervisor.setStoppedHere(request.kind === 'stop')
     await supervisor.file.save()
@@ -197,11 +204,34 @@ export class Agent {
   #supervise(saved: Saved): Supervisor {
     const supervisor = new Supervisor(this.#host, saved)
     this.#supervisors.set(saved.order.path, supervisor)
-    void supervisor.run(() => this.#supervisors.delete(saved.order.path))
+    void supervisor.run(() => void this.#release(supervisor))
     return supervisor
   }
 
-  #take({ order, inventory, ask }: Message): void {
+  /** The log of a name that has left stays for a while, so its last output is masked, too. */
+  async #release({ saved, log }: Supervisor): Promise<void> {
+    const { secrets, machine } = this.#host
+    const mask = secrets.maskOf(saved.order.path)
+    secrets.forget(saved.order.path)
+    this.#supervisors.delete(saved.order.path)
+    while (mask && log.scrub(mask)) await sleep(machine, limits.lookMs)
+  }
+
+  /** Long logs must not hold up the agent, so the next look goes on where this one ends. */
+  #scrubInTurn(): void {
+    const { monotonicMs } = this.#host.machine
+    const endMs = monotonicMs() + limits.scrubMs
+    if (this.#unscrubbed.length === 0) this.#unscrubbed = [...this.#supervisors.values()]
+    while (this.#unscrubbed.length > 0 && monotonicMs() < endMs) this.#scrub(this.#unscrubbed.pop() as Supervisor)
+  }
+
+  #scrub({ saved, log }: Supervisor): void {
+    const mask = this.#host.secrets.maskOf(saved.order.path)
+    if (mask) log.scrub(mask)
+  }
+
+  #take({ order, inventory, ask, secrets }: Message): void {
+    if (secrets) this.#host.secrets.add(secrets.path, secrets.values)
     if (order) this.#takeOrder(order)
     if (inventory) this.#takeInventory(inventory)
     if (ask)
@@ -251,7 +281,7 @@ export class Agent {
     if (!this.#inventory?.fetch.some((one) => isSameArtefact(one, artefact))) return
     this.#fetched = [
       ...this.#fetched.filter((one) => !isSameArtefact(one.artefact, artefact)),
-      { artefact, isForUser: artefact.staysFile !== undefined, ...outcome },
+      { artefact, isForUser: artefact.staysFile !== undefined, isForRole: artefact.role !== undefined, ...outcome },
     ]
     await this.#report()
   }
@@ -304,9 +334,7 @@ export class Agent {
     const { allowed, machine, data } = this.#host
     const ability: Ability = {
       features,
-      users: [...new Set(allowed.users.map(({ name }) => name))],
-      defaultUser: allowed.defaultUser,
-      folders: allowed.folders,
+      ...offerOf(allowed),
       memoryBytes: this.#ability?.memoryBytes ?? machine.memoryBytes(),
       data: (await data.list().catch(() => this.#ability?.data ?? [])).slice(0, limits.dataFoldersMax),
     }
@@ -330,8 +358,8 @@ export class Agent {
     const orders = [...this.#supervisors.values()].flatMap(({ saved }) => [saved.order, saved.started?.launch.order])
     await artefacts.prune([
       ...this.#inventory.fetch,
-      ...orders.flatMap((order) => (order && wantedBy(order.program)) ?? []),
-      ...this.#trials.programs.flatMap((program) => wantedBy(program) ?? []),
+      ...orders.flatMap((order) => (order && wantedBy(order.program, roleOfName(order.path))) ?? []),
+      ...this.#trials.artefacts,
     ])
     await this.#host.data.sweep()
     await machine.removeLeftovers(join(dataDir, 'processes'), (folder) =>

@@ -3,7 +3,9 @@ import { realpath, stat } from 'node:fs/promises'
 import { userInfo } from 'node:os'
 import { join, relative } from 'node:path'
 import { promisify } from 'node:util'
+import { bindingFault, CLOSED, isBelow, isClosed, shareOf } from './bindings.js'
 import { AgentError } from './errors.js'
+import type { Ability, Binding, Program } from './protocol.js'
 
 export interface User {
   readonly name: string
@@ -19,6 +21,9 @@ export interface AllowList {
   readonly defaultUser?: string
   /** Without symbolic links. The first is the working folder of programs without an artefact. */
   readonly folders: readonly [string, ...string[]]
+  readonly bindings?: readonly Binding[]
+  /** In the list of one role: the folders of other roles. */
+  readonly closed?: readonly string[]
 }
 
 const wrong = (message: string): AgentError => new AgentError('E_INVALID_ARGUMENT', message)
@@ -28,18 +33,78 @@ export async function readAllowList(users: readonly string[], folders: readonly 
   const own = userInfo()
   if (users.length === 0 && own.uid === 0)
     throw wrong('--allow-user is missing: name the user that programs run as. Root must be allowed by name')
-  const [first, ...others] = await Promise.all(folders.map(realFolder))
+  const dirs = await Promise.all(folders.map(readFolder))
+  const named = users.map((value) => readBinding('user', value))
+  const [first, ...others] = dirs.map(({ name }) => name)
   if (first === undefined) throw wrong('--allow-dir is missing: name the folder of programs and artefacts')
-  const found = await Promise.all((users.length > 0 ? users : [own.username]).map(lookUp))
+  const found = await Promise.all((users.length > 0 ? named.map(({ name }) => name) : [own.username]).map(lookUp))
   const other = own.uid !== 0 && found.find(({ uid }) => uid !== own.uid)
   if (other)
     throw wrong(`--allow-user ${other.name}: only an agent that runs as root can start programs as another user`)
-  return { users: found, folders: [first, ...others] }
+  return { users: found, folders: [first, ...others], bindings: joinBindings([...named, ...dirs]) }
 }
 
-async function realFolder(folder: string): Promise<string> {
-  if (!(await stat(folder).catch(() => undefined))?.isDirectory()) throw wrong(`--allow-dir ${folder}: no such folder`)
-  return realpath(folder)
+const options = { user: '--allow-user', folder: '--allow-dir' } as const
+
+/** `NAME`, or `NAME=ROLES`. Without roles it is for all. */
+function readBinding(kind: Binding['kind'], value: string): Binding {
+  const at = value.lastIndexOf('=')
+  if (at < 0) return { kind, name: value, roles: [] }
+  const roles = value.slice(at + 1).split(',')
+  if (!roles.every((role) => /^[^/\s*]+\/[^/\s*]*$/.test(role)))
+    throw wrong(
+      `${options[kind]} ${value}: ${kind === 'folder' ? 'no such folder; ' : ''}after "=" come roles, as in billing/ or push/room,push/gate`,
+    )
+  return { kind, name: value.slice(0, at), roles }
+}
+
+const isFolder = async (path: string): Promise<boolean> =>
+  (await stat(path).catch(() => undefined))?.isDirectory() === true
+
+/** A folder may have `=` in its name. */
+async function readFolder(value: string): Promise<Binding> {
+  const binding: Binding = (await isFolder(value))
+    ? { kind: 'folder', name: value, roles: [] }
+    : readBinding('folder', value)
+  if (!(await isFolder(binding.name))) throw wrong(`--allow-dir ${binding.name}: no such folder`)
+  return { ...binding, name: await realpath(binding.name) }
+}
+
+/** One binding for each user and folder that has roles. */
+function joinBindings(all: readonly Binding[]): Binding[] {
+  return all.flatMap((one) => {
+    const same = all.filter(({ kind, name }) => kind === one.kind && name === one.name)
+    if (one.roles.length > 0 && same.some(({ roles }) => roles.length === 0))
+      throw wrong(`${options[one.kind]} ${one.name} is given for all roles and for ${one.roles.join()}: remove one`)
+    return same[0] === one && one.roles.length > 0 ? [{ ...one, roles: same.flatMap(({ roles }) => roles) }] : []
+  })
+}
+
+/** As the keepers get it. */
+export const offerOf = ({
+  users,
+  defaultUser,
+  folders,
+  bindings,
+}: AllowList): Pick<Ability, 'users' | 'defaultUser' | 'folders' | 'bindings'> => ({
+  users: [...new Set(users.map(({ name }) => name))],
+  defaultUser,
+  folders,
+  ...(bindings?.length ? { bindings } : {}),
+})
+
+/** What is allowed to one role. Throws if the bindings leave it no user or no folder, or refuse its program. */
+export function allowedFor(allowed: AllowList, role: string, program: Partial<Program> = {}): AllowList {
+  if (!allowed.bindings?.length) return allowed
+  const fault = bindingFault(offerOf(allowed), role, program)
+  if (fault) throw new Error(fault)
+  const { users, defaultUser, folders, closed } = shareOf(offerOf(allowed), role)
+  return {
+    users: allowed.users.filter(({ name }) => users.includes(name)),
+    ...(defaultUser !== undefined && { defaultUser }),
+    folders: folders as AllowList['folders'],
+    closed,
+  }
 }
 
 async function lookUp(name: string): Promise<User> {
@@ -63,14 +128,16 @@ export function allowedUser({ users, defaultUser }: AllowList, wanted = defaultU
 /** The path of what is open, which no rename and no link can change. */
 export const pathOf = ({ fd }: { readonly fd: number }): string => `/proc/self/fd/${fd}`
 
-/** Is `path` this folder, or in it? Both are absolute, and without links. */
-export const isBelow = (folder: string, path: string): boolean => folder === '/' || `${path}/`.startsWith(`${folder}/`)
-
 /** The folders that an agent makes in its data folder. */
 const agentFolders = ['processes', 'artefacts', 'private', 'data']
 
 /** Why no role may name this path, which is without links. The data folder counts even below an allowed folder. */
-export function whyOutOfReach(folders: readonly string[], dataDir: string, path: string): string | undefined {
+export function whyOutOfReach(
+  { folders, closed = [] }: Pick<AllowList, 'folders' | 'closed'>,
+  dataDir: string,
+  path: string,
+): string | undefined {
+  if (isClosed({ folders, closed }, path)) return CLOSED
   const above = folders.filter((folder) => isBelow(folder, path))
   const isAgents =
     agentFolders.some((name) => isBelow(join(dataDir, name), path)) ||

@@ -2,14 +2,16 @@ import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, lstatSync } from 'node:fs'
 import { chmod, chown, mkdir, readdir, rename, stat, utimes } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { type AllowList, allowedUser, type User } from './allow-list.js'
+import { type AllowList, allowedFor, allowedUser, offerOf, type User } from './allow-list.js'
 import { idsOf, removeTree } from './as-user.js'
+import { shareOf } from './bindings.js'
 import { reasonOf } from './errors.js'
 import { formatOf } from './install/formats.js'
 import { runInstaller } from './installer.js'
 import { limits } from './limits.js'
+import { Mask } from './mask.js'
 import type { Artefact, WantedArtefact } from './protocol.js'
-import { fileNameOf } from './wanted.js'
+import { fileNameOf, isUrl } from './wanted.js'
 
 /** Asks the keepers for the login of an artefact, with its secrets. Rejects with a reason for people. */
 export type AskLogin = (artefact: Artefact) => Promise<string>
@@ -26,8 +28,14 @@ function nameOf(artefact: Artefact, ...more: unknown[]): string {
 const sharedNameOf = (artefact: Artefact): string => nameOf(artefact)
 const isSharedName = (name: string): boolean => /-[0-9a-f]{16}$/.test(name)
 
-const ownNameOf = (artefact: WantedArtefact, { uid }: User): string =>
-  `${nameOf(artefact, artefact.login, artefact.staysFile === true)}.${uid}`
+/** A role that some folders are closed to gets no copy that was made for a role with other folders. */
+const reachOf = (
+  { from }: Artefact,
+  { folders, closed = [] }: { folders: readonly string[]; closed?: readonly string[] },
+): string[] => (closed.length === 0 || isUrl(from) ? [] : [JSON.stringify([folders[0], closed])])
+
+const ownNameOf = (artefact: WantedArtefact, { uid }: User, reach: readonly string[] = []): string =>
+  `${nameOf(artefact, artefact.login, artefact.staysFile === true, ...reach)}.${uid}`
 
 /**
  * The artefacts of a host: a folder for each artefact and user. A folder appears whole, with its sum checked, or not at all.
@@ -49,35 +57,48 @@ export class Artefacts {
 
   /** Resolves with the folder of the artefact for its user. Rejects with a reason for people. */
   async fetch(artefact: WantedArtefact, onProgress?: OnProgress): Promise<string> {
-    const [first, ...others] = usersOf(this.#allowed, artefact)
+    const { role, user: named } = artefact
+    const program = { artefact, ...(named !== undefined && { user: named }) }
+    const allowed = role === undefined ? this.#allowed : allowedFor(this.#allowed, role, program)
+    const [first, ...others] = usersOf(allowed, artefact)
     return others.reduce(
-      (before, user) => before.catch(() => this.#fetch(artefact, user, onProgress)),
-      this.#fetch(artefact, first, onProgress),
+      (before, user) => before.catch(() => this.#fetch(artefact, user, allowed, onProgress)),
+      this.#fetch(artefact, first, allowed, onProgress),
     )
   }
 
   /** Removes the artefacts that are not `used`, except those that were used last. Never rejects. */
   prune(used: readonly WantedArtefact[]): Promise<void> {
-    const names = used.flatMap((one) => [
-      sharedNameOf(one),
-      ...possibleUsers(this.#allowed, one).map((user) => ownNameOf(one, user)),
-    ])
+    const names = used.flatMap((one) => {
+      const reach = reachOf(one, shareOf(offerOf(this.#allowed), one.role ?? ''))
+      const own = possibleUsers(this.#allowed, one).flatMap((user) => [
+        ownNameOf(one, user),
+        ownNameOf(one, user, reach),
+      ])
+      return [sharedNameOf(one), ...own]
+    })
     this.#pruning = this.#pruning.then(() => this.#prune(new Set(names))).catch(() => {})
     return this.#pruning
   }
 
-  async #fetch(artefact: WantedArtefact, user: User, onProgress: OnProgress | undefined): Promise<string> {
+  async #fetch(
+    artefact: WantedArtefact,
+    user: User,
+    allowed: AllowList,
+    onProgress: OnProgress | undefined,
+  ): Promise<string> {
     await this.#pruning
-    const name = ownNameOf(artefact, user)
+    const reach = reachOf(artefact, allowed)
+    const name = ownNameOf(artefact, user, reach)
     const [own, shared] = [join(this.#folder, name), join(this.#folder, sharedNameOf(artefact))]
     if (existsSync(own)) return own
-    const found = lstatSync(shared, { throwIfNoEntry: false })
+    const found = reach.length === 0 ? lstatSync(shared, { throwIfNoEntry: false }) : undefined
     const hasShared = found !== undefined && (found.uid === user.uid || (found.mode & 0o001) !== 0)
     if (hasShared && !isPacked(shared, artefact)) return shared
     let fetching = this.#fetching.get(name)
     if (!fetching) {
       const listeners = new Set<OnProgress>()
-      const done = this.#install(artefact, user, own, listeners).finally(() => this.#fetching.delete(name))
+      const done = this.#install(artefact, user, allowed, own, listeners).finally(() => this.#fetching.delete(name))
       fetching = { done, listeners }
       this.#fetching.set(name, fetching)
     }
@@ -103,14 +124,23 @@ export class Artefacts {
     }
   }
 
-  async #install(artefact: WantedArtefact, user: User, to: string, listeners: Set<OnProgress>): Promise<void> {
+  async #install(
+    artefact: WantedArtefact,
+    user: User,
+    allowed: AllowList,
+    to: string,
+    listeners: Set<OnProgress>,
+  ): Promise<void> {
     // The installer of an agent that was killed may still be writing into its own folder.
     const work = `${to}.${randomUUID().slice(0, 8)}.part`
-    const named = (text: string): string => `artefact ${fileNameOf(artefact)}: ${text}`
+    // A server may quote the login in its answer.
+    let mask = new Mask([])
+    const named = (text: string): string => `artefact ${fileNameOf(artefact)}: ${mask.text(text)}`
     try {
       await mkdir(this.#folder, { recursive: true, mode: 0o711 })
       const login = artefact.login === undefined ? undefined : await this.#askLogin(artefact)
-      const place = { folders: this.#allowed.folders, dataDir: dirname(this.#folder), work }
+      if (login) mask = new Mask([login, login.slice(login.indexOf(':') + 1)])
+      const place = { folders: allowed.folders, closed: allowed.closed ?? [], dataDir: dirname(this.#folder), work }
       const job = { artefact, user, login, stallMs: limits.stallMs, ...place }
       const { folder, isPublic } = await runInstaller(job, (text) => {
         for (const listener of listeners) listener(named(text))

@@ -2,6 +2,7 @@ import type { FedConfigs, JoinOptions, Profile } from '@keeper/sdk'
 import type { AllowList } from './allow-list.js'
 import type { ArtefactFolder, DataFolder, Machine } from './machine.js'
 import type { ProcessValues } from './protocol.js'
+import type { Secrets } from './secrets.js'
 
 export interface AgentOptions {
   /** The host's name among the keepers. */
@@ -35,6 +36,7 @@ export interface Host extends AgentOptions {
   readonly allowed: AllowList
   readonly artefacts: ArtefactFolder
   readonly data: DataFolder
+  readonly secrets: Secrets
   /** The markers of the processes that lived when the agent started. */
   readonly survivors: ReadonlySet<string>
   /** Resolves when the keepers have sent their orders, or cannot be reached. Nothing starts before. */

@@ -46,6 +46,12 @@ export const limits = {
   secretStartBytes: 8,
   /** The places in a text at which a cut secret is looked for. */
   secretCutsMax: 8,
+  /** The agent masks so many values that the configs of a name no longer have. */
+  formerSecretsMax: 64,
+  /** So much of the log of a name is searched for secrets at each look. */
+  scrubBytes: 2 * MiB,
+  /** The logs of all names together get so much of each look. */
+  scrubMs: 25,
   /** A program has this time to die of a reload signal, before it is probed. */
   reloadMs: 1_000,
   /** A session stays so long after its program died of a change. */

@@ -3,19 +3,20 @@
 import { type BigIntStats, closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
 import { codeOf } from './errors.js'
 import { limits } from './limits.js'
+import { withoutFillers } from './mask.js'
 import { textStartOf } from './old-log.js'
 import type { LogPage, LogQuestion } from './protocol.js'
 
 const NEWLINE = 10
 
-interface Part {
+export interface Part {
   readonly file: string
   readonly id: string
   readonly size: number
 }
 
 /** A new file often gets the inode of the one that was just deleted. */
-const idOf = ({ ino, birthtimeNs }: BigIntStats): string => `${ino.toString(36)}-${birthtimeNs.toString(36)}`
+export const idOf = ({ ino, birthtimeNs }: BigIntStats): string => `${ino.toString(36)}-${birthtimeNs.toString(36)}`
 
 class Renamed extends Error {}
 
@@ -34,7 +35,7 @@ export function readLog(file: string, question: Pick<LogQuestion, 'lines' | 'cur
 }
 
 /** Newest first. A rotation moves each file to a higher number, so a listing in this direction misses none. */
-function partsOf(log: string): Part[] {
+export function partsOf(log: string): Part[] {
   const parts = new Map<string, Part>()
   for (let age = 0, gaps = 0; gaps < 2 && age <= limits.logsKeptMax; age++) {
     const file = age === 0 ? log : `${log}.${age}`
@@ -52,7 +53,11 @@ function pageOf(parts: readonly Part[], { lines, cursor }: Pick<LogQuestion, 'li
   if (!part) return { base64: '', cursor: '-:0', more: false }
   const { bytes, from } = readPart(part, offset, Math.min(part.size, offset + limits.logPageBytes))
   const next = from + bytes.length
-  return { base64: bytes.toString('base64'), cursor: `${part.id}:${next}`, more: age > 0 || next < part.size }
+  return {
+    base64: withoutFillers(bytes).toString('base64'),
+    cursor: `${part.id}:${next}`,
+    more: age > 0 || next < part.size,
+  }
 }
 
 /** A reader whose file is gone goes on with the oldest one. */

@@ -8,6 +8,8 @@ import { promisify } from 'node:util'
 import { reasonOf } from './errors.js'
 import { limits } from './limits.js'
 import { readLog } from './log-reader.js'
+import { LogScrubber } from './log-scrubber.js'
+import type { Mask } from './mask.js'
 import { copyAndTruncate } from './old-log.js'
 import { isAlive, type ProcessId } from './proc.js'
 import type { LogPage, LogQuestion, Program } from './protocol.js'
@@ -56,6 +58,7 @@ export class Log {
   readonly #folder: string
   readonly #file: string
   readonly #pipe: string
+  readonly #scrubber: LogScrubber
   /** Lines of the agent wait here while a program writes, because they could land inside one of its lines. */
   #held: string[] | undefined
   #rotation = ''
@@ -65,6 +68,7 @@ export class Log {
     this.#folder = folder
     this.#file = join(folder, 'log')
     this.#pipe = join(folder, 'output')
+    this.#scrubber = new LogScrubber(this.#file)
   }
 
   /** The output for a program; the caller closes it. On a disk without room for the pipe, the program runs without a log. */
@@ -132,6 +136,11 @@ export class Log {
     const held = this.#held
     if (!held) this.#append(text, false)
     else if ((held.length > 0 || !this.#append(text, true)) && held.length < limits.notesHeldMax) held.push(text)
+  }
+
+  /** Overwrites the secrets in a bounded part of the files. True if more is left. */
+  scrub(mask: Mask): boolean {
+    return this.#scrubber.step(mask)
   }
 
   async read(question: Pick<LogQuestion, 'lines' | 'cursor'>): Promise<LogPage> {

@@ -28,7 +28,7 @@ export interface Child extends Pick<Started, 'id' | 'parent' | 'relay'> {
 
 export type ProcessTree = Pick<Tree, 'find' | 'signal' | 'end' | 'spent' | 'descriptors'>
 export type Session = Pick<Keeper, 'call' | 'leave' | 'onConnection' | 'status' | 'program'>
-export type ProgramLog = Pick<Log, 'open' | 'begin' | 'tend' | 'end' | 'note' | 'read'>
+export type ProgramLog = Pick<Log, 'open' | 'begin' | 'tend' | 'end' | 'note' | 'read' | 'scrub'>
 export type SavedFile = Pick<StateFile, 'save' | 'remove'>
 export type ArtefactFolder = Pick<Artefacts, 'fetch' | 'prune'>
 export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'>

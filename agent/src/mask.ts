@@ -7,6 +7,18 @@ export type Span = readonly [from: number, to: number]
 
 export const MASK = '***'
 
+/** DEL. In a log file it follows the mask, up to the length of the secret. */
+export const FILLER = 0x7f
+
+const fillers = new RegExp(`(^\\*{0,2}|\\*{3})${String.fromCharCode(FILLER)}+`, 'g')
+
+/** A page of a log file as people read it. A page that begins inside a mask keeps one filler, by which a keeper knows that. */
+export function withoutFillers(page: Buffer): Buffer {
+  if (!page.includes(FILLER)) return page
+  const shorter = (all: string, stars: string): string => (stars === MASK ? MASK : all.slice(0, stars.length + 1))
+  return Buffer.from(page.toString('latin1').replace(fillers, shorter), 'latin1')
+}
+
 /** One character for each byte of UTF-8, so that texts and the bytes of logs are searched alike. */
 const binaryOf = (text: string): string => Buffer.from(text).toString('latin1')
 

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
-import { allowedUser, type User } from './allow-list.js'
+import { allowedFor, allowedUser, type User } from './allow-list.js'
+import { roleOfName } from './bindings.js'
 import type { Host } from './host.js'
 import { hasJoinedBefore, lastGoodFolder, removeOldFolders } from './last-good.js'
 import { type Launch, upTargetOf } from './launch.js'
@@ -27,8 +28,9 @@ export interface Preparation {
 /** Gets all that a process needs to start: user, artefact, ports, credential. Rejects with a reason for people. */
 export async function prepare(preparation: Preparation): Promise<Launch> {
   const { host, order, folder, saved, whileWanted } = preparation
-  const user = allowedUser(host.allowed, order.program.user)
-  const cwd = await workingFolder(preparation, user)
+  const allowed = allowedFor(host.allowed, roleOfName(order.path), order.program)
+  const user = allowedUser(allowed, order.program.user)
+  const cwd = (await artefactFolder(preparation, user)) ?? allowed.folders[0]
   saved.ports = await freePorts(preparation)
   upTargetOf({ order, ports: saved.ports })
   const data = await dataFolder(preparation, user)
@@ -57,12 +59,12 @@ export async function prepare(preparation: Preparation): Promise<Launch> {
   }
 }
 
-async function workingFolder(
+async function artefactFolder(
   { host, order, folder, saved, say, whileWanted }: Preparation,
   user: User,
-): Promise<string> {
-  const artefact = wantedBy(order.program)
-  if (!artefact) return host.allowed.folders[0]
+): Promise<string | undefined> {
+  const artefact = wantedBy(order.program, roleOfName(order.path))
+  if (!artefact) return undefined
   if (saved.report.state === 'placed') say('fetching')
   let isWaiting = true
   // A name that has failed keeps its reason, because each report is a write of the keepers.

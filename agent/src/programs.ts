@@ -1,5 +1,6 @@
 /** @keeper/agent/programs: what `keeper exec` and the keepers share with agents. It runs on every system. */
 
+export { bindingFault, shareOf } from './bindings.js'
 export { ConfigFiles, type FileRules, type Rendering } from './config-files.js'
 export { limits as programLimits } from './limits.js'
 export { rangeOf } from './port-range.js'

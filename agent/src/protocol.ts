@@ -15,6 +15,8 @@ export interface WantedArtefact extends Artefact {
   readonly user?: string
   /** The program opens the file itself, so it is not unpacked. */
   readonly staysFile: boolean | undefined
+  /** `cluster/role`. Keepers before 0.7.0 do not send it. */
+  readonly role?: string
 }
 
 /** The answer to `agent.login`. */
@@ -133,8 +135,19 @@ export interface Following {
   readonly features?: readonly Feature[]
 }
 
-/** `trials`: it answers them. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. */
-export type Feature = 'trials' | 'data' | 'process-values'
+/**
+ * `trials`: it answers them. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`.
+ * `secrets`: it masks its files with them.
+ */
+export type Feature = 'trials' | 'data' | 'process-values' | 'secrets'
+
+/** A user or a folder that only some roles may use. */
+export interface Binding {
+  readonly kind: 'user' | 'folder'
+  readonly name: string
+  /** Each is `cluster/` or `cluster/role`. */
+  readonly roles: readonly string[]
+}
 
 /** What a host can run. */
 export interface Ability {
@@ -143,6 +156,7 @@ export interface Ability {
   /** Of a role without `deploy.user`. */
   readonly defaultUser?: string | undefined
   readonly folders: readonly string[]
+  readonly bindings?: readonly Binding[] | undefined
   readonly memoryBytes: number
   /** The names that have a data folder here. */
   readonly data: readonly string[]
@@ -220,6 +234,8 @@ export interface Fetched {
   readonly artefact: WantedArtefact
   /** The outcome is that of `artefact.user`. An agent up to 0.5.0 has one outcome for all users. */
   readonly isForUser?: boolean
+  /** And that of `artefact.role`. An agent before 0.7.0 has one outcome for all roles. */
+  readonly isForRole?: boolean
   /** Absent: it is there, and its sum is right. */
   readonly error?: string
 }
@@ -276,6 +292,8 @@ export interface Inventory {
 export interface Message {
   readonly order?: Order
   readonly inventory?: Inventory
+  /** The values of the secrets in the configs of a name, ahead of its order. */
+  readonly secrets?: { readonly path: string; readonly values: readonly string[] }
   /** Answered by `agent.answer`. */
   readonly ask?: { readonly id: string; readonly question: Question }
 }

@@ -123,7 +123,10 @@ export class ProxySession {
     const refuse = (reason: string): void => {
       trial.hasEnded = true
       saved.refused = { generation: order.generation, program: order.program, kept: before.order.program }
-      const keysFault = `r${order.revision} is refused: ${reason}`.slice(0, limits.reasonChars)
+      const keysFault = `r${order.revision} is refused: ${host.secrets.hide(order.path, reason)}`.slice(
+        0,
+        limits.reasonChars,
+      )
       save({ keysFault, revision: saved.order.revision })
       this.#options.changed()
     }

@@ -5,8 +5,9 @@ import { constants, lstatSync, renameSync } from 'node:fs'
 import { type FileHandle, open, readlink, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { isBelow, pathFrom, pathOf, whyOutOfReach } from './allow-list.js'
+import { allowedFor, pathFrom, pathOf, whyOutOfReach } from './allow-list.js'
 import { idsOf, mayEnter } from './as-user.js'
+import { isBelow, roleOfName } from './bindings.js'
 import { type FileRules, hashOf, type ProgramFiles, type Rendering } from './config-files.js'
 import { codeOf, reasonOf } from './errors.js'
 import type { Host } from './host.js'
@@ -104,7 +105,7 @@ export async function filesOnDisk(host: Host, { launch, wallMs }: Started): Prom
 /** The folder of a target, open. It checks what it has opened, because a program may swap a folder for a link meanwhile. */
 async function openFolder(host: Host, launch: Launch, file: string): Promise<Folder> {
   const { user, data, stateDir, marker } = launch
-  const { folders } = host.allowed
+  const allowed = allowedFor(host.allowed, roleOfName(launch.order.path))
   const path = dirname(file)
   const handle = await open(path, constants.O_RDONLY | constants.O_DIRECTORY).catch((error: unknown) => {
     throw codeOf(error) === 'ENOENT' ? new Error(`${path} does not exist`) : error
@@ -112,9 +113,9 @@ async function openFolder(host: Host, launch: Launch, file: string): Promise<Fol
   try {
     const real = await readlink(pathOf(handle))
     const own = [workFolderOf(marker), stateDir, data].find((one) => one && isBelow(one, real))
-    const refusal = own ? undefined : whyOutOfReach(folders, host.dataDir, real)
+    const refusal = own ? undefined : whyOutOfReach(allowed, host.dataDir, real)
     if (refusal) throw new Error(`${path} ${refusal}`)
-    const cwd = own ?? folders[0]
+    const cwd = own ?? allowed.folders[0]
     if (idsOf(user) && !(await mayEnter(user, cwd, pathFrom(cwd, real), handle.fd)))
       throw new Error(`user ${user.name} may not enter ${path}`)
     return { handle, isWork: own === workFolderOf(marker) }

@@ -172,12 +172,13 @@ export class Supervisor {
       this.#host.tell(`${order.path}: started pid ${id.pid}`)
       await this.#watch(started, child)
     } catch (error) {
-      await this.#closeProxy(reasonOf(error))
+      const reason = this.#host.secrets.hide(order.path, reasonOf(error))
+      await this.#closeProxy(reason)
       if (!this.#holds(order) || this.#hasOtherKeys(order)) return
       this.#failures++
-      if (this.saved.report.reason !== reasonOf(error)) this.#tell(reasonOf(error))
-      this.#job.couldNotStart(reasonOf(error))
-      this.#say('failed', reasonOf(error), order.isJob ? {} : undefined)
+      if (this.saved.report.reason !== reason) this.#tell(reason)
+      this.#job.couldNotStart(reason)
+      this.#say('failed', reason, order.isJob ? {} : undefined)
     }
     if (this.#failures === 0) return
     const { monotonicMs } = this.#machine
@@ -368,7 +369,7 @@ export class Supervisor {
   #say(state: RunState, why = '', more?: Partial<Report>): void {
     const { report, token, session } = this.saved
     const credential = token && createHash('sha256').update(token).digest('hex')
-    const reason = why.slice(0, limits.reasonChars)
+    const reason = this.#host.secrets.hide(report.path, why).slice(0, limits.reasonChars)
     if (!more && state === report.state && reason === report.reason && credential === report.credential) return
     this.saved.report = {
       ...report,
@@ -383,7 +384,8 @@ export class Supervisor {
     void this.#host.report()
   }
 
-  #tell(line: string): void {
+  #tell(text: string): void {
+    const line = this.#host.secrets.hide(this.saved.order.path, text)
     this.log.note(line)
     this.#host.tell(`${this.saved.order.path}: ${line}`)
   }

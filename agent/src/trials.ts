@@ -1,14 +1,17 @@
 /** The keepers ask whether this host can run a program, before they place a name here or stop its old process. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { allowedUser } from './allow-list.js'
+import { allowedFor, allowedUser } from './allow-list.js'
 import { reasonOf } from './errors.js'
 import type { Host } from './host.js'
 import { limits } from './limits.js'
 import { sleep } from './machine.js'
 import { rangeOf } from './port-range.js'
-import type { Program, Trial, TrialResult } from './protocol.js'
+import type { Trial, TrialResult, WantedArtefact } from './protocol.js'
 import { wantedBy } from './wanted.js'
+
+/** The id begins with `host/cluster/role/`. */
+const roleOf = ({ id }: Trial): string => id.split('/').slice(1, 3).join('/')
 
 export class Trials {
   /** The newest result of each trial that is still asked for. A change makes a new list. */
@@ -20,8 +23,8 @@ export class Trials {
     this.#host = host
   }
 
-  get programs(): Program[] {
-    return [...this.#asked.values()].map(({ program }) => program)
+  get artefacts(): WantedArtefact[] {
+    return [...this.#asked.values()].flatMap((trial) => wantedBy(trial.program, roleOf(trial)) ?? [])
   }
 
   follow(trials: readonly Trial[]): void {
@@ -39,7 +42,7 @@ export class Trials {
     const pauseMsMax = trial.program.artefact?.from.startsWith('https://') ? limits.backoffMsMax : limits.trialMsMax
     for (let pauseMs: number = limits.backoffFirstMs; isAsked(); pauseMs = Math.min(pauseMsMax, 2 * pauseMs)) {
       const beganMs = machine.monotonicMs()
-      const result = { id: trial.id, ...(await tryProgram(this.#host, trial.program)) }
+      const result = { id: trial.id, ...(await tryProgram(this.#host, trial)) }
       if (isAsked() && !this.results.some((one) => isDeepStrictEqual(one, result))) {
         this.results = [...this.results.filter(({ id }) => id !== trial.id), result]
         void report()
@@ -51,10 +54,13 @@ export class Trials {
 }
 
 /** Starts nothing and binds no port. The artefact stays, so that the start does not wait for it. */
-async function tryProgram({ allowed, artefacts, machine }: Host, program: Program): Promise<Omit<TrialResult, 'id'>> {
+async function tryProgram(host: Host, trial: Trial): Promise<Omit<TrialResult, 'id'>> {
+  const { artefacts, machine } = host
+  const { program } = trial
   try {
+    const allowed = allowedFor(host.allowed, roleOf(trial), program)
     const user = allowedUser(allowed, program.user)
-    const wanted = wantedBy(program)
+    const wanted = wantedBy(program, roleOf(trial))
     const cwd = wanted ? await artefacts.fetch(wanted) : allowed.folders[0]
     const ranges = Object.values(program.ports ?? {}).map(rangeOf)
     const listening = ranges.length > 0 ? await machine.listeningPorts() : []

@@ -16,7 +16,10 @@ export const isTarName = (name: string): boolean => /\.(?:tar|tar\.gz|tgz)$/i.te
 /** Zip files that a runtime opens itself. */
 const packageNames = /\.(?:[jwe]ar|[hj]pi|whl|egg|pyz|pex|phar)$/i
 
-export function wantedBy({ artefact, user, command, check = [], env = {} }: Program): WantedArtefact | undefined {
+export function wantedBy(
+  { artefact, user, command, check = [], env = {} }: Program,
+  role?: string,
+): WantedArtefact | undefined {
   if (!artefact) return undefined
   const name = fileNameOf(artefact)
   // `./app` as the program and `app/main.js` name what is inside an archive `app`.
@@ -26,12 +29,16 @@ export function wantedBy({ artefact, user, command, check = [], env = {} }: Prog
     `(?<![\\w.-])${name.replace(/[^\w]/g, '\\$&')}(?![\\w.-]${name.includes('.') ? '' : '|/'})`,
   )
   const staysFile = !isTarName(name) && (packageNames.test(name) || words.some((word) => mention.test(word)))
-  return { ...artefact, ...(user !== undefined && { user }), staysFile }
+  return { ...artefact, ...(user !== undefined && { user }), ...(role !== undefined && { role }), staysFile }
 }
 
 export const isSameArtefact = (a: WantedArtefact, b: WantedArtefact): boolean =>
-  (['from', 'sha256', 'login', 'user', 'staysFile'] as const).every((key) => a[key] === b[key])
+  (['from', 'sha256', 'login', 'user', 'staysFile', 'role'] as const).every((key) => a[key] === b[key])
 
 /** Does this report of an agent say whether it has the artefact? */
-export const isOutcomeFor = (wanted: WantedArtefact, { artefact, isForUser }: Fetched): boolean =>
-  isForUser ? isSameArtefact(artefact, wanted) : artefact.from === wanted.from && artefact.sha256 === wanted.sha256
+export function isOutcomeFor(wanted: WantedArtefact, { artefact, isForUser, isForRole }: Fetched): boolean {
+  if (!isForUser) return artefact.from === wanted.from && artefact.sha256 === wanted.sha256
+  return isForRole
+    ? isSameArtefact(artefact, wanted)
+    : isSameArtefact({ ...artefact, role: '' }, { ...wanted, role: '' })
+}

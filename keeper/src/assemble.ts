@@ -93,8 +93,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     compiler: host.compiler,
     surplusEvents,
     checkChange(change): readonly string[] {
-      deploy.checkChange(change)
-      return access.checkChange(change)
+      return [...access.checkChange(change), ...deploy.checkChange(change)]
     },
     refusedHere: () => agreement.notCommon(),
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
@@ -103,7 +102,12 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     ...(options.sealingKeys && { keys: options.sealingKeys }),
     requireOpenable: () => agreement.requireOpenable(),
   })
-  const deploy = deployFeature(platform, config.fillSecrets)
+  const deploy = deployFeature(platform, {
+    fillSecrets: config.fillSecrets,
+    masks: config.masks,
+    hostRule: access.hostRule,
+    sealingKeys: options.sealingKeys,
+  })
   const control = controlFeature(platform, (author, reason): Promise<void> => rollout.liftBrakes(author, reason))
   const rollout = rolloutFeature(platform, {
     configs: config.forRollouts,

@@ -7,6 +7,7 @@ export interface Job {
   readonly artefact: WantedArtefact
   readonly user: User
   readonly folders: AllowList['folders']
+  readonly closed: readonly string[]
   readonly dataDir: string
   /** An empty folder that only the agent can enter. */
   readonly work: string

@@ -4,7 +4,8 @@ import { createHash } from 'node:crypto'
 import { closeSync, constants, fstatSync, openSync, readdirSync, readlinkSync, readSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { isBelow, pathFrom, pathOf, type User, whyOutOfReach } from '../allow-list.js'
+import { pathFrom, pathOf, type User, whyOutOfReach } from '../allow-list.js'
+import { isBelow } from '../bindings.js'
 import { codeOf } from '../errors.js'
 import { fileNameOf } from '../wanted.js'
 import type { Copied } from './install.js'
@@ -38,9 +39,10 @@ export async function copyLocal(job: Job, to: Tree): Promise<Copied> {
   const fd = source.open([{ from: pathFrom(folders[0], path), path }], READ)[0]?.fd ?? -1
   try {
     const real = readlinkSync(pathOf({ fd }))
-    const refusal = whyOutOfReach(folders, dataDir, real)
+    const refusal = whyOutOfReach(job, dataDir, real)
     if (refusal) throw new Error(`${path} ${refusal}`)
     if (isBelow(real, dataDir)) throw new Error(`${path} holds the agent's --data-dir`)
+    if (job.closed.some((one) => isBelow(real, one))) throw new Error(`${path} holds an --allow-dir of other roles`)
     const found = fstatSync(fd)
     if (!found.isFile() && !found.isDirectory()) throw new Error('it is neither a file nor a folder')
     const sum = found.isFile() ? await source.copyFile(fd, fileNameOf(artefact), 0o755) : await source.copyFolder(fd)

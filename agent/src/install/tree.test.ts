@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { seededRandom } from '../../../keeper/src/base/testing/seeded-random.js'
-import { isBelow } from '../allow-list.js'
+import { isBelow } from '../bindings.js'
 import { Room, Tree } from './tree.js'
 
 test('random links are refused exactly when the kernel follows one of them out', async () => {

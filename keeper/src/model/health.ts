@@ -6,7 +6,7 @@ import type { Process } from './process.js'
 import { currentRun, instanceOf, isUnmanaged, readProcess, roleOf } from './process.js'
 import { everything, hasRecord, readPaths, readRecord } from './read.js'
 import type { HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
-import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent } from './records/deploy.js'
+import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent, NOT_ADMITTED } from './records/deploy.js'
 import type { FinalStateRecord, InstanceRecord } from './records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordPath, recordRange } from './records.js'
 import type { RoleSpec } from './role.js'
@@ -88,10 +88,12 @@ function ofPlaced(process: Process, placement: PlacementRecord, around: Surround
   const { host, nowMs, role } = around
   const { live } = process
   if (placement.job?.isDue === false) return health('stopped', 'it waits for its time', placement.job.afterWallMs)
-  if (!host)
+  if (!host) {
+    const why = placement.why === NOT_ADMITTED ? NOT_ADMITTED : undefined
     return nowMs - placement.wallMs > role.startMs
-      ? unhealthy('unplaced', 'no host takes it', placement.wallMs)
-      : health('starting', 'it waits for a host', placement.wallMs)
+      ? unhealthy('unplaced', why ?? 'no host takes it', placement.wallMs)
+      : health('starting', why ?? 'it waits for a host', placement.wallMs)
+  }
   const isUnclaimed = around.storeEpoch !== undefined && isFromBeforeRestore(placement, around.storeEpoch)
   if (host.state !== 'up' || isUnclaimed) {
     if (live) return ofSession(process, live, around)

@@ -14,7 +14,8 @@ export function checkIdentity(identity: ProcessIdentity__Output): void {
   checkText('version', identity.version, labelBytesMax)
   for (const part of ['labels', 'addresses'] as const) {
     const entries = Object.entries(identity[part])
-    if (entries.length > labelsMax) throw badName(`${part} are more than ${labelsMax}`)
+    const counted = entries.filter(([key]) => part !== 'labels' || !['host', 'deployed'].includes(key))
+    if (counted.length > labelsMax) throw badName(`${part} are more than ${labelsMax}`)
     if (Object.hasOwn(identity[part], '')) throw badName(`one of the ${part} has no name`)
     for (const text of entries.flat()) checkText(`${part}: ${shown(text)}`, text, labelBytesMax)
   }

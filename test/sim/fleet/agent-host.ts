@@ -126,6 +126,7 @@ export class AgentHost {
         tend: async () => false,
         end: async () => {},
         note() {},
+        scrub: () => false,
         read: notSimulated,
       }),
       openArtefacts: () => ({ fetch: (artefact) => this.fetch(artefact).then(() => '/srv'), prune: async () => {} }),

@@ -3,7 +3,9 @@ export const deployLimits = {
   // Agents and deployments
   hostsMax: 2_000, // hosts with an agent
   deployCountMax: 5_000, // processes of a role with `deploy`
-  programBytesMax: 32 * 1024, // the `deploy` of a role file, as JSON
+  programCharsMax: 32 * 1024, // characters of the `deploy` of a role file, as JSON
+  /** Of placements, and again of trials. */
+  programsPerTxnBytes: 384 * 1024,
   reportBytesMax: 16 * 1024,
   reportsPerCallMax: 1_000,
   agentQuestionsMax: 10_000,

@@ -3,7 +3,7 @@ export const fileLimits = {
   // names
   nameBytesMax: 512, // name of a config
   segmentBytesMax: 128, // one part of a name; name of a cluster, role, instance or namespace
-  labelsMax: 32, // labels of a process
+  labelsMax: 32, // labels of a process or a host, beside `host` and `deployed`
   labelBytesMax: 256, // name or value of a label
   // files
   fileBytesMax: 16 * 1024 * 1024, // a config file

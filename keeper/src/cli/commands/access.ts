@@ -10,7 +10,7 @@ import { type Context, withContext } from '../client/context.js'
 
 const initExample = '  export KEEPER_TOKEN=$(keeper access init --data-dir /var/lib/keeper)'
 const checkExamples =
-  '  keeper access check token:ci publish push/room\n  keeper access check cert:room.push join push/room'
+  '  keeper access check token:ci publish push/room\n  keeper access check cert:room.push join push/room\n  keeper access check cert:h7 agent push/room   # may the host h7 run this role?'
 
 /** `keeper access init` and `check`. */
 export function accessCommand(): Command {

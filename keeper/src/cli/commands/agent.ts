@@ -33,13 +33,13 @@ export const agentCommand = (): Command =>
     .option('--name <host>', 'the name of this host, as in its certificate or token; default: its host name', agentName)
     .option('--label <labels>', 'of the host and its processes: zone=bj,disk=ssd', collect)
     .option(
-      '--allow-user <user>',
-      'a user that programs may run as; may be given again; default: its own, unless that is root',
+      '--allow-user <user[=roles]>',
+      'a user that programs may run as, or only those of some roles: billing=billing/; may be given again; default: its own, unless that is root',
       collect,
     )
     .option(
-      '--allow-dir <dir>',
-      'a folder with artefacts; commands without an artefact run in the first; may be given again',
+      '--allow-dir <dir[=roles]>',
+      'a folder with artefacts, for all roles or some; commands without an artefact run in the first of their role; may be given again',
       collect,
     )
     .option(
@@ -52,7 +52,7 @@ export const agentCommand = (): Command =>
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper agent --name h7 --label zone=bj,disk=ssd --allow-user push --allow-dir /srv/push\n  keeper agent ps\n\nProcesses outlive the agent, and the next agent adopts them. ps, logs, stop and start need no keeper.',
+      '\nExamples:\n  keeper agent --name h7 --label zone=bj,disk=ssd --allow-user push --allow-dir /srv/push\n  keeper agent --allow-user push=push/ --allow-dir /srv/push=push/ --allow-user pay=billing/api,billing/job --allow-dir /srv/pay=billing/\n  keeper agent ps\n\nProcesses outlive the agent, and the next agent adopts them. ps, logs, stop and start need no keeper.',
     )
     .action(withContext<Options, []>(run, { outlivesReader: true }))
     .addCommand(

@@ -11,12 +11,13 @@ import type { Gate } from '../../session/rights.js'
 import type { Feature, Platform } from '../feature.js'
 import { checkChange } from './changes.js'
 import { AccessGate } from './gate.js'
+import { hostRule } from './hosts.js'
 import { newToken, takeInitFile } from './init-file.js'
 import { Refusals } from './refusals.js'
 import { RevocationLists } from './revocation-lists.js'
 import { accessService } from './service.js'
 import { Tokens } from './tokens.js'
-import type { CheckChange } from './types.js'
+import type { CheckChange, HostRule } from './types.js'
 
 export interface AccessOptions {
   readonly name: string
@@ -32,6 +33,7 @@ export interface AccessOptions {
 export interface AccessFeature extends Feature {
   readonly gate: Gate
   readonly checkChange: CheckChange
+  readonly hostRule: HostRule
   /** What operators should mend, for `keeper status`. The log has each once. */
   warnings(): readonly string[]
   /** The parts of the live access file that have no effect. */
@@ -100,6 +102,7 @@ export function accessFeature(
   })
   return {
     gate,
+    hostRule: hostRule(gate),
     services: [{ definition: services.access, handlers: (calls) => accessService(member, gate, tokens, calls) }],
     metrics: [
       {

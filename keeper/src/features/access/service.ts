@@ -5,6 +5,7 @@ import { permissions, type TokenRecord } from '../../model/records/access.js'
 import type { Member } from '../../node/types.js'
 import { type Calls, uint } from '../../session/grpc/calls.js'
 import type { AccessGate } from './gate.js'
+import { lineForHost } from './hosts.js'
 import { Grants, needed } from './policy.js'
 import { isOfSource } from './sources.js'
 import type { Tokens } from './tokens.js'
@@ -53,7 +54,9 @@ function verdict(gate: AccessGate, tokens: Tokens, { who, action, name }: CheckA
     if (!grants.lineFor(permission, name))
       return { allowed: true, reason: 'by the permission on its source, or on all configs of that source' }
   }
-  const found = grants.shutOutBy ?? grants.lineFor(permission, name)
+  // A host has no slash in its name.
+  const isAboutRole = permission === 'agent' && name.includes('/')
+  const found = grants.shutOutBy ?? (isAboutRole ? lineForHost(lines, who, name) : grants.lineFor(permission, name))
   if (found) {
     const line = lines.indexOf(found) + 1
     const text = JSON.stringify(found, ['who', 'may', 'on', 'as'])

@@ -216,7 +216,8 @@ export const table: Readonly<Record<string, Rule>> = {
   'Deploy.Hosts': reader,
   'Deploy.ChangeHost': everywhere('command'),
   'Deploy.DataFolders': reader,
-  'Deploy.ChangeData': everywhere('deploy'),
+  // Its handler finds the role of the name, and asks for that.
+  'Deploy.ChangeData': { needs: ['deploy'] },
   'Deploy.Placements': reader,
   'Deploy.Runs': reader,
   'Deploy.Restart': onTarget('command'),

@@ -26,3 +26,16 @@ export interface Change {
  * Gives warnings for the client.
  */
 export type CheckChange = (change: Change) => readonly string[]
+
+/** What the access file says of one host. */
+export interface HostRights {
+  /** The names that limit its roles; undefined if none do. */
+  readonly on: readonly string[] | undefined
+  /** May it be given this role, or anything of it? */
+  mayRun(role: string): boolean
+  /** Must the role leave it? A host that no line lets in keeps its processes, and gets no new ones. */
+  bars(role: string): boolean
+}
+
+/** `principals` are those that the agent of the host has proven. With `accessFile` it answers for that value of the file. */
+export type HostRule = (host: string, principals: readonly string[] | undefined, accessFile?: Uint8Array) => HostRights

@@ -8,6 +8,7 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { CheckChange } from '../access/types.js'
+import type { ProcessSecrets } from '../deploy/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { ProblemSources } from '../problems/types.js'
 import { hereLabels } from './compile/overlays/audience.js'
@@ -56,6 +57,7 @@ export interface ConfigFeature extends Feature {
   readonly forRollouts: RolloutConfigs
   /** A text of a role file with its secrets. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
+  readonly masks: ProcessSecrets
   readonly forProblems: Pick<ProblemSources, 'unapplied' | 'sessionsOf' | 'readerRows' | 'canUndo'>
   /** The directory that this member watches, if it has one. */
   watched(): readonly SourceState[]
@@ -122,6 +124,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     ],
     status: configStatus(context),
     fillSecrets: (text) => new SecretValues(platform.member.store, sealingKeys).fillText(DEFAULT_NAMESPACE, text),
+    masks: push.masks,
     ledger: (query) => push.ledger(query),
     onLedgerChange: (listener) => push.onLedgerChange(listener),
     onPublished: (listener) => published.add(listener),

@@ -1,6 +1,7 @@
 /** Whether a host can run a name: by what its agent allows, by the ports of other names, and by a trial on the host. Pure. */
 
 import type { Program } from '@keeper/agent'
+import { bindingFault, shareOf } from '@keeper/agent/programs'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { type AbilityRecord, trialPath } from '../../model/records/placing.js'
@@ -16,7 +17,9 @@ export type Verdict =
 
 export const TOO_OLD = 'its agent or a keeper is older than 0.6.0'
 
-function userFault({ users, defaultUser }: AbilityRecord, { user = defaultUser }: Program): string | undefined {
+function userFault(ability: AbilityRecord, role: string, program: Program): string | undefined {
+  const { users, defaultUser } = ability.bindings ? shareOf(ability, role) : ability
+  const { user = defaultUser } = program
   if (user === undefined) return `deploy.user is missing: its agent allows ${users.join(', ')}`
   return users.includes(user)
     ? undefined
@@ -36,15 +39,15 @@ export class HostChecks {
   }
 
   /** Why the agent of a host would refuse a program, whatever else runs there. An older agent says nothing, and passes. */
-  refusal(host: string, program: Program): string | undefined {
+  refusal(host: string, role: string, program: Program): string | undefined {
     const ability = this.#fleet.abilities?.get(host)
     if (program.data && !ability?.features.includes('data')) return `${TOO_OLD}, and knows no deploy.data`
-    return ability && userFault(ability, program)
+    return ability && (bindingFault(ability, role, program) ?? userFault(ability, role, program))
   }
 
   /** What speaks against a host without a trial. */
   knownFault(host: string, { path }: Name, program: Program): string | undefined {
-    return this.refusal(host, program) ?? this.ports.lack(host, path, program)
+    return this.refusal(host, roleOf(path), program) ?? this.ports.lack(host, path, program)
   }
 
   /** Asks for a trial, unless a fault is known already. */

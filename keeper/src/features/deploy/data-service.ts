@@ -16,12 +16,13 @@ import type { StoreReader } from '../../store/types.js'
 import type { Change } from '../access/types.js'
 import type { Platform } from '../feature.js'
 import { HostChecks } from './checks.js'
-import { type Fleet, type Name, readAll, readFleet } from './fleet.js'
+import { type Fleet, isBarred, type Name, readAll, readFleet } from './fleet.js'
 import { hostsWithFolder, whyNotHome } from './pins.js'
 import type { Questions } from './questions.js'
 import { loadsOf, Spread } from './spread.js'
+import type { Deploying } from './types.js'
 
-type Context = Platform & { readonly questions: Questions }
+type Context = Deploying & { readonly questions: Questions }
 type Request = ChangeDataRequest__Output
 
 interface Folder {
@@ -35,7 +36,7 @@ const conflict = (message: string): KeeperError => new KeeperError('E_CONFLICT',
 const nameAt = ({ names }: Fleet, path: string): Name | undefined =>
   names.get(roleOf(path))?.find((name) => name.path === path)
 
-/** Every pin, and every folder that an agent has reported. */
+/** Every pin, and every folder that an agent has reported for a role that its host may run. */
 function foldersOf({ member }: Platform, fleet: Fleet): Folder[] {
   const pins = readAll(member.store, 'pin')
   const reported = new Map([...(fleet.abilities ?? [])].map(([host, { data }]) => [host, new Set(data)]))
@@ -48,14 +49,14 @@ function foldersOf({ member }: Platform, fleet: Fleet): Folder[] {
   })
   const others = [...reported].flatMap(([host, paths]) =>
     [...paths]
-      .filter((path) => pins.get(path)?.host !== host)
+      .filter((path) => pins.get(path)?.host !== host && !isBarred(fleet, host, roleOf(path)))
       .map((path): Folder => ({ path, host, state: pins.has(path) ? 'left' : 'unused' })),
   )
   return [...pinned, ...others].sort((a, b) => (a.path === b.path ? 0 : a.path < b.path ? -1 : 1))
 }
 
-export function listData(platform: Platform, after: string, rights: Rights): DataFoldersResponse {
-  const fleet = readFleet(platform.member.store, platform.quorum.moment())
+export function listData(platform: Deploying, after: string, rights: Rights): DataFoldersResponse {
+  const fleet = readFleet(platform)
   const all = foldersOf(platform, fleet).filter(({ path }) => path > after && rights.may('read', path))
   const last = all[limits.dataFoldersPerPage]?.path
   const page = last === undefined ? all : all.filter(({ path }) => path <= last)
@@ -69,9 +70,9 @@ export function listData(platform: Platform, after: string, rights: Rights): Dat
   return { folders: page.map(viewOf), next: page.length < all.length ? (last ?? '') : '' }
 }
 
-/** Rejects E_NOT_FOUND, E_INVALID_ARGUMENT, E_CONFLICT, E_HOST_SILENT, E_UNSUPPORTED. */
+/** Rejects E_PERMISSION, E_NOT_FOUND, E_INVALID_ARGUMENT, E_CONFLICT, E_HOST_SILENT, E_UNSUPPORTED. */
 export async function changeData(context: Context, given: Request, caller: Caller): Promise<ChangeDataResponse> {
-  const { member, quorum, questions } = context
+  const { member, questions } = context
   if (member.store.clusterVersion() < placingSince) throw versionTooLow(member.store.clusterVersion(), placingSince)
   if (!['move', 'delete'].includes(given.action))
     throw new KeeperError('E_INVALID_ARGUMENT', 'action: expected move or delete')
@@ -83,9 +84,10 @@ export async function changeData(context: Context, given: Request, caller: Calle
   // The operator may have copied the folder a moment ago.
   if (request.host) await questions.ask(request.host, { kind: 'report' }).catch(() => {})
   await member.linearizableRead({ signal: caller.signal })
-  const read = (): Fleet => readFleet(member.store, quorum.moment())
-  const folders = foldersNamed(foldersOf(context, read()), request.name)
+  const read = (): Fleet => readFleet(context)
+  const folders = foldersNamed(foldersOf(context, read()), request.name, caller.rights)
   const [{ path }] = folders
+  caller.rights.require('deploy', path)
   if (request.action === 'move') return transact(context, caller, (tx) => move(tx, read(), path, request))
   const { host } = folderToDelete(read(), folders, request)
   if (request.dryRun) return { path, from: host }
@@ -99,8 +101,12 @@ export async function changeData(context: Context, given: Request, caller: Calle
   })
 }
 
-function foldersNamed(all: readonly Folder[], name: string): [Folder, ...Folder[]] {
-  const [first, ...others] = all.filter(({ path }) => path === name || instanceOf(path) === name)
+/** A short name means a folder that the client may change, or else one that it may read. Others do not exist for it. */
+function foldersNamed(all: readonly Folder[], name: string, rights: Rights): [Folder, ...Folder[]] {
+  if (name.includes('/')) rights.require('deploy', name)
+  const named = all.filter(({ path }) => path === name || instanceOf(path) === name)
+  const own = named.filter(({ path }) => rights.may('deploy', path))
+  const [first, ...others] = own.length > 0 ? own : named.filter(({ path }) => rights.may('read', path))
   if (!first) throw new KeeperError('E_NOT_FOUND', `${name} has no data folder: \`keeper data list\` shows all`)
   const other = others.find(({ path }) => path !== first.path)
   if (other) throw new KeeperError('E_INVALID_ARGUMENT', `${name} is ambiguous: say ${first.path} or ${other.path}`)
@@ -136,6 +142,7 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
   const host = request.host || emptyHostFor(fleet, path, having)
   if (!fleet.hosts.has(host))
     throw new KeeperError('E_NOT_FOUND', `there is no host ${host}: \`keeper host list\` shows them`)
+  if (isBarred(fleet, host, roleOf(path))) throw conflict(`the access file keeps ${roleOf(path)} off ${host}`)
   if (empty && having.includes(host))
     throw conflict(
       `${host} has a data folder of ${instance}: use it without --empty, or keeper data delete ${instance} --host ${host}`,
@@ -147,7 +154,7 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
   const role = fleet.roles.get(roleOf(path))
   const obstacle = role && whyNotHome(fleet, role, host)
   if (obstacle) throw conflict(`${host} ${obstacle}`)
-  const refusal = role && new HostChecks(fleet).refusal(host, role.meantFor(instance).program)
+  const refusal = role && new HostChecks(fleet).refusal(host, role.name, role.meantFor(instance).program)
   if (refusal) throw conflict(`${host} cannot run ${instance}: ${refusal}`)
   if (!dryRun) {
     tx.set('pin', path, { v: 1, host, ...(!empty && { isMade: true }) })

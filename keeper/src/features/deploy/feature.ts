@@ -12,38 +12,45 @@ import type { Feature, Platform } from '../feature.js'
 import type { Deployments } from '../rollout/types.js'
 import { requireDataKnown } from './data-service.js'
 import { readHosts } from './fleet.js'
-import { type FillSecrets, loginFor } from './logins.js'
+import { loginFor } from './logins.js'
 import { sendOrders } from './orders.js'
 import { Questions } from './questions.js'
 import { drain, takeReports } from './reports.js'
 import { Scheduler } from './scheduler.js'
 import { addUsage, deployService, placementViews } from './service.js'
+import type { Agent, DeployOptions } from './types.js'
 import { deployments } from './views.js'
+import { hostWarnings } from './warnings.js'
 
 export interface DeployFeature extends Feature {
   readonly deployments: Deployments
-  /** Throws for a role that some member would run wrongly. */
-  checkChange(change: Change): void
+  /** Throws for a role that some member would run wrongly. Gives warnings for the client. */
+  checkChange(change: Change): readonly string[]
   /** The deployed names of a target that the client may read. `withUsage` asks their agents. */
   placements(target: string, rights: Rights, withUsage: boolean): Promise<PlacementView[]>
 }
 
 /** Places the processes of roles on hosts, and tells their agents. */
-export function deployFeature(platform: Platform, fillSecrets: FillSecrets): DeployFeature {
-  const { member } = platform
+export function deployFeature(base: Platform, options: DeployOptions): DeployFeature {
+  const platform = { ...base, ...options }
+  const { member, hostRule } = platform
   const questions = new Questions(platform)
   const scheduler = new Leading('scheduler', Scheduler.watches, (scope) => new Scheduler(platform, scope))
   /** The hello of a session has proven that it may be the agent of this host. */
-  const hostOf = ({ identity, namespace }: Session): string => {
+  const agentOf = ({ identity, namespace, rights }: Session): Agent => {
     if (`${identity.cluster}/${identity.role}` !== AGENT_ROLE || namespace !== DEFAULT_NAMESPACE)
       throw new KeeperError('E_PERMISSION', `only a process that joined as ${AGENT_ROLE} may call this`)
     if (member.store.clusterVersion() < agentsSince)
       throw new KeeperError('E_UNSUPPORTED', 'agents wait until every keeper is upgraded')
-    return identity.instance
+    const { instance: host, labels } = identity
+    return { host, labels, mayRun: (role) => !hostRule(host, rights.principals).bars(role) }
   }
   return {
     deployments: deployments(platform, (path) => scheduler.current?.waits.get(path)),
-    checkChange: (change) => requireDataKnown(member.store, change),
+    checkChange(change) {
+      requireDataKnown(member.store, change)
+      return hostWarnings(member.store, hostRule, change)
+    },
     async placements(target, rights, withUsage) {
       const views = placementViews(platform, target, rights)
       if (withUsage) await addUsage(questions, views)
@@ -61,16 +68,17 @@ export function deployFeature(platform: Platform, fillSecrets: FillSecrets): Dep
     sessions: {
       calls: {
         'agent.follow'(session, following, stream) {
-          const [host, hosts] = [hostOf(session), readHosts(member.store)]
+          const [agent, hosts] = [agentOf(session), readHosts(member.store)]
+          const { host } = agent
           if (!hosts.has(host) && hosts.size >= limits.hostsMax)
             throw new KeeperError('E_TOO_MANY', `there are ${limits.hostsMax} hosts already: keeper host forget`)
           questions.attach(host, stream)
-          return sendOrders(platform, { host, labels: session.identity.labels }, following, stream)
+          return sendOrders(platform, agent, following, stream)
         },
-        'agent.report': (session, body) => takeReports(platform, hostOf(session), session, body),
-        'agent.drain': (session, body, { signal }) => drain(platform, hostOf(session), body, signal),
-        'agent.login': (session, body) => loginFor(platform, fillSecrets, hostOf(session), body),
-        'agent.answer': (session, body) => questions.answered(hostOf(session), body),
+        'agent.report': (session, body) => takeReports(platform, agentOf(session), session, body),
+        'agent.drain': (session, body, { signal }) => drain(platform, agentOf(session), body, signal),
+        'agent.login': (session, body) => loginFor(platform, agentOf(session), body),
+        'agent.answer': (session, body) => questions.answered(agentOf(session).host, body),
       },
     },
     controllers: [scheduler],

@@ -6,15 +6,18 @@ import { type Health, healthOf, type Moment } from '../../model/health.js'
 import type { Process } from '../../model/process.js'
 import { currentRun, instanceOf, readProcess, roleOf } from '../../model/process.js'
 import { isControlPaused, readPaths, readRecord, readRecords } from '../../model/read.js'
+import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { LifeRecord, PausedRecord, StoppedRecord } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord, type PlacementRecord } from '../../model/records/deploy.js'
 import { type AbilityRecord, type PinRecord, roleOfTrial, type TrialRecord } from '../../model/records/placing.js'
-import type { FinalStateRecord, ProcessIdentity } from '../../model/records/process.js'
+import type { FinalStateRecord, InstanceRecord, ProcessIdentity } from '../../model/records/process.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace, type RecordKind, type RecordTypes } from '../../model/records.js'
 import { deployedPaths, isProxied, roleDefaults, roleOfFile } from '../../model/role.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { StoreReader } from '../../store/types.js'
+import type { HostRights, HostRule } from '../access/types.js'
 import { type Role, readDeployedRoles } from './roles.js'
+import type { Deploying } from './types.js'
 
 /** One instance name of a deployed role. */
 export interface Name extends Process {
@@ -31,13 +34,19 @@ export type Placed = Name & { readonly placement: PlacementRecord }
 /** Has the agent reported that no process of the name's generation runs or will run? */
 export const hasEnded = (name: Name): boolean => ['stopped', 'done'].includes(currentRun(name)?.state ?? '')
 
+export interface LiveAgent extends ProcessIdentity {
+  readonly principals?: readonly string[] | undefined
+}
+
 export interface Fleet extends Moment {
   readonly hosts: ReadonlyMap<string, HostRecord>
   /** By host. */
   readonly abilities?: ReadonlyMap<string, AbilityRecord>
   readonly trials?: ReadonlyMap<string, TrialRecord>
   /** The live agents, by host. */
-  readonly agents: ReadonlyMap<string, ProcessIdentity>
+  readonly agents: ReadonlyMap<string, LiveAgent>
+  /** What the access file says of a host. Default: nothing. */
+  rightsOf?(host: string): HostRights
   readonly roles: ReadonlyMap<string, Role>
   /** By role: the names that it shall have, in their order, then those that it still has. */
   readonly names: ReadonlyMap<string, readonly Name[]>
@@ -48,6 +57,13 @@ export interface Fleet extends Moment {
   readonly restore: PausedRecord | undefined
 }
 
+export const mayRun = (fleet: Pick<Fleet, 'rightsOf'>, host: string, role: string): boolean =>
+  fleet.rightsOf?.(host).mayRun(role) ?? true
+
+/** Does `on` of its agent's line keep the role off the host? */
+export const isBarred = (fleet: Pick<Fleet, 'rightsOf'>, host: string, role: string): boolean =>
+  host !== '' && fleet.rightsOf?.(host).bars(role) === true
+
 export const readAll = <Kind extends RecordKind>(store: StoreReader, kind: Kind): Map<string, RecordTypes[Kind]> =>
   new Map(readRecords(store, namespace, kind).map(({ path, record }) => [path, record]))
 
@@ -56,11 +72,13 @@ export const readHosts = (store: StoreReader): Map<string, HostRecord> => readAl
 export const readBrake = (store: StoreReader): PausedRecord | undefined =>
   readRecord(store, namespace, 'paused', 'brake')?.record
 
-export const readFleet = (store: StoreReader, moment: Moment): Fleet => new FleetCache(store).read(moment)
+export const readFleet = ({ member, quorum, hostRule }: Deploying): Fleet =>
+  new FleetCache(member.store, hostRule).read(quorum.moment())
 
 /** Reads again only what has changed. Without calls of `changed` it is good for one reading. */
 export class FleetCache {
   readonly #store: StoreReader
+  readonly #hostRule: HostRule
   readonly #names = new Map<string, Name>()
   readonly #namesByRole = new Map<string, readonly Name[]>()
   #roles: ReadonlyMap<string, Role> | undefined
@@ -70,7 +88,8 @@ export class FleetCache {
   #abilities: Map<string, AbilityRecord> | undefined
   #trials: Map<string, TrialRecord> | undefined
 
-  constructor(store: StoreReader) {
+  constructor(store: StoreReader, hostRule: HostRule) {
+    this.#hostRule = hostRule
     this.#store = store
   }
 
@@ -86,7 +105,7 @@ export class FleetCache {
     else if (kind === 'ability' && kv) this.#abilities?.set(path, decodeRecord('ability', kv.value))
     else if (kind === 'ability') this.#abilities?.delete(path)
     else if (kind === 'instance' && role === AGENT_ROLE) this.#agents = undefined
-    else if (kind === 'config' && roleOfFile(path) === undefined) return undefined
+    else if (kind === 'config' && roleOfFile(path) === undefined) return path === ACCESS_CONFIG ? 'all' : undefined
     else if (kind === 'config' || kind === 'rollout' || (kind === 'stopped' && path === role)) {
       this.#roles = undefined
       this.#names.clear()
@@ -111,12 +130,18 @@ export class FleetCache {
     this.#agents ??= new Map(
       readRecords(store, namespace, 'instance', AGENT_ROLE).map(({ path, record }) => [
         instanceOf(path),
-        record.identity,
+        { ...record.identity, principals: record.principals ?? provenBefore(store, record) },
       ]),
     )
     const roles = new Set([...this.#roles.keys(), ...this.#placed.keys()])
+    const [hosts, agents, rights] = [this.#hosts, this.#agents, new Map<string, HostRights>()]
     return {
       ...moment,
+      rightsOf: (host) => {
+        const known = rights.get(host) ?? this.#hostRule(host, (agents.get(host) ?? hosts.get(host))?.principals)
+        rights.set(host, known)
+        return known
+      },
       hosts: this.#hosts,
       abilities: this.#abilities,
       trials: this.#trials,
@@ -142,6 +167,13 @@ export class FleetCache {
     this.#namesByRole.set(roleName, names)
     return names
   }
+}
+
+/** A session from before cluster version 10 has only the first name of a certificate. The host's name is another one of it. */
+function provenBefore(store: StoreReader, { session, identity }: InstanceRecord): string[] | undefined {
+  const principal = readRecord(store, namespace, 'session', session)?.record.principal
+  if (principal === undefined) return undefined
+  return [...new Set([principal, ...(principal.startsWith('cert:') ? [`cert:${identity.instance}`] : [])])]
 }
 
 export function readName(store: StoreReader, path: string, role: Role | undefined): Name {

@@ -8,7 +8,7 @@ import { isSilent } from '../../model/records/deploy.js'
 import type { Fleet } from './fleet.js'
 
 /** The hosts whose records must change. A host is silent when its agent and all its processes are. */
-export function changedHosts({ hosts, agents, names, nowMs }: Fleet): Map<string, HostRecord> {
+export function changedHosts({ hosts, agents, names, nowMs }: Fleet, keepsPrincipals = true): Map<string, HostRecord> {
   const heard = new Set(
     [...names.values()].flat().flatMap((name) => (name.holder && !isUnmanaged(name) ? [name.placement?.host] : [])),
   )
@@ -17,12 +17,14 @@ export function changedHosts({ hosts, agents, names, nowMs }: Fleet): Map<string
     const [before, agent] = [hosts.get(name), agents.get(name)]
     const state = agent ? 'up' : heard.has(name) ? 'no agent' : 'silent'
     if (state === 'silent' && isSilent(before)) continue
+    const principals = keepsPrincipals && (agent ?? before)?.principals
     const host: HostRecord = {
       v: 1,
       labels: agent?.labels ?? before?.labels ?? {},
       machine: agent?.host ?? before?.machine ?? '',
       state,
       sinceWallMs: state === before?.state ? before.sinceWallMs : nowMs,
+      ...(principals && { principals }),
       ...(before?.drained && { drained: before.drained }),
     }
     if (!isDeepStrictEqual(host, before)) changed.set(name, host)

@@ -10,11 +10,12 @@ const stolen = { ...artefact, login: '${secret:database}' }
 test.each([
   ['a host that fits the role', 'fits', artefact, true],
   ['a drained host that still runs it', 'runs', artefact, true],
+  ['a host that the access file keeps the role off', 'fits', artefact, false, false],
   ['a host of other labels', 'other', artefact, false],
   ['an unknown host', 'absent', artefact, false],
   ['a host that names another secret, as its placement does', 'runs', stolen, false],
   ['a host that names no login', 'fits', { from: artefact.from }, false],
-])('%s gets a login only if it may run the role', async (_name, host, asked, isGiven) => {
+])('%s gets a login only if it may run the role', async (_name, host, asked, isGiven, mayRun = true) => {
   const [member] = new SharedLog(systemClock, ['n1']).members
   const actor = { member, clock: systemClock }
   await transact(actor, bySystem, (tx) => {
@@ -26,6 +27,10 @@ test.each([
   })
   const deploy = { command: ['room'], artefact, place: { hosts: { team: 'push' } } }
   member.store.blob = () => Buffer.from(JSON.stringify({ deploy }))
-  const answer = await loginFor(actor, (text) => `filled ${text}`, host, asked)
+  const answer = await loginFor(
+    { member, fillSecrets: (text) => `filled ${text}` },
+    { host, mayRun: () => mayRun },
+    asked,
+  )
   expect(answer.login).toBe(isGiven ? `filled ${artefact.login}` : undefined)
 })

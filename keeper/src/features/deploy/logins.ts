@@ -5,19 +5,15 @@ import { asKeeperError } from '../../base/errors.js'
 import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
-import type { Actor } from '../../runtime/transact.js'
 import { fits, readDeployedRoles } from './roles.js'
-
-/** Puts the secrets into a text. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
-export type FillSecrets = (text: string) => string
+import type { Agent, Deploying } from './types.js'
 
 /**
  * Only the role files count. The program of a placement may be an agent's own claim after a restore, so it could name any secret.
  */
 export async function loginFor(
-  { member }: Pick<Actor, 'member'>,
-  fillSecrets: FillSecrets,
-  name: string,
+  { member, fillSecrets }: Pick<Deploying, 'member' | 'fillSecrets'>,
+  { host: name, mayRun }: Agent,
   { from, login }: Readonly<Record<string, unknown>>,
 ): Promise<LoginAnswer> {
   await member.linearizableRead()
@@ -26,6 +22,7 @@ export async function loginFor(
   const placed = readRecords(store, namespace, 'placement').filter(({ record }) => record.host === name)
   const isGiven = [...readDeployedRoles(store).values()].some(
     (role) =>
+      mayRun(role.name) &&
       [role.program.artefact, role.going].some((one) => one?.from === from && one?.login === login) &&
       (placed.some(({ path }) => roleOf(path) === role.name) || (host && fits(role, name, host))),
   )

@@ -104,7 +104,9 @@ export class Moves {
   check(name: Placed, next: Release): Verdict {
     const { host, program } = name.placement
     const isNew = !isDeepStrictEqual(needsOf(next.program), needsOf(program))
-    const why = isNew ? this.#checks.knownFault(host, name, next.program) : this.#checks.refusal(host, next.program)
+    const why = isNew
+      ? this.#checks.knownFault(host, name, next.program)
+      : this.#checks.refusal(host, this.#role.name, next.program)
     if (why) return { state: 'unable', why }
     if (!isNew || currentRun(name)?.state !== 'running') return { state: 'able' }
     const verdict = this.#checks.verdict(host, name, next)
@@ -114,7 +116,8 @@ export class Moves {
 
   /** May the next run of a job be on its host? One with data runs there also when the host is drained. */
   mayRunJob(name: Placed): boolean {
-    if (this.#checks.refusal(name.placement.host, this.#releaseOf(name).program) !== undefined) return false
+    if (this.#checks.refusal(name.placement.host, this.#role.name, this.#releaseOf(name).program) !== undefined)
+      return false
     return this.isPinnedHere(name) || (this.whyLeave(name) === undefined && !this.#isJobBetterElsewhere(name))
   }
 

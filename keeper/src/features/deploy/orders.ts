@@ -5,6 +5,7 @@ import { encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { hasRecord, readRecord, readRecords } from '../../model/read.js'
+import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
 import { hostOfTrial, placingSince } from '../../model/records/placing.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
@@ -16,16 +17,32 @@ import type { CallStream } from '../../session/stream/calls.js'
 import type { StoreReader } from '../../store/types.js'
 import { type Name, readName } from './fleet.js'
 import { jobRulesOf } from './jobs.js'
-import { adopt, type Claimant, confirm, unclaimed } from './restore.js'
+import { labelsOn } from './masking.js'
+import { adopt, confirm, unclaimed } from './restore.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
 import { trialsOf } from './trials.js'
+import type { Agent, DeployOptions, ProcessSecrets } from './types.js'
 
-const watched = ['placement', 'instance', 'life', 'stopped', 'config', 'rollout', 'host', 'trial', 'pin'] as const
+const watched = [
+  'placement',
+  'instance',
+  'life',
+  'stopped',
+  'config',
+  'rollout',
+  'host',
+  'trial',
+  'pin',
+  'secret',
+] as const
+
+const namesSecrets = ({ kind, kv }: RecordChange): boolean =>
+  kind === 'secret' || (kind === 'config' && kv !== undefined && Buffer.from(kv.value).includes('"secrets"'))
 
 /** Sends until the stream ends. Only the newest order of a name counts, so a slow agent needs no queue. */
 export async function sendOrders(
-  actor: Actor,
-  claimant: Claimant,
+  actor: Actor & Pick<DeployOptions, 'masks'>,
+  claimant: Agent,
   { follows, features }: Partial<Record<keyof Following, unknown>>,
   stream: CallStream,
 ): Promise<void> {
@@ -35,6 +52,7 @@ export async function sendOrders(
   // A member that lags behind must not take an agent back to older orders.
   await actor.member.linearizableRead({ signal })
   const knowsData = Array.isArray(features) && features.includes('data')
+  const masks = Array.isArray(features) && features.includes('secrets') ? actor.masks : undefined
   // An older agent has taken the place of a newer one.
   if (!knowsData && hasRecord(store, 'ability', host))
     await transact(actor, bySystem, (tx) => tx.set('ability', host, undefined))
@@ -42,7 +60,9 @@ export async function sendOrders(
   const claimsEndMs = actor.clock.monotonic() + limits.claimMs
   /** The names that are placed here; undefined until they are read. */
   let paths: Set<string> | undefined
-  const concerns = ({ kind, path, kv }: RecordChange): boolean => {
+  const concerns = (change: RecordChange): boolean => {
+    const { kind, path, kv } = change
+    if (path === ACCESS_CONFIG || namesSecrets(change)) return true
     if (kind === 'trial') return hostOfTrial(path) === host
     const wasHere = paths?.has(path)
     if (kind === '') paths = undefined
@@ -63,12 +83,21 @@ export async function sendOrders(
     else if (doubtful.length > 0) await confirm(actor, host, doubtful)
     // No record changes when the last keeper is upgraded.
     if (store.clusterVersion() < placingSince && doubtful.length === 0) againIn(limits.agentAnswerMs)
-    const texts = messagesFor(store, host, [...paths], new Set(doubtful)).map((message) =>
+    const own = [...paths].filter((path) => claimant.mayRun(roleOf(path)))
+    const secrets = masks ? own.flatMap((path) => secretsFor(store, masks, host, path)) : []
+    const texts = [...secrets, ...messagesFor(store, claimant, own, new Set(doubtful))].map((message) =>
       JSON.stringify(knowsData ? message : withoutData(message)),
     )
     for (const text of texts) if (!sent.has(text) && !stream.send(encodeText(text))) await stream.writable()
     sent = new Set(texts)
   }
+}
+
+/** Only a name that can get a credential: with that, its agent could ask for the same values. */
+function secretsFor(store: StoreReader, masks: ProcessSecrets, host: string, path: string): Message[] {
+  const values = masks.present(namespace, labelsOn(store, host, path))
+  if (values.length === 0 || readRecord(store, namespace, 'placement', path)?.record.stray) return []
+  return [{ secrets: { path, values } }]
 }
 
 /** An older agent would start the program with the text `{data}` in the place of its folder. */
@@ -79,10 +108,11 @@ const withoutData = ({ order, ...rest }: Message): Message =>
 
 function messagesFor(
   store: StoreReader,
-  name: string,
+  agent: Agent,
   paths: readonly string[],
   doubtful: ReadonlySet<string>,
 ): Message[] {
+  const { host: name, mayRun } = agent
   const roles = readDeployedRoles(store)
   const host = readRecord(store, namespace, 'host', name)?.record
   const orders = paths.flatMap((path) => {
@@ -91,13 +121,13 @@ function messagesFor(
   })
   const here = new Set(paths.map(roleOf))
   const fetch = [...roles.values()]
-    .filter((role) => here.has(role.name) || (host && fits(role, name, host)))
+    .filter((role) => here.has(role.name) || (host && fits(role, name, host) && mayRun(role.name)))
     .flatMap(({ coming, going }) => [coming ?? [], going ?? []].flat())
   const inventory: Inventory = {
     paths,
     roles: [...roles.keys()],
     fetch,
-    ...(store.clusterVersion() >= placingSince && { trials: trialsOf(store, name) }),
+    ...(store.clusterVersion() >= placingSince && { trials: trialsOf(store, agent) }),
   }
   return [...orders.map((order) => ({ order })), { inventory }]
 }

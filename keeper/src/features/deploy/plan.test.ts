@@ -297,3 +297,65 @@ test('a job runs once at its time, and skips the firings during its run', () => 
   names[0].run.state = 'done'
   expect([isDueAfter(0), isDueAfter(49), isDueAfter(1)]).toEqual([false, false, true])
 })
+
+describe('the access file', () => {
+  const bar = (fleet, ...hosts: string[]) => {
+    fleet.rightsOf = (host) => ({ mayRun: () => !hosts.includes(host), bars: () => hosts.includes(host) })
+  }
+
+  test.each([
+    ['whatever `away` says', () => {}],
+    ['while its agent is away', ({ silence }) => silence('h0', 0)],
+    ['while control is paused', ({ fleet }) => Object.assign(fleet, { isPaused: true })],
+  ])('takes all names of a role off a host at once, %s', (_when, prepare) => {
+    const all = world('ab', { count: 4 })
+    prepare(all)
+    bar(all.fleet, 'h0')
+    all.step()
+    expect(all.places()).toEqual(['', 'h1', '', 'h1'])
+    all.fleet.isPaused = false
+    all.settle()
+    expect(all.places()).toEqual(['h1', 'h1', 'h1', 'h1'])
+  })
+
+  test('is the reason of a name without a host', () => {
+    const { fleet, names, settle } = world('a', { count: 1 })
+    bar(fleet, 'h0')
+    settle()
+    expect(plan(fleet).waits.get(names[0].path).why).toMatch(/^the access file lets no host run it/)
+    expect(healthIn(fleet, names[0]).reason).toMatch(/^the access file lets no host run it/)
+  })
+
+  test('keeps a name with data waiting, and a claim of a barred host draws no name', () => {
+    const release = { program: { command: ['db'], data: true }, revision: 1 }
+    const { fleet, names, settle, places } = world('ab', { count: 2, meantFor: () => release })
+    const ability = { features: ['data'], users: ['app'], defaultUser: 'app', data: [] }
+    fleet.abilities = new Map([
+      ['h0', { ...ability, data: names.map(({ path }) => path) }],
+      ['h1', ability],
+    ])
+    names[0].pin = { host: 'h0' }
+    bar(fleet, 'h0')
+    settle()
+    expect(places()).toEqual(['', 'h1'])
+    expect(plan(fleet).waits.get(names[0].path).why).toMatch(/^its data is on h0, which may not run push\/room/)
+  })
+})
+
+test('a name avoids a host whose user is bound to other roles', () => {
+  const release = { program: { command: ['one'], user: 'pay' }, revision: 1 }
+  const { fleet, names, settle, places } = world('ab', { count: 2, meantFor: () => release })
+  const bound = (roles: string[]) => ({
+    features: [],
+    users: ['pay'],
+    folders: ['/srv'],
+    bindings: [{ kind: 'user', name: 'pay', roles }],
+  })
+  fleet.abilities = new Map([
+    ['h0', bound(['billing/'])],
+    ['h1', bound(['push/'])],
+  ])
+  for (const name of names) name.placement = undefined
+  settle()
+  expect(places()).toEqual(['h1', 'h1'])
+})

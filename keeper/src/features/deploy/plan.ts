@@ -3,13 +3,14 @@
 import type { Program } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { type Health, NOT_CHECKED } from '../../model/health.js'
+import { endOf } from '../../model/job.js'
 import { currentRun, instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
-import { isFromBeforeRestore, isKept, isSilent } from '../../model/records/deploy.js'
+import { isFromBeforeRestore, isKept, isSilent, NOT_ADMITTED } from '../../model/records/deploy.js'
 import { programOf, roleDefaults } from '../../model/role.js'
 import { type Disruption, spend, type Wait } from './budget.js'
 import { HostChecks } from './checks.js'
-import { type Fleet, hasEnded, healthIn, type Name, type Placed } from './fleet.js'
+import { type Fleet, hasEnded, healthIn, isBarred, type Name, type Placed } from './fleet.js'
 import { jobFor, planJob } from './jobs.js'
 import { Moves } from './moves.js'
 import { moveAdvice } from './pins.js'
@@ -33,15 +34,32 @@ export interface Plan {
 export function plan(fleet: Fleet, listeningMs = Number.POSITIVE_INFINITY, only?: ReadonlySet<string>): Plan {
   const [loads, checks] = [loadsOf(fleet), new HostChecks(fleet)]
   const result: Plan = { steps: new Map(), waits: new Map(), watched: new Set(), lost: new Set(), trials: checks.asked }
+  const evictions: Plan['steps'] = new Map()
   for (const [roleName, names] of fleet.names) {
     if (only && !only.has(roleName)) continue
     const role = fleet.roles.get(roleName)
+    const barred = names.filter(isPlaced).filter(({ placement }) => isBarred(fleet, placement.host, roleName))
+    for (const name of barred) evictions.set(name.path, role && evicted(name, fleet.nowMs))
+    if (barred.length > 0) continue
     if (role) new RolePlanner(fleet, role, { loads, checks }, result, listeningMs).plan(names)
     else for (const name of names) if (isPlaced(name)) planAbandoned(fleet, name, result)
   }
-  if (!fleet.isPaused) return result
+  if (!fleet.isPaused) return { ...result, steps: new Map([...evictions, ...result.steps]) }
   for (const path of result.steps.keys()) result.waits.set(path, { why: 'control is paused: keeper control resume' })
-  return { ...result, steps: new Map(), lost: new Set() }
+  return { ...result, steps: evictions, lost: new Set() }
+}
+
+/**
+ * The access file keeps the role off its host. The name leaves at once, which ends its credential: neither `away` nor a pause
+ * holds it, and the word of that host about a drain counts for nothing.
+ */
+function evicted(name: Placed, nowMs: number): PlacementRecord {
+  const { placement } = name
+  const why = `the access file keeps its role off ${placement.host}`
+  const job = placement.job?.isDue
+    ? { ...placement.job, isDue: false, run: undefined, last: endOf(name, 'stopped', why, nowMs) }
+    : placement.job
+  return { ...placement, host: '', wallMs: nowMs, why, job, leaving: undefined, movesTo: undefined }
 }
 
 const isPlaced = (name: Name): name is Placed => name.placement !== undefined
@@ -171,7 +189,12 @@ class RolePlanner {
     const choice = this.#moves.place(name)
     const { host } = choice
     if ('why' in choice) this.#wait(name, choice.why)
-    if (host === placement?.host) return
+    // `keeper status` reads the reason from the placement.
+    const why = 'why' in choice && choice.why === NOT_ADMITTED ? NOT_ADMITTED : 'it was placed anew'
+    if (host === placement?.host) {
+      if ((why === NOT_ADMITTED) !== (placement.why === NOT_ADMITTED)) this.#plan.steps.set(path, { ...placement, why })
+      return
+    }
     const job = jobFor(this.#fleet, this.#role, placement)
     const generation = Math.max((placement?.generation ?? 0) + 1, nowMs)
     const release = this.#role.meantFor(instanceOf(path))
@@ -180,7 +203,7 @@ class RolePlanner {
       host,
       generation,
       wallMs: nowMs,
-      why: 'it was placed anew',
+      why,
       ...release,
       // A crash loop has not ended before the process has stayed up on its next host.
       wasCrashing: placement?.movesTo === undefined ? undefined : placement.wasCrashing,

@@ -15,9 +15,12 @@ import { onEachChange } from '../../runtime/record-watch.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import type { Session } from '../../session/stream/session.js'
+import { maskFreeText } from '../../session/wire/free-text.js'
 import type { StoreReader } from '../../store/types.js'
 import { writeJobRuns } from './job-runs.js'
+import { maskedReport, maskOfName } from './masking.js'
 import { isAbility, isTrialResult, writeAbility, writeResults } from './trials.js'
+import type { Agent, DeployOptions } from './types.js'
 
 type Body = Readonly<Record<string, unknown>>
 
@@ -26,25 +29,31 @@ const isPlacedOn = (store: StoreReader, host: string, path: string): boolean =>
 
 /** Rejects E_INVALID_ARGUMENT, E_CONNECTION. A report about a name that is not on the host is dropped: it may just have moved. */
 export async function takeReports(
-  actor: Actor,
-  host: string,
+  actor: Actor & Pick<DeployOptions, 'masks'>,
+  agent: Agent,
   from: Pick<Session, 'id' | 'attachment'>,
   body: Body,
 ): Promise<true> {
-  const reports = new Map(listOf(body.runs, isReport).map((report) => [report.path, report]))
-  const artefacts = listOf(body.fetched, isFetched)
-  const [results, ability] = [listOf(body.trials ?? [], isTrialResult), body.ability as Ability | undefined]
+  const { host } = agent
+  const said = {
+    runs: [...new Map(listOf(body.runs, isReport).map((report) => [report.path, report])).values()],
+    fetched: listOf(body.fetched, isFetched),
+    trials: listOf(body.trials ?? [], isTrialResult),
+  }
+  const ability = body.ability as Ability | undefined
   if (ability !== undefined && !isAbility(ability)) throw invalid()
   await transact(actor, bySystem, (tx) => {
     // A report that waited at another keeper must not replace a newer one, because an agent sends each report once.
     if (tx.get('session', String(from.id))?.attachment !== from.attachment)
       throw new KeeperError('E_CONNECTION', 'the agent of this host has a newer stream')
-    for (const report of reports.values()) if (isPlacedOn(tx.store, host, report.path)) writeReport(tx, host, report)
+    const placed = said.runs.filter(({ path }) => isPlacedOn(tx.store, host, path))
+    const { runs, fetched: artefacts, trials } = maskedReport(tx.store, actor.masks, agent, { ...said, runs: placed })
+    for (const report of runs) writeReport(tx, host, report)
     if (!isDeepStrictEqual(artefacts, readRecord(tx.store, namespace, 'fetched', host)?.record.artefacts ?? []))
       tx.set('fetched', host, artefacts.length > 0 ? { v: 1, artefacts } : undefined)
-    writeResults(tx, host, results)
+    writeResults(tx, host, trials)
     if (ability && tx.store.clusterVersion() >= placingSince)
-      writeAbility(tx, host, ability, actor.member.status().identity.storeEpoch)
+      writeAbility(tx, agent, ability, actor.member.status().identity.storeEpoch)
   })
   return true
 }
@@ -131,16 +140,20 @@ function endSlotOf(tx: Tx, path: string, session: string): void {
  * Drains and stops the process of one session, and resolves when it has done so or is gone. The stop is bound to the session's
  * lease, so the next process of the name is not stopped.
  */
-export async function drain(actor: Actor, host: string, body: Body, signal: AbortSignal): Promise<void> {
-  const [path, session, reason] = [
-    String(body.path),
-    String(body.session),
-    String(body.why).slice(0, limits.reasonBytesMax),
-  ]
+export async function drain(
+  actor: Actor & Pick<DeployOptions, 'masks'>,
+  { host, mayRun }: Agent,
+  body: Body,
+  signal: AbortSignal,
+): Promise<void> {
+  const [path, session] = [String(body.path), String(body.session)]
   const isDrained = (tx: Tx): boolean => {
     const life = readRecord(tx.store, namespace, 'life', path)?.record
-    if (life?.session !== session || !isPlacedOn(tx.store, host, path)) return true
+    if (life?.session !== session || !isPlacedOn(tx.store, host, path) || !mayRun(roleOf(path))) return true
     if (readRecord(tx.store, namespace, 'stopped', path)) return life.state === 'standby' || life.state === 'joined'
+    const said = { why: String(body.why) }
+    maskFreeText(said, () => maskOfName(tx.store, actor.masks, host, path))
+    const reason = said.why.slice(0, limits.reasonBytesMax)
     const stop = { v: 1, author: `agent ${host}`, reason, wallMs: tx.wallMs, byAgent: true } as const
     tx.dependOn('instance', path)
     tx.set('stopped', path, stop, BigInt(session))

@@ -5,18 +5,14 @@ import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import { type HostRecord, isFromBeforeRestore, type PlacementRecord } from '../../model/records/deploy.js'
+import { isFromBeforeRestore, type PlacementRecord } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { deployedPaths, programOf } from '../../model/role.js'
 import type { Actor, Tx } from '../../runtime/transact.js'
 import { bySystem, transact } from '../../runtime/transact.js'
 import { writePlacement } from './reports.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
-
-/** An agent, as its session says. */
-export interface Claimant extends Pick<HostRecord, 'labels'> {
-  readonly host: string
-}
+import type { Agent } from './types.js'
 
 const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0
 
@@ -24,10 +20,10 @@ const isOrder = (order: Order): boolean =>
   /^[^/_][^/]*\/[^/]+\/[^/]+$/.test(order?.path) &&
   [order.generation, order.revision].every(isCount) &&
   Array.isArray(order.program?.command) &&
-  JSON.stringify(order).length <= 2 * limits.programBytesMax
+  JSON.stringify(order).length <= 2 * limits.programCharsMax
 
 /** Takes the orders of another epoch that an agent follows. A name that has been placed since the restore stays as it is. */
-export async function adopt(actor: Actor, claimant: Claimant, follows: unknown): Promise<void> {
+export async function adopt(actor: Actor, claimant: Agent, follows: unknown): Promise<void> {
   const { store } = actor.member
   const { storeEpoch } = actor.member.status().identity
   if (storeEpoch === 1 || !Array.isArray(follows)) return
@@ -41,6 +37,7 @@ export async function adopt(actor: Actor, claimant: Claimant, follows: unknown):
     await transact(actor, bySystem, (tx) => {
       const roles = readDeployedRoles(store)
       const kept = batch.filter((order) => {
+        if (!claimant.mayRun(roleOf(order.path))) return false
         const before = tx.get('placement', order.path)
         if (before && !isFromBeforeRestore(before, storeEpoch)) return false
         const isSame = before?.host === claimant.host && before.generation === order.generation
@@ -59,7 +56,7 @@ export async function adopt(actor: Actor, claimant: Claimant, follows: unknown):
     })
 }
 
-function placementOf(tx: Tx, { host, labels }: Claimant, order: Order, role: Role | undefined): PlacementRecord {
+function placementOf(tx: Tx, { host, labels }: Agent, order: Order, role: Role | undefined): PlacementRecord {
   const { path, generation, program, revision, isJob, want } = order
   const job = isJob ? { isDue: want === 'run', afterWallMs: tx.wallMs } : undefined
   const found = { v: 1, host, generation, wallMs: tx.wallMs, why: 'it ran before the restore', job } as const

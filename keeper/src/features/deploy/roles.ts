@@ -64,8 +64,8 @@ export function readDeployedRole(store: StoreReader, name: string): Role | undef
     isRolloutPaused: running?.part.paused !== undefined,
     isRollingOut: running !== undefined,
     asksForProcess: (program) => asksForProcess(store, program),
-    coming: before && wantedBy(newest.program),
-    going: before && wantedBy(before.program),
+    coming: before && wantedBy(newest.program, name),
+    going: before && wantedBy(before.program, name),
     meantFor: (instance) => (before && files.meantFor(instance)?.modRevision === before.revision ? before : newest),
     isOnTrial: (instance) => running?.rollout.hasTurn(name, instance) === true,
     mustJoin: running?.part.mustJoin === true,
@@ -106,6 +106,6 @@ export function readDeployedRoles(store: StoreReader): Map<string, Role> {
 export const labelOf = (name: string, host: Pick<HostRecord, 'labels'>, label: string): string | undefined =>
   label === 'host' ? name : host.labels[label]
 
-/** May processes of the role be on this host? */
-export const fits = (role: Role, name: string, host: Pick<HostRecord, 'labels' | 'drained'>): boolean =>
+/** Does the role want this host? The access file may still keep it off. */
+export const fits = (role: Pick<Role, 'hosts'>, name: string, host: Pick<HostRecord, 'labels' | 'drained'>): boolean =>
   !host.drained && Object.entries(role.hosts).every(([label, value]) => labelOf(name, host, label) === String(value))

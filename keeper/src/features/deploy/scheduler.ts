@@ -1,18 +1,25 @@
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, processKinds, roleOf } from '../../model/process.js'
-import { agentsSince, type HostRecord, isKept, type PlacementRecord } from '../../model/records/deploy.js'
+import {
+  agentsSince,
+  type HostRecord,
+  hostRightsSince,
+  isKept,
+  type PlacementRecord,
+} from '../../model/records/deploy.js'
 import type { Reconciler, Scope } from '../../runtime/controller.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
 import type { Tx } from '../../runtime/transact.js'
-import type { Platform } from '../feature.js'
 import type { Fleet } from './fleet.js'
-import { FleetCache } from './fleet.js'
+import { FleetCache, isBarred } from './fleet.js'
 import { brakeOf, changedHosts } from './hosts.js'
 import { type Plan, plan } from './plan.js'
+import { firstOf } from './portions.js'
 import { writePlacement } from './reports.js'
 import { hold } from './restore.js'
 import { writeTrials } from './trials.js'
+import type { Deploying } from './types.js'
 
 /** Plans the roles that changed, and those that wait for a time. Its cache holds only what the store says. */
 export class Scheduler implements Reconciler {
@@ -29,18 +36,18 @@ export class Scheduler implements Reconciler {
   ] as const
   /** Why names wait, as of the newest plan. */
   waits: Plan['waits'] = new Map()
-  readonly #platform: Pick<Platform, 'member' | 'clock' | 'quorum'>
+  readonly #platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule'>
   readonly #scope: Scope
   readonly #electedMs: number
   readonly #cache: FleetCache
   /** Undefined: all roles. */
   #due: Set<string> | undefined
 
-  constructor(platform: Pick<Platform, 'member' | 'clock' | 'quorum'>, scope: Scope) {
+  constructor(platform: Pick<Deploying, 'member' | 'clock' | 'quorum' | 'hostRule'>, scope: Scope) {
     this.#platform = platform
     this.#scope = scope
     this.#electedMs = platform.clock.monotonic()
-    this.#cache = new FleetCache(platform.member.store)
+    this.#cache = new FleetCache(platform.member.store, platform.hostRule)
   }
 
   changed(change: RecordChange): boolean {
@@ -66,7 +73,8 @@ export class Scheduler implements Reconciler {
   #decide(tx: Tx): void {
     const { clock, quorum } = this.#platform
     const fleet = this.#cache.read(quorum.moment())
-    for (const [name, host] of changedHosts(fleet)) writeHost(tx, fleet, name, host)
+    for (const [name, host] of changedHosts(fleet, tx.store.clusterVersion() >= hostRightsSince))
+      writeHost(tx, fleet, name, host)
     if (tx.isEmpty) writeBrake(tx, fleet)
     if (!tx.isEmpty) return
     const next = plan(fleet, clock.monotonic() - this.#electedMs, this.#due)
@@ -110,18 +118,21 @@ function writeBrake(tx: Tx, fleet: Fleet): void {
 function writePlan(tx: Tx, fleet: Fleet, { steps, lost }: Plan): void {
   for (const [name, host] of fleet.hosts)
     if (lost.has(name) && host.state !== 'lost') writeHost(tx, fleet, name, { ...host, state: 'lost' })
-  for (const [path, next] of [...steps].slice(0, limits.placementsPerTxn)) {
+  for (const [path, next] of firstOf([...steps], limits.placementsPerTxn)) {
     writePlacement(tx, path, next)
-    if (next?.movesTo && next.leaving && !tx.get('placement', path)?.leaving) noteMove(tx, path, next)
+    const { host = '', leaving } = tx.get('placement', path) ?? {}
+    if (next && isBarred(fleet, host, roleOf(path))) noteMove(tx, path, `leaves ${host}`, next.why)
+    else if (next?.movesTo && next.leaving && !leaving)
+      noteMove(tx, path, `moves from ${next.host} to ${next.movesTo}`, next.why)
   }
   const isHeldAnew = ([path, next]: [string, PlacementRecord | undefined]): boolean =>
     next?.isRestartHeld === true && !tx.get('placement', path)?.isRestartHeld
   if ([...steps].some(isHeldAnew)) hold(tx)
 }
 
-function noteMove(tx: Tx, path: string, { host, movesTo, why }: PlacementRecord): void {
-  const text = `${instanceOf(path)} of ${roleOf(path)} moves from ${host} to ${movesTo}`
-  tx.note({ kind: 'host', code: 'move', text, reason: why, names: [instanceOf(path)], about: roleOf(path) })
+function noteMove(tx: Tx, path: string, what: string, reason: string): void {
+  const text = `${instanceOf(path)} of ${roleOf(path)} ${what}`
+  tx.note({ kind: 'host', code: 'move', text, reason, names: [instanceOf(path)], about: roleOf(path) })
 }
 
 /** The hold after a restore ends by itself when no process is left that it keeps. */

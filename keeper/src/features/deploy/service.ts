@@ -22,23 +22,25 @@ import { transact } from '../../runtime/transact.js'
 import type { Caller, Calls } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
-import type { Platform } from '../feature.js'
 import { changeData, listData } from './data-service.js'
 import { readFleet, readName } from './fleet.js'
 import { listRuns } from './job-runs.js'
+import { type LogSource, readLogPage } from './logs.js'
+import { maskOfName } from './masking.js'
 import { plan } from './plan.js'
 import type { Questions } from './questions.js'
 import { readDeployedRoles } from './roles.js'
+import type { Deploying } from './types.js'
 import { hostsView, placementView } from './views.js'
 
-interface Context extends Platform {
+interface Context extends Deploying {
   readonly questions: Questions
 }
 
 /** keeper.v1.Deploy. */
 export function deployService(context: Context, all: Calls): DeployHandlers {
   const calls = all.inDefaultNamespace()
-  const { member, quorum } = context
+  const { member } = context
   const reading = <Request, Response>(
     read: (context: Context, request: Request, caller: Caller) => Response | Promise<Response>,
   ) =>
@@ -47,7 +49,7 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
       return read(context, request, caller)
     })
   return {
-    Hosts: reading(() => hostsView(readFleet(member.store, quorum.moment()))),
+    Hosts: reading((_context, _request, { rights }) => hostsView(readFleet(context), rights)),
     Placements: reading(placements),
     Logs: reading(logs),
     Runs: reading((_context, request: RunsRequest__Output, { rights }) => listRuns(member.store, request, rights)),
@@ -72,8 +74,9 @@ function once<Request extends { author: string; reason: string }, Answer>(
 }
 
 /** The deployed names that a target means and the client may read, in the order of their paths; all for ''. */
-export function placementViews({ member, quorum }: Platform, target: string, rights: Rights): PlacementView[] {
-  const fleet = readFleet(member.store, quorum.moment())
+export function placementViews(context: Deploying, target: string, rights: Rights): PlacementView[] {
+  const { member } = context
+  const fleet = readFleet(context)
   const { waits } = plan(fleet)
   const named = new Set(target === '' ? [] : selectPlaced(member.store, target))
   return [...fleet.names.values()]
@@ -127,9 +130,9 @@ function requirePlaced(store: StoreReader, target: string, isMeant: (path: strin
 }
 
 async function logs(
-  { member, questions }: Context,
+  { member, questions, masks, sealingKeys }: Context,
   { target, lines, cursor }: LogsRequest__Output,
-  { rights }: Caller,
+  { rights, signal }: Caller,
 ): Promise<LogsResponse> {
   const [path, ...others] = requirePlaced(member.store, target, (one) => rights.may('read', one))
   if (others.length > 0)
@@ -139,14 +142,13 @@ async function logs(
     )
   const host = readRecord(member.store, namespace, 'placement', path)?.record.host
   if (!host) throw new KeeperError('E_NOT_FOUND', `${target} has no host: \`keeper ps ${target}\` says why`)
-  // The cursor of another host means nothing here: the process has moved.
-  const here = cursor.startsWith(`${host}/`) ? cursor.slice(host.length + 1) : ''
-  const page = await questions.ask<LogPage>(host, { kind: 'logs', path, lines, cursor: here })
-  return {
-    text: Buffer.from(String(page.base64), 'base64'),
-    cursor: `${host}/${page.cursor}`,
-    more: page.more === true,
+  const read: LogSource['read'] = async (from) => {
+    const page = await questions.ask<LogPage>(host, { kind: 'logs', path, lines, cursor: from })
+    // The process may have printed a secret that is newer than the request.
+    await member.linearizableRead({ signal })
+    return { page, masking: maskOfName(member.store, masks, host, path) }
   }
+  return readLogPage({ host, path, keys: sealingKeys, read }, cursor)
 }
 
 function restart(

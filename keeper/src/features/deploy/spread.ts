@@ -1,9 +1,9 @@
 import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
-import type { HostRecord } from '../../model/records/deploy.js'
+import { type HostRecord, NOT_ADMITTED } from '../../model/records/deploy.js'
 import { type HostChecks, TOO_OLD } from './checks.js'
-import type { Fleet, Name } from './fleet.js'
+import { type Fleet, mayRun, type Name } from './fleet.js'
 import { fits, labelOf, type Release, type Role } from './roles.js'
 
 /** What the names of all roles take of a host. */
@@ -50,6 +50,7 @@ export class Spread {
   readonly #counts: readonly { readonly label: string; readonly byValue: Map<string | undefined, number> }[]
   /** By the revision of a program. The answer reads whole configs. */
   readonly #asking = new Map<number, boolean>()
+  readonly #isAnyBarred: boolean
   #searches = 0
   #lastWhy = ''
 
@@ -60,12 +61,15 @@ export class Spread {
     this.#loads = loads
     this.#checks = checks
     this.#counts = role.apart.map((label) => ({ label, byValue: new Map() }))
-    this.candidates = [...fleet.hosts].filter(([name, host]) => host.state === 'up' && fits(role, name, host))
+    const fitting = [...fleet.hosts].filter(([name, host]) => host.state === 'up' && fits(role, name, host))
+    this.candidates = fitting.filter(([name]) => mayRun(fleet, name, role.name))
+    this.#isAnyBarred = fitting.length > this.candidates.length
     for (const name of fleet.names.get(role.name) ?? []) this.#count(hostOf(name), 1)
   }
 
   /** Why there are no candidates. */
   get lack(): string {
+    if (this.#isAnyBarred) return NOT_ADMITTED
     const wanted = Object.entries(this.#role.hosts).map((pair) => pair.join('='))
     if (this.#fleet.hosts.size === 0) return 'no agent has joined: start `keeper agent` on a host'
     return `no host${wanted.length > 0 ? ` with ${wanted.join(',')}` : ''} is up and takes processes: keeper host list`

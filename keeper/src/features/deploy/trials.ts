@@ -1,14 +1,18 @@
 /** What agents say of their hosts, and the trials that the scheduler asks of them. */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Ability, Program, Trial, TrialResult } from '@keeper/agent'
+import type { Ability, Binding, Program, Trial, TrialResult } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
+import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
+import { hostRightsSince } from '../../model/records/deploy.js'
 import { type AbilityRecord, hostOfTrial, roleOfTrial, trialId } from '../../model/records/placing.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import type { Tx } from '../../runtime/transact.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Fleet } from './fleet.js'
+import { firstOf } from './portions.js'
+import type { Agent } from './types.js'
 
 /** Begins the trials that a plan needs, and ends the others of the roles that it has `planned`. Default: all roles. */
 export function writeTrials(
@@ -19,16 +23,18 @@ export function writeTrials(
 ): void {
   const begun = [...asked].filter(([path]) => !trials.has(path))
   const ended = [...trials.keys()].filter((path) => !asked.has(path) && (planned?.has(roleOfTrial(path)) ?? true))
-  for (const [path, program] of begun.slice(0, limits.trialsPerTxn))
+  for (const [path, program] of firstOf(begun, limits.trialsPerTxn))
     tx.set('trial', path, { v: 1, wallMs: tx.wallMs, program })
   for (const path of ended.slice(0, limits.placementsPerTxn)) tx.set('trial', path, undefined)
 }
 
-export const trialsOf = (store: StoreReader, host: string): Trial[] =>
-  readRecords(store, namespace, 'trial', host).map(({ path, record }) => ({
-    id: trialId(path, record),
-    program: record.program,
-  }))
+export const trialsOf = (store: StoreReader, { host, mayRun }: Agent): Trial[] =>
+  readRecords(store, namespace, 'trial', host)
+    .filter(({ path }) => mayRun(roleOfTrial(path)))
+    .map(({ path, record }) => ({
+      id: trialId(path, record),
+      program: record.program,
+    }))
 
 /** A result of a trial that has ended, or of another host, is dropped. */
 export function writeResults(tx: Tx, host: string, results: readonly TrialResult[]): void {
@@ -40,22 +46,26 @@ export function writeResults(tx: Tx, host: string, results: readonly TrialResult
   }
 }
 
-export function writeAbility(tx: Tx, host: string, ability: Ability, storeEpoch: number): void {
+export function writeAbility(tx: Tx, { host, mayRun }: Agent, ability: Ability, storeEpoch: number): void {
   const { features, users, defaultUser, folders, memoryBytes, data } = ability
   const known = { features, users, ...(defaultUser !== undefined && { defaultUser }), folders, memoryBytes, data }
-  const record: AbilityRecord = { v: 1, ...known, storeEpoch }
+  const bindings = tx.store.clusterVersion() >= hostRightsSince && ability.bindings
+  const record: AbilityRecord = { v: 1, ...known, ...(bindings && { bindings }), storeEpoch }
   if (!isDeepStrictEqual(record, tx.get('ability', host))) tx.set('ability', host, record)
   const isUnmade = (path: string): boolean => {
     const pin = readRecord(tx.store, namespace, 'pin', path)?.record
-    return pin?.host === host && !pin.isMade
+    return pin?.host === host && !pin.isMade && mayRun(roleOf(path))
   }
   for (const path of data.filter(isUnmade)) tx.set('pin', path, { v: 1, host, isMade: true })
 }
 
 const isTexts = (given: unknown): boolean => Array.isArray(given) && given.every((one) => typeof one === 'string')
 
+const isBinding = (one: Binding): boolean => isTexts([one?.kind, one?.name]) && isTexts(one.roles)
+
 export const isAbility = (one: Ability): boolean =>
   [one?.features, one?.users, one?.folders, one?.data, [one?.defaultUser ?? '']].every(isTexts) &&
+  (one.bindings === undefined || (Array.isArray(one.bindings) && one.bindings.every(isBinding))) &&
   Number.isSafeInteger(one.memoryBytes) &&
   JSON.stringify(one).length <= limits.abilityBytesMax
 

@@ -5,8 +5,10 @@ import type { HostsResponse, PlacementView } from '@keeper/proto'
 import { currentRun, instanceOf, isUnmanaged, keysTrialOf, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import { isKept, isSilent } from '../../model/records/deploy.js'
+import type { AbilityRecord } from '../../model/records/placing.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { deployedPaths } from '../../model/role.js'
+import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { DeployedProcess, Deployments } from '../rollout/types.js'
 import type { Wait } from './budget.js'
@@ -14,12 +16,22 @@ import { type Fleet, healthIn, isUp, type Name, readBrake, readHosts, readName, 
 import { pinOf } from './pins.js'
 import { type Role, readDeployedRole } from './roles.js'
 
-export function hostsView(fleet: Fleet): HostsResponse {
-  const { hosts, names, brake, abilities } = fleet
+/** Without the hosts, users and folders that are only for roles which the client may not read. It counts the names that it may read. */
+export function hostsView(fleet: Fleet, rights: Rights): HostsResponse {
+  const { names, brake, abilities } = fleet
+  const isShown = (on: readonly string[] | undefined): boolean =>
+    !on ||
+    rights.may('read', '') ||
+    on.some((one) => rights.may('read', one) || rights.mayBelow('read', one.replace(/\/?$/, '/')))
+  const shown = (ability: AbilityRecord | undefined, kind: 'user' | 'folder'): string[] =>
+    (ability?.[`${kind}s`] ?? []).filter((name) =>
+      isShown(ability?.bindings?.find((one) => one.kind === kind && one.name === name)?.roles),
+    )
+  const hosts = new Map([...fleet.hosts].filter(([name]) => isShown(fleet.rightsOf?.(name).on)))
   const counts = new Map([...hosts.keys()].map((name) => [name, { processes: 0, up: 0 }]))
   for (const name of [...names.values()].flat()) {
     const count = counts.get(name.placement?.host ?? '')
-    if (!count || name.placement?.job?.isDue === false) continue
+    if (!count || name.placement?.job?.isDue === false || !rights.may('read', name.path)) continue
     count.processes++
     count.up += Number(isUp(name, healthIn(fleet, name)))
   }
@@ -30,8 +42,8 @@ export function hostsView(fleet: Fleet): HostsResponse {
       sinceMs: sinceWallMs,
       labels,
       ...counts.get(name),
-      users: [...(abilities?.get(name)?.users ?? [])],
-      folders: [...(abilities?.get(name)?.folders ?? [])],
+      users: shown(abilities?.get(name), 'user'),
+      folders: shown(abilities?.get(name), 'folder'),
       memoryBytes: abilities?.get(name)?.memoryBytes ?? 0,
       ...(drained && { drainedBy: drained.author, drainedMs: drained.wallMs, drainedReason: drained.reason }),
     })),

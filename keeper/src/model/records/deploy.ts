@@ -12,6 +12,12 @@ type Labels = Readonly<Record<string, string>>
 /** An older leader would schedule nothing. */
 export const agentsSince = 5
 
+/** The principals of agents and their bindings are stored from this cluster version on. */
+export const hostRightsSince = 10
+
+/** Why a name has no host, also as `why` of its placement. */
+export const NOT_ADMITTED = "the access file lets no host run it: add its role to `on` of an agent's line"
+
 /** The role as which agents join; the instance is the name of the host. */
 export const AGENT_ROLE = '_keeper/agent'
 
@@ -32,6 +38,8 @@ export interface HostRecord {
   readonly state: 'up' | 'no agent' | 'silent' | 'lost'
   /** Of a lost host: since when it is silent. */
   readonly sinceWallMs: number
+  /** What its last agent has proven. */
+  readonly principals?: readonly string[]
   /** Its silence has set the brake, and does not set it again. */
   readonly braked?: true
   readonly drained?: Verdict | undefined

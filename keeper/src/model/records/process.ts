@@ -22,6 +22,8 @@ export interface InstanceRecord {
   readonly session: string
   readonly identity: ProcessIdentity
   readonly startedWallMs: number
+  /** Of an agent: what its newest stream has proven. */
+  readonly principals?: readonly string[]
 }
 
 /** `/<ns>/lastword/<cluster>/<role>/<instance>`: what an ended process last ran with. */

@@ -106,6 +106,7 @@ export class Admission {
       attempt,
       hadSession,
       principal: stream.rights.principal,
+      principals: stream.rights.principals,
       isWaiting: () => !stream.ended,
     }
     if (resume) return this.#options.log.attach(joining, resume.id, resume.secret)

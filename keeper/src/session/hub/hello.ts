@@ -2,6 +2,7 @@
 
 import { type HeldConfig__Output, type Hello__Output, toBigInt, toSafe } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
+import { DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { type StateNumber, stateOfAck, type Taken, takenOf } from '../types.js'
@@ -76,7 +77,8 @@ function checkIdentity({ identity, sdk }: Hello__Output, limits: SessionLimits):
   checkSegment('role', role, limits)
   checkSegment('instance', instance, limits)
   checkText('incarnation', incarnation, limits)
-  checkMap('label', labels, limits)
+  // An agent adds these two to the labels of its host.
+  checkMap('label', labels, limits, ['host', DEPLOYED_LABEL])
   checkMap('address', addresses, limits)
   checkText('host', host, limits)
   checkText('sdk', sdk, limits)

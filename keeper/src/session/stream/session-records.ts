@@ -7,6 +7,7 @@ import { createHash, timingSafeEqual } from 'node:crypto'
 import type { Clock } from '../../base/clock.js'
 import { KeeperError } from '../../base/errors.js'
 import type { Random } from '../../base/random.js'
+import { AGENT_ROLE, hostRightsSince } from '../../model/records/deploy.js'
 import {
   type FinalStateRecord,
   type InstanceRecord,
@@ -33,6 +34,7 @@ export interface JoiningSession {
   readonly namespace: string
   readonly identity: ProcessIdentity
   readonly principal: string
+  readonly principals: readonly string[]
   /** The process' own number of this attempt; 0 where it counts none. */
   readonly attempt: number
   /** The process has had a session in this cluster, so another holder of its name came later. */
@@ -155,7 +157,13 @@ export class SessionLog {
     const holder = this.#get(at.instance)
     this.#refuseReturn(joining, holder)
     this.#refuseDelayed(joining, holder)
-    const instance: InstanceRecord = { v: 1, session: String(id), identity, startedWallMs: openedWallMs }
+    const instance: InstanceRecord = {
+      v: 1,
+      session: String(id),
+      identity,
+      startedWallMs: openedWallMs,
+      ...this.#proofOf(joining),
+    }
     return {
       compares: [unchanged(at.session, undefined), unchanged(at.instance, holder)],
       success: [
@@ -201,7 +209,7 @@ export class SessionLog {
     const member = this.#member.status().identity.memberId
     const counted = attempt > 0 ? { attempt } : {}
     const record: SessionRecord = { ...before, ...counted, identity, attachment: before.attachment + 1, member }
-    const renamed = this.#instanceChange(namespace, id, before, identity)
+    const renamed = this.#instanceChange(joining, id)
     return {
       compares: [unchanged(key, kv), ...renamed.compares],
       success: [putOf(key, encodeRecord('session', record), id), ...renamed.success],
@@ -217,14 +225,20 @@ export class SessionLog {
       : new KeeperError('E_SESSION_UNKNOWN', 'the session ended or never was')
   }
 
-  /** The change of the instance record, which is needed when labels or addresses changed. */
-  #instanceChange(namespace: string, id: bigint, before: SessionRecord, identity: ProcessIdentity) {
-    const key = instanceKey(namespace, identity)
+  /** The scheduler asks the access file which roles the host of an agent may run. */
+  #proofOf({ identity, principals }: JoiningSession): Pick<InstanceRecord, 'principals'> {
+    const isAgent = `${identity.cluster}/${identity.role}` === AGENT_ROLE
+    return isAgent && this.#member.store.clusterVersion() >= hostRightsSince ? { principals } : {}
+  }
+
+  /** The change of the instance record, which is needed when labels, addresses or an agent's principals changed. */
+  #instanceChange(joining: JoiningSession, id: bigint) {
+    const key = instanceKey(joining.namespace, joining.identity)
     const kv = this.#get(key)
     const known = kv && decodeRecord('instance', kv.value)
-    if (!kv || known?.session !== String(id) || JSON.stringify(before.identity) === JSON.stringify(identity))
-      return { compares: [], success: [] }
-    const record: InstanceRecord = { ...known, identity }
+    if (!kv || known?.session !== String(id)) return { compares: [], success: [] }
+    const record: InstanceRecord = { ...known, identity: joining.identity, ...this.#proofOf(joining) }
+    if (JSON.stringify(record) === JSON.stringify(known)) return { compares: [], success: [] }
     return { compares: [unchanged(key, kv)], success: [putOf(key, encodeRecord('instance', record), id)] }
   }
 

@@ -37,10 +37,16 @@ export function checkText(what: string, text: string, limits: SessionLimits): vo
   if (control.test(text)) bad(what, 'has a control character')
 }
 
-/** Labels or addresses. Throws E_BAD_NAME. */
-export function checkMap(what: string, map: Readonly<Record<string, string>>, limits: SessionLimits): void {
+/** Labels or addresses. The keys `uncounted` may come on top of the limit. Throws E_BAD_NAME. */
+export function checkMap(
+  what: string,
+  map: Readonly<Record<string, string>>,
+  limits: SessionLimits,
+  uncounted: readonly string[] = [],
+): void {
   const entries = Object.entries(map)
-  if (entries.length > limits.labelsMax) bad(`${what}s`, `are more than ${limits.labelsMax}`)
+  if (entries.filter(([key]) => !uncounted.includes(key)).length > limits.labelsMax)
+    bad(`${what}s`, `are more than ${limits.labelsMax}`)
   for (const [key, value] of entries) {
     if (key === '') bad(what, 'has no name')
     checkText(`${what} name`, key, limits)

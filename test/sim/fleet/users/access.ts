@@ -1,5 +1,7 @@
 import type { services } from '@keeper/proto'
 import { type AccessLine, tokenHash } from '../../../../keeper/src/model/records/access.js'
+import { AGENT_ROLE } from '../../../../keeper/src/model/records/deploy.js'
+import { decodeRecord } from '../../../../keeper/src/model/records.js'
 import type { Keeper } from '../../../../sdk/src/keeper.js'
 import { pick } from '../../swarm.js'
 import { Computer } from '../computer.js'
@@ -65,13 +67,19 @@ export class Access implements Users {
       'a guest joins as a room': () => this.#joinAsRoom(),
       'keeper token revoke': () => fleet.operator.call('access', 'RevokeToken', { name: 'former' }),
     }
+    // An agent gets the secrets of its processes, to mask their logs.
+    const hostsOfRooms = new Set<string>()
     fleet.onDelivery = (to, bytes) => {
       const isInAudience = to?.role === 'push/room' && to.computer !== this.#computer
-      if (!isInAudience && has(bytes, SECRET)) fleet.fail('secrets', `the secret reached ${to ?? 'an operator'}`)
+      const isItsAgent = to?.role === AGENT_ROLE && hostsOfRooms.has(to.computer.name)
+      if (!isInAudience && !isItsAgent && has(bytes, SECRET))
+        fleet.fail('secrets', `the secret reached ${to ?? 'an operator'}`)
     }
     fleet.onEntry.add((_changes, { events }) => {
       for (const { kv } of events) {
         const key = Buffer.from(kv.key)
+        if (has(key, '/placement/push/room/') && kv.value.length > 0)
+          hostsOfRooms.add(decodeRecord('placement', kv.value).host)
         if (has(kv.value, SECRET)) fleet.fail('secrets', `${key} has the secret in plain text`)
         if (has(key, FORBIDDEN) || has(kv.value, FORBIDDEN)) fleet.fail('access', `a guest has written ${key}`)
       }

@@ -29,7 +29,7 @@ const text = (description: string, pattern = '.'): object => ({
   maxLength: 2_048,
 })
 
-const argument = { type: ['string', 'number', 'boolean'], pattern: '^[^\\x00]*$', maxLength: limits.programBytesMax }
+const argument = { type: ['string', 'number', 'boolean'], pattern: '^[^\\x00]*$', maxLength: limits.programCharsMax }
 
 /** The keys of a role file that agents and the scheduler read. */
 export const deployProperties = {
@@ -161,8 +161,8 @@ export function deployFaults(name: string, value: Json): SchemaFault[] {
   } = deploy as Partial<Program> & { at?: string; timeZone?: string }
   if (name.split('/').length !== 4) refuse('', 'a role with deploy lies at _keeper/roles/CLUSTER/ROLE')
   else if (name.startsWith('_keeper/roles/_')) refuse('', 'agents do not run Keeper’s own roles')
-  if (JSON.stringify(deploy).length > limits.programBytesMax)
-    refuse('', `deploy has more than ${limits.programBytesMax} bytes`)
+  if (JSON.stringify(deploy).length > limits.programCharsMax)
+    refuse('', `deploy has more than ${limits.programCharsMax} characters`)
   for (const pointer of secretsOf([deploy]).flatMap(({ pointers }) => pointers))
     if (pointer === '/artefact/from') refuse(pointer, 'a secret may not stand in the URL: name it in artefact.login')
     else if (pointer !== '/artefact/login')

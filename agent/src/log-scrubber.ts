@@ -1,0 +1,78 @@
+/**
+ * Overwrites the secrets in the files of a log. The relay cannot mask, because it runs on without an agent and must know no
+ * secret. A file keeps its size, so the relay and all cursors stay right.
+ */
+
+import { closeSync, fstatSync, openSync, readSync, writeSync } from 'node:fs'
+import { limits } from './limits.js'
+import { idOf, type Part, partsOf } from './log-reader.js'
+import { FILLER, MASK, type Mask } from './mask.js'
+
+/** The bytes in front of a short secret tell whether it is a word. */
+const CONTEXT_BYTES = 12
+
+export class LogScrubber {
+  readonly #file: string
+  #mask: Mask | undefined
+  /** By the id of a file: the offset up to which it has been searched. */
+  #done = new Map<string, number>()
+
+  constructor(file: string) {
+    this.#file = file
+  }
+
+  /** Searches a bounded part, the newest file first. A new mask begins anew. True if more is left. Never throws. */
+  step(mask: Mask): boolean {
+    try {
+      const parts = partsOf(this.#file)
+      const known = mask === this.#mask ? this.#done : undefined
+      const doneOf = ({ id, size }: Part, done = known?.get(id) ?? 0): number => (done > size ? 0 : done)
+      this.#done = new Map(parts.map((part) => [part.id, doneOf(part)]))
+      this.#mask = mask
+      let room: number = limits.scrubBytes
+      for (const [age, part] of parts.entries()) {
+        const from = this.#done.get(part.id) ?? 0
+        const to = Math.min(part.size, from + room)
+        if (to > from) scrub(mask, part, parts[age + 1], from, to)
+        this.#done.set(part.id, to)
+        room -= to - from
+      }
+      return room === 0
+    } catch {
+      // The relay has renamed a file, or the disk refuses. The next step tries again.
+      return false
+    }
+  }
+}
+
+/** A secret may begin before `from`, also in the older file. */
+function scrub(mask: Mask, part: Part, older: Part | undefined, from: number, to: number): void {
+  const start = from - mask.longestBytes - CONTEXT_BYTES
+  const ranges = [
+    ...(older && start < 0 ? [{ part: older, from: Math.max(0, older.size + start), to: older.size }] : []),
+    { part, from: Math.max(0, start), to: Math.min(part.size, to + 1) },
+  ]
+  const pieces: { descriptor: number; from: number; bytes: Buffer }[] = []
+  try {
+    for (const range of ranges) {
+      const descriptor = openSync(range.part.file, 'r+')
+      const bytes = Buffer.alloc(range.to - range.from)
+      pieces.push({ descriptor, from: range.from, bytes })
+      if (idOf(fstatSync(descriptor, { bigint: true })) !== range.part.id) throw new Error('it was renamed')
+      readSync(descriptor, bytes, 0, bytes.length, range.from)
+    }
+    const all = Buffer.concat(pieces.map(({ bytes }) => bytes))
+    const end = all.length - (Math.min(part.size, to + 1) - to)
+    const spans = mask.find(all).filter(([, last]) => last > end - (to - from) && last <= end)
+    for (const [first, last] of spans) all.fill(FILLER, first, last)
+    for (const [first, last] of spans) if (all[first - 1] !== FILLER) all.write(MASK.slice(0, last - first), first)
+    let at = 0
+    for (const { descriptor, from: offset, bytes } of pieces) {
+      const scrubbed = all.subarray(at, at + bytes.length)
+      if (!scrubbed.equals(bytes)) writeSync(descriptor, scrubbed, 0, scrubbed.length, offset)
+      at += bytes.length
+    }
+  } finally {
+    for (const { descriptor } of pieces) closeSync(descriptor)
+  }
+}

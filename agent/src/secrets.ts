@@ -1,0 +1,31 @@
+/** The secrets of the names on this host, by which the agent masks its own files. They stay in memory. */
+
+import { limits } from './limits.js'
+import { Mask } from './mask.js'
+
+export class Secrets {
+  readonly #known = new Map<string, { readonly values: readonly string[]; readonly mask: Mask }>()
+
+  /** The earlier values stay, because the process may still have them. */
+  add(path: string, given: readonly string[]): void {
+    const before = this.#known.get(path)?.values ?? []
+    if (given.every((value) => before.includes(value))) return
+    const former = before.filter((value) => !given.includes(value)).slice(-limits.formerSecretsMax)
+    const values = [...former, ...given]
+    this.#known.set(path, { values, mask: new Mask(values) })
+  }
+
+  forget(path: string): void {
+    this.#known.delete(path)
+  }
+
+  /** Undefined for a name without secrets. */
+  maskOf(path: string): Mask | undefined {
+    return this.#known.get(path)?.mask
+  }
+
+  /** Call it before the text is cut. */
+  hide(path: string, text: string): string {
+    return (text && this.maskOf(path)?.text(text)) || text
+  }
+}

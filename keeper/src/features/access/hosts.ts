@@ -1,0 +1,59 @@
+/** The roles that a host may run: `on` of the lines that let its agent in. */
+
+import { limits } from '../../base/limits.js'
+import type { AccessLine } from '../../model/records/access.js'
+import type { AccessGate } from './gate.js'
+import { fits, Grants, linesOf } from './policy.js'
+import type { HostRights, HostRule } from './types.js'
+
+const unlimited: HostRights = { on: undefined, mayRun: () => true, bars: () => false }
+
+/** The lines that make a client with these principals the agent of the host, if no other line shuts it out. */
+const agentLines = (lines: readonly AccessLine[], host: string, principals: readonly string[]): AccessLine[] =>
+  lines.filter(
+    (line) => principals.some((one) => fits(line.who, one)) && new Grants([line], principals).lineFor('agent', host),
+  )
+
+/** The first of these lines whose `on` covers the role. `on` means here what it means for every other permission. */
+const lineFor = (own: readonly AccessLine[], role: string): AccessLine | undefined =>
+  own.find((line) => new Grants([{ ...line, who: '*', may: ['deploy'] }], ['']).lineFor('deploy', role))
+
+/** The line that lets the host of a principal run a role. */
+export const lineForHost = (lines: readonly AccessLine[], who: string, role: string): AccessLine | undefined =>
+  lineFor(agentLines(lines, who.slice(who.indexOf(':') + 1), [who]), role)
+
+/** What an agent with the name of the host can prove. */
+const namesakesOf = (host: string): string[] => [`token:${host}`, `cert:${host}`]
+
+/** A host whose last agent has no line is limited by the lines of its next one. */
+function rightsBy(lines: readonly AccessLine[], host: string, principals: readonly string[]): HostRights {
+  const proven = agentLines(lines, host, principals)
+  const isLetIn = proven.length > 0 && !new Grants(lines, principals).shutOutBy
+  const own = proven.length > 0 ? proven : agentLines(lines, host, namesakesOf(host))
+  const on = own.length > 0 && own.every((line) => line.on) ? own.flatMap((line) => line.on ?? []) : undefined
+  const covered = new Map<string, boolean>()
+  const bars = (role: string): boolean => {
+    if (!on) return false
+    if (covered.size >= limits.principalsCachedMax) covered.clear()
+    if (!covered.has(role)) covered.set(role, lineFor(own, role) !== undefined)
+    return !covered.get(role)
+  }
+  return { on, bars, mayRun: (role) => isLetIn && !bars(role) }
+}
+
+/** A host of which no principals are known counts as the token and the certificate with its name. */
+export function hostRule(gate: AccessGate): HostRule {
+  let known = { generation: gate.generation, hosts: new Map<string, HostRights>() }
+  return (host, principals = namesakesOf(host), accessFile = undefined) => {
+    if (accessFile) return rightsBy(linesOf(accessFile), host, principals)
+    const { lines, generation } = gate
+    if (!lines) return unlimited
+    if (known.generation !== generation || known.hosts.size > 2 * limits.hostsMax)
+      known = { generation, hosts: new Map() }
+    const key = JSON.stringify([host, principals])
+    const rights =
+      known.hosts.get(key) ?? (gate.rightsOf(principals).may('all', '') ? unlimited : rightsBy(lines, host, principals))
+    known.hosts.set(key, rights)
+    return rights
+  }
+}

@@ -1,0 +1,70 @@
+/**
+ * Pages of the log of a process, masked. A secret may lie across two pages, so the end of a page that may begin one waits in
+ * the cursor. The cursor is sealed: it may hold a part of a secret, and a client must not begin a page inside one.
+ */
+
+import type { LogPage } from '@keeper/agent'
+import { FILLER, MASK } from '@keeper/agent/mask'
+import type { LogsResponse } from '@keeper/proto'
+import { decodeText, encodeText } from '../../base/codec.js'
+import { KeeperError } from '../../base/errors.js'
+import type { SealingKeys } from '../../base/sealing.js'
+import type { Masking } from '../../session/wire/free-text.js'
+
+export interface LogSource {
+  readonly host: string
+  readonly path: string
+  readonly keys: SealingKeys | undefined
+  /** Asks the agent. The mask is at least as new as the page. */
+  read(cursor: string): Promise<{ readonly page: LogPage; readonly masking: Masking }>
+}
+
+interface Place {
+  /** The agent's; empty for the last lines. */
+  readonly cursor: string
+  /** Base64. */
+  readonly held: string
+}
+
+const start: Place = { cursor: '', held: '' }
+
+/** The cursor of another host means nothing here: the process has moved. */
+function placeOf({ host, path, keys }: LogSource, cursor: string): Place {
+  if (!keys) return cursor.startsWith(`${host}/`) ? { cursor: cursor.slice(host.length + 1), held: '' } : start
+  const [key = '', nonce = '', bytes = ''] = cursor.split('~')
+  try {
+    return JSON.parse(decodeText(keys.open({ key, nonce, bytes }, `logs ${host} ${path}`)))
+  } catch {
+    return start
+  }
+}
+
+function cursorOf({ host, path, keys }: LogSource, place: Place): string {
+  if (!keys) return `${host}/${place.cursor}`
+  const { key, nonce, bytes } = keys.seal(encodeText(JSON.stringify(place)), `logs ${host} ${path}`)
+  return [key, nonce, bytes].join('~')
+}
+
+/** Rejects as `source.read`, and E_SECRET_KEY when this keeper cannot open a secret of the process. */
+export async function readLogPage(source: LogSource, given: string): Promise<LogsResponse> {
+  const place = placeOf(source, given)
+  const { page, masking } = await source.read(place.cursor)
+  if (masking instanceof KeeperError)
+    throw new KeeperError(
+      masking.code,
+      `the log may hold a secret: ${masking.message}. Run keeper agent logs on ${source.host}`,
+    )
+  const bytes = joined(Buffer.from(place.held, 'base64'), Buffer.from(String(page.base64), 'base64'))
+  // The file before this one may be deleted, with the start of a secret.
+  const isOtherFile = place.cursor.split(':')[0] !== String(page.cursor).split(':')[0]
+  const { shown, held } = masking?.page(bytes, isOtherFile) ?? { shown: bytes, held: Buffer.alloc(0) }
+  const cursor = cursorOf(source, { cursor: String(page.cursor), held: held.toString('base64') })
+  return { text: shown, cursor, more: page.more === true }
+}
+
+/** The agent may have overwritten the secret in its file after the start of that secret was read. */
+function joined(held: Buffer, page: Buffer): Buffer {
+  const [rest = ''] = new RegExp(`^\\*{0,2}${String.fromCharCode(FILLER)}`).exec(page.toString('latin1', 0, 3)) ?? []
+  if (held.length === 0 || rest === '') return Buffer.concat([held, page])
+  return Buffer.concat([Buffer.from(MASK), page.subarray(rest.length)])
+}

@@ -1,0 +1,58 @@
+/** An agent speaks for many processes. Each of its texts is masked with the secrets of the one process that it is about. */
+
+import type { Fetched, Report, TrialResult } from '@keeper/agent'
+import { roleOf } from '../../model/process.js'
+import { readRecord } from '../../model/read.js'
+import { roleOfTrial } from '../../model/records/placing.js'
+import { labelsOf } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { labelsOfPath } from '../../model/selector.js'
+import { type Masking, maskFreeText } from '../../session/wire/free-text.js'
+import type { StoreReader } from '../../store/types.js'
+import { readDeployedRoles } from './roles.js'
+import type { Agent, ProcessSecrets } from './types.js'
+
+/** The labels that an agent gives a name or a role. */
+export const labelsOn = (store: StoreReader, host: string, path: string): Readonly<Record<string, string>> => ({
+  ...readRecord(store, namespace, 'host', host)?.record.labels,
+  host,
+  ...labelsOfPath(path),
+})
+
+/** A program with the SDK may have joined with further labels. */
+export function maskOfName(store: StoreReader, masks: ProcessSecrets, host: string, path: string): Masking {
+  const joined = (['instance', 'lastword'] as const).flatMap(
+    (kind) => readRecord(store, namespace, kind, path)?.record.identity ?? [],
+  )
+  return masks.of(namespace, labelsOn(store, host, path), ...joined.map(labelsOf))
+}
+
+export interface Said {
+  readonly runs: readonly Report[]
+  readonly fetched: readonly Fetched[]
+  readonly trials: readonly TrialResult[]
+}
+
+/** A masked copy of a report. It has nothing about roles that the host may not run. */
+export function maskedReport(store: StoreReader, masks: ProcessSecrets, { host, mayRun }: Agent, said: Said): Said {
+  const { runs, fetched, trials } = structuredClone(said)
+  const ofRoles = (roles: readonly string[]): Masking =>
+    masks.of(namespace, ...roles.map((role) => labelsOn(store, host, role)))
+  const own = {
+    runs: runs.filter(({ path }) => mayRun(roleOf(path))),
+    trials: trials.filter(({ id }) => mayRun(roleOfTrial(id))),
+    fetched: fetched.filter(({ artefact: { role } }) => role === undefined || mayRun(String(role))),
+  }
+  for (const run of own.runs) maskFreeText(run, () => maskOfName(store, masks, host, run.path))
+  for (const trial of own.trials) maskFreeText(trial, () => ofRoles([roleOfTrial(trial.id)]))
+  for (const one of own.fetched) maskFreeText(one, () => ofRoles(rolesOf(store, one).filter(mayRun)))
+  return own
+}
+
+/** Keepers before 0.7.0 do not tell an agent whose artefact it fetches. */
+const rolesOf = (store: StoreReader, { artefact }: Fetched): string[] =>
+  artefact.role !== undefined
+    ? [String(artefact.role)]
+    : [...readDeployedRoles(store).values()]
+        .filter(({ program, going }) => [program.artefact?.from, going?.from].includes(artefact.from))
+        .map(({ name }) => name)

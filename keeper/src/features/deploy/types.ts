@@ -1,0 +1,34 @@
+/** What the feature needs of others. */
+
+import type { SealingKeys } from '../../base/sealing.js'
+import type { Masking } from '../../session/wire/free-text.js'
+import type { HostRule } from '../access/types.js'
+import type { Platform } from '../feature.js'
+
+type Labels = Readonly<Record<string, string>>
+
+/** The secrets of processes, by their labels. */
+export interface ProcessSecrets {
+  of(namespace: string, ...labels: readonly Labels[]): Masking
+  /** The values that their configs have at present. */
+  present(namespace: string, labels: Labels): readonly string[]
+}
+
+export interface DeployOptions {
+  /** Puts the secrets into a text. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
+  fillSecrets(text: string): string
+  readonly masks: ProcessSecrets
+  readonly hostRule: HostRule
+  readonly sealingKeys?: SealingKeys | undefined
+}
+
+export type Deploying = Platform & DeployOptions
+
+/** An agent, as its connection has proven it. */
+export interface Agent {
+  readonly host: string
+  /** Its own word. */
+  readonly labels: Labels
+  /** By the access file as it is at the moment. */
+  mayRun(role: string): boolean
+}

@@ -1,0 +1,46 @@
+/** What `plan` and `apply` say of a change after which a role has no host, or must leave one. */
+
+import { bindingFault } from '@keeper/agent/programs'
+import { few } from '../../base/few.js'
+import { groupBy } from '../../base/lists.js'
+import { roleOf } from '../../model/process.js'
+import { ACCESS_CONFIG } from '../../model/records/access.js'
+import { NOT_ADMITTED } from '../../model/records/deploy.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { decodeRole, roleOfFile } from '../../model/role.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Change, HostRights, HostRule } from '../access/types.js'
+import { readAll, readHosts } from './fleet.js'
+import { fits } from './roles.js'
+
+export function hostWarnings(store: StoreReader, rule: HostRule, { namespace, records, blob }: Change): string[] {
+  const access = records.find(({ name }) => name === ACCESS_CONFIG)
+  const files = records.filter(({ name }) => roleOfFile(name) !== undefined)
+  if (namespace !== DEFAULT_NAMESPACE || access?.removed || (!access && files.length === 0)) return []
+  const [hosts, abilities] = [readHosts(store), readAll(store, 'ability')]
+  const accessFile = access && blob(access.variants[0]?.hash ?? '')
+  const rights = new Map([...hosts].map(([name, { principals }]) => [name, rule(name, principals, accessFile)]))
+  const homeless = files.flatMap((file) => {
+    const role = roleOfFile(file.name) ?? ''
+    const { deploy } = decodeRole(file, blob)
+    if (!deploy?.count) return []
+    const faults = [...hosts].flatMap(([name, host]) => {
+      if (!fits(deploy, name, host)) return []
+      const ability = abilities.get(name)
+      const fault = ability && bindingFault(ability, role, deploy.program)
+      return [rights.get(name)?.mayRun(role) ? fault && `${name}: ${fault}` : NOT_ADMITTED]
+    })
+    if (faults.length === 0 || faults.includes(undefined)) return []
+    return [`${role} has no host: ${faults.find((one) => one !== NOT_ADMITTED) ?? NOT_ADMITTED}`]
+  })
+  return [...homeless, ...(access ? evictions(store, rights) : [])]
+}
+
+function evictions(store: StoreReader, rights: ReadonlyMap<string, HostRights>): string[] {
+  const barred = [...readAll(store, 'placement')].filter(([path, { host }]) => rights.get(host)?.bars(roleOf(path)))
+  return Array.from(
+    groupBy(barred, ([path]) => roleOf(path)),
+    ([role, all]) =>
+      `${role} stops at once on ${few([...new Set(all.map(([, { host }]) => host))])}, because \`on\` of the agent's line does not cover it`,
+  )
+}
