@@ -44,3 +44,12 @@ test('sound lines, and those that the schema refuses, are not doubted', () => {
   ]
   expect(doubtsOf(lines)).toEqual([])
 })
+
+test('a wider line for the same host voids `on`', () => {
+  const lines = [
+    { who: 'cert:*.hosts', may: ['agent'] },
+    { who: 'cert:h7.hosts', may: ['agent'], on: ['push/'] },
+    { who: 'cert:h8', may: ['agent'], on: ['push/'] },
+  ]
+  expect(doubtsOf(lines)).toMatchObject([{ line: 1, message: expect.stringContaining('cert:*.hosts') }])
+})

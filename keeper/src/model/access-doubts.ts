@@ -1,6 +1,6 @@
 /** The parts of an access file that have no effect, or not the one that they seem to have. Pure. */
 
-import { type AccessLine, kindOf, type NameKind, type Permission } from './records/access.js'
+import { type AccessLine, fits, kindOf, type NameKind, type Permission } from './records/access.js'
 
 export interface Doubt {
   /** Index of the line. */
@@ -23,14 +23,13 @@ const permissionsOn: Readonly<Record<NameKind | 'plain', readonly Permission[]>>
 }
 
 /** `lines` need not fit the schema. */
-export const doubtsOf = (lines: readonly unknown[]): Doubt[] =>
-  lines.flatMap((one, line) =>
-    (isLine(one) ? [...invisible(one), ...ofWho(one), ...ofAs(one), ...ofOn(one)] : []).map(([at, message]) => ({
-      line,
-      at,
-      message,
-    })),
+export function doubtsOf(lines: readonly unknown[]): Doubt[] {
+  const wide = lines.filter(isLine).filter(({ may, on }) => !on && may.includes('agent'))
+  const partsOf = (one: AccessLine): Part[] => [invisible, ofWho, ofAs, ofOn].flatMap((check) => check(one))
+  return lines.flatMap((one, line) =>
+    (isLine(one) ? [...partsOf(one), ...ofHost(one, wide)] : []).map(([at, message]) => ({ line, at, message })),
   )
+}
 
 function isLine(value: unknown): value is AccessLine {
   const { who, may, on = [], as = '' } = (value ?? {}) as Partial<AccessLine>
@@ -103,6 +102,12 @@ function ofOn({ may, on }: AccessLine): Part[] {
         ],
   )
   return names.length > 0 ? names : unused
+}
+
+/** `wide`: the lines that let a host run every role. */
+function ofHost({ who, may, on }: AccessLine, wide: readonly AccessLine[]): Part[] {
+  const wider = on && may.includes('agent') ? wide.find((one) => fits(one.who, who)) : undefined
+  return wider ? [['/on', `\`on\` does not limit this host: the line of ${wider.who} lets it run every role`]] : []
 }
 
 /** Why nothing has this name. */

@@ -1,9 +1,9 @@
 /** The roles that a host may run: `on` of the lines that let its agent in. */
 
 import { limits } from '../../base/limits.js'
-import type { AccessLine } from '../../model/records/access.js'
+import { type AccessLine, fits } from '../../model/records/access.js'
 import type { AccessGate } from './gate.js'
-import { fits, Grants, linesOf } from './policy.js'
+import { Grants, hostOf, linesOf } from './policy.js'
 import type { HostRights, HostRule } from './types.js'
 
 const unlimited: HostRights = { on: undefined, mayRun: () => true, bars: () => false }
@@ -20,7 +20,7 @@ const lineFor = (own: readonly AccessLine[], role: string): AccessLine | undefin
 
 /** The line that lets the host of a principal run a role. */
 export const lineForHost = (lines: readonly AccessLine[], who: string, role: string): AccessLine | undefined =>
-  lineFor(agentLines(lines, who.slice(who.indexOf(':') + 1), [who]), role)
+  lineFor(agentLines(lines, hostOf(who), [who]), role)
 
 /** What an agent with the name of the host can prove. */
 const namesakesOf = (host: string): string[] => [`token:${host}`, `cert:${host}`]

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { AccessLine, Permission } from '../../model/records/access.js'
-import { fits, Grants } from './policy.js'
+import { fits } from '../../model/records/access.js'
+import { Grants } from './policy.js'
 import { nameOfKeys } from './rules.js'
 
 const lines: AccessLine[] = [

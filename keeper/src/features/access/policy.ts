@@ -1,6 +1,6 @@
 /** What the lines of an access file allow. Pure. */
 
-import { type AccessLine, kindOf, type Permission, permissions } from '../../model/records/access.js'
+import { type AccessLine, fits, kindOf, type Permission, permissions } from '../../model/records/access.js'
 import { isOwnFile } from '../../model/sources.js'
 
 const ROLES = '_keeper/roles/'
@@ -12,20 +12,6 @@ export function needed(permission: Permission, name: string): readonly [Permissi
   if (!name.startsWith('_keeper/') || ownProcesses.test(name) || isOwnFile(name)) return [permission, name]
   if (name.startsWith(ROLES)) return [permission === 'publish' ? 'deploy' : permission, name.slice(ROLES.length)]
   return ['all', '']
-}
-
-/** Does the principal fit `who`, where `*` stands for any text? */
-export function fits(who: string, principal: string): boolean {
-  const [first = '', ...parts] = who.split('*')
-  const last = parts.pop()
-  if (last === undefined) return who === principal
-  let at = first.length
-  for (const part of parts) {
-    const found = principal.indexOf(part, at)
-    if (found < 0) return false
-    at = found + part.length
-  }
-  return principal.startsWith(first) && principal.endsWith(last) && at <= principal.length - last.length
 }
 
 /** The permissions of one client. A look-up takes one step for each part of the name, however many lines there are. */

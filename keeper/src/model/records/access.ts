@@ -58,3 +58,17 @@ export const principalOf = (author: string): string =>
 
 /** Did this principal write the author? All authors without one count as the same client. */
 export const isBy = (author: string, principal: string): boolean => principalOf(author) === principalOf(principal)
+
+/** Does the principal fit `who`, where `*` stands for any text? */
+export function fits(who: string, principal: string): boolean {
+  const [first = '', ...parts] = who.split('*')
+  const last = parts.pop()
+  if (last === undefined) return who === principal
+  let at = first.length
+  for (const part of parts) {
+    const found = principal.indexOf(part, at)
+    if (found < 0) return false
+    at = found + part.length
+  }
+  return principal.startsWith(first) && principal.endsWith(last) && at <= principal.length - last.length
+}
