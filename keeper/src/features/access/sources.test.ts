@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ApplyHeader, ApplyResponse__Output, PublishResult__Output } from '@keeper/proto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { limits } from '../../base/limits.js'
 import { KeeperClient, type ServiceName } from '../../cli/client/client.js'
 import type { Context } from '../../cli/client/context.js'
 import { baseOf, fetchFiles } from '../../cli/client/live-files.js'
@@ -143,6 +144,8 @@ test('a reference to another source gets the error of one to nothing', async () 
 test('in a shared repository a team keeps its references, and adds none to what it may not read', async () => {
   await expect(get('shop', '_shared/redis')).rejects.toMatchObject(denied)
   expect((await edit('shop', 'shop/api', `redis: ${ref('_shared/redis#/addr')}\nn: 1`)).changed).toBe(true)
+  const many = Array.from({ length: limits.diagnosticsMax }, () => `- ${ref('_shared/redis#/addr')}\n`).join('')
+  expect((await edit('shop', 'shop/api', `all:\n${many}- ${ref('_shared/redis#/password')}`)).ok).toBe(false)
   for (const target of ['_shared/redis#/password', '_shared/redis', '_keeper/settings', 'talk/api']) {
     const { diagnostics } = await edit('shop', 'shop/api', `redis: ${ref(target)}`)
     expect(
@@ -191,6 +194,14 @@ test('a team neither joins nor squats on the source of another team', async () =
   await expect(apply('push', 'gone', { '_shared/redis.yaml': 'n: 1' })).rejects.toThrow(lacks('gone'))
   expect(await apply('chat', 'gone', { '_shared/redis.yaml': 'n: 1' })).toEqual(['_shared/redis@gone'])
   await expect(get('push', '_shared/redis@gone')).rejects.toMatchObject(denied)
+})
+
+test('a source name that a team has given up opens nothing of its next user', async () => {
+  await apply('chat', 'reused', { 'news/api.yaml': 'n: 1' })
+  await apply('chat', 'reused', {})
+  await apply('shop', 'reused', { '_shared/key.yaml': 'n: 1' })
+  expect(await get('shop', '_shared/key')).toEqual({ n: 1 })
+  await expect(get('chat', '_shared/key@reused')).rejects.toMatchObject(denied)
 })
 
 test('a team moves its source, with the own files', async () => {

@@ -64,11 +64,17 @@ export function lackedSource(asker: SourceAsker, grants: Grants, use: SourceUse)
 /** The permission on the source as a whole, and so on its own files. */
 function mayWhole(asker: SourceAsker, grants: Grants, permission: Permission, source: string): boolean {
   if (asker.isReserved(`${SOURCE}${source}`)) return grants.lineFor(permission, `${SOURCE}${source}`) !== undefined
-  const found = catalogOf(asker.store).contentsOf(source)
-  if (found.length === 0) return permission === 'publish' && mayFound(asker, grants, permission, source)
-  const filled = found.filter((content) => content.configs.length > 0 || content.ownFiles.length > 0)
-  return (filled.length > 0 ? filled : found).every((content) => content.isAllFor(asker, grants, permission))
+  const catalog = catalogOf(asker.store)
+  const found = catalog.contentsOf(source)
+  const filled = found.filter(isFilled)
+  // A source without any file is free, like one that has never published.
+  if (filled.length === 0 && !catalog.hasOwnFiles(source))
+    return permission === 'publish' && mayFound(asker, grants, permission, source)
+  const deciding = filled.length > 0 ? filled : found
+  return deciding.length > 0 && deciding.every((content) => content.isAllFor(asker, grants, permission))
 }
+
+const isFilled = ({ prefixes }: Content): boolean => prefixes.size > 0
 
 /** Teams may share one repository, so the permission on one of its configs is enough to publish as the source. */
 function mayJoinIn(asker: SourceAsker, grants: Grants, permission: Permission, use: SourceUse): boolean {
@@ -170,8 +176,8 @@ class Catalog {
   /** A source whose first change set is parked has the configs of that change set. */
   contentsOf(source: string): Content[] {
     const published = this.#entries.flatMap((one) => (one.source === source ? one.content : []))
-    if (published.length > 0) return published
-    return this.#namespaces.flatMap((namespace) =>
+    if (published.some(isFilled)) return published
+    const parked = this.#namespaces.flatMap((namespace) =>
       readRecords(this.#store, namespace, 'pending')
         .filter(({ record }) => record.source === source && !record.intervention)
         .map(({ record: { changes, author } }) => {
@@ -179,6 +185,7 @@ class Catalog {
           return new Content(namespace, names, [author])
         }),
     )
+    return [...parked, ...published]
   }
 
   ownerOf(namespace: string, prefix: string): string | undefined {

@@ -9,6 +9,7 @@ import type { ConfigRecord } from '../../../model/records/config.js'
 import { plainName, SETTINGS_CONFIG } from '../../../model/sources.js'
 import type { Rights } from '../../../session/rights.js'
 import { nameOf } from '../compile/source/naming.js'
+import { isError } from '../compile/text/finding.js'
 import type { CompileOutput, Diagnostic, SourceFile, SourceTree } from '../compile/types.js'
 import { sourceFinder } from '../records/owners.js'
 import type { EditRequest, PublishView } from '../types.js'
@@ -47,14 +48,19 @@ export async function compileEdit(view: PublishView, request: Edit): Promise<Com
   // Compiled without their targets, the files tell their references and show no value.
   const alone = await compile(treeOf(edited, files))
   const refs = alone.diagnostics.flatMap(({ missingRef }) => missingRef?.name ?? [])
-  if (alone.code !== undefined || alone.diagnostics.length >= limits.diagnosticsMax) {
-    // The list of references is not whole.
-    if (alone.code !== undefined || ![...scope.keys()].every(mayRead)) return alone
-    refs.push(...scope.keys())
+  const refusal = (found: readonly Diagnostic[]): CompileOutput => ({
+    ...alone,
+    diagnostics: shown(found, edited, mayRead),
+  })
+  if (alone.code !== undefined) return refusal(alone.diagnostics)
+  if (alone.diagnostics.filter(isError).length >= limits.diagnosticsMax - 1) {
+    // The list of references is cut, so the edit may refer to any config.
+    if (![...scope.keys()].every(mayRead)) return refusal(alone.diagnostics)
+    for (const name of scope.keys()) refs.push(name)
   }
   if (!refs.every(mayRead)) {
     const forbidden = newRefs(await compile(treeOf(edited, [])), alone).filter(({ name }) => !mayRead(name))
-    if (forbidden.length > 0) return { ...alone, diagnostics: forbidden.map(({ diagnostic }) => diagnostic) }
+    if (forbidden.length > 0) return refusal(forbidden.map(({ diagnostic }) => diagnostic))
   }
   const storedName = (name: string): string => scope.get(name)?.name ?? name
   const changing = new Set([...withDependents([...edited].map(storedName), [...scope.values()])].map(plainName))
@@ -111,7 +117,7 @@ function shown(
   // The settings name configs that a part of the source lacks.
   const relevant = all.filter(({ rule }) => rule !== 'settings/unused' || edited.has(SETTINGS_CONFIG))
   const readable = relevant.filter(isReadable)
-  if (!relevant.some((one) => one.severity === 'error' && !isReadable(one))) return readable
+  if (!relevant.some((one) => isError(one) && !isReadable(one))) return readable
   const message = 'with this edit, a config of the source that you may not read has an error'
   return [...readable, { severity: 'error', rule: 'edit/hidden', file: '', message }]
 }

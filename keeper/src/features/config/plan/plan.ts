@@ -130,10 +130,7 @@ function propose(
     output.configs.map((config) => [config.name, digestOf(config)]),
   )
   // An edit has also changed the configs that depend on the held one.
-  const dependents = withDependents(
-    options.release.filter((name) => view.hold(name)),
-    output.configs,
-  )
+  const dependents = withDependents(options.release, output.configs)
   const isReleased = (name: string): boolean =>
     options.release.includes(name) || (dependents.has(name) && !view.hold(name))
   const claimed = output.configs.filter(

@@ -8,7 +8,7 @@ import { KeeperError } from '../../../base/errors.js'
 import { few } from '../../../base/few.js'
 import { limits } from '../../../base/limits.js'
 import type { Stored } from '../../../model/read.js'
-import { ACCESS_CONFIG } from '../../../model/records/access.js'
+import { ACCESS_CONFIG, principalOf } from '../../../model/records/access.js'
 import type { PublishedTree, SourceRecord } from '../../../model/records/config.js'
 import { isOwnFile, prefixesOf, prefixOf, qualifierOf, type SourcesView, sourceOf } from '../../../model/sources.js'
 import type { Owners, PublishOptions, PublishView } from '../types.js'
@@ -125,7 +125,13 @@ export function sourceRecord(
 ): SourceRecord {
   const since = prefixesOf({ published }).map((prefix) => [prefix, before?.since?.[prefix] ?? { wallMs, author }])
   const newest: PublishedTree = { place: place ?? '', tree, gitCommit, author, wallMs }
-  const older = (before?.trees ?? []).filter((one, at) => at > 0 || one.tree !== tree || one.gitCommit !== gitCommit)
+  // A source without configs is for those who published it, so a name that was given up forgets its publishers.
+  const isReused =
+    Object.keys(before?.published ?? {}).length === 0 &&
+    principalOf(before?.trees?.[0]?.author ?? '') !== principalOf(author)
+  const older = (isReused ? [] : (before?.trees ?? [])).filter(
+    (one, at) => at > 0 || one.tree !== tree || one.gitCommit !== gitCommit,
+  )
   return {
     v: 1,
     published,
