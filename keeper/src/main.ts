@@ -173,6 +173,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
     onOutcome: config.onOutcome,
     onPublished: config.onPublished,
     credentialFor: access.credentialFor,
+    maskOf: (process) => config.maskOfProcess(process),
     ready: () => untilReady(isReady, clock),
     published: () => config.firstOutcome,
     failed: member.halted,

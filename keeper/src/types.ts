@@ -9,6 +9,7 @@ import type { Published, SourceOutcome } from './features/config/types.js'
 import type { ZooKeeperOptions } from './features/zookeeper/types.js'
 import type { Member } from './node/types.js'
 import type { LedgerEntry } from './session/types.js'
+import type { Masking } from './session/wire/free-text.js'
 
 export interface KeeperOptions {
   /** This member's name; its data folder remembers it. */
@@ -84,6 +85,8 @@ export interface RunningKeeper {
   onPublished(listener: (published: Published) => void): () => void
   /** A token with which one process, `cluster/role/instance`, may join. It replaces the one before. */
   credentialFor(process: string): string
+  /** The secrets of such a process. */
+  maskOf(process: string): Masking
   /** Resolves once there is a leader and requests are served. */
   ready(): Promise<void>
   /** Resolves once the watched directory was taken for the first time, published or refused; at once without one. */

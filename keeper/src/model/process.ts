@@ -8,6 +8,7 @@ import { readPaths, readRecord } from './read.js'
 import type { LifeRecord, LifeStateName, StoppedRecord } from './records/control.js'
 import type { PlacementRecord, RunRecord } from './records/deploy.js'
 import type { FinalStateRecord, InstanceRecord, ProcessIdentity, SessionRecord } from './records/process.js'
+import { labelsOf } from './records/process.js'
 import type { RecordKind, RecordTypes } from './records.js'
 import { DEFAULT_NAMESPACE } from './records.js'
 
@@ -103,3 +104,9 @@ export function heldSlotOf({ life }: Process): { readonly number: number; readon
 /** Is this the final state of a process that lost its name while it was connected, and so may still run? */
 export const isFenced = ({ why, wasConnected, endedWallMs }: FinalStateRecord, nowMs: number): boolean =>
   why === 'replaced' && wasConnected === true && nowMs - endedWallMs <= limits.fencedShownMs
+
+/** The labels of the session of a name, and those of the one that ended last. */
+export const readJoinedLabels = (store: StoreReader, path: string): Record<string, string>[] =>
+  (['instance', 'lastword'] as const)
+    .flatMap((kind) => readRecord(store, DEFAULT_NAMESPACE, kind, path)?.record.identity ?? [])
+    .map(labelsOf)

@@ -221,20 +221,22 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
 
 async function runBeside(
   file: string,
-  { name, addresses, credentialFor }: RunningKeeper,
-  { logger = silentLogger }: KeeperOptions,
+  { name, addresses, credentialFor, maskOf }: RunningKeeper,
+  { logger = silentLogger, sealingKeys }: KeeperOptions,
 ) {
   const { BesideKeeper } = await import('../run/beside-keeper.js')
   const { host, port } = parseHostPort(addresses.client)
   const endpoint = hostPortOf(isAnyAddress(host) ? 'localhost' : host, port)
   const { KEEPER_CLUSTER, KEEPER_ROLE } = process.env
-  const KEEPER_TOKEN = credentialFor(`${KEEPER_CLUSTER || '_keeper'}/${KEEPER_ROLE || 'strategies'}/${name}`)
+  const path = `${KEEPER_CLUSTER || '_keeper'}/${KEEPER_ROLE || 'strategies'}/${name}`
+  const KEEPER_TOKEN = credentialFor(path)
   const beside = new BesideKeeper({
     file,
     endpoint,
     name,
     logger,
     env: { ...process.env, KEEPER_TOKEN, KEEPER_TOKEN_FILE: '' },
+    maskingOf: sealingKeys && (() => maskOf(path)),
   })
   beside.start()
   return beside

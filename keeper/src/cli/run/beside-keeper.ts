@@ -5,6 +5,8 @@ import { resolve } from 'node:path'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
 import { threadFile } from '../../base/thread-file.js'
+import type { Masking } from '../../session/wire/free-text.js'
+import { passMasked } from './masked-output.js'
 
 export interface BesideOptions {
   readonly file: string
@@ -14,6 +16,8 @@ export interface BesideOptions {
   readonly name: string
   readonly logger: Logger
   readonly env: NodeJS.ProcessEnv
+  /** The secrets of the process. Absent for a keeper that has no key to open any. */
+  readonly maskingOf?: (() => Masking) | undefined
 }
 
 /** Runs the users' module as a process of its own beside a keeper, and starts it again when it ends. */
@@ -29,15 +33,22 @@ export class BesideKeeper {
   }
 
   start(): void {
-    const { file, logger } = this.#options
+    const { file, logger, maskingOf } = this.#options
+    const output = maskingOf ? 'pipe' : 2
     const startedAt = performance.now()
     // What it prints goes where the log goes: the keeper's own output is for programs.
     const child = spawn(
       process.execPath,
       [`--max-old-space-size=${limits.runHeapMegabytes}`, threadFile(import.meta.url, 'module'), resolve(file)],
-      { stdio: ['ignore', 2, 2, 'ipc'], env: this.#env() },
+      { stdio: ['ignore', output, output, 'ipc'], env: this.#env() },
     )
     this.#child = child
+    for (const stream of [child.stdout, child.stderr]) {
+      if (!stream || !maskingOf) continue
+      passMasked(stream, maskingOf, (bytes) => process.stderr.write(bytes))
+      // A child of the module may keep the pipe open.
+      child.once('exit', () => setTimeout(() => stream.destroy(), limits.runPauseFirstMs).unref())
+    }
     // A busy module must not take the processor from the keeper.
     if (child.pid !== undefined) lower(child.pid)
     this.#watch(child)

@@ -4,9 +4,12 @@ import type { KeeperError } from '../../base/errors.js'
 import { author, placeOf } from '../../base/host.js'
 import { Listeners } from '../../base/listeners.js'
 import type { SealingKeys } from '../../base/sealing.js'
+import { readJoinedLabels } from '../../model/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { labelsOfPath } from '../../model/selector.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import type { SessionHub } from '../../session/hub/hub.js'
+import type { Masking } from '../../session/wire/free-text.js'
 import type { CheckChange } from '../access/types.js'
 import type { ProcessSecrets } from '../deploy/types.js'
 import type { Feature, Platform } from '../feature.js'
@@ -58,6 +61,8 @@ export interface ConfigFeature extends Feature {
   /** A text of a role file with its secrets. Throws E_SECRET_UNKNOWN, E_SECRET_KEY, E_CORRUPT. */
   fillSecrets(text: string): string
   readonly masks: ProcessSecrets
+  /** Of `cluster/role/instance`, with the labels of its session if it has one. */
+  maskOfProcess(path: string): Masking
   readonly forProblems: Pick<ProblemSources, 'unapplied' | 'sessionsOf' | 'readerRows' | 'canUndo'>
   /** The directory that this member watches, if it has one. */
   watched(): readonly SourceState[]
@@ -125,6 +130,8 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     status: configStatus(context),
     fillSecrets: (text) => new SecretValues(platform.member.store, sealingKeys).fillText(DEFAULT_NAMESPACE, text),
     masks: push.masks,
+    maskOfProcess: (path) =>
+      push.masks.of(DEFAULT_NAMESPACE, labelsOfPath(path), ...readJoinedLabels(platform.member.store, path)),
     ledger: (query) => push.ledger(query),
     onLedgerChange: (listener) => push.onLedgerChange(listener),
     onPublished: (listener) => published.add(listener),

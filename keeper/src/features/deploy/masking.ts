@@ -1,10 +1,9 @@
 /** An agent speaks for many processes. Each of its texts is masked with the secrets of the one process that it is about. */
 
 import type { Fetched, Report, TrialResult } from '@keeper/agent'
-import { roleOf } from '../../model/process.js'
+import { readJoinedLabels, roleOf } from '../../model/process.js'
 import { readRecord } from '../../model/read.js'
 import { roleOfTrial } from '../../model/records/placing.js'
-import { labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { labelsOfPath } from '../../model/selector.js'
 import { type Masking, maskFreeText } from '../../session/wire/free-text.js'
@@ -20,12 +19,8 @@ export const labelsOn = (store: StoreReader, host: string, path: string): Readon
 })
 
 /** A program with the SDK may have joined with further labels. */
-export function maskOfName(store: StoreReader, masks: ProcessSecrets, host: string, path: string): Masking {
-  const joined = (['instance', 'lastword'] as const).flatMap(
-    (kind) => readRecord(store, namespace, kind, path)?.record.identity ?? [],
-  )
-  return masks.of(namespace, labelsOn(store, host, path), ...joined.map(labelsOf))
-}
+export const maskOfName = (store: StoreReader, masks: ProcessSecrets, host: string, path: string): Masking =>
+  masks.of(namespace, labelsOn(store, host, path), ...readJoinedLabels(store, path))
 
 export interface Said {
   readonly runs: readonly Report[]

@@ -1,0 +1,21 @@
+import type { Readable } from 'node:stream'
+import { KeeperError } from '../../base/errors.js'
+import type { Masking } from '../../session/wire/free-text.js'
+
+/** Passes on the output of a process without its secrets. The end of a chunk that may begin one waits for the next chunk. */
+export function passMasked(output: Readable, maskingOf: () => Masking, write: (bytes: Buffer | string) => void): void {
+  let held: Buffer = Buffer.alloc(0)
+  output.on('data', (chunk: Buffer) => {
+    const [masking, bytes] = [maskingOf(), Buffer.concat([held, chunk])]
+    const page =
+      masking instanceof KeeperError
+        ? { shown: `output is hidden, because it may hold a secret: ${masking.message}\n`, held: Buffer.alloc(0) }
+        : (masking?.page(bytes, false) ?? { shown: bytes, held: Buffer.alloc(0) })
+    held = page.held
+    write(page.shown)
+  })
+  output.once('close', () => {
+    const masking = maskingOf()
+    if (held.length > 0 && !(masking instanceof KeeperError)) write(masking?.text(held.toString()) ?? held)
+  })
+}
