@@ -176,7 +176,7 @@ describe.each(ways)('installed by $name', ({ name, install, runner, isReleased }
     await expect(run(project, ...keeper, 'agent', 'ps', '--data-dir', project)).rejects.toThrow(answer)
   })
 
-  test('`keeper init` finds the peer dependencies of its library', async () => {
+  test('`keeper init` finds its library for certificates', async () => {
     await run(project, ...keeper, 'init', 'cluster', '--keepers', 'n1=10.0.0.1')
     expect(await readdir(join(project, 'cluster/n1'))).toContain('peers.pem')
   })
