@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js'
 import { isUnmanaged } from '../../model/process.js'
 import type { HostRecord } from '../../model/records/deploy.js'
 import { isSilent } from '../../model/records/deploy.js'
+import { ANONYMOUS } from '../../session/rights.js'
 import type { Fleet } from './fleet.js'
 
 /** The hosts whose records must change. A host is silent when its agent and all its processes are. */
@@ -17,14 +18,14 @@ export function changedHosts({ hosts, agents, names, nowMs }: Fleet, keepsPrinci
     const [before, agent] = [hosts.get(name), agents.get(name)]
     const state = agent ? 'up' : heard.has(name) ? 'no agent' : 'silent'
     if (state === 'silent' && isSilent(before)) continue
-    const principals = keepsPrincipals && (agent ?? before)?.principals
+    const principals = (agent ?? before)?.principals?.filter((one) => one !== ANONYMOUS) ?? []
     const host: HostRecord = {
       v: 1,
       labels: agent?.labels ?? before?.labels ?? {},
       machine: agent?.host ?? before?.machine ?? '',
       state,
       sinceWallMs: state === before?.state ? before.sinceWallMs : nowMs,
-      ...(principals && { principals }),
+      ...(keepsPrincipals && principals.length > 0 && { principals }),
       ...(before?.drained && { drained: before.drained }),
     }
     if (!isDeepStrictEqual(host, before)) changed.set(name, host)

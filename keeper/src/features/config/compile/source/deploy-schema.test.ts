@@ -31,7 +31,7 @@ test.each([
   [{ env: { LD_PRELOAD: 'x.so' } }, '/deploy/env/LD_PRELOAD'],
   [{ env: { NODE_OPTIONS: '--inspect' } }, '/deploy/env/NODE_OPTIONS'],
   [{ env: { PASSWORD: '${secret:redis}' } }, 'a secret may not stand in deploy'],
-  [{ env: { A: 'a'.repeat(20_000), B: 'b'.repeat(20_000) } }, 'more than 32768 bytes'],
+  [{ env: { A: 'a'.repeat(20_000), B: 'b'.repeat(20_000) } }, 'more than 32768 characters'],
   [{ artefact: { from: 'https://127.0.0.1/room.tgz' } }, 'sha256'],
   [{ artefact: { ...remote, login: 'ci:hunter2' } }, 'keeper secret put'],
   [{ artefact: { from: 'room.tgz', login: '${secret:ci}' } }, 'a login is for an https URL'],
