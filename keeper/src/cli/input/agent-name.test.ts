@@ -12,5 +12,5 @@ test('a SPIFFE ID is the agent of the host in its last segment, and of no other'
 test('a refused agent is told the name of its certificate, or the line that it lacks', () => {
   const refusal = (name: string) => withNameAdvice(`cert:h7.hosts lacks the permission agent on ${name}`, name)
   expect(refusal('h7')).toContain('start it with --name h7.hosts')
-  expect(refusal('h7.hosts')).toContain(`needs the line { who: 'cert:h7.hosts', may: [agent] }`)
+  expect(refusal('h7.hosts')).toContain(`admin/access, or add { who: 'cert:h7.hosts', may: [agent] }`)
 })

@@ -10,6 +10,7 @@ export function withNameAdvice(refusal: string, name: string): string {
   const principal = /\b(?:cert|token):\S+/.exec(refusal)?.[0]
   if (principal === undefined) return refusal
   const [own, line] = [hostOf(principal), `{ who: '${principal}', may: [agent] }`]
-  if (own === name) return `${refusal}; the access file needs the line ${line}`
+  if (own === name)
+    return `${refusal}; publish an access file with its line: \`keeper init\` has written one to admin/access, or add ${line}, with \`on\` for a host of one team`
   return `${refusal}; an agent has the name in its certificate or token: start it with --name ${own}, under a line such as ${line}`
 }
