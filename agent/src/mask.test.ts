@@ -1,3 +1,4 @@
+import { inspect } from 'node:util'
 import { expect, test } from 'vitest'
 import { Mask } from './mask.js'
 
@@ -50,3 +51,12 @@ test('a stream shows the same wherever its pages end', () => {
 test('a stream that begins inside a secret does not show the rest', () => {
   expect(new Mask(['long-password']).page(Buffer.from('g-password@db\n'), true).shown.toString()).toBe('***@db\n')
 })
+
+test.each([`pass'q"w\\e\`r<t`, `pass'q\\e"word`, 'pass"q\\e-word'])(
+  '%s is masked where a program has quoted it',
+  (secret) => {
+    const json = JSON.stringify(secret)
+    for (const text of [inspect(secret), json, JSON.stringify(json), json.replace('<', '\\u003c')])
+      expect(new Mask([secret]).text(text)).toMatch(/^\W{1,3}\*\*\*\W{1,3}$/)
+  },
+)

@@ -22,14 +22,23 @@ export function withoutFillers(page: Buffer): Buffer {
 /** One character for each byte of UTF-8, so that texts and the bytes of logs are searched alike. */
 const binaryOf = (text: string): string => Buffer.from(text).toString('latin1')
 
-/** The secret itself, and as JSON, URLs and base64 write it. A program may print the lines of a secret one by one. */
+/** As a string between each kind of quotes, as JSON, as the JSON of Go, and as JSON inside JSON. */
+function quotedFormsOf(secret: string): string[] {
+  const jsonOf = (text: string): string => JSON.stringify(text).slice(1, -1)
+  const json = jsonOf(secret)
+  const bare = json.replaceAll('\\"', '"')
+  const ofGo = json.replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`)
+  return [json, jsonOf(json), ofGo, bare, bare.replaceAll("'", "\\'")]
+}
+
+/** The secret itself, quoted, and as URLs and base64 write it. A program may print the lines of a secret one by one. */
 function formsOf(secret: string): string[] {
   const bytes = Buffer.from(secret)
   const lines = secret.split('\n').map((line) => line.trim())
   // Inside a longer text, such as `user:password`, base64 has three alignments.
   const inside = [0, 1, 2].map((at) => bytes.subarray(at, bytes.length - ((bytes.length - at) % 3)).toString('base64'))
   return [
-    ...[secret, secret.trim(), JSON.stringify(secret).slice(1, -1)],
+    ...[secret, secret.trim(), ...quotedFormsOf(secret)],
     ...[encodeURIComponent(bytes.toString()), bytes.toString('base64')],
     ...[...lines, ...inside].filter((part) => part.length >= limits.secretStartBytes),
   ]

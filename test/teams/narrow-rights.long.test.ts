@@ -211,3 +211,26 @@ test('one team cannot use up the console or the applies of the others', async ()
   expect(await status('admin')).toBe(200)
   polls.abort()
 })
+
+test('a team’s audience starts no rollout in another team, and sends no secret there, unless an administrator gave it', async () => {
+  teams = await openTeams(withSecrets)
+  const { apply, send } = teams
+  await teams.secret('push', 'push/db', 'one')
+  await apply('billing', { 'billing/main.yaml': 'a: 1' })
+  await teams.joined('billing', 'billing/main/till-1')
+  const files = (text: string, comment = '') => ({
+    '_keeper/settings.yaml': `audiences: { push/flags: everyone }\n${comment}`,
+    '_shared/db.yaml': naming('push/db'),
+    'push/flags.yaml': text,
+  })
+  const plan = JSON.stringify(await send('push', ['changes', 'Plan'], { source: 'push' }, files('a: 1')))
+  expect([plan.includes('(hidden)'), plan.includes('till-1')]).toEqual([true, false])
+  await apply('push', files('a: 1'))
+  expect((await teams.access([...withSecrets, ...team('third')])).diagnostics).toEqual([])
+  await expect(apply('push', files(naming('push/db')))).rejects.toThrow('where it would hand out a secret')
+  await apply('billing', { 'billing/main.yaml': 'a: 1', '_keeper/roles/billing/main.yaml': 'rollout: { steps: [1] }' })
+  for (const comment of ['', '# changed'])
+    await expect(apply('push', files('a: 2', comment))).rejects.toThrow('where it would start a rollout')
+  await apply('admin', files('a: 1', '# agreed'), { source: 'push' })
+  expect((await apply('push', files('a: 2', '# agreed'))).rollouts).toMatchObject([{ role: 'billing/main' }])
+})

@@ -91,7 +91,7 @@ export const errorKinds = {
   ),
   E_NOT_OWNER: kind(
     'failedPrecondition',
-    'Another source has the prefix: publish from there, or take it over with `keeper apply --takeover`.',
+    'Another source has the prefix: give its name as `--source`, or take the prefix over with `--takeover`.',
     { exit: 'conflict' },
   ),
   E_TAKEN_OVER: kind(

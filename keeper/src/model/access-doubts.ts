@@ -1,6 +1,6 @@
 /** The parts of an access file that have no effect, or not the one that they seem to have. Pure. */
 
-import { type AccessLine, fits, kindOf, type NameKind, type Permission } from './records/access.js'
+import { type AccessLine, fits, kindOf, type NameKind, type Permission, permissions } from './records/access.js'
 
 export interface Doubt {
   /** Index of the line. */
@@ -92,7 +92,7 @@ function ofOn({ may, on }: AccessLine): Part[] {
     return fault === undefined ? [] : [[`/on/${at}`, `${name} has no effect in this line: ${fault}`]]
   })
   const unused = may.flatMap((one, at): Part[] =>
-    one === 'all' || one === 'join' || on.some((name) => meant(name).includes(one))
+    one === 'all' || one === 'join' || !permissions.includes(one) || on.some((name) => meant(name).includes(one))
       ? []
       : [
           [

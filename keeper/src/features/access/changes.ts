@@ -6,6 +6,7 @@ import { ACCESS_CONFIG, type AccessLine, type Permission, principalOf } from '..
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Gate, Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
+import { requireAudiences } from './audiences.js'
 import { type Effect, effectOf } from './effects.js'
 import { Grants, linesOf } from './policy.js'
 import { lacks } from './rules.js'
@@ -27,7 +28,7 @@ export interface ChangeContext {
 /** As `CheckChange`. */
 export function checkChange(context: ChangeContext, change: Change): string[] {
   const { rights, records, namespace, waitedFor } = change
-  if (rights && !rights.may('all', '')) requireRights(context.store, rights, change)
+  if (rights && !rights.may('all', '')) requireRights(context, rights, change)
   if (waitedFor) requireSecretsStill(context, waitedFor, change)
   const file = records.find(({ name, removed }) => name === ACCESS_CONFIG && !removed)
   if (!file) return []
@@ -45,7 +46,7 @@ export function checkChange(context: ChangeContext, change: Change): string[] {
 
 const refused = (why: string): KeeperError => new KeeperError('E_ACCESS_FILE', `${ACCESS_CONFIG} is refused: ${why}`)
 
-function requireRights(store: StoreReader, rights: Rights, change: Change): void {
+function requireRights({ store, gate }: ChangeContext, rights: Rights, change: Change): void {
   const permission = change.isPlan && !acts(rights, change.permission) ? 'read' : change.permission
   const changed = new Set(change.records.map(({ name }) => name))
   requireEffect(rights, permission, { names: [...changed], what: 'a config that this change set changes or removes' })
@@ -56,6 +57,7 @@ function requireRights(store: StoreReader, rights: Rights, change: Change): void
     requireEffect(rights, permission, { ...effect, names: effect.names.filter((name) => !changed.has(name)) })
   }
   requireSecrets(store, rights, permission, change)
+  if (permission === 'publish') requireAudiences(store, gate, rights, change)
 }
 
 /** A client that has the permission on no name at all reviews the changes of others. */

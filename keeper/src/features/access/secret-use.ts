@@ -8,6 +8,7 @@ import type { AccessLine, Permission } from '../../model/records/access.js'
 import type { ConfigRecord } from '../../model/records/config.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { secretUses } from '../../model/secret-uses.js'
+import { isOwnFile } from '../../model/sources.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
 import { Grants, reservedBy } from './policy.js'
@@ -57,7 +58,8 @@ export function foreignSecrets(store: StoreReader, lines: readonly AccessLine[])
     all.some((grants) => grants.lineFor('publish', secret) && grants.lineFor('publish', config))
   return (all.length > 0 ? [...secretUses(store, DEFAULT_NAMESPACE)] : []).flatMap(([name, configs]) =>
     configs
-      .filter((config) => isReserved(`secret:${name}`) && !isOwn(`secret:${name}`, config))
+      // No process gets a shared file, and the configs that refer to it name the secret, too.
+      .filter((config) => !isOwnFile(config) && isReserved(`secret:${name}`) && !isOwn(`secret:${name}`, config))
       .map((config) => `${config} keeps getting the secret ${name}, though no team may publish both`),
   )
 }

@@ -61,6 +61,13 @@ export function lackedSource(asker: SourceAsker, grants: Grants, use: SourceUse)
   return permissions.some((one) => mayJoinIn(asker, grants, one, use)) ? undefined : `${SOURCE}${source}`
 }
 
+/** The name of the live settings in the source of a config. */
+export function settingsFor(store: StoreReader, namespace: string, config: string): string | undefined {
+  const catalog = catalogOf(store)
+  const contents = catalog.contentsOf(catalog.ownerOf(namespace, prefixOf(config)) ?? '')
+  return contents.find((one) => one.namespace === namespace)?.ownFiles.find((name) => name.startsWith(SETTINGS_CONFIG))
+}
+
 /** The permission on the source as a whole, and so on its own files. */
 function mayWhole(asker: SourceAsker, grants: Grants, permission: Permission, source: string): boolean {
   if (asker.isReserved(`${SOURCE}${source}`)) return grants.lineFor(permission, `${SOURCE}${source}`) !== undefined

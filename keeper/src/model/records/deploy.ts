@@ -16,7 +16,8 @@ export const agentsSince = 5
 export const hostRightsSince = 10
 
 /** Why a name has no host, also as `why` of its placement. */
-export const NOT_ADMITTED = "the access file lets no host run it: add its role to `on` of an agent's line"
+export const NOT_ADMITTED =
+  "the access file lets no host run it, of those that fit: check its `place.hosts`, and `on` of the agents' lines"
 
 /** The role as which agents join; the instance is the name of the host. */
 export const AGENT_ROLE = '_keeper/agent'

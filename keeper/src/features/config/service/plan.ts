@@ -8,6 +8,7 @@ import { wireRollout } from '../../../model/rollout/planned.js'
 import { isOwnFile } from '../../../model/sources.js'
 import type { Caller, Sink } from '../../../session/grpc/calls.js'
 import { wireStatus } from '../../../session/grpc/wire-status.js'
+import type { Rights } from '../../../session/rights.js'
 import type { CompileOutput } from '../compile/types.js'
 import type { ConfigContext } from '../context.js'
 import { lostAudiences } from '../plan/lost-audiences.js'
@@ -50,8 +51,9 @@ export async function plan(
   const view = { ...viewOf(context.member.store, namespace, new ProcessLabels(), wallMs), readers }
   const { output, release } = asStored(view, request)
   const options = { takeover: false, gitCommit: '', ...request, release, changeSet: '', wallMs }
+  const named = processes.map((one) => namedFor(rights, one))
   const review = await hidingSecrets({ rights, permission: 'publish' }, () =>
-    reviewPublish(view, output, options, processes, {
+    reviewPublish(view, output, options, named, {
       planned: request.planned,
       againstLive: header.againstLive,
     }),
@@ -79,6 +81,13 @@ export async function plan(
 function sourceOfFolder(view: PublishView, { configs }: CompileOutput): string | undefined {
   const first = configs.find(({ name }) => !isOwnFile(name))
   return first && sourceFinder(view)(first.name)
+}
+
+/** A process of another team counts, but keeps its name to itself. */
+function namedFor(rights: Rights, process: LiveProcess): LiveProcess {
+  const path = `${process.labels.cluster}/${process.labels.role}/${process.instance}`
+  const isKnown = (['read', 'publish', 'deploy'] as const).some((permission) => rights.may(permission, path))
+  return isKnown ? process : { ...process, instance: '(hidden)' }
 }
 
 /** The live processes of a namespace, asked of all members. */

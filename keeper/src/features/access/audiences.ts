@@ -1,0 +1,66 @@
+/**
+ * A team may give its configs to other clusters. It must not start a rollout there, which would hold up the changes of that
+ * team, nor send a secret there. Settings that a client with wider rights has published allow both.
+ */
+
+import { KeeperError } from '../../base/errors.js'
+import { historyAt, historyRevisions } from '../../model/history.js'
+import { principalOf } from '../../model/records/access.js'
+import type { ConfigRecord } from '../../model/records/config.js'
+import { decodeRecord, recordPath } from '../../model/records.js'
+import { roleOfFile } from '../../model/role.js'
+import { plainName, SETTINGS_CONFIG } from '../../model/sources.js'
+import type { Gate, Rights } from '../../session/rights.js'
+import type { StoreReader } from '../../store/types.js'
+import { settingsFor } from './sources.js'
+import type { Change } from './types.js'
+
+/** A config reaches the processes below a name. */
+type Reach = readonly [config: string, name: string, effect: string]
+
+/** Throws E_PERMISSION. */
+export function requireAudiences(
+  store: StoreReader,
+  gate: Pick<Gate, 'rightsOf'>,
+  rights: Rights,
+  change: Change,
+): void {
+  const hasSettings = change.records.some(({ name }) => plainName(name) === SETTINGS_CONFIG)
+  for (const [config, name, effect] of [...staged(change), ...change.records.flatMap(withSecrets)]) {
+    // Without settings a config is for the cluster or the role in its name.
+    if (config.split('/')[0] === name.split('/')[0] || rights.may('publish', name)) continue
+    const giver = hasSettings ? rights : publisherOf(store, gate, change.namespace, config)
+    if (!giver?.may('publish', config) || giver.may('publish', name)) continue
+    const message = `${rights.principal} lacks the permission publish on a cluster in the audience of ${config}, where it would ${effect}: name only your own clusters in \`audiences\`, or let an administrator publish ${SETTINGS_CONFIG}`
+    throw rights.refused(new KeeperError('E_PERMISSION', message))
+  }
+}
+
+const staged = ({ operations }: Change): Reach[] =>
+  operations.flatMap((one) =>
+    one.kind === 'put' && recordPath(one.key).kind === 'rollout'
+      ? decodeRecord('rollout', one.value).roles.flatMap(({ role, names }) =>
+          names.flatMap((config): Reach[] => (roleOfFile(config) ? [] : [[config, role, 'start a rollout']])),
+        )
+      : [],
+  )
+
+function withSecrets({ name, secrets, audience }: ConfigRecord): Reach[] {
+  if (!secrets || audience.nobody) return []
+  const { cluster, role = '' } = audience.labels
+  const names = cluster ? [cluster].flat().flatMap((one) => [role].flat().map((below) => `${one}/${below}`)) : ['']
+  return names.map((one) => [name, one, 'hand out a secret'])
+}
+
+/** The rights of the client that has published the settings for a config. */
+function publisherOf(
+  store: StoreReader,
+  gate: Pick<Gate, 'rightsOf'>,
+  namespace: string,
+  config: string,
+): Rights | undefined {
+  const settings = settingsFor(store, namespace, config)
+  if (settings === undefined) return undefined
+  const newest = historyAt(store, namespace, settings, historyRevisions(store, namespace, settings).at(-1) ?? 0)
+  return newest && gate.rightsOf([principalOf(newest.author)])
+}
