@@ -44,7 +44,7 @@ export const control: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/features/control/handlers/assignments.ts',
-        find: '!one.isStopped && handles(one)',
+        find: '!one.isStopped && mayHandle(one)',
         replace: '!one.isStopped',
       },
     ],
@@ -56,8 +56,8 @@ export const control: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/features/control/handlers/assignments.ts',
-        find: '!one.isStopped && handles(one)',
-        replace: 'handles(one)',
+        find: '!one.isStopped && mayHandle(one)',
+        replace: 'mayHandle(one)',
       },
     ],
     noticed: ['events'],
