@@ -20,7 +20,7 @@ const programs = {
     keeper.run({ start: () => console.log('starts'), drain: () => console.log('drains') })`,
   'srv/secret.mjs': `import { Keeper } from '@keeper/sdk'
     const keeper = await Keeper.join()
-    console.log('password', (await keeper.config('shop/web')).value.password); keeper.run()`,
+    console.log('password', (await keeper.config('shop/web')).value.password.toUpperCase()); keeper.run()`,
   'srv/count.cjs': `const pause = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 8)
     let text = ''
     for (let line = 1; line <= 1e6; line++) {
@@ -255,6 +255,7 @@ test('a process with a secret restarts while all keepers are down', { timeout },
   await lone.cluster.kill('n1', 'SIGKILL')
   process.kill(pid, 'SIGKILL')
   const log = () => readFileSync(join(folder, 'log'), 'utf8')
-  await until('the second start', () => log().split('password hunter2').length > 2, 30_000)
+  // The agent overwrites the secret itself in the log.
+  await until('the second start', () => log().split('password HUNTER2').length > 2, 30_000)
   expect(readFileSync(join(folder, kept()), 'utf8')).not.toContain('hunter2')
 })
