@@ -20,7 +20,7 @@ test.each([1, 2, 3])('rollouts without agents keep their steps while leaders die
   const stopKilling = fleet.onEntry.add((changes) => {
     // At the commit of a step, during its watch, or when the next one is proposed.
     const moments = [0, random.below(WATCH_MS), WATCH_MS + 200 + random.below(200)]
-    if (changes.some(({ kind }) => kind === 'rollout') && random.unit() < 0.7)
+    if (changes.some(({ kind }) => kind === 'rollout') && (random.unit() < 0.7 || fleet.keepers.raft.elections <= 2))
       time.after(pick(random, moments), () => fleet.leader?.crash('kill'))
   })
   const harms = [
@@ -38,9 +38,9 @@ test.each([1, 2, 3])('rollouts without agents keep their steps while leaders die
       await fleet.pass(random.below(4_000))
     }
   }
-  stopKilling()
   for (const room of rooms) if (!room.isRunning) room.start()
   await fleet.rolloutsEnded()
+  stopKilling()
   await apply(6)
   expect(await fleet.rolloutsEnded()).toBe('done')
   await fleet.until('version 6 everywhere', () => rooms.every(({ value }) => value?.own === 6))
