@@ -1,3 +1,4 @@
+import { download } from '../../../keeper/src/base/download.js'
 import { cpuSeconds, residentBytes, until } from '../../harness/keeper-process.js'
 import type { ClientKind } from '../clients/client.js'
 import { ServerProcess } from './scratch.js'
@@ -120,8 +121,8 @@ const probeTimeoutMs = 1_000
 
 /** The samples of a Prometheus page without labels; undefined when nobody answers in time. */
 export async function readMetrics(address: string): Promise<Map<string, number> | undefined> {
-  const page = await fetch(`http://${address}/metrics`, { signal: AbortSignal.timeout(probeTimeoutMs) })
-    .then((answer) => answer.text())
+  const page = await download(`http://${address}/metrics`, { timeoutMs: probeTimeoutMs, bytesMax: Infinity })
+    .then(({ bytes }) => bytes?.toString())
     .catch(() => undefined)
   return page === undefined
     ? undefined

@@ -1,4 +1,5 @@
 import type { Profile } from '@keeper/sdk'
+import { download } from '../../base/download.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readPprof } from '../../base/profile/pprof.js'
@@ -14,22 +15,14 @@ export function parsePprof(text: string): URL {
 export async function goProfile(base: URL, seconds: number, signal: AbortSignal, heap?: object): Promise<Profile> {
   const page = heap ? 'heap' : `profile?seconds=${seconds}`
   const url = new URL(`${base.pathname.replace(/\/+$/, '')}/debug/pprof/${page}`, base)
-  const late = AbortSignal.timeout(seconds * 1_000 + limits.profileGraceMs / 2)
-  const answer = await fetch(url, { signal: AbortSignal.any([signal, late]), redirect: 'error' }).catch(
-    (cause: unknown) => {
-      throw new Error(`${url} does not answer: does the program listen there?`, { cause })
-    },
-  )
-  if (!answer.ok) throw new Error(`${url} answers ${answer.status}: does the program import net/http/pprof?`)
-  const chunks: Uint8Array[] = []
-  let bytes = 0
-  for await (const chunk of answer.body ?? []) {
-    bytes += chunk.length
-    if (bytes > limits.profileBytesMax) throw new Error(`${url} gives more than ${limits.profileBytesMax} bytes`)
-    chunks.push(chunk)
-  }
+  const [timeoutMs, bytesMax] = [seconds * 1_000 + limits.profileGraceMs / 2, limits.profileBytesMax]
+  const { response, bytes } = await download(url, { timeoutMs, bytesMax, signal }).catch((cause: unknown) => {
+    throw new Error(`${url} does not answer: does the program listen there?`, { cause })
+  })
+  if (!response.ok) throw new Error(`${url} answers ${response.status}: does the program import net/http/pprof?`)
+  if (!bytes) throw new Error(`${url} gives more than ${bytesMax} bytes`)
   try {
-    return readPprof(Buffer.concat(chunks))
+    return readPprof(bytes)
   } catch (cause) {
     throw new Error(`${url} gives no profile that can be read`, { cause })
   }

@@ -1,3 +1,4 @@
+import { download } from '../../base/download.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 
@@ -44,14 +45,15 @@ export class HttpServers {
 
   /** Rejects with a KeeperError when another server would answer the same. */
   async #askOne(url: string, body: object | undefined): Promise<HttpAnswer> {
-    const response = await fetch(url, {
-      signal: AbortSignal.timeout(limits.importTimeoutMs),
-      redirect: 'error',
+    const bytesMax = limits.importAnswerBytesMax
+    const { response, bytes } = await download(url, {
+      timeoutMs: limits.importTimeoutMs,
+      bytesMax,
       headers: { 'content-type': 'application/json', ...this.headers },
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
     })
     const { ok, status, headers } = response
-    const bytes = await bytesOf(url, response)
+    if (!bytes) throw new KeeperError('E_TOO_LARGE', `${url} answers more than ${bytesMax} bytes: import a part`)
     if (ok) return { bytes, headers }
     const said = `${status} ${bytes.toString('utf8', 0, 200).replace(/\s+/g, ' ')}`.trim()
     const message = `${url} answers ${said}`
@@ -74,19 +76,4 @@ export function jsonOf({ bytes }: HttpAnswer): unknown {
   } catch (cause) {
     throw new KeeperError('E_INVALID_ARGUMENT', 'the server answers no JSON: is this its client port?', {}, { cause })
   }
-}
-
-async function bytesOf(url: string, response: Response): Promise<Buffer> {
-  const chunks: Uint8Array[] = []
-  let size = 0
-  for await (const chunk of response.body ?? []) {
-    size += chunk.length
-    if (size > limits.importAnswerBytesMax)
-      throw new KeeperError(
-        'E_TOO_LARGE',
-        `${url} answers more than ${limits.importAnswerBytesMax} bytes: import a part`,
-      )
-    chunks.push(chunk)
-  }
-  return Buffer.concat(chunks)
 }

@@ -1,0 +1,39 @@
+import { Readable } from 'node:stream'
+
+export interface Download {
+  readonly response: Response
+  /** Undefined if the body has more than `bytesMax`. */
+  readonly bytes: Buffer | undefined
+}
+
+export interface DownloadOptions extends Pick<RequestInit, 'method' | 'headers' | 'body'> {
+  /** For the whole answer, with its body. */
+  readonly timeoutMs: number
+  readonly bytesMax: number
+  readonly signal?: AbortSignal
+}
+
+/** One HTTP request, without redirects. Rejects as `fetch` does. */
+export async function download(url: string | URL, options: DownloadOptions): Promise<Download> {
+  const { timeoutMs, bytesMax, signal: given, ...request } = options
+  // Node 20 may collect the signal of `AbortSignal.timeout` inside `AbortSignal.any` before it fires.
+  const late = new AbortController()
+  const timer = setTimeout(() => late.abort(new Error('no answer in time')), timeoutMs)
+  const signal = AbortSignal.any(given ? [late.signal, given] : [late.signal])
+  try {
+    const response = await fetch(url, { ...request, signal, redirect: 'error' })
+    const chunks: Buffer[] = []
+    let size = 0
+    // `fetch` can miss an abort that comes after the headers. A read of the body then waits for ever.
+    for await (const chunk of response.body ? Readable.fromWeb(response.body, { signal }) : []) {
+      size += chunk.length
+      if (size > bytesMax) return { response, bytes: undefined }
+      chunks.push(chunk)
+    }
+    return { response, bytes: Buffer.concat(chunks) }
+  } catch (thrown) {
+    throw signal.aborted ? signal.reason : thrown
+  } finally {
+    clearTimeout(timer)
+  }
+}
