@@ -122,7 +122,10 @@ export const errorKinds = {
   E_SWITCHED_OFF: kind('failedPrecondition', 'The message says who switched it off, and how to switch it on.', {
     exit: 'conflict',
   }),
-  E_PERMISSION: kind('permissionDenied', 'Ask for the permission named in the message.'),
+  E_PERMISSION: kind(
+    'permissionDenied',
+    'Check the name in the message. If it is right, ask an administrator for that permission in the access file.',
+  ),
   E_UNAUTHENTICATED: kind(
     'unauthenticated',
     'Show a valid token (KEEPER_TOKEN, --token-file) or certificate. A session needs the secret that it was given.',

@@ -91,3 +91,9 @@ const wrong = (target: string | Labels): KeeperError =>
   invalid(
     `target ${JSON.stringify(target)}: expected a role (push/room), an instance (room-7) or labels (role=room,zone=bj)`,
   )
+
+/** `zone=sh,role=room`, as `parseLabels` reads it. */
+export const labelText = (labels: Labels): string =>
+  Object.entries(labels)
+    .map(([label, value]) => `${label}=${value}`)
+    .join(',')

@@ -5,7 +5,7 @@ import { KeeperError } from '../../base/errors.js'
 import { inAudience } from '../../model/audience.js'
 import { readRecord } from '../../model/read.js'
 import type { Permission } from '../../model/records/access.js'
-import { parseSelector, selectPaths } from '../../model/selector.js'
+import { labelText, parseSelector, selectPaths } from '../../model/selector.js'
 import { id64 } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { StoreReader } from '../../store/types.js'
@@ -53,7 +53,7 @@ export function requireTarget(asker: Asker, permission: Permission, target: stri
   const isSeen = (path: string): boolean => asker.may('read', path) || asker.may(permission, path)
   const paths = named ? [named] : selectPaths(asker.store, target).filter(isSeen)
   if (paths.length === 0 || !paths.every((path) => asker.may(permission, path)))
-    throw lacks(asker, permission, typeof target === 'string' ? target : JSON.stringify(target))
+    throw lacks(asker, permission, typeof target === 'string' ? target : labelText(target))
 }
 
 /** Each of these on `secret:NAME` lists the secret. */

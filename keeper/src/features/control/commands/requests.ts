@@ -5,7 +5,7 @@ import { roleOf } from '../../../model/process.js'
 import { readRecord, readRecords } from '../../../model/read.js'
 import type { AnswerEntry, CommandRecord } from '../../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
-import { selectLive } from '../../../model/selector.js'
+import { labelText, selectLive } from '../../../model/selector.js'
 import type { RecordChange } from '../../../runtime/record-watch.js'
 import { onEachChange } from '../../../runtime/record-watch.js'
 import type { Actor } from '../../../runtime/transact.js'
@@ -184,8 +184,3 @@ const rolesOf = (all: readonly { readonly path: string }[]): string[] => [
 ]
 
 const invalid = (message: string) => new KeeperError('E_INVALID_ARGUMENT', message)
-
-const labelText = (labels: Readonly<Record<string, string>>): string =>
-  Object.entries(labels)
-    .map(([label, value]) => `${label}=${value}`)
-    .join(',')
