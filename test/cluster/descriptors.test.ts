@@ -1,4 +1,6 @@
 import { readdir } from 'node:fs/promises'
+import { promisify } from 'node:util'
+import * as grpc from '@grpc/grpc-js'
 import { Keeper } from '@keeper/sdk'
 import { expect, onTestFinished, test } from 'vitest'
 import { connectionShares } from '../../keeper/src/base/descriptors.js'
@@ -62,4 +64,24 @@ test('connections of ZooKeeper’s clients count against the descriptors of sess
   })
   await expect(join).rejects.toMatchObject({ cause: { code: 'E_TOO_MANY' } })
   await putAt(keeper.endpoint, 'key', 'operators still get in')
+})
+
+test('a client that leaks connections locks nobody out, and its connections work again', async () => {
+  const keeper = await KeeperProcess.start({ dataDir: await newFolder(), wrap })
+  onTestFinished(async () => void (await keeper.kill('SIGKILL')))
+  const ownConnection = { 'grpc.use_local_subchannel_pool': 1 }
+  const leaked = Array.from(
+    { length: connectionShares(DESCRIPTORS).grpc + 20 },
+    () => new grpc.Client(keeper.endpoint, grpc.credentials.createInsecure(), ownConnection),
+  )
+  onTestFinished(() => {
+    for (const client of leaked) client.close()
+  })
+  const same = (bytes) => bytes
+  const check = (client) =>
+    promisify(client.makeUnaryRequest.bind(client))('/grpc.health.v1.Health/Check', same, same, Buffer.of())
+  for (const client of leaked) await check(client)
+  await putAt(keeper.endpoint, 'key', 'others still get in')
+  const serving = Buffer.of(8, 1)
+  expect(await check(leaked[0])).toEqual(serving)
 })

@@ -31,7 +31,7 @@ export interface MemberOptions {
   readonly messageBytesMax?: number
   readonly flush?: Partial<FlushPolicy>
   readonly compaction?: CompactionPolicy
-  /** Above it writes are refused with E_NO_SPACE; deletes and compaction are not. */
+  /** Above it and its reserve, writes are refused with E_NO_SPACE; deletes and compaction are not. */
   readonly quotaBytes?: number
   /** Runs `run` in a later turn of the event loop, after the input that waits now. Default: setImmediate. */
   readonly nextTurn?: (run: () => void) => void

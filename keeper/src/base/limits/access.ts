@@ -11,6 +11,9 @@ export const accessLimits = {
   reserveShare: 0.2, // reserve above a limit that clients share, for the principals that have little
   reserveMin: 4, // least size of that reserve
   reserveClients: 8, // a principal gets of the reserve while it has less than one part in so many
+  storeReserveClients: 32, // over the store’s quota, a principal may write one part in so many of the reserve through each keeper
+  /** From this share of the gRPC port’s connections on, each new connection closes the one that is idle longest. */
+  connectionsCrowdedShare: 0.9,
   refusalPeriodMs: 60_000, // period in which a keeper logs only the first refusals of a client, and then their number
   refusalsLoggedMax: 10, // refusals of one client that get a log line in a period; the first also gets an event
   refusedClientsMax: 100, // clients whose refusals are logged apart in a period

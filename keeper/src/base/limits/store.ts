@@ -15,7 +15,7 @@ export const storeLimits = {
   agentReasonChars: 500,
   secretKeyFileBytesMax: 64 * 1024,
   // store
-  storeBytesMax: 2 * 1024 * 1024 * 1024, // all data, without its history; then writes that need room fail
+  storeBytesMax: 2 * 1024 * 1024 * 1024, // all data, with the history that is not yet compacted; then writes that need room fail
   entryBytesMax: 1024 * 1024,
   keyBytesMax: 64 * 1024, // a key of `keeper kv`
   valueBytesMax: 1_536 * 1024, // a value of `keeper kv`

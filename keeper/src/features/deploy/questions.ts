@@ -2,6 +2,7 @@ import type { Message, Question } from '@keeper/agent'
 import { encodeText } from '../../base/codec.js'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import { Shares } from '../../base/shares.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { CallStream } from '../../session/stream/calls.js'
@@ -15,6 +16,8 @@ export class Questions {
   readonly #streams = new Map<string, CallStream>()
   /** By `host/id`. */
   readonly #waiting = new Map<string, (reply: Reply) => void>()
+  /** By host, so that one agent that hangs leaves room for the questions to others. */
+  readonly #shares = new Shares()
   readonly #call: MemberCall<{ readonly host: string; readonly question: Question }, Reply>
 
   constructor(platform: Platform) {
@@ -49,12 +52,14 @@ export class Questions {
     const { clock, random } = this.#platform
     const stream = this.#streams.get(host)
     if (!stream) return {}
-    if (this.#waiting.size >= limits.agentQuestionsMax)
+    if (!this.#shares.hasRoom(host, limits.agentQuestionsMax))
       throw new KeeperError('E_TOO_MANY', `${limits.agentQuestionsMax} questions to agents wait already`)
     const id = Buffer.from(random.bytes(8)).toString('hex')
+    const free = this.#shares.add(host)
     return new Promise((resolve) => {
       const end = (reply: Reply): void => {
         cancel()
+        free()
         this.#waiting.delete(`${host}/${id}`)
         resolve(reply)
       }

@@ -116,6 +116,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     incarnation,
     patienceTicks,
     quotaRefusal: () => spaceQuota.refusal(),
+    useReserve: (command) => spaceQuota.useReserve(command),
     logFull: () => flusher.logBytes > limits.raftLogBytesMax,
   })
   const reads = new ReadRounds({

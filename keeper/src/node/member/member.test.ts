@@ -161,6 +161,27 @@ describe('a single voter', () => {
     expect(await alone.propose(remove('big'))).toMatchObject({ ok: true })
   })
 
+  test('keeps room above its quota that one principal cannot use up', async () => {
+    const quotaBytes = 1_000_000
+    const alone = await start({ quotaBytes })
+    let keys = 0
+    const write = (principal) => alone.propose({ ...txn(putting(`k${keys++}`, new Uint8Array(2_000))), principal })
+    async function fill(principal) {
+      const before = keys
+      await expect(async () => {
+        for (;;) await write(principal)
+      }).rejects.toMatchObject({ code: 'E_NO_SPACE' })
+      return keys - before - 1
+    }
+    await fill('token:push')
+    expect(alone.store.bytesInUse()).toBeLessThan(quotaBytes * 1.02)
+    expect(await fill('anonymous')).toBe(0)
+    for (const other of ['token:billing', 'role:billing/api', 'system']) expect(await fill(other)).toBe(4)
+    for (let n = 0; n < 40; n++) await fill(`token:other-${n}`)
+    expect(await fill('token:late')).toBe(0)
+    expect(alone.store.bytesInUse()).toBeLessThan(quotaBytes * 1.21)
+  })
+
   test('lets go of one who gives up', async () => {
     const alone = await start()
     const proposal = alone.propose(put('a', '1'), { signal: AbortSignal.abort(new Error('no more')) })

@@ -6,7 +6,8 @@ import { jointVote } from '../../raft/quorum.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import type { MemberId } from '../../raft/types.js'
 import type { DiskSpace } from '../../storage/types.js'
-import type { StoreReader } from '../../store/types.js'
+import { encodeCommand } from '../../store/commands/command-codec.js'
+import type { Command, StoreReader } from '../../store/types.js'
 import type { Alarm } from '../types.js'
 import type { Topic } from './topics.js'
 
@@ -28,12 +29,17 @@ export const spaceTopic = 'space'
 const LOW = Uint8Array.of(1)
 const AMPLE = Uint8Array.of(0)
 
+/** A principal such as `token:ci`, or a keeper itself, which takes a failed rollout back. */
+const isProven = (principal: string): boolean => principal.includes(':') || principal === 'system'
+
 /**
  * May the store grow? Not over its quota, and not while the disks that must take it are almost full. The leader decides
  * about the disks, since every entry goes through its own and a majority's: it refuses when its own disk is low, or
  * when without the members whose disks are low there is no majority. etcd refuses as soon as any member is low; here one
  * full disk of three costs redundancy, as one lost member does, and not the cluster's writes. A leader that is low
  * while a majority is not gives its place to one of them.
+ *
+ * Stored data has no owner, so nobody can tell who filled the store. Each principal gets a part of a reserve above the quota.
  */
 export class SpaceQuota {
   readonly #parts: SpaceQuotaParts
@@ -42,6 +48,8 @@ export class SpaceQuota {
   /** What the leader said last; empty when all is well. */
   #told: { readonly reason: string; readonly at: MonotonicMs } | undefined
   #nextAt: number
+  /** Bytes that each principal has written through this member since the store went over its quota. */
+  readonly #reserveUsed = new Map<string, number>()
 
   constructor(parts: SpaceQuotaParts) {
     this.#parts = parts
@@ -55,6 +63,18 @@ export class SpaceQuota {
       return new KeeperError('E_NO_SPACE', `the store holds ${store.bytesInUse()} bytes; its quota is ${quotaBytes}`)
     const reason = this.#disksFull()
     return reason === '' ? undefined : new KeeperError('E_NO_SPACE', reason)
+  }
+
+  /** Lets a command pass the quota if its principal has some of the reserve left, and counts it. */
+  useReserve(command: Command): boolean {
+    const { store, quotaBytes } = this.#parts
+    const { principal } = command
+    if (!isProven(principal) || !this.#overQuota() || this.#disksFull() !== '') return false
+    const reserve = quotaBytes * limits.reserveShare
+    const used = this.#reserveUsed.get(principal) ?? 0
+    if (used >= reserve / limits.storeReserveClients || store.bytesInUse() >= quotaBytes + reserve) return false
+    this.#reserveUsed.set(principal, used + encodeCommand(command).length)
+    return true
   }
 
   alarms(): readonly Alarm[] {
@@ -75,6 +95,7 @@ export class SpaceQuota {
     const { clock, leader, ask, space } = this.#parts
     if (clock.monotonic() < this.#nextAt) return
     this.#nextAt = clock.monotonic() + limits.diskCheckIntervalMs
+    if (!this.#overQuota()) this.#reserveUsed.clear()
     const to = leader()
     if (to === 'self') {
       this.#giveWay()

@@ -18,6 +18,7 @@ export interface TrafficParts {
   readonly random: Random
   /** Why nothing is taken that makes the store larger; undefined when all is well. */
   readonly quotaRefusal: () => KeeperError | undefined
+  readonly useReserve: (command: Command) => boolean
   readonly patienceTicks: number
   readonly incarnation: string
   readonly applied: number
@@ -38,7 +39,7 @@ export class Traffic {
   readonly #writes: Writes
 
   constructor(parts: TrafficParts) {
-    const { patienceTicks, incarnation, applied, send, store, quotaRefusal, closed, wake } = parts
+    const { patienceTicks, incarnation, applied, send, store, quotaRefusal, useReserve, closed, wake } = parts
     this.#parts = parts
     this.#groupCommit = new GroupCommit(parts.clock, wake)
     this.queue = new ProposalQueue(patienceTicks)
@@ -51,6 +52,7 @@ export class Traffic {
       waiters,
       store,
       quotaRefusal,
+      useReserve,
       closed,
       wake,
       forwarded: () => this.forwarding.count,

@@ -31,6 +31,7 @@ function makeWrites(
     waiters,
     store: { bytesInUse: () => 0, clusterVersion: () => 3 } as unknown as StoreReader,
     quotaRefusal,
+    useReserve: () => false,
     forwarded: () => elsewhere,
     closed: () => undefined,
     wake: () => {},

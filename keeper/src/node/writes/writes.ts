@@ -16,6 +16,8 @@ export interface WritesParts {
   readonly store: StoreReader
   /** Why nothing is taken that makes the store larger; undefined when all is well. */
   readonly quotaRefusal: () => KeeperError | undefined
+  /** Is the command taken all the same? */
+  readonly useReserve: (command: Command) => boolean
   /** Commands that are with another member. */
   readonly forwarded: () => number
   /** Why nothing is taken; undefined when all is well. */
@@ -76,7 +78,7 @@ export class Writes {
     const needed = (this.#parts.since ?? versionOf)(command.body)
     if (needed > store.clusterVersion()) throw versionTooLow(store.clusterVersion(), needed)
     const refusal = this.#parts.quotaRefusal()
-    if (refusal && countsForQuota(command.body)) throw refusal
+    if (refusal && countsForQuota(command.body) && !this.#parts.useReserve(command)) throw refusal
   }
 
   /** `outcome` picks out of the commands' results what the proposer is told. */

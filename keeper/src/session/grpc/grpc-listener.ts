@@ -40,6 +40,12 @@ export interface GrpcListenerOptions {
   readonly sessionsMax?: number
 }
 
+interface ConnectionState {
+  /** Its last ping is still unanswered. */
+  waiting: boolean
+  calls: number
+}
+
 const ATTACH_PATH = '/keeper.v1.Sessions/Attach'
 
 /**
@@ -50,8 +56,9 @@ export class GrpcListener implements StreamHost {
   readonly #options: GrpcListenerOptions
   readonly #inner: Http2Server
   readonly #server: Http2Server | Http2SecureServer
-  /** Connection → whether its last ping is still unanswered. */
-  readonly #connections = new Map<ServerHttp2Session, { waiting: boolean }>()
+  readonly #connections = new Map<ServerHttp2Session, ConnectionState>()
+  /** Connections without a call, the longest idle first. A new one has until the next ping for its first call. */
+  readonly #idle = new Set<ServerHttp2Session>()
   readonly #sessions = new Shares()
   readonly #streams = new Set<SessionStream>()
   readonly #lingering = new Map<SessionStream, number>()
@@ -139,12 +146,31 @@ export class GrpcListener implements StreamHost {
   }
 
   #connected(session: ServerHttp2Session): void {
-    this.#connections.set(session, { waiting: false })
+    const state: ConnectionState = { waiting: false, calls: 0 }
+    this.#connections.set(session, state)
+    if (this.#connections.size >= this.#server.maxConnections * limits.connectionsCrowdedShare) this.#closeIdlest()
+    const ended = (): void => {
+      if (--state.calls === 0 && this.#connections.has(session)) this.#idle.add(session)
+    }
+    session.on('stream', (stream) => {
+      state.calls++
+      this.#idle.delete(session)
+      stream.once('close', ended)
+    })
     session.on('error', () => {})
     session.once('close', () => {
       this.#connections.delete(session)
+      this.#idle.delete(session)
       if (this.#connections.size === 0) this.#emptied?.()
     })
+  }
+
+  /** So a client that leaks connections locks nobody out. gRPC clients connect again for their next call. */
+  #closeIdlest(): void {
+    const [idlest] = this.#idle
+    if (!idlest) return
+    this.#idle.delete(idlest)
+    idlest.destroy()
   }
 
   async #stream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, flags: number, raw: unknown): Promise<void> {
@@ -204,7 +230,10 @@ export class GrpcListener implements StreamHost {
   /** Ends connections that left a ping unanswered for a whole interval: their clients vanished without closing. */
   #pingLater(): void {
     this.#pingTimer = this.#options.clock.setTimer(limits.keepalivePingIntervalMs, () => {
-      for (const [session, state] of this.#connections) ping(session, state)
+      for (const [session, state] of this.#connections) {
+        if (state.calls === 0) this.#idle.add(session)
+        ping(session, state)
+      }
       this.#pingLater()
     })
   }
@@ -251,7 +280,7 @@ function refuse(stream: ServerHttp2Stream, error: KeeperError): void {
   if (!stream.destroyed && !stream.headersSent) stream.respond(headers, { endStream: true })
 }
 
-function ping(session: ServerHttp2Session, state: { waiting: boolean }): void {
+function ping(session: ServerHttp2Session, state: ConnectionState): void {
   if (state.waiting || session.destroyed) {
     session.destroy()
     return

@@ -102,3 +102,11 @@ test('past the limit questions are answered and not listed, words refused, until
   readers.reports(reader('room-2'), applied(5))
   expect(rows()).toMatchObject([{ instance: 'room-2' }])
 })
+
+test('the readers of one cluster leave room for those of another', () => {
+  const { readers, rows } = desk(2)
+  for (let n = 0; n < 10; n++) readers.asks(reader(`room-${n}`), 0)
+  const other = reader('api-1')
+  readers.reports({ ...other, labels: { ...other.labels, cluster: 'billing' } }, applied(5))
+  expect([readers.size, rows().length > 0]).toEqual([3, true])
+})

@@ -5,6 +5,7 @@
 
 import type { Clock, MonotonicMs } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
+import { Shares } from '../../../base/shares.js'
 import { meantConfig } from '../../../model/rollout/record.js'
 import type { LedgerEntry } from '../../../session/types.js'
 import type { StoreReader } from '../../../store/types.js'
@@ -30,6 +31,8 @@ interface Row extends ReaderReport {
   readonly labels: Readonly<Record<string, string>>
   readonly atUnixMs: number
   heardAt: MonotonicMs
+  /** Gives its place in the limit back. */
+  readonly free: () => void
 }
 
 export interface ReadersOptions {
@@ -49,28 +52,29 @@ export class Readers {
   readonly #options: ReadersOptions
   /** By config, then by process. */
   readonly #rows = new Map<string, Map<string, Row>>()
-  #count = 0
+  /** By cluster, which a reader has to prove. */
+  readonly #shares = new Shares()
 
   constructor(options: ReadersOptions) {
     this.#options = options
   }
 
   get size(): number {
-    return this.#count
+    return this.#shares.total
   }
 
   /** A process asks for the config; `holding` is the revision that it has, 0 for none. Past the limit it is not listed. */
   asks(reader: Reader, holding: number): void {
     const row = this.#find(reader)
     if (row) row.heardAt = this.#options.clock.monotonic()
-    else if (this.#hasCapacity())
+    else if (this.#hasCapacity(reader))
       this.#set(reader, { revision: holding, hash: '', state: holding > 0 ? 'received' : 'unknown', reason: '' })
   }
 
   /** A process was sent a value. Its earlier report on the same revision stays. */
   sent(reader: Reader, { revision, hash }: { readonly revision: number; readonly hash: string }): void {
     const row = this.#find(reader)
-    if (!row && !this.#hasCapacity()) return
+    if (!row && !this.#hasCapacity(reader)) return
     if (row && row.revision === revision && row.hash === hash) row.heardAt = this.#options.clock.monotonic()
     else this.#set(reader, { revision, hash, state: 'sent', reason: '' })
   }
@@ -78,7 +82,7 @@ export class Readers {
   /** A process reports on a revision. Throws E_TOO_MANY past the limit. */
   reports(reader: Reader, report: Omit<ReaderReport, 'hash'>): void {
     const row = this.#find(reader)
-    if (!row && !this.#hasCapacity())
+    if (!row && !this.#hasCapacity(reader))
       throw new KeeperError('E_TOO_MANY', `a member lists at most ${this.#options.limits.httpReadersMax} readers`)
     // A report on an older revision than the process was sent since is late.
     if (row && row.revision > report.revision && row.state !== 'sent') return
@@ -161,19 +165,19 @@ export class Readers {
     const rows = this.#rows.get(key) ?? new Map<string, Row>()
     this.#rows.set(key, rows)
     const process = processKey(reader.labels)
-    if (!rows.has(process)) this.#count++
-    rows.set(process, { ...report, labels: reader.labels, atUnixMs: clock.wall(), heardAt: clock.monotonic() })
+    const free = rows.get(process)?.free ?? this.#shares.add(reader.labels.cluster ?? '')
+    rows.set(process, { ...report, labels: reader.labels, atUnixMs: clock.wall(), heardAt: clock.monotonic(), free })
     changed(reader.name)
   }
 
   /** If the limit is reached, forgets silent processes first. */
-  #hasCapacity(): boolean {
+  #hasCapacity({ labels: { cluster = '' } }: Reader): boolean {
     const { limits, clock } = this.#options
-    if (this.#count < limits.httpReadersMax) return true
+    if (this.#shares.hasRoom(cluster, limits.httpReadersMax)) return true
     for (const [config, rows] of this.#rows)
       for (const [key, row] of rows)
         if (clock.monotonic() - row.heardAt > limits.httpReaderSilentMs) this.#delete(config, key)
-    return this.#count < limits.httpReadersMax
+    return this.#shares.hasRoom(cluster, limits.httpReadersMax)
   }
 
   #forget(namespace: string, name: string, key: string): void {
@@ -182,7 +186,8 @@ export class Readers {
 
   #delete(config: string, key: string): void {
     const rows = this.#rows.get(config)
-    if (rows?.delete(key)) this.#count--
+    rows?.get(key)?.free()
+    rows?.delete(key)
     if (rows?.size === 0) this.#rows.delete(config)
   }
 }
