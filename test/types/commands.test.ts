@@ -75,3 +75,17 @@ test('check runs the tests of a directory and says where one fails', async () =>
     ),
   })
 })
+
+test('types --sdk writes handles into a new folder, checks them, and is for Go only', async () => {
+  await files({ 'config/push/room.yaml': 'max: 1\n' })
+  const out = join(folder, 'internal/configs/configs.go')
+  const types = (...more: string[]) => keeperCommand(['types', config, '--out', out, ...more])
+  expect(await types('--sdk')).toMatchObject({ code: 2, stderr: expect.stringContaining('add --lang go') })
+  expect(await types('--lang', 'go', '--sdk')).toMatchObject({ code: 0 })
+  expect(await readFile(out, 'utf8')).toContain('\nvar Room = keeper.Config[PushRoom]("push/room")\n')
+  expect(await types('--lang', 'go', '--sdk', '--check')).toMatchObject({ code: 0 })
+  expect(await types('--lang', 'go', '--sdk-module', 'example.org/fork', '--check')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('or with other options'),
+  })
+})

@@ -1,8 +1,9 @@
-import { readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { goOf } from '../../features/config/compile/typegen/go.js'
+import { goSdkModule } from '../../features/config/compile/typegen/go-handles.js'
 import { type GeneratedTypes, staleIn } from '../../features/config/compile/typegen/typed-configs.js'
 import { typesOf } from '../../features/config/compile/typegen/typescript.js'
 import type { CompileOutput, SourceTree } from '../../features/config/compile/types.js'
@@ -13,15 +14,18 @@ interface Options {
   out: string
   lang: keyof typeof languages
   package?: string
+  sdk?: boolean
+  sdkModule: string
   check?: boolean
 }
 
 const languages = {
   ts: (compiled: CompileOutput, tree: SourceTree) => typesOf(compiled, tree),
-  go: (compiled: CompileOutput, tree: SourceTree, options: Options) => goOf(compiled, tree, packageFor(options)),
+  go: (compiled: CompileOutput, tree: SourceTree, options: Options) =>
+    goOf(compiled, tree, packageFor(options), options.sdk ? options.sdkModule : undefined),
 }
 
-/** `keeper types`: the module that types `keeper.config(name)` in the SDK, or structs for Go. */
+/** `keeper types`: the module that types `keeper.config(name)` in the SDK, or structs and handles for Go. */
 export function typesCommand(): Command {
   return new Command('types')
     .description('write a module that types keeper.config(…) for a config directory, or structs for Go')
@@ -29,6 +33,12 @@ export function typesCommand(): Command {
     .requiredOption('--out <file>', 'the module to write, e.g. src/keeper-configs.d.ts')
     .addOption(new Option('--lang <language>', 'ts, or go').choices(Object.keys(languages)).default('ts'))
     .option('--package <name>', 'of the Go file (default: the name of its folder)')
+    .option('--sdk', 'with --lang go: also write a typed handle of the Go SDK for each config')
+    .addOption(
+      new Option('--sdk-module <path>', 'the module path of the Go SDK; implies --sdk')
+        .default(goSdkModule)
+        .implies({ sdk: true }),
+    )
     .option('--check', 'write nothing; exit 1 and say what is stale')
     .addHelpText(
       'after',
@@ -36,10 +46,20 @@ export function typesCommand(): Command {
 Examples:
   keeper types ./config --out src/keeper-configs.d.ts
   keeper types ./config --out src/keeper-configs.d.ts --check    in CI
-  keeper types ./config --out configs/configs.go --lang go`,
+  keeper types ./config --out configs/configs.go --lang go          structs for encoding/json
+  keeper types ./config --out configs/configs.go --lang go --sdk    and handles for the Go SDK
+
+The handle of push/room is: var Room = keeper.Config[PushRoom]("push/room")
+If a type or another config would have that name, too, the handle is PushRoomConfig.
+Missing folders of --out are created.`,
     )
     .action(
       withContext<Options, [string]>(async ({ output }, [dir], options) => {
+        if (options.sdk && options.lang !== 'go')
+          throw new KeeperError(
+            'E_INVALID_ARGUMENT',
+            '--sdk writes handles for the Go SDK: add --lang go, or leave it out. The types for TypeScript fit the Node SDK without it',
+          )
         const { tree, compiled } = await compileDirectory(dir, undefined, output)
         if (!compiled.ok) {
           printFound(output, compiled.diagnostics, dir)
@@ -66,6 +86,7 @@ async function refuseStale(out: string, types: GeneratedTypes): Promise<void> {
 
 async function writeModule(out: string, { text }: GeneratedTypes): Promise<void> {
   try {
+    await mkdir(dirname(out), { recursive: true })
     await writeFile(out, text)
   } catch (cause) {
     throw new KeeperError('E_INVALID_ARGUMENT', `cannot write ${out}: ${(cause as Error).message}`, { out }, { cause })

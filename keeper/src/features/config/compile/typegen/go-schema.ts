@@ -5,6 +5,7 @@ import { any, type DurationUnit, type GoField, type GoType, plain } from './go-t
 export interface GoDeclaration {
   readonly name: string
   readonly shape: readonly GoField[] | GoType
+  readonly isAlias?: boolean
 }
 
 /** Gives a type a name that no other has. */
@@ -17,6 +18,18 @@ export function goDeclarations(root: JsonObject, name: string, nameFor: NameFor)
   if (type.kind !== 'struct' || type.name !== name) builder.declare({ name, shape: type })
   return builder.declarations.sort((a, b) => Number(b.name === name) - Number(a.name === name))
 }
+
+/**
+ * Where the config's type only stands for a struct (a `$ref` or a choice with null at the top), makes it that struct.
+ * A defined type would lack the struct's methods, and read durations as nanoseconds. A config is never null.
+ */
+export const withRootAsStruct = (declared: readonly GoDeclaration[]): GoDeclaration[] =>
+  declared.flatMap((declaration) => {
+    const { name, shape } = declaration
+    const type = 'kind' in shape && shape.kind === 'pointer' ? shape.of : shape
+    if (!('kind' in type) || type.kind !== 'struct') return [declaration]
+    return type.name === name ? [] : [{ name, shape: type, isAlias: true }]
+  })
 
 const simple: Readonly<Record<string, GoType>> = {
   string: plain('string'),

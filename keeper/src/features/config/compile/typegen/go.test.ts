@@ -72,3 +72,42 @@ test('names that are one in Go stay apart, and what Go cannot name is left out a
   for (const part of ['type PushAB struct', 'type PushAB_2 struct', 'XY  ', 'XY_2', 'X1st', '// "a,b" is left out'])
     expect(text).toContain(part)
 })
+
+const handlesOf = (...names: string[]) => {
+  const source = tree(Object.fromEntries(names.map((name) => [`${name}.yaml`, 'redis: {db: 1}'])))
+  const { text } = goOf(compileTree(source), source, 'configs', 'example.com/keeper')
+  return Object.fromEntries(
+    [...text.matchAll(/^var (\S+) = keeper\.Config\[\S+\]\("(.*)"\)$/gm)].map(([, handle, name]) => [name, handle]),
+  )
+}
+
+test('a handle is named like its config without the cluster, and _shared has none', () => {
+  expect(handlesOf('push/room', 'push/register/limits', 'push/type', 'push/2fa', '_shared/db')).toEqual({
+    'push/room': 'Room',
+    'push/register/limits': 'RegisterLimits',
+    'push/type': 'Type',
+    'push/2fa': 'X2fa',
+  })
+})
+
+test('no handle gets a name that another handle or a type wants', () => {
+  expect(handlesOf('push/room', 'chat/room', 'ops/push-room', 'app/push-room-redis', 'ops/chat-room-config')).toEqual({
+    'push/room': 'PushRoomConfig',
+    'chat/room': 'ChatRoomConfig',
+    'ops/push-room': 'OpsPushRoomConfig',
+    'app/push-room-redis': 'AppPushRoomRedisConfig',
+    'ops/chat-room-config': 'OpsChatRoomConfigConfig',
+  })
+  expect(handlesOf('push/room', 'chat/room', 'push/room/config')['push/room']).toBe('PushRoomConfig_2')
+})
+
+test('the SDK is imported as keeper from any module, and only if there is a handle', () => {
+  const textFor = (files: Record<string, string>, module: string) =>
+    goOf(compileTree(tree(files)), tree(files), 'configs', module).text
+  expect(textFor({ 'push/a.yaml': 'a: 1' }, 'example.org/x/sdk/go')).toContain(
+    '\nimport keeper "example.org/x/sdk/go"\n',
+  )
+  expect(textFor({ '_shared/db.yaml': 'a: 1' }, 'example.com/keeper')).not.toContain('import')
+  for (const module of ['', 'a"; import "os', '../keeper', 'https://example.com/keeper'])
+    expect(() => textFor({ 'push/a.yaml': 'a: 1' }, module)).toThrow('is no path of a Go module')
+})

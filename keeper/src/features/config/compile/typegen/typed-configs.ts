@@ -74,5 +74,5 @@ export function staleIn(standing: string, { text, sections, namesIn }: Generated
       .map(({ name }) => `${name} ${before.has(name) ? 'has changed' : 'is missing'}`),
     ...[...before].filter((name) => !now.has(name)).map((name) => `${name} exists no longer`),
   ]
-  return stale.length > 0 ? stale : ['it was edited, or written by another version of keeper']
+  return stale.length > 0 ? stale : ['it was edited, or written by another version of keeper or with other options']
 }

@@ -79,5 +79,7 @@ test('what is stale in a module is told by config', () => {
     'push/it\'s "c" exists no longer',
   ])
   expect(staleIn(fresh.text, fresh)).toEqual([])
-  expect(staleIn(`${fresh.text}// mine\n`, fresh)).toEqual(['it was edited, or written by another version of keeper'])
+  expect(staleIn(`${fresh.text}// mine\n`, fresh)).toEqual([
+    'it was edited, or written by another version of keeper or with other options',
+  ])
 })
