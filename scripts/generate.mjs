@@ -9,6 +9,10 @@ import descriptors from 'protobufjs/ext/descriptor/index.js'
 import { codecsOf } from './write-codecs.mjs'
 
 const files = [
+  'keeper/v1/kv.proto',
+  'keeper/v1/life.proto',
+  'keeper/v1/calls.proto',
+  'keeper/v1/agent.proto',
   'keeper/v1/session.proto',
   'keeper/v1/admin.proto',
   'keeper/v1/changes.proto',
@@ -66,6 +70,8 @@ function generate(out) {
     ],
     { stdio: ['ignore', 'ignore', 'inherit'] },
   )
+  // These indexes of files without a service do not compile, and nothing imports them.
+  for (const name of ['kv', 'life', 'calls', 'agent']) rmSync(join(out, `${name}.ts`))
   const messages = readdirSync(join(out, 'keeper/v1')).sort()
   writeFileSync(
     join(out, 'messages.ts'),

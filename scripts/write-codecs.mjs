@@ -5,7 +5,8 @@ import protobuf from 'protobufjs'
 const roots = ['ClientFrame', 'ServerFrame', 'ConfigChange', 'Push', 'Status', 'KvWatchResponse']
 const scalars = {
   uint32: { type: 0, write: (value) => `writer.varint(${value} >>> 0)`, read: 'reader.varint()', zero: '0' },
-  bool: { type: 0, write: () => 'writer.byte(1)', read: 'reader.boolean()', zero: 'false' },
+  double: { type: 1, write: (value) => `writer.double(${value})`, read: 'reader.double()', zero: '0' },
+  bool: { type: 0, write: (value) => `writer.byte(${value} ? 1 : 0)`, read: 'reader.boolean()', zero: 'false' },
   uint64: { type: 0, long: 'uint64', read: 'reader.uint64()', zero: "'0'" },
   fixed64: { type: 1, long: 'fixed64', read: 'reader.fixed64()', zero: "'0'" },
   sfixed64: { type: 1, long: 'fixed64', read: 'reader.sfixed64()', zero: "'0'" },
@@ -59,28 +60,37 @@ function writeField(field) {
         .join('\n')
     return `${indent}${scalars[field.type].write(item)}\n${indent}${writeTag(field, scalars[field.type].type)}`
   }
-  if (field.repeated) {
-    if (!(resolvedType instanceof protobuf.Type) && scalars[field.type]?.type !== 2)
-      throw new Error(`${field.fullName}: packed fields are not supported`)
+  if (isPacked(field))
+    return `  if (${value}?.length) {
+    const before = writer.size
+    for (const item of ${value}.toReversed()) ${scalars[field.type].write('item')}
+    writer.varint(writer.size - before)
+    ${writeTag(field, 2)}
+  }`
+  if (field.repeated)
     return `  if (${value}) for (let at = ${value}.length - 1; at >= 0; at--) {\n    const item = ${value}[at] as NonNullable<(typeof ${value})[number]>\n${one('item', '    ')}\n  }`
-  }
   if (resolvedType instanceof protobuf.Type) return `  if (${value} != null) {\n${one(value, '    ')}\n  }`
-  if (field.partOf) throw new Error(`${field.fullName}: scalars in a oneof are not supported`)
+  // A field of a oneof, or an optional one, is written also when it is zero.
   if (resolvedType instanceof protobuf.Enum)
-    return `  if (${value} != null) {\n    const number = typeof ${value} === 'number' ? ${value} : (${identifier(resolvedType)}Numbers[${value}] ?? 0)\n    if (number !== 0) {\n      writer.varint(number)\n      ${writeTag(field, 0)}\n    }\n  }`
+    return `  if (${value} != null) {\n    const number = typeof ${value} === 'number' ? ${value} : (${identifier(resolvedType)}Numbers[${value}] ?? 0)\n    ${field.partOf ? '' : 'if (number !== 0) '}{\n      writer.varint(number)\n      ${writeTag(field, 0)}\n    }\n  }`
   const scalar = scalars[field.type]
   if (!scalar) throw new Error(`${field.fullName}: ${field.type} is not supported`)
+  if (field.partOf && field.type === 'uint64')
+    return `  if (${value} != null) {\n    if (!writer.uint64(${value})) writer.byte(0)\n    ${writeTag(field, 0)}\n  }`
   if (scalar.long) return `  if (${value} != null && writer.${scalar.long}(${value})) ${writeTag(field, scalar.type)}`
-  const there = scalar.type === 2 ? `${value}?.length` : value
+  const there = field.partOf ? `${value} != null` : scalar.type === 2 ? `${value}?.length` : value
   return `  if (${there}) {\n${one(value, '    ')}\n  }`
 }
 
+const isPacked = (field) => field.repeated && field.type === 'uint32'
+
 function writeMap(field, value) {
-  if (field.keyType !== 'string' || field.type !== 'string')
-    throw new Error(`${field.fullName}: only maps of strings are supported`)
+  const item = field.resolvedType
+    ? `write${identifier(field.resolvedType)}(writer, item)\n    writer.varint(writer.size - before)`
+    : 'writer.string(item)'
   return `  if (${value}) for (const [key, item] of Object.entries(${value}).reverse()) {
     const before = writer.size
-    writer.string(item)
+    ${item}
     writer.byte(18)
     writer.string(key)
     writer.byte(10)
@@ -94,14 +104,16 @@ const typeOf = (field) =>
 const zeroOf = (field) => {
   if (field.map) return '{}'
   if (field.repeated) return '[]'
+  if (field.partOf) return 'undefined'
   if (field.resolvedType instanceof protobuf.Enum) return `'${Object.keys(field.resolvedType.values)[0]}'`
-  if (field.resolvedType) return field.partOf ? 'undefined' : 'null'
-  return scalars[field.type].zero
+  return field.resolvedType ? 'null' : scalars[field.type].zero
 }
 
 function readField(field, message) {
   const { resolvedType } = field
   const type = `${identifier(message)}__Output['${field.name}']`
+  if (field.map && resolvedType)
+    return `readMessageEntry(reader, reader.inner(end), ${field.name}, read${identifier(resolvedType)})`
   if (field.map) return `readEntry(reader, reader.inner(end), ${field.name})`
   let read = scalars[field.type]?.read
   if (resolvedType instanceof protobuf.Type) read = `read${identifier(resolvedType)}(reader, reader.inner(end))`
@@ -117,8 +129,8 @@ const local = (name) => (name === 'delete' ? 'delete_' : name)
 function kindOf(field, message) {
   const type = `${identifier(message)}__Output['${field.name}']`
   if (field.repeated || field.map) return `: Mutable<${type}>`
-  if (field.type === 'bytes') return ': Buffer'
-  return field.resolvedType ? `: ${type} | undefined` : ''
+  if (field.type === 'bytes' && !field.partOf) return ': Buffer'
+  return field.resolvedType || field.partOf ? `: ${type} | undefined` : ''
 }
 
 function readMessage(type) {
@@ -132,7 +144,12 @@ function readMessage(type) {
     ),
     ...oneofs.map((oneof) => `  let ${oneof.name}: ${name}__Output['${oneof.name}'] | undefined`),
   ]
-  const cases = fields.map((field) => `      case ${tagOf(field, typeOf(field))}: ${readField(field, type)}; break`)
+  const cases = fields.flatMap((field) => [
+    `      case ${tagOf(field, typeOf(field))}: ${readField(field, type)}; break`,
+    ...(isPacked(field)
+      ? [`      case ${tagOf(field, 2)}: readPacked(reader, reader.inner(end), ${field.name}); break`]
+      : []),
+  ])
   const all = [
     ...fields.map(({ name }) => (local(name) === name ? name : `${name}: ${local(name)}`)),
     ...oneofs.map(({ name }) => name),
@@ -172,7 +189,7 @@ export function codecsOf(root) {
   const names = types.map(identifier)
   return `// Generated from the .proto files by \`npm run generate\`.
 import type { ${names.flatMap((name) => [name, `${name}__Output`]).join(', ')} } from './messages.js'
-import { decode, encode, type Mutable, noBytes, readEntry } from '../wire-codec.js'
+import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
 

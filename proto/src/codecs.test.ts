@@ -29,6 +29,7 @@ function anyMessage(type: protobuf.Type, unit: () => number, depth = 0): Record<
     if (field.type === 'bytes') return Buffer.alloc(Math.floor(unit() ** 4 * 400), pick([0, 7, 255]))
     if (field.type === 'bool') return unit() < 0.5
     if (field.type === 'uint32') return pick([0, 1, 127, 128, 65_536, 2 ** 32 - 1])
+    if (field.type === 'double') return pick([0, 0.05, -1.5, 1e300, Infinity])
     if (field.type === 'sfixed64') return pick(signed)
     return pick([...longs, ...widest])
   }
@@ -38,7 +39,7 @@ function anyMessage(type: protobuf.Type, unit: () => number, depth = 0): Record<
   for (const field of type.fieldsArray) {
     if (unit() < 0.2 || (field.partOf && chosen.get(field.partOf) !== field)) continue
     if (field instanceof protobuf.MapField)
-      message[field.name] = Object.fromEntries([[pick(texts.slice(0, 6)), pick(texts)]])
+      message[field.name] = Object.fromEntries([[pick(texts.slice(0, 6)), one(field)]])
     else message[field.name] = field.repeated ? several(field) : one(field)
   }
   return message
@@ -54,7 +55,7 @@ describe.each([
 ] as const)('%s, beside the codec of protobufjs', (name, ours) => {
   const theirs = definition[`keeper.v1.${name}`] as unknown as MessageTypeDefinition<object, object>
   const type = root.lookupType(`keeper.v1.${name}`)
-  const messages = Array.from({ length: 200 }, (_, seed) => anyMessage(type, random(seed + 1)))
+  const messages = Array.from({ length: 300 }, (_, seed) => anyMessage(type, random(seed + 1)))
 
   test('reads what the other wrote', () => {
     for (const message of messages) {

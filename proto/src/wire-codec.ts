@@ -37,6 +37,33 @@ export function readEntry(reader: WireReader, end: number, into: Record<string, 
     else reader.skip(tag)
   }
   reader.close(end)
-  // a property like any other, whatever its name
+  setEntry(into, key, value)
+}
+
+/** One entry of a map of messages. */
+export function readMessageEntry<Value>(
+  reader: WireReader,
+  end: number,
+  into: Record<string, Value>,
+  read: (reader: WireReader, end: number) => Value,
+): void {
+  let [key, value] = ['', read(reader, reader.at)]
+  while (reader.at < end) {
+    const tag = reader.varint()
+    if (tag === KEY) key = reader.string()
+    else if (tag === VALUE) value = read(reader, reader.inner(end))
+    else reader.skip(tag)
+  }
+  reader.close(end)
+  setEntry(into, key, value)
+}
+
+/** Makes a property like any other, whatever its name. */
+function setEntry<Value>(into: Record<string, Value>, key: string, value: Value): void {
   Object.defineProperty(into, key, { value, enumerable: true, configurable: true, writable: true })
+}
+
+export function readPacked(reader: WireReader, end: number, into: number[]): void {
+  while (reader.at < end) into.push(reader.varint())
+  reader.close(end)
 }

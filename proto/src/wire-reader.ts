@@ -82,6 +82,10 @@ export class WireReader {
     return this.#zero(at) ? '0' : this.#buffer.readBigInt64LE(at).toString()
   }
 
+  double(): number {
+    return this.#buffer.readDoubleLE(this.#forward(8))
+  }
+
   #zero(at: number): boolean {
     return this.#buffer.readUInt32LE(at) === 0 && this.#buffer.readUInt32LE(at + 4) === 0
   }

@@ -107,6 +107,12 @@ export class WireWriter {
     return true
   }
 
+  double(value: number | string): void {
+    if (this.#at < 8) this.#grow(8)
+    this.#at -= 8
+    this.#buffer.writeDoubleLE(Number(value), this.#at)
+  }
+
   /** With its length in front. */
   bytes(value: Uint8Array | string): void {
     const bytes = typeof value === 'string' ? Buffer.from(value, 'base64') : value

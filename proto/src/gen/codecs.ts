@@ -1,12 +1,48 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, Goodbye, Goodbye__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, Hello, Hello__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessIdentity, ProcessIdentity__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, ServerFrame, ServerFrame__Output, Status, Status__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
-import { decode, encode, type Mutable, noBytes, readEntry } from '../wire-codec.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessIdentity, ProcessIdentity__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
+import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
 
 const AckStateNumbers: Record<string, number> = { ACK_STATE_UNSPECIFIED: 0, ACK_STATE_RECEIVED: 1, ACK_STATE_APPLIED: 2, ACK_STATE_REJECTED: 3, ACK_STATE_FAILED: 4 }
 const AckStateNames: Record<number, string> = { 0: 'ACK_STATE_UNSPECIFIED', 1: 'ACK_STATE_RECEIVED', 2: 'ACK_STATE_APPLIED', 3: 'ACK_STATE_REJECTED', 4: 'ACK_STATE_FAILED' }
 const AckStateOf = (number: number): string | number => AckStateNames[number] ?? number
+
+const AgentBinding_KindNumbers: Record<string, number> = { KIND_UNSPECIFIED: 0, KIND_USER: 1, KIND_FOLDER: 2 }
+const AgentBinding_KindNames: Record<number, string> = { 0: 'KIND_UNSPECIFIED', 1: 'KIND_USER', 2: 'KIND_FOLDER' }
+const AgentBinding_KindOf = (number: number): string | number => AgentBinding_KindNames[number] ?? number
+
+const AgentHolder_StateNumbers: Record<string, number> = { STATE_UNSPECIFIED: 0, STATE_JOINED: 1, STATE_READY: 2, STATE_BUSY: 3 }
+const AgentHolder_StateNames: Record<number, string> = { 0: 'STATE_UNSPECIFIED', 1: 'STATE_JOINED', 2: 'STATE_READY', 3: 'STATE_BUSY' }
+const AgentHolder_StateOf = (number: number): string | number => AgentHolder_StateNames[number] ?? number
+
+const AgentJobReport_ResultNumbers: Record<string, number> = { RESULT_UNSPECIFIED: 0, RESULT_SUCCEEDED: 1, RESULT_FAILED: 2, RESULT_TIMED_OUT: 3, RESULT_UNKNOWN: 4 }
+const AgentJobReport_ResultNames: Record<number, string> = { 0: 'RESULT_UNSPECIFIED', 1: 'RESULT_SUCCEEDED', 2: 'RESULT_FAILED', 3: 'RESULT_TIMED_OUT', 4: 'RESULT_UNKNOWN' }
+const AgentJobReport_ResultOf = (number: number): string | number => AgentJobReport_ResultNames[number] ?? number
+
+const AgentOrder_WantNumbers: Record<string, number> = { WANT_UNSPECIFIED: 0, WANT_RUN: 1, WANT_LEAVE: 2, WANT_STOP: 3, WANT_KILL: 4 }
+const AgentOrder_WantNames: Record<number, string> = { 0: 'WANT_UNSPECIFIED', 1: 'WANT_RUN', 2: 'WANT_LEAVE', 3: 'WANT_STOP', 4: 'WANT_KILL' }
+const AgentOrder_WantOf = (number: number): string | number => AgentOrder_WantNames[number] ?? number
+
+const AgentOrder_PinNumbers: Record<string, number> = { PIN_UNSPECIFIED: 0, PIN_NEW: 1, PIN_MADE: 2 }
+const AgentOrder_PinNames: Record<number, string> = { 0: 'PIN_UNSPECIFIED', 1: 'PIN_NEW', 2: 'PIN_MADE' }
+const AgentOrder_PinOf = (number: number): string | number => AgentOrder_PinNames[number] ?? number
+
+const AgentProgram_OnChangeNumbers: Record<string, number> = { ON_CHANGE_UNSPECIFIED: 0, ON_CHANGE_RESTART: 1, ON_CHANGE_SIGNAL: 2, ON_CHANGE_REREAD: 3 }
+const AgentProgram_OnChangeNames: Record<number, string> = { 0: 'ON_CHANGE_UNSPECIFIED', 1: 'ON_CHANGE_RESTART', 2: 'ON_CHANGE_SIGNAL', 3: 'ON_CHANGE_REREAD' }
+const AgentProgram_OnChangeOf = (number: number): string | number => AgentProgram_OnChangeNames[number] ?? number
+
+const AgentQuestion_KindNumbers: Record<string, number> = { KIND_UNSPECIFIED: 0, KIND_LOGS: 1, KIND_USAGE: 2, KIND_REPORT: 3, KIND_DELETE_DATA: 4 }
+const AgentQuestion_KindNames: Record<number, string> = { 0: 'KIND_UNSPECIFIED', 1: 'KIND_LOGS', 2: 'KIND_USAGE', 3: 'KIND_REPORT', 4: 'KIND_DELETE_DATA' }
+const AgentQuestion_KindOf = (number: number): string | number => AgentQuestion_KindNames[number] ?? number
+
+const AgentRun_StateNumbers: Record<string, number> = { STATE_UNSPECIFIED: 0, STATE_PLACED: 1, STATE_FETCHING: 2, STATE_FAILED: 3, STATE_LAUNCHING: 4, STATE_RUNNING: 5, STATE_BACKOFF: 6, STATE_STOPPING: 7, STATE_STOPPED: 8, STATE_DONE: 9 }
+const AgentRun_StateNames: Record<number, string> = { 0: 'STATE_UNSPECIFIED', 1: 'STATE_PLACED', 2: 'STATE_FETCHING', 3: 'STATE_FAILED', 4: 'STATE_LAUNCHING', 5: 'STATE_RUNNING', 6: 'STATE_BACKOFF', 7: 'STATE_STOPPING', 8: 'STATE_STOPPED', 9: 'STATE_DONE' }
+const AgentRun_StateOf = (number: number): string | number => AgentRun_StateNames[number] ?? number
+
+const LifeStateNumbers: Record<string, number> = { LIFE_STATE_JOINED: 0, LIFE_STATE_STANDBY: 1, LIFE_STATE_STARTING: 2, LIFE_STATE_ACTIVE: 3, LIFE_STATE_DRAINING: 4, LIFE_STATE_STOPPING: 5 }
+const LifeStateNames: Record<number, string> = { 0: 'LIFE_STATE_JOINED', 1: 'LIFE_STATE_STANDBY', 2: 'LIFE_STATE_STARTING', 3: 'LIFE_STATE_ACTIVE', 4: 'LIFE_STATE_DRAINING', 5: 'LIFE_STATE_STOPPING' }
+const LifeStateOf = (number: number): string | number => LifeStateNames[number] ?? number
 
 const Compare_TargetNumbers: Record<string, number> = { VERSION: 0, CREATE: 1, MOD: 2, VALUE: 3, LEASE: 4 }
 const Compare_TargetNames: Record<number, string> = { 0: 'VERSION', 1: 'CREATE', 2: 'MOD', 3: 'VALUE', 4: 'LEASE' }
@@ -16,9 +52,13 @@ const Compare_ComparisonNumbers: Record<string, number> = { EQUAL: 0, GREATER: 1
 const Compare_ComparisonNames: Record<number, string> = { 0: 'EQUAL', 1: 'GREATER', 2: 'LESS', 3: 'NOT_EQUAL' }
 const Compare_ComparisonOf = (number: number): string | number => Compare_ComparisonNames[number] ?? number
 
-const LifeStateNumbers: Record<string, number> = { LIFE_STATE_JOINED: 0, LIFE_STATE_STANDBY: 1, LIFE_STATE_STARTING: 2, LIFE_STATE_ACTIVE: 3, LIFE_STATE_DRAINING: 4, LIFE_STATE_STOPPING: 5 }
-const LifeStateNames: Record<number, string> = { 0: 'LIFE_STATE_JOINED', 1: 'LIFE_STATE_STANDBY', 2: 'LIFE_STATE_STARTING', 3: 'LIFE_STATE_ACTIVE', 4: 'LIFE_STATE_DRAINING', 5: 'LIFE_STATE_STOPPING' }
-const LifeStateOf = (number: number): string | number => LifeStateNames[number] ?? number
+const AnswerStateNumbers: Record<string, number> = { ANSWER_STATE_UNSPECIFIED: 0, ANSWER_STATE_DONE: 1, ANSWER_STATE_FAILED: 2, ANSWER_STATE_REFUSED: 3, ANSWER_STATE_UNKNOWN: 4 }
+const AnswerStateNames: Record<number, string> = { 0: 'ANSWER_STATE_UNSPECIFIED', 1: 'ANSWER_STATE_DONE', 2: 'ANSWER_STATE_FAILED', 3: 'ANSWER_STATE_REFUSED', 4: 'ANSWER_STATE_UNKNOWN' }
+const AnswerStateOf = (number: number): string | number => AnswerStateNames[number] ?? number
+
+const ProfileKindNumbers: Record<string, number> = { PROFILE_KIND_UNSPECIFIED: 0, PROFILE_KIND_CPU: 1, PROFILE_KIND_HEAP: 2, PROFILE_KIND_GOROUTINE: 3, PROFILE_KIND_MUTEX: 4 }
+const ProfileKindNames: Record<number, string> = { 0: 'PROFILE_KIND_UNSPECIFIED', 1: 'PROFILE_KIND_CPU', 2: 'PROFILE_KIND_HEAP', 3: 'PROFILE_KIND_GOROUTINE', 4: 'PROFILE_KIND_MUTEX' }
+const ProfileKindOf = (number: number): string | number => ProfileKindNames[number] ?? number
 
 function writeAck(writer: WireWriter, message: Ack): void {
   if (message.configs) for (let at = message.configs.length - 1; at >= 0; at--) {
@@ -90,9 +130,1506 @@ function readAckBatch(reader: WireReader, end: number): AckBatch__Output {
   return { acks } as AckBatch__Output
 }
 
+function writeAgentAbility(writer: WireWriter, message: AgentAbility): void {
+  if (message.data) for (let at = message.data.length - 1; at >= 0; at--) {
+    const item = message.data[at] as NonNullable<(typeof message.data)[number]>
+    writer.string(item)
+    writer.byte(58)
+  }
+  if (message.memoryBytes != null && writer.uint64(message.memoryBytes)) writer.byte(48)
+  if (message.bindings != null) {
+    const before = writer.size
+    writeAgentBindingList(writer, message.bindings)
+    writer.varint(writer.size - before)
+    writer.byte(42)
+  }
+  if (message.folders) for (let at = message.folders.length - 1; at >= 0; at--) {
+    const item = message.folders[at] as NonNullable<(typeof message.folders)[number]>
+    writer.string(item)
+    writer.byte(34)
+  }
+  if (message.defaultUser != null) {
+    writer.string(message.defaultUser)
+    writer.byte(26)
+  }
+  if (message.users) for (let at = message.users.length - 1; at >= 0; at--) {
+    const item = message.users[at] as NonNullable<(typeof message.users)[number]>
+    writer.string(item)
+    writer.byte(18)
+  }
+  if (message.features) for (let at = message.features.length - 1; at >= 0; at--) {
+    const item = message.features[at] as NonNullable<(typeof message.features)[number]>
+    writer.string(item)
+    writer.byte(10)
+  }
+}
+
+function readAgentAbility(reader: WireReader, end: number): AgentAbility__Output {
+  const features: Mutable<AgentAbility__Output['features']> = []
+  const users: Mutable<AgentAbility__Output['users']> = []
+  let defaultUser: AgentAbility__Output['defaultUser'] | undefined = undefined
+  const folders: Mutable<AgentAbility__Output['folders']> = []
+  let bindings: AgentAbility__Output['bindings'] | undefined = undefined
+  let memoryBytes = '0'
+  const data: Mutable<AgentAbility__Output['data']> = []
+  let _defaultUser: AgentAbility__Output['_defaultUser'] | undefined
+  let _bindings: AgentAbility__Output['_bindings'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: features.push(reader.string()); break
+      case 18: users.push(reader.string()); break
+      case 26: defaultUser = reader.string(); _defaultUser = 'defaultUser'; break
+      case 34: folders.push(reader.string()); break
+      case 42: bindings = readAgentBindingList(reader, reader.inner(end)) as AgentAbility__Output['bindings']; _bindings = 'bindings'; break
+      case 48: memoryBytes = reader.uint64(); break
+      case 58: data.push(reader.string()); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { features, users, defaultUser, folders, bindings, memoryBytes, data, _defaultUser, _bindings } as AgentAbility__Output
+}
+
+function writeAgentAnswer(writer: WireWriter, message: AgentAnswer): void {
+  if (message.usage != null) {
+    const before = writer.size
+    writeAgentUsageMap(writer, message.usage)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.logs != null) {
+    const before = writer.size
+    writeAgentLogPage(writer, message.logs)
+    writer.varint(writer.size - before)
+    writer.byte(26)
+  }
+  if (message.error != null) {
+    writer.string(message.error)
+    writer.byte(18)
+  }
+  if (message.id?.length) {
+    writer.string(message.id)
+    writer.byte(10)
+  }
+}
+
+function readAgentAnswer(reader: WireReader, end: number): AgentAnswer__Output {
+  let id = ''
+  let error: AgentAnswer__Output['error'] | undefined = undefined
+  let logs: AgentAnswer__Output['logs'] | undefined = undefined
+  let usage: AgentAnswer__Output['usage'] | undefined = undefined
+  let kind: AgentAnswer__Output['kind'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: id = reader.string(); break
+      case 18: error = reader.string(); kind = 'error'; break
+      case 26: logs = readAgentLogPage(reader, reader.inner(end)) as AgentAnswer__Output['logs']; kind = 'logs'; break
+      case 34: usage = readAgentUsageMap(reader, reader.inner(end)) as AgentAnswer__Output['usage']; kind = 'usage'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { id, error, logs, usage, kind } as AgentAnswer__Output
+}
+
+function writeAgentArtefact(writer: WireWriter, message: AgentArtefact): void {
+  if (message.login != null) {
+    writer.string(message.login)
+    writer.byte(26)
+  }
+  if (message.sha256 != null) {
+    writer.string(message.sha256)
+    writer.byte(18)
+  }
+  if (message.from?.length) {
+    writer.string(message.from)
+    writer.byte(10)
+  }
+}
+
+function readAgentArtefact(reader: WireReader, end: number): AgentArtefact__Output {
+  let from = ''
+  let sha256: AgentArtefact__Output['sha256'] | undefined = undefined
+  let login: AgentArtefact__Output['login'] | undefined = undefined
+  let _sha256: AgentArtefact__Output['_sha256'] | undefined
+  let _login: AgentArtefact__Output['_login'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: from = reader.string(); break
+      case 18: sha256 = reader.string(); _sha256 = 'sha256'; break
+      case 26: login = reader.string(); _login = 'login'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { from, sha256, login, _sha256, _login } as AgentArtefact__Output
+}
+
+function writeAgentAsk(writer: WireWriter, message: AgentAsk): void {
+  if (message.question != null) {
+    const before = writer.size
+    writeAgentQuestion(writer, message.question)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.id?.length) {
+    writer.string(message.id)
+    writer.byte(10)
+  }
+}
+
+function readAgentAsk(reader: WireReader, end: number): AgentAsk__Output {
+  let id = ''
+  let question: AgentAsk__Output['question'] | undefined = null
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: id = reader.string(); break
+      case 18: question = readAgentQuestion(reader, reader.inner(end)) as AgentAsk__Output['question']; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { id, question } as AgentAsk__Output
+}
+
+function writeAgentBinding(writer: WireWriter, message: AgentBinding): void {
+  if (message.roles) for (let at = message.roles.length - 1; at >= 0; at--) {
+    const item = message.roles[at] as NonNullable<(typeof message.roles)[number]>
+    writer.string(item)
+    writer.byte(26)
+  }
+  if (message.name?.length) {
+    writer.string(message.name)
+    writer.byte(18)
+  }
+  if (message.kind != null) {
+    const number = typeof message.kind === 'number' ? message.kind : (AgentBinding_KindNumbers[message.kind] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(8)
+    }
+  }
+}
+
+function readAgentBinding(reader: WireReader, end: number): AgentBinding__Output {
+  let kind: AgentBinding__Output['kind'] | undefined = 'KIND_UNSPECIFIED'
+  let name = ''
+  const roles: Mutable<AgentBinding__Output['roles']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: kind = AgentBinding_KindOf(reader.varint()) as AgentBinding__Output['kind']; break
+      case 18: name = reader.string(); break
+      case 26: roles.push(reader.string()); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { kind, name, roles } as AgentBinding__Output
+}
+
+function writeAgentBindingList(writer: WireWriter, message: AgentBindingList): void {
+  if (message.items) for (let at = message.items.length - 1; at >= 0; at--) {
+    const item = message.items[at] as NonNullable<(typeof message.items)[number]>
+    const before = writer.size
+    writeAgentBinding(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readAgentBindingList(reader: WireReader, end: number): AgentBindingList__Output {
+  const items: Mutable<AgentBindingList__Output['items']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: items.push(readAgentBinding(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { items } as AgentBindingList__Output
+}
+
+function writeAgentDrain(writer: WireWriter, message: AgentDrain): void {
+  if (message.why?.length) {
+    writer.string(message.why)
+    writer.byte(26)
+  }
+  if (message.session?.length) {
+    writer.string(message.session)
+    writer.byte(18)
+  }
+  if (message.path?.length) {
+    writer.string(message.path)
+    writer.byte(10)
+  }
+}
+
+function readAgentDrain(reader: WireReader, end: number): AgentDrain__Output {
+  let path = ''
+  let session = ''
+  let why = ''
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: path = reader.string(); break
+      case 18: session = reader.string(); break
+      case 26: why = reader.string(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { path, session, why } as AgentDrain__Output
+}
+
+function writeAgentEndedSession(writer: WireWriter, message: AgentEndedSession): void {
+  if (message.reason?.length) {
+    writer.string(message.reason)
+    writer.byte(26)
+  }
+  if (message.wasAsked) {
+    writer.byte(message.wasAsked ? 1 : 0)
+    writer.byte(16)
+  }
+  if (message.session?.length) {
+    writer.string(message.session)
+    writer.byte(10)
+  }
+}
+
+function readAgentEndedSession(reader: WireReader, end: number): AgentEndedSession__Output {
+  let session = ''
+  let wasAsked = false
+  let reason = ''
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: session = reader.string(); break
+      case 16: wasAsked = reader.boolean(); break
+      case 26: reason = reader.string(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { session, wasAsked, reason } as AgentEndedSession__Output
+}
+
+function writeAgentExit(writer: WireWriter, message: AgentExit): void {
+  if (message.ageMs != null) {
+    if (!writer.uint64(message.ageMs)) writer.byte(0)
+    writer.byte(24)
+  }
+  if (message.reason?.length) {
+    writer.string(message.reason)
+    writer.byte(18)
+  }
+  if (message.wallMs != null && writer.uint64(message.wallMs)) writer.byte(8)
+}
+
+function readAgentExit(reader: WireReader, end: number): AgentExit__Output {
+  let wallMs = '0'
+  let reason = ''
+  let ageMs: AgentExit__Output['ageMs'] | undefined = undefined
+  let _ageMs: AgentExit__Output['_ageMs'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: wallMs = reader.uint64(); break
+      case 18: reason = reader.string(); break
+      case 24: ageMs = reader.uint64(); _ageMs = 'ageMs'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { wallMs, reason, ageMs, _ageMs } as AgentExit__Output
+}
+
+function writeAgentFetched(writer: WireWriter, message: AgentFetched): void {
+  if (message.error != null) {
+    writer.string(message.error)
+    writer.byte(34)
+  }
+  if (message.isForRole != null) {
+    writer.byte(message.isForRole ? 1 : 0)
+    writer.byte(24)
+  }
+  if (message.isForUser != null) {
+    writer.byte(message.isForUser ? 1 : 0)
+    writer.byte(16)
+  }
+  if (message.artefact != null) {
+    const before = writer.size
+    writeAgentWantedArtefact(writer, message.artefact)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readAgentFetched(reader: WireReader, end: number): AgentFetched__Output {
+  let artefact: AgentFetched__Output['artefact'] | undefined = null
+  let isForUser: AgentFetched__Output['isForUser'] | undefined = undefined
+  let isForRole: AgentFetched__Output['isForRole'] | undefined = undefined
+  let error: AgentFetched__Output['error'] | undefined = undefined
+  let _isForUser: AgentFetched__Output['_isForUser'] | undefined
+  let _isForRole: AgentFetched__Output['_isForRole'] | undefined
+  let _error: AgentFetched__Output['_error'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: artefact = readAgentWantedArtefact(reader, reader.inner(end)) as AgentFetched__Output['artefact']; break
+      case 16: isForUser = reader.boolean(); _isForUser = 'isForUser'; break
+      case 24: isForRole = reader.boolean(); _isForRole = 'isForRole'; break
+      case 34: error = reader.string(); _error = 'error'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { artefact, isForUser, isForRole, error, _isForUser, _isForRole, _error } as AgentFetched__Output
+}
+
+function writeAgentFollow(writer: WireWriter, message: AgentFollow): void {
+  if (message.features) for (let at = message.features.length - 1; at >= 0; at--) {
+    const item = message.features[at] as NonNullable<(typeof message.features)[number]>
+    writer.string(item)
+    writer.byte(18)
+  }
+  if (message.follows) for (let at = message.follows.length - 1; at >= 0; at--) {
+    const item = message.follows[at] as NonNullable<(typeof message.follows)[number]>
+    const before = writer.size
+    writeAgentOrder(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readAgentFollow(reader: WireReader, end: number): AgentFollow__Output {
+  const follows: Mutable<AgentFollow__Output['follows']> = []
+  const features: Mutable<AgentFollow__Output['features']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: follows.push(readAgentOrder(reader, reader.inner(end))); break
+      case 18: features.push(reader.string()); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { follows, features } as AgentFollow__Output
+}
+
+function writeAgentHolder(writer: WireWriter, message: AgentHolder): void {
+  if (message.slot != null) {
+    const before = writer.size
+    writeAgentHolderSlot(writer, message.slot)
+    writer.varint(writer.size - before)
+    writer.byte(42)
+  }
+  if (message.state != null) {
+    const number = typeof message.state === 'number' ? message.state : (AgentHolder_StateNumbers[message.state] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(32)
+    }
+  }
+  if (message.pid) {
+    writer.varint(message.pid >>> 0)
+    writer.byte(24)
+  }
+  if (message.machine?.length) {
+    writer.string(message.machine)
+    writer.byte(18)
+  }
+  if (message.session?.length) {
+    writer.string(message.session)
+    writer.byte(10)
+  }
+}
+
+function readAgentHolder(reader: WireReader, end: number): AgentHolder__Output {
+  let session = ''
+  let machine = ''
+  let pid = 0
+  let state: AgentHolder__Output['state'] | undefined = 'STATE_UNSPECIFIED'
+  let slot: AgentHolder__Output['slot'] | undefined = undefined
+  let _slot: AgentHolder__Output['_slot'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: session = reader.string(); break
+      case 18: machine = reader.string(); break
+      case 24: pid = reader.varint(); break
+      case 32: state = AgentHolder_StateOf(reader.varint()) as AgentHolder__Output['state']; break
+      case 42: slot = readAgentHolderSlot(reader, reader.inner(end)) as AgentHolder__Output['slot']; _slot = 'slot'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { session, machine, pid, state, slot, _slot } as AgentHolder__Output
+}
+
+function writeAgentHolderSlot(writer: WireWriter, message: AgentHolderSlot): void {
+  if (message.incarnation?.length) {
+    writer.string(message.incarnation)
+    writer.byte(34)
+  }
+  if (message.of) {
+    writer.varint(message.of >>> 0)
+    writer.byte(24)
+  }
+  if (message.epoch != null && writer.uint64(message.epoch)) writer.byte(16)
+  if (message.number) {
+    writer.varint(message.number >>> 0)
+    writer.byte(8)
+  }
+}
+
+function readAgentHolderSlot(reader: WireReader, end: number): AgentHolderSlot__Output {
+  let number = 0
+  let epoch = '0'
+  let of = 0
+  let incarnation = ''
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: number = reader.varint(); break
+      case 16: epoch = reader.uint64(); break
+      case 24: of = reader.varint(); break
+      case 34: incarnation = reader.string(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { number, epoch, of, incarnation } as AgentHolderSlot__Output
+}
+
+function writeAgentInventory(writer: WireWriter, message: AgentInventory): void {
+  if (message.trials != null) {
+    const before = writer.size
+    writeAgentTrialList(writer, message.trials)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.fetch) for (let at = message.fetch.length - 1; at >= 0; at--) {
+    const item = message.fetch[at] as NonNullable<(typeof message.fetch)[number]>
+    const before = writer.size
+    writeAgentWantedArtefact(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(26)
+  }
+  if (message.roles) for (let at = message.roles.length - 1; at >= 0; at--) {
+    const item = message.roles[at] as NonNullable<(typeof message.roles)[number]>
+    writer.string(item)
+    writer.byte(18)
+  }
+  if (message.paths) for (let at = message.paths.length - 1; at >= 0; at--) {
+    const item = message.paths[at] as NonNullable<(typeof message.paths)[number]>
+    writer.string(item)
+    writer.byte(10)
+  }
+}
+
+function readAgentInventory(reader: WireReader, end: number): AgentInventory__Output {
+  const paths: Mutable<AgentInventory__Output['paths']> = []
+  const roles: Mutable<AgentInventory__Output['roles']> = []
+  const fetch: Mutable<AgentInventory__Output['fetch']> = []
+  let trials: AgentInventory__Output['trials'] | undefined = undefined
+  let _trials: AgentInventory__Output['_trials'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: paths.push(reader.string()); break
+      case 18: roles.push(reader.string()); break
+      case 26: fetch.push(readAgentWantedArtefact(reader, reader.inner(end))); break
+      case 34: trials = readAgentTrialList(reader, reader.inner(end)) as AgentInventory__Output['trials']; _trials = 'trials'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { paths, roles, fetch, trials, _trials } as AgentInventory__Output
+}
+
+function writeAgentJobReport(writer: WireWriter, message: AgentJobReport): void {
+  if (message.result != null) {
+    const number = typeof message.result === 'number' ? message.result : (AgentJobReport_ResultNumbers[message.result] ?? 0)
+    {
+      writer.varint(number)
+      writer.byte(56)
+    }
+  }
+  if (message.hasTimedOut != null) {
+    writer.byte(message.hasTimedOut ? 1 : 0)
+    writer.byte(48)
+  }
+  if (message.reason?.length) {
+    writer.string(message.reason)
+    writer.byte(42)
+  }
+  if (message.endedWallMs != null) {
+    if (!writer.uint64(message.endedWallMs)) writer.byte(0)
+    writer.byte(32)
+  }
+  if (message.startedWallMs != null && writer.uint64(message.startedWallMs)) writer.byte(24)
+  if (message.failures != null && writer.uint64(message.failures)) writer.byte(16)
+  if (message.attempts != null && writer.uint64(message.attempts)) writer.byte(8)
+}
+
+function readAgentJobReport(reader: WireReader, end: number): AgentJobReport__Output {
+  let attempts = '0'
+  let failures = '0'
+  let startedWallMs = '0'
+  let endedWallMs: AgentJobReport__Output['endedWallMs'] | undefined = undefined
+  let reason = ''
+  let hasTimedOut: AgentJobReport__Output['hasTimedOut'] | undefined = undefined
+  let result: AgentJobReport__Output['result'] | undefined = undefined
+  let _endedWallMs: AgentJobReport__Output['_endedWallMs'] | undefined
+  let _hasTimedOut: AgentJobReport__Output['_hasTimedOut'] | undefined
+  let _result: AgentJobReport__Output['_result'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: attempts = reader.uint64(); break
+      case 16: failures = reader.uint64(); break
+      case 24: startedWallMs = reader.uint64(); break
+      case 32: endedWallMs = reader.uint64(); _endedWallMs = 'endedWallMs'; break
+      case 42: reason = reader.string(); break
+      case 48: hasTimedOut = reader.boolean(); _hasTimedOut = 'hasTimedOut'; break
+      case 56: result = AgentJobReport_ResultOf(reader.varint()) as AgentJobReport__Output['result']; _result = 'result'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { attempts, failures, startedWallMs, endedWallMs, reason, hasTimedOut, result, _endedWallMs, _hasTimedOut, _result } as AgentJobReport__Output
+}
+
+function writeAgentJobRules(writer: WireWriter, message: AgentJobRules): void {
+  if (message.retryForMs != null) {
+    writer.double(message.retryForMs)
+    writer.byte(25)
+  }
+  if (message.retries != null) {
+    if (!writer.uint64(message.retries)) writer.byte(0)
+    writer.byte(16)
+  }
+  if (message.timeoutMs != null) {
+    if (!writer.uint64(message.timeoutMs)) writer.byte(0)
+    writer.byte(8)
+  }
+}
+
+function readAgentJobRules(reader: WireReader, end: number): AgentJobRules__Output {
+  let timeoutMs: AgentJobRules__Output['timeoutMs'] | undefined = undefined
+  let retries: AgentJobRules__Output['retries'] | undefined = undefined
+  let retryForMs: AgentJobRules__Output['retryForMs'] | undefined = undefined
+  let _timeoutMs: AgentJobRules__Output['_timeoutMs'] | undefined
+  let _retries: AgentJobRules__Output['_retries'] | undefined
+  let _retryForMs: AgentJobRules__Output['_retryForMs'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: timeoutMs = reader.uint64(); _timeoutMs = 'timeoutMs'; break
+      case 16: retries = reader.uint64(); _retries = 'retries'; break
+      case 25: retryForMs = reader.double(); _retryForMs = 'retryForMs'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { timeoutMs, retries, retryForMs, _timeoutMs, _retries, _retryForMs } as AgentJobRules__Output
+}
+
+function writeAgentLogin(writer: WireWriter, message: AgentLogin): void {
+  if (message.login != null) {
+    writer.string(message.login)
+    writer.byte(18)
+  }
+  if (message.from?.length) {
+    writer.string(message.from)
+    writer.byte(10)
+  }
+}
+
+function readAgentLogin(reader: WireReader, end: number): AgentLogin__Output {
+  let from = ''
+  let login: AgentLogin__Output['login'] | undefined = undefined
+  let _login: AgentLogin__Output['_login'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: from = reader.string(); break
+      case 18: login = reader.string(); _login = 'login'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { from, login, _login } as AgentLogin__Output
+}
+
+function writeAgentLoginAnswer(writer: WireWriter, message: AgentLoginAnswer): void {
+  if (message.error != null) {
+    writer.string(message.error)
+    writer.byte(18)
+  }
+  if (message.login != null) {
+    writer.string(message.login)
+    writer.byte(10)
+  }
+}
+
+function readAgentLoginAnswer(reader: WireReader, end: number): AgentLoginAnswer__Output {
+  let login: AgentLoginAnswer__Output['login'] | undefined = undefined
+  let error: AgentLoginAnswer__Output['error'] | undefined = undefined
+  let kind: AgentLoginAnswer__Output['kind'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: login = reader.string(); kind = 'login'; break
+      case 18: error = reader.string(); kind = 'error'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { login, error, kind } as AgentLoginAnswer__Output
+}
+
+function writeAgentLogLimits(writer: WireWriter, message: AgentLogLimits): void {
+  if (message.keep != null) {
+    if (!writer.uint64(message.keep)) writer.byte(0)
+    writer.byte(16)
+  }
+  if (message.size != null) {
+    if (!writer.uint64(message.size)) writer.byte(0)
+    writer.byte(8)
+  }
+}
+
+function readAgentLogLimits(reader: WireReader, end: number): AgentLogLimits__Output {
+  let size: AgentLogLimits__Output['size'] | undefined = undefined
+  let keep: AgentLogLimits__Output['keep'] | undefined = undefined
+  let _size: AgentLogLimits__Output['_size'] | undefined
+  let _keep: AgentLogLimits__Output['_keep'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: size = reader.uint64(); _size = 'size'; break
+      case 16: keep = reader.uint64(); _keep = 'keep'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { size, keep, _size, _keep } as AgentLogLimits__Output
+}
+
+function writeAgentLogPage(writer: WireWriter, message: AgentLogPage): void {
+  if (message.more) {
+    writer.byte(message.more ? 1 : 0)
+    writer.byte(24)
+  }
+  if (message.cursor?.length) {
+    writer.string(message.cursor)
+    writer.byte(18)
+  }
+  if (message.text?.length) {
+    writer.bytes(message.text)
+    writer.byte(10)
+  }
+}
+
+function readAgentLogPage(reader: WireReader, end: number): AgentLogPage__Output {
+  let text: Buffer = noBytes
+  let cursor = ''
+  let more = false
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: text = reader.bytes(); break
+      case 18: cursor = reader.string(); break
+      case 24: more = reader.boolean(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { text, cursor, more } as AgentLogPage__Output
+}
+
+function writeAgentMessage(writer: WireWriter, message: AgentMessage): void {
+  if (message.ask != null) {
+    const before = writer.size
+    writeAgentAsk(writer, message.ask)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.secrets != null) {
+    const before = writer.size
+    writeAgentSecrets(writer, message.secrets)
+    writer.varint(writer.size - before)
+    writer.byte(26)
+  }
+  if (message.inventory != null) {
+    const before = writer.size
+    writeAgentInventory(writer, message.inventory)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.order != null) {
+    const before = writer.size
+    writeAgentOrder(writer, message.order)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readAgentMessage(reader: WireReader, end: number): AgentMessage__Output {
+  let order: AgentMessage__Output['order'] | undefined = undefined
+  let inventory: AgentMessage__Output['inventory'] | undefined = undefined
+  let secrets: AgentMessage__Output['secrets'] | undefined = undefined
+  let ask: AgentMessage__Output['ask'] | undefined = undefined
+  let kind: AgentMessage__Output['kind'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: order = readAgentOrder(reader, reader.inner(end)) as AgentMessage__Output['order']; kind = 'order'; break
+      case 18: inventory = readAgentInventory(reader, reader.inner(end)) as AgentMessage__Output['inventory']; kind = 'inventory'; break
+      case 26: secrets = readAgentSecrets(reader, reader.inner(end)) as AgentMessage__Output['secrets']; kind = 'secrets'; break
+      case 34: ask = readAgentAsk(reader, reader.inner(end)) as AgentMessage__Output['ask']; kind = 'ask'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { order, inventory, secrets, ask, kind } as AgentMessage__Output
+}
+
+function writeAgentOrder(writer: WireWriter, message: AgentOrder): void {
+  if (message.storeEpoch != null) {
+    if (!writer.uint64(message.storeEpoch)) writer.byte(0)
+    writer.byte(112)
+  }
+  if (message.pin != null) {
+    const number = typeof message.pin === 'number' ? message.pin : (AgentOrder_PinNumbers[message.pin] ?? 0)
+    {
+      writer.varint(number)
+      writer.byte(104)
+    }
+  }
+  if (message.holder != null) {
+    const before = writer.size
+    writeAgentHolder(writer, message.holder)
+    writer.varint(writer.size - before)
+    writer.byte(98)
+  }
+  if (message.why?.length) {
+    writer.string(message.why)
+    writer.byte(90)
+  }
+  if (message.stopMs != null && writer.uint64(message.stopMs)) writer.byte(80)
+  if (message.startMs != null && writer.uint64(message.startMs)) writer.byte(72)
+  if (message.hasSlots) {
+    writer.byte(message.hasSlots ? 1 : 0)
+    writer.byte(64)
+  }
+  if (message.job != null) {
+    const before = writer.size
+    writeAgentJobRules(writer, message.job)
+    writer.varint(writer.size - before)
+    writer.byte(58)
+  }
+  if (message.isJob) {
+    writer.byte(message.isJob ? 1 : 0)
+    writer.byte(48)
+  }
+  if (message.revision != null && writer.uint64(message.revision)) writer.byte(40)
+  if (message.program != null) {
+    const before = writer.size
+    writeAgentProgram(writer, message.program)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.generation != null && writer.uint64(message.generation)) writer.byte(24)
+  if (message.want != null) {
+    const number = typeof message.want === 'number' ? message.want : (AgentOrder_WantNumbers[message.want] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(16)
+    }
+  }
+  if (message.path?.length) {
+    writer.string(message.path)
+    writer.byte(10)
+  }
+}
+
+function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
+  let path = ''
+  let want: AgentOrder__Output['want'] | undefined = 'WANT_UNSPECIFIED'
+  let generation = '0'
+  let program: AgentOrder__Output['program'] | undefined = null
+  let revision = '0'
+  let isJob = false
+  let job: AgentOrder__Output['job'] | undefined = undefined
+  let hasSlots = false
+  let startMs = '0'
+  let stopMs = '0'
+  let why = ''
+  let holder: AgentOrder__Output['holder'] | undefined = undefined
+  let pin: AgentOrder__Output['pin'] | undefined = undefined
+  let storeEpoch: AgentOrder__Output['storeEpoch'] | undefined = undefined
+  let _job: AgentOrder__Output['_job'] | undefined
+  let _holder: AgentOrder__Output['_holder'] | undefined
+  let _pin: AgentOrder__Output['_pin'] | undefined
+  let _storeEpoch: AgentOrder__Output['_storeEpoch'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: path = reader.string(); break
+      case 16: want = AgentOrder_WantOf(reader.varint()) as AgentOrder__Output['want']; break
+      case 24: generation = reader.uint64(); break
+      case 34: program = readAgentProgram(reader, reader.inner(end)) as AgentOrder__Output['program']; break
+      case 40: revision = reader.uint64(); break
+      case 48: isJob = reader.boolean(); break
+      case 58: job = readAgentJobRules(reader, reader.inner(end)) as AgentOrder__Output['job']; _job = 'job'; break
+      case 64: hasSlots = reader.boolean(); break
+      case 72: startMs = reader.uint64(); break
+      case 80: stopMs = reader.uint64(); break
+      case 90: why = reader.string(); break
+      case 98: holder = readAgentHolder(reader, reader.inner(end)) as AgentOrder__Output['holder']; _holder = 'holder'; break
+      case 104: pin = AgentOrder_PinOf(reader.varint()) as AgentOrder__Output['pin']; _pin = 'pin'; break
+      case 112: storeEpoch = reader.uint64(); _storeEpoch = 'storeEpoch'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, _job, _holder, _pin, _storeEpoch } as AgentOrder__Output
+}
+
+function writeAgentProgram(writer: WireWriter, message: AgentProgram): void {
+  if (message.logs != null) {
+    const before = writer.size
+    writeAgentLogLimits(writer, message.logs)
+    writer.varint(writer.size - before)
+    writer.varint(130)
+  }
+  if (message.limits != null) {
+    const before = writer.size
+    writeAgentProgramLimits(writer, message.limits)
+    writer.varint(writer.size - before)
+    writer.byte(122)
+  }
+  if (message.version != null) {
+    writer.string(message.version)
+    writer.byte(114)
+  }
+  if (message.pprof != null) {
+    writer.string(message.pprof)
+    writer.byte(106)
+  }
+  if (message.check != null) {
+    const before = writer.size
+    writeScalarList(writer, message.check)
+    writer.varint(writer.size - before)
+    writer.byte(98)
+  }
+  if (message.onChange != null) {
+    const number = typeof message.onChange === 'number' ? message.onChange : (AgentProgram_OnChangeNumbers[message.onChange] ?? 0)
+    {
+      writer.varint(number)
+      writer.byte(88)
+    }
+  }
+  if (message.stopSignal != null) {
+    writer.string(message.stopSignal)
+    writer.byte(82)
+  }
+  if (message.signal != null) {
+    writer.string(message.signal)
+    writer.byte(74)
+  }
+  if (message.render != null) {
+    const before = writer.size
+    writeTextMap(writer, message.render)
+    writer.varint(writer.size - before)
+    writer.byte(66)
+  }
+  if (message.up != null) {
+    writer.string(message.up)
+    writer.byte(58)
+  }
+  if (message.ports != null) {
+    const before = writer.size
+    writeScalarMap(writer, message.ports)
+    writer.varint(writer.size - before)
+    writer.byte(50)
+  }
+  if (message.env != null) {
+    const before = writer.size
+    writeScalarMap(writer, message.env)
+    writer.varint(writer.size - before)
+    writer.byte(42)
+  }
+  if (message.data != null) {
+    writer.byte(message.data ? 1 : 0)
+    writer.byte(32)
+  }
+  if (message.user != null) {
+    writer.string(message.user)
+    writer.byte(26)
+  }
+  if (message.artefact != null) {
+    const before = writer.size
+    writeAgentArtefact(writer, message.artefact)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.command) for (let at = message.command.length - 1; at >= 0; at--) {
+    const item = message.command[at] as NonNullable<(typeof message.command)[number]>
+    writer.string(item)
+    writer.byte(10)
+  }
+}
+
+function readAgentProgram(reader: WireReader, end: number): AgentProgram__Output {
+  const command: Mutable<AgentProgram__Output['command']> = []
+  let artefact: AgentProgram__Output['artefact'] | undefined = undefined
+  let user: AgentProgram__Output['user'] | undefined = undefined
+  let data: AgentProgram__Output['data'] | undefined = undefined
+  let env: AgentProgram__Output['env'] | undefined = undefined
+  let ports: AgentProgram__Output['ports'] | undefined = undefined
+  let up: AgentProgram__Output['up'] | undefined = undefined
+  let render: AgentProgram__Output['render'] | undefined = undefined
+  let signal: AgentProgram__Output['signal'] | undefined = undefined
+  let stopSignal: AgentProgram__Output['stopSignal'] | undefined = undefined
+  let onChange: AgentProgram__Output['onChange'] | undefined = undefined
+  let check: AgentProgram__Output['check'] | undefined = undefined
+  let pprof: AgentProgram__Output['pprof'] | undefined = undefined
+  let version: AgentProgram__Output['version'] | undefined = undefined
+  let limits: AgentProgram__Output['limits'] | undefined = undefined
+  let logs: AgentProgram__Output['logs'] | undefined = undefined
+  let _artefact: AgentProgram__Output['_artefact'] | undefined
+  let _user: AgentProgram__Output['_user'] | undefined
+  let _data: AgentProgram__Output['_data'] | undefined
+  let _env: AgentProgram__Output['_env'] | undefined
+  let _ports: AgentProgram__Output['_ports'] | undefined
+  let _up: AgentProgram__Output['_up'] | undefined
+  let _render: AgentProgram__Output['_render'] | undefined
+  let _signal: AgentProgram__Output['_signal'] | undefined
+  let _stopSignal: AgentProgram__Output['_stopSignal'] | undefined
+  let _onChange: AgentProgram__Output['_onChange'] | undefined
+  let _check: AgentProgram__Output['_check'] | undefined
+  let _pprof: AgentProgram__Output['_pprof'] | undefined
+  let _version: AgentProgram__Output['_version'] | undefined
+  let _limits: AgentProgram__Output['_limits'] | undefined
+  let _logs: AgentProgram__Output['_logs'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: command.push(reader.string()); break
+      case 18: artefact = readAgentArtefact(reader, reader.inner(end)) as AgentProgram__Output['artefact']; _artefact = 'artefact'; break
+      case 26: user = reader.string(); _user = 'user'; break
+      case 32: data = reader.boolean(); _data = 'data'; break
+      case 42: env = readScalarMap(reader, reader.inner(end)) as AgentProgram__Output['env']; _env = 'env'; break
+      case 50: ports = readScalarMap(reader, reader.inner(end)) as AgentProgram__Output['ports']; _ports = 'ports'; break
+      case 58: up = reader.string(); _up = 'up'; break
+      case 66: render = readTextMap(reader, reader.inner(end)) as AgentProgram__Output['render']; _render = 'render'; break
+      case 74: signal = reader.string(); _signal = 'signal'; break
+      case 82: stopSignal = reader.string(); _stopSignal = 'stopSignal'; break
+      case 88: onChange = AgentProgram_OnChangeOf(reader.varint()) as AgentProgram__Output['onChange']; _onChange = 'onChange'; break
+      case 98: check = readScalarList(reader, reader.inner(end)) as AgentProgram__Output['check']; _check = 'check'; break
+      case 106: pprof = reader.string(); _pprof = 'pprof'; break
+      case 114: version = reader.string(); _version = 'version'; break
+      case 122: limits = readAgentProgramLimits(reader, reader.inner(end)) as AgentProgram__Output['limits']; _limits = 'limits'; break
+      case 130: logs = readAgentLogLimits(reader, reader.inner(end)) as AgentProgram__Output['logs']; _logs = 'logs'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { command, artefact, user, data, env, ports, up, render, signal, stopSignal, onChange, check, pprof, version, limits, logs, _artefact, _user, _data, _env, _ports, _up, _render, _signal, _stopSignal, _onChange, _check, _pprof, _version, _limits, _logs } as AgentProgram__Output
+}
+
+function writeAgentProgramLimits(writer: WireWriter, message: AgentProgramLimits): void {
+  if (message.openFiles != null) {
+    if (!writer.uint64(message.openFiles)) writer.byte(0)
+    writer.byte(16)
+  }
+  if (message.memory != null) {
+    if (!writer.uint64(message.memory)) writer.byte(0)
+    writer.byte(8)
+  }
+}
+
+function readAgentProgramLimits(reader: WireReader, end: number): AgentProgramLimits__Output {
+  let memory: AgentProgramLimits__Output['memory'] | undefined = undefined
+  let openFiles: AgentProgramLimits__Output['openFiles'] | undefined = undefined
+  let _memory: AgentProgramLimits__Output['_memory'] | undefined
+  let _openFiles: AgentProgramLimits__Output['_openFiles'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: memory = reader.uint64(); _memory = 'memory'; break
+      case 16: openFiles = reader.uint64(); _openFiles = 'openFiles'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { memory, openFiles, _memory, _openFiles } as AgentProgramLimits__Output
+}
+
+function writeAgentQuestion(writer: WireWriter, message: AgentQuestion): void {
+  if (message.cursor != null) {
+    writer.string(message.cursor)
+    writer.byte(34)
+  }
+  if (message.lines != null) {
+    if (!writer.uint64(message.lines)) writer.byte(0)
+    writer.byte(24)
+  }
+  if (message.path != null) {
+    writer.string(message.path)
+    writer.byte(18)
+  }
+  if (message.kind != null) {
+    const number = typeof message.kind === 'number' ? message.kind : (AgentQuestion_KindNumbers[message.kind] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(8)
+    }
+  }
+}
+
+function readAgentQuestion(reader: WireReader, end: number): AgentQuestion__Output {
+  let kind: AgentQuestion__Output['kind'] | undefined = 'KIND_UNSPECIFIED'
+  let path: AgentQuestion__Output['path'] | undefined = undefined
+  let lines: AgentQuestion__Output['lines'] | undefined = undefined
+  let cursor: AgentQuestion__Output['cursor'] | undefined = undefined
+  let _path: AgentQuestion__Output['_path'] | undefined
+  let _lines: AgentQuestion__Output['_lines'] | undefined
+  let _cursor: AgentQuestion__Output['_cursor'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: kind = AgentQuestion_KindOf(reader.varint()) as AgentQuestion__Output['kind']; break
+      case 18: path = reader.string(); _path = 'path'; break
+      case 24: lines = reader.uint64(); _lines = 'lines'; break
+      case 34: cursor = reader.string(); _cursor = 'cursor'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { kind, path, lines, cursor, _path, _lines, _cursor } as AgentQuestion__Output
+}
+
+function writeAgentReport(writer: WireWriter, message: AgentReport): void {
+  if (message.trials) for (let at = message.trials.length - 1; at >= 0; at--) {
+    const item = message.trials[at] as NonNullable<(typeof message.trials)[number]>
+    const before = writer.size
+    writeAgentTrialResult(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.ability != null) {
+    const before = writer.size
+    writeAgentAbility(writer, message.ability)
+    writer.varint(writer.size - before)
+    writer.byte(26)
+  }
+  if (message.fetched) for (let at = message.fetched.length - 1; at >= 0; at--) {
+    const item = message.fetched[at] as NonNullable<(typeof message.fetched)[number]>
+    const before = writer.size
+    writeAgentFetched(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.runs) for (let at = message.runs.length - 1; at >= 0; at--) {
+    const item = message.runs[at] as NonNullable<(typeof message.runs)[number]>
+    const before = writer.size
+    writeAgentRun(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readAgentReport(reader: WireReader, end: number): AgentReport__Output {
+  const runs: Mutable<AgentReport__Output['runs']> = []
+  const fetched: Mutable<AgentReport__Output['fetched']> = []
+  let ability: AgentReport__Output['ability'] | undefined = undefined
+  const trials: Mutable<AgentReport__Output['trials']> = []
+  let _ability: AgentReport__Output['_ability'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: runs.push(readAgentRun(reader, reader.inner(end))); break
+      case 18: fetched.push(readAgentFetched(reader, reader.inner(end))); break
+      case 26: ability = readAgentAbility(reader, reader.inner(end)) as AgentReport__Output['ability']; _ability = 'ability'; break
+      case 34: trials.push(readAgentTrialResult(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { runs, fetched, ability, trials, _ability } as AgentReport__Output
+}
+
+function writeAgentRun(writer: WireWriter, message: AgentRun): void {
+  if (message.ended != null) {
+    const before = writer.size
+    writeAgentEndedSession(writer, message.ended)
+    writer.varint(writer.size - before)
+    writer.varint(138)
+  }
+  if (message.keysFault != null) {
+    writer.string(message.keysFault)
+    writer.varint(130)
+  }
+  if (message.revision != null) {
+    if (!writer.uint64(message.revision)) writer.byte(0)
+    writer.byte(120)
+  }
+  if (message.restartFor != null) {
+    writer.string(message.restartFor)
+    writer.byte(114)
+  }
+  if (message.job != null) {
+    const before = writer.size
+    writeAgentJobReport(writer, message.job)
+    writer.varint(writer.size - before)
+    writer.byte(106)
+  }
+  if (message.exits) for (let at = message.exits.length - 1; at >= 0; at--) {
+    const item = message.exits[at] as NonNullable<(typeof message.exits)[number]>
+    const before = writer.size
+    writeAgentExit(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(98)
+  }
+  if (message.restarts != null && writer.uint64(message.restarts)) writer.byte(88)
+  if (message.credential?.length) {
+    writer.string(message.credential)
+    writer.byte(82)
+  }
+  if (message.hasJoined) {
+    writer.byte(message.hasJoined ? 1 : 0)
+    writer.byte(72)
+  }
+  if (message.addresses) for (const [key, item] of Object.entries(message.addresses).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(66)
+  }
+  if (message.version?.length) {
+    writer.string(message.version)
+    writer.byte(58)
+  }
+  if (message.pid) {
+    writer.varint(message.pid >>> 0)
+    writer.byte(48)
+  }
+  if (message.reason?.length) {
+    writer.string(message.reason)
+    writer.byte(42)
+  }
+  if (message.sinceWallMs != null && writer.uint64(message.sinceWallMs)) writer.byte(32)
+  if (message.state != null) {
+    const number = typeof message.state === 'number' ? message.state : (AgentRun_StateNumbers[message.state] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(24)
+    }
+  }
+  if (message.generation != null && writer.uint64(message.generation)) writer.byte(16)
+  if (message.path?.length) {
+    writer.string(message.path)
+    writer.byte(10)
+  }
+}
+
+function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
+  let path = ''
+  let generation = '0'
+  let state: AgentRun__Output['state'] | undefined = 'STATE_UNSPECIFIED'
+  let sinceWallMs = '0'
+  let reason = ''
+  let pid = 0
+  let version = ''
+  const addresses: Mutable<AgentRun__Output['addresses']> = {}
+  let hasJoined = false
+  let credential = ''
+  let restarts = '0'
+  const exits: Mutable<AgentRun__Output['exits']> = []
+  let job: AgentRun__Output['job'] | undefined = undefined
+  let restartFor: AgentRun__Output['restartFor'] | undefined = undefined
+  let revision: AgentRun__Output['revision'] | undefined = undefined
+  let keysFault: AgentRun__Output['keysFault'] | undefined = undefined
+  let ended: AgentRun__Output['ended'] | undefined = undefined
+  let _job: AgentRun__Output['_job'] | undefined
+  let _restartFor: AgentRun__Output['_restartFor'] | undefined
+  let _revision: AgentRun__Output['_revision'] | undefined
+  let _keysFault: AgentRun__Output['_keysFault'] | undefined
+  let _ended: AgentRun__Output['_ended'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: path = reader.string(); break
+      case 16: generation = reader.uint64(); break
+      case 24: state = AgentRun_StateOf(reader.varint()) as AgentRun__Output['state']; break
+      case 32: sinceWallMs = reader.uint64(); break
+      case 42: reason = reader.string(); break
+      case 48: pid = reader.varint(); break
+      case 58: version = reader.string(); break
+      case 66: readEntry(reader, reader.inner(end), addresses); break
+      case 72: hasJoined = reader.boolean(); break
+      case 82: credential = reader.string(); break
+      case 88: restarts = reader.uint64(); break
+      case 98: exits.push(readAgentExit(reader, reader.inner(end))); break
+      case 106: job = readAgentJobReport(reader, reader.inner(end)) as AgentRun__Output['job']; _job = 'job'; break
+      case 114: restartFor = reader.string(); _restartFor = 'restartFor'; break
+      case 120: revision = reader.uint64(); _revision = 'revision'; break
+      case 130: keysFault = reader.string(); _keysFault = 'keysFault'; break
+      case 138: ended = readAgentEndedSession(reader, reader.inner(end)) as AgentRun__Output['ended']; _ended = 'ended'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { path, generation, state, sinceWallMs, reason, pid, version, addresses, hasJoined, credential, restarts, exits, job, restartFor, revision, keysFault, ended, _job, _restartFor, _revision, _keysFault, _ended } as AgentRun__Output
+}
+
+function writeAgentSecrets(writer: WireWriter, message: AgentSecrets): void {
+  if (message.values) for (let at = message.values.length - 1; at >= 0; at--) {
+    const item = message.values[at] as NonNullable<(typeof message.values)[number]>
+    writer.string(item)
+    writer.byte(18)
+  }
+  if (message.path?.length) {
+    writer.string(message.path)
+    writer.byte(10)
+  }
+}
+
+function readAgentSecrets(reader: WireReader, end: number): AgentSecrets__Output {
+  let path = ''
+  const values: Mutable<AgentSecrets__Output['values']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: path = reader.string(); break
+      case 18: values.push(reader.string()); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { path, values } as AgentSecrets__Output
+}
+
+function writeAgentTrial(writer: WireWriter, message: AgentTrial): void {
+  if (message.program != null) {
+    const before = writer.size
+    writeAgentProgram(writer, message.program)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.id?.length) {
+    writer.string(message.id)
+    writer.byte(10)
+  }
+}
+
+function readAgentTrial(reader: WireReader, end: number): AgentTrial__Output {
+  let id = ''
+  let program: AgentTrial__Output['program'] | undefined = null
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: id = reader.string(); break
+      case 18: program = readAgentProgram(reader, reader.inner(end)) as AgentTrial__Output['program']; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { id, program } as AgentTrial__Output
+}
+
+function writeAgentTrialList(writer: WireWriter, message: AgentTrialList): void {
+  if (message.items) for (let at = message.items.length - 1; at >= 0; at--) {
+    const item = message.items[at] as NonNullable<(typeof message.items)[number]>
+    const before = writer.size
+    writeAgentTrial(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readAgentTrialList(reader: WireReader, end: number): AgentTrialList__Output {
+  const items: Mutable<AgentTrialList__Output['items']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: items.push(readAgentTrial(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { items } as AgentTrialList__Output
+}
+
+function writeAgentTrialResult(writer: WireWriter, message: AgentTrialResult): void {
+  if (message.taken?.length) {
+    const before = writer.size
+    for (const item of message.taken.toReversed()) writer.varint(item >>> 0)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.commandFault != null) {
+    writer.string(message.commandFault)
+    writer.byte(26)
+  }
+  if (message.fault != null) {
+    writer.string(message.fault)
+    writer.byte(18)
+  }
+  if (message.id?.length) {
+    writer.string(message.id)
+    writer.byte(10)
+  }
+}
+
+function readAgentTrialResult(reader: WireReader, end: number): AgentTrialResult__Output {
+  let id = ''
+  let fault: AgentTrialResult__Output['fault'] | undefined = undefined
+  let commandFault: AgentTrialResult__Output['commandFault'] | undefined = undefined
+  const taken: Mutable<AgentTrialResult__Output['taken']> = []
+  let _fault: AgentTrialResult__Output['_fault'] | undefined
+  let _commandFault: AgentTrialResult__Output['_commandFault'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: id = reader.string(); break
+      case 18: fault = reader.string(); _fault = 'fault'; break
+      case 26: commandFault = reader.string(); _commandFault = 'commandFault'; break
+      case 32: taken.push(reader.varint()); break
+      case 34: readPacked(reader, reader.inner(end), taken); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { id, fault, commandFault, taken, _fault, _commandFault } as AgentTrialResult__Output
+}
+
+function writeAgentUsage(writer: WireWriter, message: AgentUsage): void {
+  if (message.descriptors) {
+    writer.varint(message.descriptors >>> 0)
+    writer.byte(24)
+  }
+  if (message.rssBytes != null && writer.uint64(message.rssBytes)) writer.byte(16)
+  if (message.cores) {
+    writer.double(message.cores)
+    writer.byte(9)
+  }
+}
+
+function readAgentUsage(reader: WireReader, end: number): AgentUsage__Output {
+  let cores = 0
+  let rssBytes = '0'
+  let descriptors = 0
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 9: cores = reader.double(); break
+      case 16: rssBytes = reader.uint64(); break
+      case 24: descriptors = reader.varint(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { cores, rssBytes, descriptors } as AgentUsage__Output
+}
+
+function writeAgentUsageMap(writer: WireWriter, message: AgentUsageMap): void {
+  if (message.items) for (const [key, item] of Object.entries(message.items).reverse()) {
+    const before = writer.size
+    writeAgentUsage(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readAgentUsageMap(reader: WireReader, end: number): AgentUsageMap__Output {
+  const items: Mutable<AgentUsageMap__Output['items']> = {}
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: readMessageEntry(reader, reader.inner(end), items, readAgentUsage); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { items } as AgentUsageMap__Output
+}
+
+function writeAgentWantedArtefact(writer: WireWriter, message: AgentWantedArtefact): void {
+  if (message.role != null) {
+    writer.string(message.role)
+    writer.byte(50)
+  }
+  if (message.staysFile != null) {
+    writer.byte(message.staysFile ? 1 : 0)
+    writer.byte(40)
+  }
+  if (message.user != null) {
+    writer.string(message.user)
+    writer.byte(34)
+  }
+  if (message.login != null) {
+    writer.string(message.login)
+    writer.byte(26)
+  }
+  if (message.sha256 != null) {
+    writer.string(message.sha256)
+    writer.byte(18)
+  }
+  if (message.from?.length) {
+    writer.string(message.from)
+    writer.byte(10)
+  }
+}
+
+function readAgentWantedArtefact(reader: WireReader, end: number): AgentWantedArtefact__Output {
+  let from = ''
+  let sha256: AgentWantedArtefact__Output['sha256'] | undefined = undefined
+  let login: AgentWantedArtefact__Output['login'] | undefined = undefined
+  let user: AgentWantedArtefact__Output['user'] | undefined = undefined
+  let staysFile: AgentWantedArtefact__Output['staysFile'] | undefined = undefined
+  let role: AgentWantedArtefact__Output['role'] | undefined = undefined
+  let _sha256: AgentWantedArtefact__Output['_sha256'] | undefined
+  let _login: AgentWantedArtefact__Output['_login'] | undefined
+  let _user: AgentWantedArtefact__Output['_user'] | undefined
+  let _staysFile: AgentWantedArtefact__Output['_staysFile'] | undefined
+  let _role: AgentWantedArtefact__Output['_role'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: from = reader.string(); break
+      case 18: sha256 = reader.string(); _sha256 = 'sha256'; break
+      case 26: login = reader.string(); _login = 'login'; break
+      case 34: user = reader.string(); _user = 'user'; break
+      case 40: staysFile = reader.boolean(); _staysFile = 'staysFile'; break
+      case 50: role = reader.string(); _role = 'role'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { from, sha256, login, user, staysFile, role, _sha256, _login, _user, _staysFile, _role } as AgentWantedArtefact__Output
+}
+
 function writeAssignment(writer: WireWriter, message: Assignment): void {
   if (message.resized) {
-    writer.byte(1)
+    writer.byte(message.resized ? 1 : 0)
     writer.byte(96)
   }
   if (message.slots) {
@@ -116,7 +1653,7 @@ function writeAssignment(writer: WireWriter, message: Assignment): void {
     writer.byte(56)
   }
   if (message.keepWhenCutOff) {
-    writer.byte(1)
+    writer.byte(message.keepWhenCutOff ? 1 : 0)
     writer.byte(48)
   }
   if (message.epoch != null && writer.uint64(message.epoch)) writer.byte(40)
@@ -125,15 +1662,15 @@ function writeAssignment(writer: WireWriter, message: Assignment): void {
     writer.byte(32)
   }
   if (message.hasSlots) {
-    writer.byte(1)
+    writer.byte(message.hasSlots ? 1 : 0)
     writer.byte(24)
   }
   if (message.atOnce) {
-    writer.byte(1)
+    writer.byte(message.atOnce ? 1 : 0)
     writer.byte(16)
   }
   if (message.stopped) {
-    writer.byte(1)
+    writer.byte(message.stopped ? 1 : 0)
     writer.byte(8)
   }
 }
@@ -174,8 +1711,98 @@ function readAssignment(reader: WireReader, end: number): Assignment__Output {
 }
 
 function writeCall(writer: WireWriter, message: Call): void {
+  if (message.agentAnswer != null) {
+    const before = writer.size
+    writeAgentAnswer(writer, message.agentAnswer)
+    writer.varint(writer.size - before)
+    writer.varint(194)
+  }
+  if (message.agentLogin != null) {
+    const before = writer.size
+    writeAgentLogin(writer, message.agentLogin)
+    writer.varint(writer.size - before)
+    writer.varint(186)
+  }
+  if (message.agentDrain != null) {
+    const before = writer.size
+    writeAgentDrain(writer, message.agentDrain)
+    writer.varint(writer.size - before)
+    writer.varint(178)
+  }
+  if (message.agentReport != null) {
+    const before = writer.size
+    writeAgentReport(writer, message.agentReport)
+    writer.varint(writer.size - before)
+    writer.varint(170)
+  }
+  if (message.agentFollow != null) {
+    const before = writer.size
+    writeAgentFollow(writer, message.agentFollow)
+    writer.varint(writer.size - before)
+    writer.varint(162)
+  }
+  if (message.strategyAnswer != null) {
+    const before = writer.size
+    writeStrategyAnswer(writer, message.strategyAnswer)
+    writer.varint(writer.size - before)
+    writer.byte(114)
+  }
+  if (message.handlersDone != null) {
+    const before = writer.size
+    writeHandlersDone(writer, message.handlersDone)
+    writer.varint(writer.size - before)
+    writer.byte(106)
+  }
+  if (message.handlersServe != null) {
+    const before = writer.size
+    writeHandlersServe(writer, message.handlersServe)
+    writer.varint(writer.size - before)
+    writer.byte(98)
+  }
+  if (message.commandRun != null) {
+    const before = writer.size
+    writeCommandRun(writer, message.commandRun)
+    writer.varint(writer.size - before)
+    writer.byte(90)
+  }
+  if (message.discoverAsk != null) {
+    const before = writer.size
+    writeStrategyQuestion(writer, message.discoverAsk)
+    writer.varint(writer.size - before)
+    writer.byte(82)
+  }
+  if (message.profilePart != null) {
+    const before = writer.size
+    writeProfilePart(writer, message.profilePart)
+    writer.varint(writer.size - before)
+    writer.byte(74)
+  }
+  if (message.lifeHidden != null) {
+    const before = writer.size
+    writeLifeHidden(writer, message.lifeHidden)
+    writer.varint(writer.size - before)
+    writer.byte(66)
+  }
+  if (message.lockRelease != null) {
+    const before = writer.size
+    writeLockRelease(writer, message.lockRelease)
+    writer.varint(writer.size - before)
+    writer.byte(58)
+  }
+  if (message.lockAcquire != null) {
+    const before = writer.size
+    writeLockAcquire(writer, message.lockAcquire)
+    writer.varint(writer.size - before)
+    writer.byte(50)
+  }
+  if (message.kvWatch != null) {
+    const before = writer.size
+    writeKvWatchRequest(writer, message.kvWatch)
+    writer.varint(writer.size - before)
+    writer.byte(42)
+  }
   if (message.cancel) {
-    writer.byte(1)
+    writer.byte(message.cancel ? 1 : 0)
     writer.byte(32)
   }
   if (message.body?.length) {
@@ -194,6 +1821,22 @@ function readCall(reader: WireReader, end: number): Call__Output {
   let method = ''
   let body: Buffer = noBytes
   let cancel = false
+  let kvWatch: Call__Output['kvWatch'] | undefined = undefined
+  let lockAcquire: Call__Output['lockAcquire'] | undefined = undefined
+  let lockRelease: Call__Output['lockRelease'] | undefined = undefined
+  let lifeHidden: Call__Output['lifeHidden'] | undefined = undefined
+  let profilePart: Call__Output['profilePart'] | undefined = undefined
+  let discoverAsk: Call__Output['discoverAsk'] | undefined = undefined
+  let commandRun: Call__Output['commandRun'] | undefined = undefined
+  let handlersServe: Call__Output['handlersServe'] | undefined = undefined
+  let handlersDone: Call__Output['handlersDone'] | undefined = undefined
+  let strategyAnswer: Call__Output['strategyAnswer'] | undefined = undefined
+  let agentFollow: Call__Output['agentFollow'] | undefined = undefined
+  let agentReport: Call__Output['agentReport'] | undefined = undefined
+  let agentDrain: Call__Output['agentDrain'] | undefined = undefined
+  let agentLogin: Call__Output['agentLogin'] | undefined = undefined
+  let agentAnswer: Call__Output['agentAnswer'] | undefined = undefined
+  let request: Call__Output['request'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -201,11 +1844,26 @@ function readCall(reader: WireReader, end: number): Call__Output {
       case 18: method = reader.string(); break
       case 26: body = reader.bytes(); break
       case 32: cancel = reader.boolean(); break
+      case 42: kvWatch = readKvWatchRequest(reader, reader.inner(end)) as Call__Output['kvWatch']; request = 'kvWatch'; break
+      case 50: lockAcquire = readLockAcquire(reader, reader.inner(end)) as Call__Output['lockAcquire']; request = 'lockAcquire'; break
+      case 58: lockRelease = readLockRelease(reader, reader.inner(end)) as Call__Output['lockRelease']; request = 'lockRelease'; break
+      case 66: lifeHidden = readLifeHidden(reader, reader.inner(end)) as Call__Output['lifeHidden']; request = 'lifeHidden'; break
+      case 74: profilePart = readProfilePart(reader, reader.inner(end)) as Call__Output['profilePart']; request = 'profilePart'; break
+      case 82: discoverAsk = readStrategyQuestion(reader, reader.inner(end)) as Call__Output['discoverAsk']; request = 'discoverAsk'; break
+      case 90: commandRun = readCommandRun(reader, reader.inner(end)) as Call__Output['commandRun']; request = 'commandRun'; break
+      case 98: handlersServe = readHandlersServe(reader, reader.inner(end)) as Call__Output['handlersServe']; request = 'handlersServe'; break
+      case 106: handlersDone = readHandlersDone(reader, reader.inner(end)) as Call__Output['handlersDone']; request = 'handlersDone'; break
+      case 114: strategyAnswer = readStrategyAnswer(reader, reader.inner(end)) as Call__Output['strategyAnswer']; request = 'strategyAnswer'; break
+      case 162: agentFollow = readAgentFollow(reader, reader.inner(end)) as Call__Output['agentFollow']; request = 'agentFollow'; break
+      case 170: agentReport = readAgentReport(reader, reader.inner(end)) as Call__Output['agentReport']; request = 'agentReport'; break
+      case 178: agentDrain = readAgentDrain(reader, reader.inner(end)) as Call__Output['agentDrain']; request = 'agentDrain'; break
+      case 186: agentLogin = readAgentLogin(reader, reader.inner(end)) as Call__Output['agentLogin']; request = 'agentLogin'; break
+      case 194: agentAnswer = readAgentAnswer(reader, reader.inner(end)) as Call__Output['agentAnswer']; request = 'agentAnswer'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, method, body, cancel } as Call__Output
+  return { id, method, body, cancel, kvWatch, lockAcquire, lockRelease, lifeHidden, profilePart, discoverAsk, commandRun, handlersServe, handlersDone, strategyAnswer, agentFollow, agentReport, agentDrain, agentLogin, agentAnswer, request } as Call__Output
 }
 
 function writeCallBatch(writer: WireWriter, message: CallBatch): void {
@@ -229,6 +1887,78 @@ function readCallBatch(reader: WireReader, end: number): CallBatch__Output {
   }
   reader.close(end)
   return { calls } as CallBatch__Output
+}
+
+function writeChosenInstance(writer: WireWriter, message: ChosenInstance): void {
+  if (message.slot != null) {
+    const before = writer.size
+    writeHeldSlot(writer, message.slot)
+    writer.varint(writer.size - before)
+    writer.byte(58)
+  }
+  if (message.load) {
+    writer.double(message.load)
+    writer.byte(49)
+  }
+  if (message.addresses) for (const [key, item] of Object.entries(message.addresses).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(42)
+  }
+  if (message.labels) for (const [key, item] of Object.entries(message.labels).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.state != null) {
+    const number = typeof message.state === 'number' ? message.state : (LifeStateNumbers[message.state] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(24)
+    }
+  }
+  if (message.role?.length) {
+    writer.string(message.role)
+    writer.byte(18)
+  }
+  if (message.name?.length) {
+    writer.string(message.name)
+    writer.byte(10)
+  }
+}
+
+function readChosenInstance(reader: WireReader, end: number): ChosenInstance__Output {
+  let name = ''
+  let role = ''
+  let state: ChosenInstance__Output['state'] | undefined = 'LIFE_STATE_JOINED'
+  const labels: Mutable<ChosenInstance__Output['labels']> = {}
+  const addresses: Mutable<ChosenInstance__Output['addresses']> = {}
+  let load = 0
+  let slot: ChosenInstance__Output['slot'] | undefined = undefined
+  let _slot: ChosenInstance__Output['_slot'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: name = reader.string(); break
+      case 18: role = reader.string(); break
+      case 24: state = LifeStateOf(reader.varint()) as ChosenInstance__Output['state']; break
+      case 34: readEntry(reader, reader.inner(end), labels); break
+      case 42: readEntry(reader, reader.inner(end), addresses); break
+      case 49: load = reader.double(); break
+      case 58: slot = readHeldSlot(reader, reader.inner(end)) as ChosenInstance__Output['slot']; _slot = 'slot'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { name, role, state, labels, addresses, load, slot, _slot } as ChosenInstance__Output
 }
 
 function writeClientFrame(writer: WireWriter, message: ClientFrame): void {
@@ -335,8 +2065,14 @@ function readClientFrame(reader: WireReader, end: number): ClientFrame__Output {
 }
 
 function writeCommand(writer: WireWriter, message: Command): void {
+  if (message.profile != null) {
+    const before = writer.size
+    writeProfileOrder(writer, message.profile)
+    writer.varint(writer.size - before)
+    writer.byte(58)
+  }
   if (message.cancel) {
-    writer.byte(1)
+    writer.byte(message.cancel ? 1 : 0)
     writer.byte(48)
   }
   if (message.timeoutMs) {
@@ -365,6 +2101,7 @@ function readCommand(reader: WireReader, end: number): Command__Output {
   let deadlineUnixMs = '0'
   let timeoutMs = 0
   let cancel = false
+  let profile: Command__Output['profile'] | undefined = null
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -374,11 +2111,12 @@ function readCommand(reader: WireReader, end: number): Command__Output {
       case 32: deadlineUnixMs = reader.uint64(); break
       case 40: timeoutMs = reader.varint(); break
       case 48: cancel = reader.boolean(); break
+      case 58: profile = readProfileOrder(reader, reader.inner(end)) as Command__Output['profile']; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, kind, payload, deadlineUnixMs, timeoutMs, cancel } as Command__Output
+  return { id, kind, payload, deadlineUnixMs, timeoutMs, cancel, profile } as Command__Output
 }
 
 function writeCommandAck(writer: WireWriter, message: CommandAck): void {
@@ -451,6 +2189,35 @@ function readCommandAckBatch(reader: WireReader, end: number): CommandAckBatch__
   return { acks } as CommandAckBatch__Output
 }
 
+function writeCommandAnswers(writer: WireWriter, message: CommandAnswers): void {
+  if (message.answers) for (let at = message.answers.length - 1; at >= 0; at--) {
+    const item = message.answers[at] as NonNullable<(typeof message.answers)[number]>
+    const before = writer.size
+    writeInstanceAnswer(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.part) {
+    writer.varint(message.part >>> 0)
+    writer.byte(8)
+  }
+}
+
+function readCommandAnswers(reader: WireReader, end: number): CommandAnswers__Output {
+  let part = 0
+  const answers: Mutable<CommandAnswers__Output['answers']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: part = reader.varint(); break
+      case 18: answers.push(readInstanceAnswer(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { part, answers } as CommandAnswers__Output
+}
+
 function writeCommandBatch(writer: WireWriter, message: CommandBatch): void {
   if (message.commands) for (let at = message.commands.length - 1; at >= 0; at--) {
     const item = message.commands[at] as NonNullable<(typeof message.commands)[number]>
@@ -504,6 +2271,77 @@ function readCommandInfo(reader: WireReader, end: number): CommandInfo__Output {
   }
   reader.close(end)
   return { name, description, schemaJson } as CommandInfo__Output
+}
+
+function writeCommandRun(writer: WireWriter, message: CommandRun): void {
+  if (message.handler != null) {
+    const before = writer.size
+    writeHandlerFence(writer, message.handler)
+    writer.varint(writer.size - before)
+    writer.byte(74)
+  }
+  if (message.timeoutMs != null && writer.uint64(message.timeoutMs)) writer.byte(64)
+  if (message.atOnce != null && writer.uint64(message.atOnce)) writer.byte(56)
+  if (message.argsJson?.length) {
+    writer.string(message.argsJson)
+    writer.byte(50)
+  }
+  if (message.name?.length) {
+    writer.string(message.name)
+    writer.byte(42)
+  }
+  if (message.labels) for (const [key, item] of Object.entries(message.labels).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.target != null) {
+    writer.string(message.target)
+    writer.byte(26)
+  }
+  if (message.call?.length) {
+    writer.string(message.call)
+    writer.byte(18)
+  }
+  if (message.id?.length) {
+    writer.string(message.id)
+    writer.byte(10)
+  }
+}
+
+function readCommandRun(reader: WireReader, end: number): CommandRun__Output {
+  let id = ''
+  let call = ''
+  let target: CommandRun__Output['target'] | undefined = undefined
+  const labels: Mutable<CommandRun__Output['labels']> = {}
+  let name = ''
+  let argsJson = ''
+  let atOnce = '0'
+  let timeoutMs = '0'
+  let handler: CommandRun__Output['handler'] | undefined = undefined
+  let _target: CommandRun__Output['_target'] | undefined
+  let _handler: CommandRun__Output['_handler'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: id = reader.string(); break
+      case 18: call = reader.string(); break
+      case 26: target = reader.string(); _target = 'target'; break
+      case 34: readEntry(reader, reader.inner(end), labels); break
+      case 42: name = reader.string(); break
+      case 50: argsJson = reader.string(); break
+      case 56: atOnce = reader.uint64(); break
+      case 64: timeoutMs = reader.uint64(); break
+      case 74: handler = readHandlerFence(reader, reader.inner(end)) as CommandRun__Output['handler']; _handler = 'handler'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { id, call, target, labels, name, argsJson, atOnce, timeoutMs, handler, _target, _handler } as CommandRun__Output
 }
 
 function writeCompare(writer: WireWriter, message: Compare): void {
@@ -570,12 +2408,12 @@ function writeConfigChange(writer: WireWriter, message: ConfigChange): void {
     writer.byte(66)
   }
   if (message.secret) {
-    writer.byte(1)
+    writer.byte(message.secret ? 1 : 0)
     writer.byte(56)
   }
   if (message.committedUnixMs != null && writer.uint64(message.committedUnixMs)) writer.byte(48)
   if (message.removed) {
-    writer.byte(1)
+    writer.byte(message.removed ? 1 : 0)
     writer.byte(40)
   }
   if (message.value?.length) {
@@ -626,7 +2464,7 @@ function readConfigChange(reader: WireReader, end: number): ConfigChange__Output
 
 function writeDeleteRequest(writer: WireWriter, message: DeleteRequest): void {
   if (message.prevKv) {
-    writer.byte(1)
+    writer.byte(message.prevKv ? 1 : 0)
     writer.byte(24)
   }
   if (message.rangeEnd?.length) {
@@ -684,11 +2522,11 @@ function readDeleteResult(reader: WireReader, end: number): DeleteResult__Output
 
 function writeDiscover(writer: WireWriter, message: Discover): void {
   if (message.withLoad) {
-    writer.byte(1)
+    writer.byte(message.withLoad ? 1 : 0)
     writer.byte(48)
   }
   if (message.cancel) {
-    writer.byte(1)
+    writer.byte(message.cancel ? 1 : 0)
     writer.byte(40)
   }
   if (message.options?.length) {
@@ -729,6 +2567,88 @@ function readDiscover(reader: WireReader, end: number): Discover__Output {
   return { id, role, strategy, options, cancel, withLoad } as Discover__Output
 }
 
+function writeEventFilter(writer: WireWriter, message: EventFilter): void {
+  if (message.role != null) {
+    writer.string(message.role)
+    writer.byte(18)
+  }
+  if (message.kind?.length) {
+    writer.string(message.kind)
+    writer.byte(10)
+  }
+}
+
+function readEventFilter(reader: WireReader, end: number): EventFilter__Output {
+  let kind = ''
+  let role: EventFilter__Output['role'] | undefined = undefined
+  let _role: EventFilter__Output['_role'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: kind = reader.string(); break
+      case 18: role = reader.string(); _role = 'role'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { kind, role, _role } as EventFilter__Output
+}
+
+function writeEventProblem(writer: WireWriter, message: EventProblem): void {
+  if (message.count) {
+    writer.varint(message.count >>> 0)
+    writer.byte(56)
+  }
+  if (message.processes) for (let at = message.processes.length - 1; at >= 0; at--) {
+    const item = message.processes[at] as NonNullable<(typeof message.processes)[number]>
+    writer.string(item)
+    writer.byte(50)
+  }
+  if (message.endedMs != null) {
+    if (!writer.uint64(message.endedMs)) writer.byte(0)
+    writer.byte(40)
+  }
+  if (message.sinceMs != null && writer.uint64(message.sinceMs)) writer.byte(32)
+  if (message.title?.length) {
+    writer.string(message.title)
+    writer.byte(26)
+  }
+  if (message.subject?.length) {
+    writer.string(message.subject)
+    writer.byte(18)
+  }
+  if (message.kind?.length) {
+    writer.string(message.kind)
+    writer.byte(10)
+  }
+}
+
+function readEventProblem(reader: WireReader, end: number): EventProblem__Output {
+  let kind = ''
+  let subject = ''
+  let title = ''
+  let sinceMs = '0'
+  let endedMs: EventProblem__Output['endedMs'] | undefined = undefined
+  const processes: Mutable<EventProblem__Output['processes']> = []
+  let count = 0
+  let _endedMs: EventProblem__Output['_endedMs'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: kind = reader.string(); break
+      case 18: subject = reader.string(); break
+      case 26: title = reader.string(); break
+      case 32: sinceMs = reader.uint64(); break
+      case 40: endedMs = reader.uint64(); _endedMs = 'endedMs'; break
+      case 50: processes.push(reader.string()); break
+      case 56: count = reader.varint(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { kind, subject, title, sinceMs, endedMs, processes, count, _endedMs } as EventProblem__Output
+}
+
 function writeGoodbye(writer: WireWriter, message: Goodbye): void {
   if (message.endpoints) for (let at = message.endpoints.length - 1; at >= 0; at--) {
     const item = message.endpoints[at] as NonNullable<(typeof message.endpoints)[number]>
@@ -762,6 +2682,276 @@ function readGoodbye(reader: WireReader, end: number): Goodbye__Output {
   }
   reader.close(end)
   return { status, reconnectAfterMs, endpoints } as Goodbye__Output
+}
+
+function writeHandlerEvent(writer: WireWriter, message: HandlerEvent): void {
+  if (message.atWallMs != null) {
+    if (!writer.uint64(message.atWallMs)) writer.byte(0)
+    writer.byte(96)
+  }
+  if (message.schedule != null) {
+    writer.string(message.schedule)
+    writer.byte(90)
+  }
+  if (message.slot != null) {
+    const before = writer.size
+    writeHeldSlot(writer, message.slot)
+    writer.varint(writer.size - before)
+    writer.byte(82)
+  }
+  if (message.labels) for (const [key, item] of Object.entries(message.labels).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(74)
+  }
+  if (message.problem != null) {
+    const before = writer.size
+    writeEventProblem(writer, message.problem)
+    writer.varint(writer.size - before)
+    writer.byte(66)
+  }
+  if (message.host != null) {
+    writer.string(message.host)
+    writer.byte(58)
+  }
+  if (message.revision != null) {
+    if (!writer.uint64(message.revision)) writer.byte(0)
+    writer.byte(48)
+  }
+  if (message.configs) for (let at = message.configs.length - 1; at >= 0; at--) {
+    const item = message.configs[at] as NonNullable<(typeof message.configs)[number]>
+    writer.string(item)
+    writer.byte(42)
+  }
+  if (message.instance != null) {
+    writer.string(message.instance)
+    writer.byte(34)
+  }
+  if (message.role != null) {
+    writer.string(message.role)
+    writer.byte(26)
+  }
+  if (message.kind?.length) {
+    writer.string(message.kind)
+    writer.byte(18)
+  }
+  if (message.id?.length) {
+    writer.string(message.id)
+    writer.byte(10)
+  }
+}
+
+function readHandlerEvent(reader: WireReader, end: number): HandlerEvent__Output {
+  let id = ''
+  let kind = ''
+  let role: HandlerEvent__Output['role'] | undefined = undefined
+  let instance: HandlerEvent__Output['instance'] | undefined = undefined
+  const configs: Mutable<HandlerEvent__Output['configs']> = []
+  let revision: HandlerEvent__Output['revision'] | undefined = undefined
+  let host: HandlerEvent__Output['host'] | undefined = undefined
+  let problem: HandlerEvent__Output['problem'] | undefined = undefined
+  const labels: Mutable<HandlerEvent__Output['labels']> = {}
+  let slot: HandlerEvent__Output['slot'] | undefined = undefined
+  let schedule: HandlerEvent__Output['schedule'] | undefined = undefined
+  let atWallMs: HandlerEvent__Output['atWallMs'] | undefined = undefined
+  let _role: HandlerEvent__Output['_role'] | undefined
+  let _instance: HandlerEvent__Output['_instance'] | undefined
+  let _revision: HandlerEvent__Output['_revision'] | undefined
+  let _host: HandlerEvent__Output['_host'] | undefined
+  let _problem: HandlerEvent__Output['_problem'] | undefined
+  let _slot: HandlerEvent__Output['_slot'] | undefined
+  let _schedule: HandlerEvent__Output['_schedule'] | undefined
+  let _atWallMs: HandlerEvent__Output['_atWallMs'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: id = reader.string(); break
+      case 18: kind = reader.string(); break
+      case 26: role = reader.string(); _role = 'role'; break
+      case 34: instance = reader.string(); _instance = 'instance'; break
+      case 42: configs.push(reader.string()); break
+      case 48: revision = reader.uint64(); _revision = 'revision'; break
+      case 58: host = reader.string(); _host = 'host'; break
+      case 66: problem = readEventProblem(reader, reader.inner(end)) as HandlerEvent__Output['problem']; _problem = 'problem'; break
+      case 74: readEntry(reader, reader.inner(end), labels); break
+      case 82: slot = readHeldSlot(reader, reader.inner(end)) as HandlerEvent__Output['slot']; _slot = 'slot'; break
+      case 90: schedule = reader.string(); _schedule = 'schedule'; break
+      case 96: atWallMs = reader.uint64(); _atWallMs = 'atWallMs'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { id, kind, role, instance, configs, revision, host, problem, labels, slot, schedule, atWallMs, _role, _instance, _revision, _host, _problem, _slot, _schedule, _atWallMs } as HandlerEvent__Output
+}
+
+function writeHandlerFence(writer: WireWriter, message: HandlerFence): void {
+  if (message.attempt != null && writer.uint64(message.attempt)) writer.byte(16)
+  if (message.task?.length) {
+    writer.string(message.task)
+    writer.byte(10)
+  }
+}
+
+function readHandlerFence(reader: WireReader, end: number): HandlerFence__Output {
+  let task = ''
+  let attempt = '0'
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: task = reader.string(); break
+      case 16: attempt = reader.uint64(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { task, attempt } as HandlerFence__Output
+}
+
+function writeHandlersDone(writer: WireWriter, message: HandlersDone): void {
+  if (message.reason != null) {
+    writer.string(message.reason)
+    writer.byte(34)
+  }
+  if (message.event?.length) {
+    writer.string(message.event)
+    writer.byte(26)
+  }
+  if (message.attempt != null && writer.uint64(message.attempt)) writer.byte(16)
+  if (message.task?.length) {
+    writer.string(message.task)
+    writer.byte(10)
+  }
+}
+
+function readHandlersDone(reader: WireReader, end: number): HandlersDone__Output {
+  let task = ''
+  let attempt = '0'
+  let event = ''
+  let reason: HandlersDone__Output['reason'] | undefined = undefined
+  let _reason: HandlersDone__Output['_reason'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: task = reader.string(); break
+      case 16: attempt = reader.uint64(); break
+      case 26: event = reader.string(); break
+      case 34: reason = reader.string(); _reason = 'reason'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { task, attempt, event, reason, _reason } as HandlersDone__Output
+}
+
+function writeHandlersServe(writer: WireWriter, message: HandlersServe): void {
+  if (message.schedules) for (let at = message.schedules.length - 1; at >= 0; at--) {
+    const item = message.schedules[at] as NonNullable<(typeof message.schedules)[number]>
+    const before = writer.size
+    writeSchedule(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(26)
+  }
+  if (message.events) for (let at = message.events.length - 1; at >= 0; at--) {
+    const item = message.events[at] as NonNullable<(typeof message.events)[number]>
+    const before = writer.size
+    writeEventFilter(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.strategies) for (let at = message.strategies.length - 1; at >= 0; at--) {
+    const item = message.strategies[at] as NonNullable<(typeof message.strategies)[number]>
+    writer.string(item)
+    writer.byte(10)
+  }
+}
+
+function readHandlersServe(reader: WireReader, end: number): HandlersServe__Output {
+  const strategies: Mutable<HandlersServe__Output['strategies']> = []
+  const events: Mutable<HandlersServe__Output['events']> = []
+  const schedules: Mutable<HandlersServe__Output['schedules']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: strategies.push(reader.string()); break
+      case 18: events.push(readEventFilter(reader, reader.inner(end))); break
+      case 26: schedules.push(readSchedule(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { strategies, events, schedules } as HandlersServe__Output
+}
+
+function writeHandlersWork(writer: WireWriter, message: HandlersWork): void {
+  if (message.task != null) {
+    const before = writer.size
+    writeHandlerTask(writer, message.task)
+    writer.varint(writer.size - before)
+    writer.byte(26)
+  }
+  if (message.ask != null) {
+    const before = writer.size
+    writeStrategyAsk(writer, message.ask)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.fault != null) {
+    writer.string(message.fault)
+    writer.byte(10)
+  }
+}
+
+function readHandlersWork(reader: WireReader, end: number): HandlersWork__Output {
+  let fault: HandlersWork__Output['fault'] | undefined = undefined
+  let ask: HandlersWork__Output['ask'] | undefined = undefined
+  let task: HandlersWork__Output['task'] | undefined = undefined
+  let kind: HandlersWork__Output['kind'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: fault = reader.string(); kind = 'fault'; break
+      case 18: ask = readStrategyAsk(reader, reader.inner(end)) as HandlersWork__Output['ask']; kind = 'ask'; break
+      case 26: task = readHandlerTask(reader, reader.inner(end)) as HandlersWork__Output['task']; kind = 'task'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { fault, ask, task, kind } as HandlersWork__Output
+}
+
+function writeHandlerTask(writer: WireWriter, message: HandlerTask): void {
+  if (message.event != null) {
+    const before = writer.size
+    writeHandlerEvent(writer, message.event)
+    writer.varint(writer.size - before)
+    writer.byte(26)
+  }
+  if (message.attempt != null && writer.uint64(message.attempt)) writer.byte(16)
+  if (message.task?.length) {
+    writer.string(message.task)
+    writer.byte(10)
+  }
+}
+
+function readHandlerTask(reader: WireReader, end: number): HandlerTask__Output {
+  let task = ''
+  let attempt = '0'
+  let event: HandlerTask__Output['event'] | undefined = null
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: task = reader.string(); break
+      case 16: attempt = reader.uint64(); break
+      case 26: event = readHandlerEvent(reader, reader.inner(end)) as HandlerTask__Output['event']; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { task, attempt, event } as HandlerTask__Output
 }
 
 function writeHeartbeat(writer: WireWriter, message: Heartbeat): void {
@@ -887,9 +3077,32 @@ function readHeldConfig(reader: WireReader, end: number): HeldConfig__Output {
   return { name, storeEpoch, revision, hash, state, reason, atUnixMs, taken } as HeldConfig__Output
 }
 
+function writeHeldSlot(writer: WireWriter, message: HeldSlot): void {
+  if (message.epoch != null && writer.uint64(message.epoch)) writer.byte(16)
+  if (message.number) {
+    writer.varint(message.number >>> 0)
+    writer.byte(8)
+  }
+}
+
+function readHeldSlot(reader: WireReader, end: number): HeldSlot__Output {
+  let number = 0
+  let epoch = '0'
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: number = reader.varint(); break
+      case 16: epoch = reader.uint64(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { number, epoch } as HeldSlot__Output
+}
+
 function writeHello(writer: WireWriter, message: Hello): void {
   if (message.hadSession) {
-    writer.byte(1)
+    writer.byte(message.hadSession ? 1 : 0)
     writer.byte(104)
   }
   if (message.attempt != null && writer.uint64(message.attempt)) writer.byte(96)
@@ -976,6 +3189,97 @@ function readHello(reader: WireReader, end: number): Hello__Output {
   return { protocol, features, sdk, identity, sessionId, sessionSecret, subscriptions, held, clusterId, namespace, requestedTtlMs, attempt, hadSession } as Hello__Output
 }
 
+function writeHistogram(writer: WireWriter, message: Histogram): void {
+  if (message.buckets) for (let at = message.buckets.length - 1; at >= 0; at--) {
+    const item = message.buckets[at] as NonNullable<(typeof message.buckets)[number]>
+    const before = writer.size
+    writeHistogramBucket(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readHistogram(reader: WireReader, end: number): Histogram__Output {
+  const buckets: Mutable<Histogram__Output['buckets']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: buckets.push(readHistogramBucket(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { buckets } as Histogram__Output
+}
+
+function writeHistogramBucket(writer: WireWriter, message: HistogramBucket): void {
+  if (message.count) {
+    writer.double(message.count)
+    writer.byte(17)
+  }
+  if (message.upperBound) {
+    writer.double(message.upperBound)
+    writer.byte(9)
+  }
+}
+
+function readHistogramBucket(reader: WireReader, end: number): HistogramBucket__Output {
+  let upperBound = 0
+  let count = 0
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 9: upperBound = reader.double(); break
+      case 17: count = reader.double(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { upperBound, count } as HistogramBucket__Output
+}
+
+function writeInstanceAnswer(writer: WireWriter, message: InstanceAnswer): void {
+  if (message.resultJson?.length) {
+    writer.string(message.resultJson)
+    writer.byte(34)
+  }
+  if (message.reason != null) {
+    writer.string(message.reason)
+    writer.byte(26)
+  }
+  if (message.state != null) {
+    const number = typeof message.state === 'number' ? message.state : (AnswerStateNumbers[message.state] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(16)
+    }
+  }
+  if (message.instance?.length) {
+    writer.string(message.instance)
+    writer.byte(10)
+  }
+}
+
+function readInstanceAnswer(reader: WireReader, end: number): InstanceAnswer__Output {
+  let instance = ''
+  let state: InstanceAnswer__Output['state'] | undefined = 'ANSWER_STATE_UNSPECIFIED'
+  let reason: InstanceAnswer__Output['reason'] | undefined = undefined
+  let resultJson = ''
+  let _reason: InstanceAnswer__Output['_reason'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: instance = reader.string(); break
+      case 16: state = AnswerStateOf(reader.varint()) as InstanceAnswer__Output['state']; break
+      case 26: reason = reader.string(); _reason = 'reason'; break
+      case 34: resultJson = reader.string(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { instance, state, reason, resultJson, _reason } as InstanceAnswer__Output
+}
+
 function writeKeyValue(writer: WireWriter, message: KeyValue): void {
   if (message.lease != null && writer.fixed64(message.lease)) writer.byte(49)
   if (message.value?.length) {
@@ -1028,7 +3332,7 @@ function writeKvEvent(writer: WireWriter, message: KvEvent): void {
     writer.byte(18)
   }
   if (message.deleted) {
-    writer.byte(1)
+    writer.byte(message.deleted ? 1 : 0)
     writer.byte(8)
   }
 }
@@ -1050,10 +3354,48 @@ function readKvEvent(reader: WireReader, end: number): KvEvent__Output {
   return { deleted, kv, prevKv } as KvEvent__Output
 }
 
+function writeKvWatchRequest(writer: WireWriter, message: KvWatchRequest): void {
+  if (message.storeEpoch != null && writer.uint64(message.storeEpoch)) writer.byte(40)
+  if (message.prevKv) {
+    writer.byte(message.prevKv ? 1 : 0)
+    writer.byte(32)
+  }
+  if (message.startRevision != null && writer.uint64(message.startRevision)) writer.byte(24)
+  if (message.rangeEnd?.length) {
+    writer.bytes(message.rangeEnd)
+    writer.byte(18)
+  }
+  if (message.key?.length) {
+    writer.bytes(message.key)
+    writer.byte(10)
+  }
+}
+
+function readKvWatchRequest(reader: WireReader, end: number): KvWatchRequest__Output {
+  let key: Buffer = noBytes
+  let rangeEnd: Buffer = noBytes
+  let startRevision = '0'
+  let prevKv = false
+  let storeEpoch = '0'
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: key = reader.bytes(); break
+      case 18: rangeEnd = reader.bytes(); break
+      case 24: startRevision = reader.uint64(); break
+      case 32: prevKv = reader.boolean(); break
+      case 40: storeEpoch = reader.uint64(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { key, rangeEnd, startRevision, prevKv, storeEpoch } as KvWatchRequest__Output
+}
+
 function writeKvWatchResponse(writer: WireWriter, message: KvWatchResponse): void {
   if (message.storeEpoch != null && writer.uint64(message.storeEpoch)) writer.byte(32)
   if (message.created) {
-    writer.byte(1)
+    writer.byte(message.created ? 1 : 0)
     writer.byte(24)
   }
   if (message.events) for (let at = message.events.length - 1; at >= 0; at--) {
@@ -1239,7 +3581,7 @@ function writeLife(writer: WireWriter, message: Life): void {
     writer.varint(240)
   }
   if (message.sameCommands) {
-    writer.byte(1)
+    writer.byte(message.sameCommands ? 1 : 0)
     writer.byte(56)
   }
   if (message.commands) for (let at = message.commands.length - 1; at >= 0; at--) {
@@ -1250,7 +3592,7 @@ function writeLife(writer: WireWriter, message: Life): void {
     writer.byte(50)
   }
   if (message.needsSlot) {
-    writer.byte(1)
+    writer.byte(message.needsSlot ? 1 : 0)
     writer.byte(40)
   }
   if (message.reason?.length) {
@@ -1300,6 +3642,124 @@ function readLife(reader: WireReader, end: number): Life__Output {
   }
   reader.close(end)
   return { state, epoch, load, reason, needsSlot, commands, sameCommands, errors, probeFault, probes } as Life__Output
+}
+
+function writeLifeHidden(_writer: WireWriter, _message: LifeHidden): void {
+
+}
+
+function readLifeHidden(reader: WireReader, end: number): LifeHidden__Output {
+
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return {  } as LifeHidden__Output
+}
+
+function writeLockAcquire(writer: WireWriter, message: LockAcquire): void {
+  if (message.name?.length) {
+    writer.string(message.name)
+    writer.byte(10)
+  }
+}
+
+function readLockAcquire(reader: WireReader, end: number): LockAcquire__Output {
+  let name = ''
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: name = reader.string(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { name } as LockAcquire__Output
+}
+
+function writeLockGrant(writer: WireWriter, message: LockGrant): void {
+  if (message.epoch != null && writer.uint64(message.epoch)) writer.byte(8)
+}
+
+function readLockGrant(reader: WireReader, end: number): LockGrant__Output {
+  let epoch = '0'
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: epoch = reader.uint64(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { epoch } as LockGrant__Output
+}
+
+function writeLockRelease(writer: WireWriter, message: LockRelease): void {
+  if (message.epoch != null && writer.uint64(message.epoch)) writer.byte(16)
+  if (message.name?.length) {
+    writer.string(message.name)
+    writer.byte(10)
+  }
+}
+
+function readLockRelease(reader: WireReader, end: number): LockRelease__Output {
+  let name = ''
+  let epoch = '0'
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: name = reader.string(); break
+      case 16: epoch = reader.uint64(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { name, epoch } as LockRelease__Output
+}
+
+function writeMetricReading(writer: WireWriter, message: MetricReading): void {
+  if (message.histogram != null) {
+    const before = writer.size
+    writeHistogram(writer, message.histogram)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.rate != null) {
+    writer.double(message.rate)
+    writer.byte(25)
+  }
+  if (message.value != null) {
+    writer.double(message.value)
+    writer.byte(17)
+  }
+  if (message.name?.length) {
+    writer.string(message.name)
+    writer.byte(10)
+  }
+}
+
+function readMetricReading(reader: WireReader, end: number): MetricReading__Output {
+  let name = ''
+  let value: MetricReading__Output['value'] | undefined = undefined
+  let rate: MetricReading__Output['rate'] | undefined = undefined
+  let histogram: MetricReading__Output['histogram'] | undefined = undefined
+  let kind: MetricReading__Output['kind'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: name = reader.string(); break
+      case 17: value = reader.double(); kind = 'value'; break
+      case 25: rate = reader.double(); kind = 'rate'; break
+      case 34: histogram = readHistogram(reader, reader.inner(end)) as MetricReading__Output['histogram']; kind = 'histogram'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { name, value, rate, histogram, kind } as MetricReading__Output
 }
 
 function writeOperation(writer: WireWriter, message: Operation): void {
@@ -1395,7 +3855,7 @@ function writePeer(writer: WireWriter, message: Peer): void {
     writer.byte(56)
   }
   if (message.away) {
-    writer.byte(1)
+    writer.byte(message.away ? 1 : 0)
     writer.byte(48)
   }
   if (message.state != null) {
@@ -1466,7 +3926,7 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
 
 function writePresence(writer: WireWriter, message: Presence): void {
   if (message.more) {
-    writer.byte(1)
+    writer.byte(message.more ? 1 : 0)
     writer.byte(56)
   }
   if (message.slots) {
@@ -1481,7 +3941,7 @@ function writePresence(writer: WireWriter, message: Presence): void {
     writer.byte(34)
   }
   if (message.whole) {
-    writer.byte(1)
+    writer.byte(message.whole ? 1 : 0)
     writer.byte(24)
   }
   if (message.delta?.length) {
@@ -1595,6 +4055,92 @@ function readProcessIdentity(reader: WireReader, end: number): ProcessIdentity__
   return { cluster, role, instance, incarnation, labels, addresses, host, pid, version } as ProcessIdentity__Output
 }
 
+function writeProfileOrder(writer: WireWriter, message: ProfileOrder): void {
+  if (message.allowLongPause) {
+    writer.byte(message.allowLongPause ? 1 : 0)
+    writer.byte(24)
+  }
+  if (message.seconds) {
+    writer.varint(message.seconds >>> 0)
+    writer.byte(16)
+  }
+  if (message.kind != null) {
+    const number = typeof message.kind === 'number' ? message.kind : (ProfileKindNumbers[message.kind] ?? 0)
+    if (number !== 0) {
+      writer.varint(number)
+      writer.byte(8)
+    }
+  }
+}
+
+function readProfileOrder(reader: WireReader, end: number): ProfileOrder__Output {
+  let kind: ProfileOrder__Output['kind'] | undefined = 'PROFILE_KIND_UNSPECIFIED'
+  let seconds = 0
+  let allowLongPause = false
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: kind = ProfileKindOf(reader.varint()) as ProfileOrder__Output['kind']; break
+      case 16: seconds = reader.varint(); break
+      case 24: allowLongPause = reader.boolean(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { kind, seconds, allowLongPause } as ProfileOrder__Output
+}
+
+function writeProfilePart(writer: WireWriter, message: ProfilePart): void {
+  if (message.pauseMs) {
+    writer.double(message.pauseMs)
+    writer.byte(49)
+  }
+  if (message.longPause) {
+    writer.byte(message.longPause ? 1 : 0)
+    writer.byte(40)
+  }
+  if (message.error != null) {
+    writer.string(message.error)
+    writer.byte(34)
+  }
+  if (message.last) {
+    writer.byte(message.last ? 1 : 0)
+    writer.byte(24)
+  }
+  if (message.data?.length) {
+    writer.bytes(message.data)
+    writer.byte(18)
+  }
+  if (message.id?.length) {
+    writer.string(message.id)
+    writer.byte(10)
+  }
+}
+
+function readProfilePart(reader: WireReader, end: number): ProfilePart__Output {
+  let id = ''
+  let data: Buffer = noBytes
+  let last = false
+  let error: ProfilePart__Output['error'] | undefined = undefined
+  let longPause = false
+  let pauseMs = 0
+  let _error: ProfilePart__Output['_error'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: id = reader.string(); break
+      case 18: data = reader.bytes(); break
+      case 24: last = reader.boolean(); break
+      case 34: error = reader.string(); _error = 'error'; break
+      case 40: longPause = reader.boolean(); break
+      case 49: pauseMs = reader.double(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { id, data, last, error, longPause, pauseMs, _error } as ProfilePart__Output
+}
+
 function writePush(writer: WireWriter, message: Push): void {
   if (message.changes) for (let at = message.changes.length - 1; at >= 0; at--) {
     const item = message.changes[at] as NonNullable<(typeof message.changes)[number]>
@@ -1652,7 +4198,7 @@ function readPushChunk(reader: WireReader, end: number): PushChunk__Output {
 
 function writePutRequest(writer: WireWriter, message: PutRequest): void {
   if (message.prevKv) {
-    writer.byte(1)
+    writer.byte(message.prevKv ? 1 : 0)
     writer.byte(32)
   }
   if (message.lease != null && writer.fixed64(message.lease)) writer.byte(25)
@@ -1709,19 +4255,19 @@ function readPutResult(reader: WireReader, end: number): PutResult__Output {
 
 function writeRangeRequest(writer: WireWriter, message: RangeRequest): void {
   if (message.withoutCount) {
-    writer.byte(1)
+    writer.byte(message.withoutCount ? 1 : 0)
     writer.byte(64)
   }
   if (message.serializable) {
-    writer.byte(1)
+    writer.byte(message.serializable ? 1 : 0)
     writer.byte(56)
   }
   if (message.countOnly) {
-    writer.byte(1)
+    writer.byte(message.countOnly ? 1 : 0)
     writer.byte(48)
   }
   if (message.keysOnly) {
-    writer.byte(1)
+    writer.byte(message.keysOnly ? 1 : 0)
     writer.byte(40)
   }
   if (message.revision != null && writer.uint64(message.revision)) writer.byte(32)
@@ -1770,7 +4316,7 @@ function writeRangeResponse(writer: WireWriter, message: RangeResponse): void {
   if (message.revision != null && writer.uint64(message.revision)) writer.byte(32)
   if (message.count != null && writer.uint64(message.count)) writer.byte(24)
   if (message.more) {
-    writer.byte(1)
+    writer.byte(message.more ? 1 : 0)
     writer.byte(16)
   }
   if (message.kvs) for (let at = message.kvs.length - 1; at >= 0; at--) {
@@ -1984,8 +4530,50 @@ function readRequestBatch(reader: WireReader, end: number): RequestBatch__Output
 }
 
 function writeResult(writer: WireWriter, message: Result): void {
+  if (message.agentLogin != null) {
+    const before = writer.size
+    writeAgentLoginAnswer(writer, message.agentLogin)
+    writer.varint(writer.size - before)
+    writer.varint(186)
+  }
+  if (message.agentFollow != null) {
+    const before = writer.size
+    writeAgentMessage(writer, message.agentFollow)
+    writer.varint(writer.size - before)
+    writer.varint(162)
+  }
+  if (message.handlersServe != null) {
+    const before = writer.size
+    writeHandlersWork(writer, message.handlersServe)
+    writer.varint(writer.size - before)
+    writer.byte(98)
+  }
+  if (message.commandRun != null) {
+    const before = writer.size
+    writeCommandAnswers(writer, message.commandRun)
+    writer.varint(writer.size - before)
+    writer.byte(90)
+  }
+  if (message.discoverAsk != null) {
+    const before = writer.size
+    writeStrategyChoice(writer, message.discoverAsk)
+    writer.varint(writer.size - before)
+    writer.byte(82)
+  }
+  if (message.lockAcquire != null) {
+    const before = writer.size
+    writeLockGrant(writer, message.lockAcquire)
+    writer.varint(writer.size - before)
+    writer.byte(50)
+  }
+  if (message.kvWatch != null) {
+    const before = writer.size
+    writeKvWatchResponse(writer, message.kvWatch)
+    writer.varint(writer.size - before)
+    writer.byte(42)
+  }
   if (message.more) {
-    writer.byte(1)
+    writer.byte(message.more ? 1 : 0)
     writer.byte(32)
   }
   if (message.value?.length) {
@@ -2006,6 +4594,14 @@ function readResult(reader: WireReader, end: number): Result__Output {
   let error: Result__Output['error'] | undefined = null
   let value: Buffer = noBytes
   let more = false
+  let kvWatch: Result__Output['kvWatch'] | undefined = undefined
+  let lockAcquire: Result__Output['lockAcquire'] | undefined = undefined
+  let discoverAsk: Result__Output['discoverAsk'] | undefined = undefined
+  let commandRun: Result__Output['commandRun'] | undefined = undefined
+  let handlersServe: Result__Output['handlersServe'] | undefined = undefined
+  let agentFollow: Result__Output['agentFollow'] | undefined = undefined
+  let agentLogin: Result__Output['agentLogin'] | undefined = undefined
+  let response: Result__Output['response'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2013,11 +4609,18 @@ function readResult(reader: WireReader, end: number): Result__Output {
       case 18: error = readStatus(reader, reader.inner(end)) as Result__Output['error']; break
       case 26: value = reader.bytes(); break
       case 32: more = reader.boolean(); break
+      case 42: kvWatch = readKvWatchResponse(reader, reader.inner(end)) as Result__Output['kvWatch']; response = 'kvWatch'; break
+      case 50: lockAcquire = readLockGrant(reader, reader.inner(end)) as Result__Output['lockAcquire']; response = 'lockAcquire'; break
+      case 82: discoverAsk = readStrategyChoice(reader, reader.inner(end)) as Result__Output['discoverAsk']; response = 'discoverAsk'; break
+      case 90: commandRun = readCommandAnswers(reader, reader.inner(end)) as Result__Output['commandRun']; response = 'commandRun'; break
+      case 98: handlersServe = readHandlersWork(reader, reader.inner(end)) as Result__Output['handlersServe']; response = 'handlersServe'; break
+      case 162: agentFollow = readAgentMessage(reader, reader.inner(end)) as Result__Output['agentFollow']; response = 'agentFollow'; break
+      case 186: agentLogin = readAgentLoginAnswer(reader, reader.inner(end)) as Result__Output['agentLogin']; response = 'agentLogin'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, error, value, more } as Result__Output
+  return { id, error, value, more, kvWatch, lockAcquire, discoverAsk, commandRun, handlersServe, agentFollow, agentLogin, response } as Result__Output
 }
 
 function writeResultBatch(writer: WireWriter, message: ResultBatch): void {
@@ -2044,6 +4647,13 @@ function readResultBatch(reader: WireReader, end: number): ResultBatch__Output {
 }
 
 function writeSample(writer: WireWriter, message: Sample): void {
+  if (message.readings) for (let at = message.readings.length - 1; at >= 0; at--) {
+    const item = message.readings[at] as NonNullable<(typeof message.readings)[number]>
+    const before = writer.size
+    writeMetricReading(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(58)
+  }
   if (message.stallAgoMs) {
     writer.varint(message.stallAgoMs >>> 0)
     writer.byte(48)
@@ -2074,6 +4684,7 @@ function readSample(reader: WireReader, end: number): Sample__Output {
   let metrics: Buffer = noBytes
   let stallUs = 0
   let stallAgoMs = 0
+  const readings: Mutable<Sample__Output['readings']> = []
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -2083,11 +4694,120 @@ function readSample(reader: WireReader, end: number): Sample__Output {
       case 34: metrics = reader.bytes(); break
       case 40: stallUs = reader.varint(); break
       case 48: stallAgoMs = reader.varint(); break
+      case 58: readings.push(readMetricReading(reader, reader.inner(end))); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { cpu, rssBytes, lagUs, metrics, stallUs, stallAgoMs } as Sample__Output
+  return { cpu, rssBytes, lagUs, metrics, stallUs, stallAgoMs, readings } as Sample__Output
+}
+
+function writeScalar(writer: WireWriter, message: Scalar): void {
+  if (message.flag != null) {
+    writer.byte(message.flag ? 1 : 0)
+    writer.byte(24)
+  }
+  if (message.number != null) {
+    writer.double(message.number)
+    writer.byte(17)
+  }
+  if (message.text != null) {
+    writer.string(message.text)
+    writer.byte(10)
+  }
+}
+
+function readScalar(reader: WireReader, end: number): Scalar__Output {
+  let text: Scalar__Output['text'] | undefined = undefined
+  let number: Scalar__Output['number'] | undefined = undefined
+  let flag: Scalar__Output['flag'] | undefined = undefined
+  let value: Scalar__Output['value'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: text = reader.string(); value = 'text'; break
+      case 17: number = reader.double(); value = 'number'; break
+      case 24: flag = reader.boolean(); value = 'flag'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { text, number, flag, value } as Scalar__Output
+}
+
+function writeScalarList(writer: WireWriter, message: ScalarList): void {
+  if (message.items) for (let at = message.items.length - 1; at >= 0; at--) {
+    const item = message.items[at] as NonNullable<(typeof message.items)[number]>
+    const before = writer.size
+    writeScalar(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readScalarList(reader: WireReader, end: number): ScalarList__Output {
+  const items: Mutable<ScalarList__Output['items']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: items.push(readScalar(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { items } as ScalarList__Output
+}
+
+function writeScalarMap(writer: WireWriter, message: ScalarMap): void {
+  if (message.items) for (const [key, item] of Object.entries(message.items).reverse()) {
+    const before = writer.size
+    writeScalar(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readScalarMap(reader: WireReader, end: number): ScalarMap__Output {
+  const items: Mutable<ScalarMap__Output['items']> = {}
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: readMessageEntry(reader, reader.inner(end), items, readScalar); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { items } as ScalarMap__Output
+}
+
+function writeSchedule(writer: WireWriter, message: Schedule): void {
+  if (message.timeZone?.length) {
+    writer.string(message.timeZone)
+    writer.byte(18)
+  }
+  if (message.cron?.length) {
+    writer.string(message.cron)
+    writer.byte(10)
+  }
+}
+
+function readSchedule(reader: WireReader, end: number): Schedule__Output {
+  let cron = ''
+  let timeZone = ''
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: cron = reader.string(); break
+      case 18: timeZone = reader.string(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { cron, timeZone } as Schedule__Output
 }
 
 function writeServerFrame(writer: WireWriter, message: ServerFrame): void {
@@ -2194,6 +4914,14 @@ function readServerFrame(reader: WireReader, end: number): ServerFrame__Output {
 }
 
 function writeStatus(writer: WireWriter, message: Status): void {
+  if (message.streamReplaced) {
+    writer.byte(message.streamReplaced ? 1 : 0)
+    writer.byte(40)
+  }
+  if (message.retryable) {
+    writer.byte(message.retryable ? 1 : 0)
+    writer.byte(32)
+  }
   if (message.detailsJson?.length) {
     writer.string(message.detailsJson)
     writer.byte(26)
@@ -2212,17 +4940,161 @@ function readStatus(reader: WireReader, end: number): Status__Output {
   let code = ''
   let message = ''
   let detailsJson = ''
+  let retryable = false
+  let streamReplaced = false
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 10: code = reader.string(); break
       case 18: message = reader.string(); break
       case 26: detailsJson = reader.string(); break
+      case 32: retryable = reader.boolean(); break
+      case 40: streamReplaced = reader.boolean(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { code, message, detailsJson } as Status__Output
+  return { code, message, detailsJson, retryable, streamReplaced } as Status__Output
+}
+
+function writeStrategyAnswer(writer: WireWriter, message: StrategyAnswer): void {
+  if (message.reason != null) {
+    writer.string(message.reason)
+    writer.byte(26)
+  }
+  if (message.names) for (let at = message.names.length - 1; at >= 0; at--) {
+    const item = message.names[at] as NonNullable<(typeof message.names)[number]>
+    writer.string(item)
+    writer.byte(18)
+  }
+  if (message.id != null && writer.uint64(message.id)) writer.byte(8)
+}
+
+function readStrategyAnswer(reader: WireReader, end: number): StrategyAnswer__Output {
+  let id = '0'
+  const names: Mutable<StrategyAnswer__Output['names']> = []
+  let reason: StrategyAnswer__Output['reason'] | undefined = undefined
+  let _reason: StrategyAnswer__Output['_reason'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: id = reader.uint64(); break
+      case 18: names.push(reader.string()); break
+      case 26: reason = reader.string(); _reason = 'reason'; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { id, names, reason, _reason } as StrategyAnswer__Output
+}
+
+function writeStrategyAsk(writer: WireWriter, message: StrategyAsk): void {
+  if (message.question != null) {
+    const before = writer.size
+    writeStrategyQuestion(writer, message.question)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.id != null && writer.uint64(message.id)) writer.byte(8)
+}
+
+function readStrategyAsk(reader: WireReader, end: number): StrategyAsk__Output {
+  let id = '0'
+  let question: StrategyAsk__Output['question'] | undefined = null
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: id = reader.uint64(); break
+      case 18: question = readStrategyQuestion(reader, reader.inner(end)) as StrategyAsk__Output['question']; break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { id, question } as StrategyAsk__Output
+}
+
+function writeStrategyChoice(writer: WireWriter, message: StrategyChoice): void {
+  if (message.instances) for (let at = message.instances.length - 1; at >= 0; at--) {
+    const item = message.instances[at] as NonNullable<(typeof message.instances)[number]>
+    const before = writer.size
+    writeChosenInstance(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readStrategyChoice(reader: WireReader, end: number): StrategyChoice__Output {
+  const instances: Mutable<StrategyChoice__Output['instances']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: instances.push(readChosenInstance(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { instances } as StrategyChoice__Output
+}
+
+function writeStrategyQuestion(writer: WireWriter, message: StrategyQuestion): void {
+  if (message.except) for (const [key, item] of Object.entries(message.except).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(50)
+  }
+  if (message.near) for (const [key, item] of Object.entries(message.near).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(42)
+  }
+  if (message.count) {
+    writer.varint(message.count >>> 0)
+    writer.byte(32)
+  }
+  if (message.key != null) {
+    writer.string(message.key)
+    writer.byte(26)
+  }
+  if (message.strategy?.length) {
+    writer.string(message.strategy)
+    writer.byte(18)
+  }
+  if (message.role?.length) {
+    writer.string(message.role)
+    writer.byte(10)
+  }
+}
+
+function readStrategyQuestion(reader: WireReader, end: number): StrategyQuestion__Output {
+  let role = ''
+  let strategy = ''
+  let key: StrategyQuestion__Output['key'] | undefined = undefined
+  let count = 0
+  const near: Mutable<StrategyQuestion__Output['near']> = {}
+  const except: Mutable<StrategyQuestion__Output['except']> = {}
+  let _key: StrategyQuestion__Output['_key'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: role = reader.string(); break
+      case 18: strategy = reader.string(); break
+      case 26: key = reader.string(); _key = 'key'; break
+      case 32: count = reader.varint(); break
+      case 42: readEntry(reader, reader.inner(end), near); break
+      case 50: readEntry(reader, reader.inner(end), except); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { role, strategy, key, count, near, except, _key } as StrategyQuestion__Output
 }
 
 function writeSubscribe(writer: WireWriter, message: Subscribe): void {
@@ -2368,6 +5240,31 @@ function readTelemetryBatch(reader: WireReader, end: number): TelemetryBatch__Ou
   return { samples, list } as TelemetryBatch__Output
 }
 
+function writeTextMap(writer: WireWriter, message: TextMap): void {
+  if (message.items) for (const [key, item] of Object.entries(message.items).reverse()) {
+    const before = writer.size
+    writer.string(item)
+    writer.byte(18)
+    writer.string(key)
+    writer.byte(10)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readTextMap(reader: WireReader, end: number): TextMap__Output {
+  const items: Mutable<TextMap__Output['items']> = {}
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: readEntry(reader, reader.inner(end), items); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { items } as TextMap__Output
+}
+
 function writeTxnRequest(writer: WireWriter, message: TxnRequest): void {
   if (message.failure) for (let at = message.failure.length - 1; at >= 0; at--) {
     const item = message.failure[at] as NonNullable<(typeof message.failure)[number]>
@@ -2418,7 +5315,7 @@ function writeTxnResponse(writer: WireWriter, message: TxnResponse): void {
     writer.byte(18)
   }
   if (message.succeeded) {
-    writer.byte(1)
+    writer.byte(message.succeeded ? 1 : 0)
     writer.byte(8)
   }
 }
@@ -2471,7 +5368,7 @@ function writeWelcome(writer: WireWriter, message: Welcome): void {
     writer.byte(106)
   }
   if (message.resumed) {
-    writer.byte(1)
+    writer.byte(message.resumed ? 1 : 0)
     writer.byte(96)
   }
   if (message.reconnectDelayMs) {

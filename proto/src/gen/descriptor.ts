@@ -8,6 +8,2660 @@ export const descriptor: object = {
       "go_package": "keeper/v1;keeperv1"
      },
      "nested": {
+      "KeyValue": {
+       "fields": {
+        "key": {
+         "type": "bytes",
+         "id": 1
+        },
+        "createRevision": {
+         "type": "uint64",
+         "id": 2
+        },
+        "modRevision": {
+         "type": "uint64",
+         "id": 3
+        },
+        "version": {
+         "type": "uint64",
+         "id": 4
+        },
+        "value": {
+         "type": "bytes",
+         "id": 5
+        },
+        "lease": {
+         "type": "sfixed64",
+         "id": 6
+        }
+       }
+      },
+      "RangeRequest": {
+       "fields": {
+        "key": {
+         "type": "bytes",
+         "id": 1
+        },
+        "rangeEnd": {
+         "type": "bytes",
+         "id": 2
+        },
+        "limit": {
+         "type": "uint32",
+         "id": 3
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 4
+        },
+        "keysOnly": {
+         "type": "bool",
+         "id": 5
+        },
+        "countOnly": {
+         "type": "bool",
+         "id": 6
+        },
+        "serializable": {
+         "type": "bool",
+         "id": 7
+        },
+        "withoutCount": {
+         "type": "bool",
+         "id": 8
+        }
+       }
+      },
+      "RangeResponse": {
+       "fields": {
+        "kvs": {
+         "rule": "repeated",
+         "type": "KeyValue",
+         "id": 1
+        },
+        "more": {
+         "type": "bool",
+         "id": 2
+        },
+        "count": {
+         "type": "uint64",
+         "id": 3
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 4
+        }
+       }
+      },
+      "PutRequest": {
+       "fields": {
+        "key": {
+         "type": "bytes",
+         "id": 1
+        },
+        "value": {
+         "type": "bytes",
+         "id": 2
+        },
+        "lease": {
+         "type": "sfixed64",
+         "id": 3
+        },
+        "prevKv": {
+         "type": "bool",
+         "id": 4
+        }
+       }
+      },
+      "DeleteRequest": {
+       "fields": {
+        "key": {
+         "type": "bytes",
+         "id": 1
+        },
+        "rangeEnd": {
+         "type": "bytes",
+         "id": 2
+        },
+        "prevKv": {
+         "type": "bool",
+         "id": 3
+        }
+       }
+      },
+      "Compare": {
+       "fields": {
+        "key": {
+         "type": "bytes",
+         "id": 1
+        },
+        "target": {
+         "type": "Target",
+         "id": 2
+        },
+        "comparison": {
+         "type": "Comparison",
+         "id": 3
+        },
+        "number": {
+         "type": "uint64",
+         "id": 4
+        },
+        "value": {
+         "type": "bytes",
+         "id": 5
+        },
+        "lease": {
+         "type": "sfixed64",
+         "id": 6
+        }
+       },
+       "nested": {
+        "Comparison": {
+         "values": {
+          "EQUAL": 0,
+          "GREATER": 1,
+          "LESS": 2,
+          "NOT_EQUAL": 3
+         }
+        },
+        "Target": {
+         "values": {
+          "VERSION": 0,
+          "CREATE": 1,
+          "MOD": 2,
+          "VALUE": 3,
+          "LEASE": 4
+         }
+        }
+       }
+      },
+      "Operation": {
+       "oneofs": {
+        "body": {
+         "oneof": [
+          "put",
+          "delete",
+          "range"
+         ]
+        }
+       },
+       "fields": {
+        "put": {
+         "type": "PutRequest",
+         "id": 1
+        },
+        "delete": {
+         "type": "DeleteRequest",
+         "id": 2
+        },
+        "range": {
+         "type": "RangeRequest",
+         "id": 3
+        }
+       }
+      },
+      "TxnRequest": {
+       "fields": {
+        "compares": {
+         "rule": "repeated",
+         "type": "Compare",
+         "id": 1
+        },
+        "success": {
+         "rule": "repeated",
+         "type": "Operation",
+         "id": 2
+        },
+        "failure": {
+         "rule": "repeated",
+         "type": "Operation",
+         "id": 3
+        }
+       }
+      },
+      "TxnResponse": {
+       "fields": {
+        "succeeded": {
+         "type": "bool",
+         "id": 1
+        },
+        "results": {
+         "rule": "repeated",
+         "type": "OperationResult",
+         "id": 2
+        }
+       }
+      },
+      "OperationResult": {
+       "oneofs": {
+        "body": {
+         "oneof": [
+          "put",
+          "delete",
+          "range"
+         ]
+        }
+       },
+       "fields": {
+        "put": {
+         "type": "PutResult",
+         "id": 1
+        },
+        "delete": {
+         "type": "DeleteResult",
+         "id": 2
+        },
+        "range": {
+         "type": "RangeResponse",
+         "id": 3
+        }
+       }
+      },
+      "PutResult": {
+       "fields": {
+        "prevKv": {
+         "type": "KeyValue",
+         "id": 1
+        }
+       }
+      },
+      "DeleteResult": {
+       "fields": {
+        "deleted": {
+         "type": "uint64",
+         "id": 1
+        },
+        "prevKvs": {
+         "rule": "repeated",
+         "type": "KeyValue",
+         "id": 2
+        }
+       }
+      },
+      "LeaseGrantRequest": {
+       "fields": {
+        "id": {
+         "type": "sfixed64",
+         "id": 1
+        },
+        "ttlSeconds": {
+         "type": "uint32",
+         "id": 2
+        }
+       }
+      },
+      "LeaseGrantResponse": {
+       "fields": {
+        "id": {
+         "type": "sfixed64",
+         "id": 1
+        },
+        "ttlSeconds": {
+         "type": "uint32",
+         "id": 2
+        }
+       }
+      },
+      "LeaseRevokeRequest": {
+       "fields": {
+        "id": {
+         "type": "sfixed64",
+         "id": 1
+        }
+       }
+      },
+      "LeaseRevokeResponse": {
+       "fields": {}
+      },
+      "LeaseKeepAliveRequest": {
+       "fields": {
+        "id": {
+         "type": "sfixed64",
+         "id": 1
+        }
+       }
+      },
+      "LeaseKeepAliveResponse": {
+       "fields": {
+        "id": {
+         "type": "sfixed64",
+         "id": 1
+        },
+        "ttlSeconds": {
+         "type": "uint32",
+         "id": 2
+        }
+       }
+      },
+      "KvWatchRequest": {
+       "fields": {
+        "key": {
+         "type": "bytes",
+         "id": 1
+        },
+        "rangeEnd": {
+         "type": "bytes",
+         "id": 2
+        },
+        "startRevision": {
+         "type": "uint64",
+         "id": 3
+        },
+        "prevKv": {
+         "type": "bool",
+         "id": 4
+        },
+        "storeEpoch": {
+         "type": "uint64",
+         "id": 5
+        }
+       }
+      },
+      "KvWatchResponse": {
+       "fields": {
+        "revision": {
+         "type": "uint64",
+         "id": 1
+        },
+        "events": {
+         "rule": "repeated",
+         "type": "KvEvent",
+         "id": 2
+        },
+        "created": {
+         "type": "bool",
+         "id": 3
+        },
+        "storeEpoch": {
+         "type": "uint64",
+         "id": 4
+        }
+       }
+      },
+      "KvEvent": {
+       "fields": {
+        "deleted": {
+         "type": "bool",
+         "id": 1
+        },
+        "kv": {
+         "type": "KeyValue",
+         "id": 2
+        },
+        "prevKv": {
+         "type": "KeyValue",
+         "id": 3
+        }
+       }
+      },
+      "Life": {
+       "fields": {
+        "state": {
+         "type": "LifeState",
+         "id": 1
+        },
+        "epoch": {
+         "type": "uint64",
+         "id": 2
+        },
+        "load": {
+         "type": "uint32",
+         "id": 3
+        },
+        "reason": {
+         "type": "string",
+         "id": 4
+        },
+        "needsSlot": {
+         "type": "bool",
+         "id": 5
+        },
+        "commands": {
+         "rule": "repeated",
+         "type": "CommandInfo",
+         "id": 6
+        },
+        "sameCommands": {
+         "type": "bool",
+         "id": 7
+        },
+        "errors": {
+         "type": "uint32",
+         "id": 30
+        },
+        "probeFault": {
+         "type": "string",
+         "id": 31
+        },
+        "probes": {
+         "type": "uint32",
+         "id": 32
+        }
+       }
+      },
+      "CommandInfo": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "description": {
+         "type": "string",
+         "id": 2
+        },
+        "schemaJson": {
+         "type": "string",
+         "id": 3
+        }
+       }
+      },
+      "LifeState": {
+       "values": {
+        "LIFE_STATE_JOINED": 0,
+        "LIFE_STATE_STANDBY": 1,
+        "LIFE_STATE_STARTING": 2,
+        "LIFE_STATE_ACTIVE": 3,
+        "LIFE_STATE_DRAINING": 4,
+        "LIFE_STATE_STOPPING": 5
+       }
+      },
+      "Assignment": {
+       "fields": {
+        "stopped": {
+         "type": "bool",
+         "id": 1
+        },
+        "atOnce": {
+         "type": "bool",
+         "id": 2
+        },
+        "hasSlots": {
+         "type": "bool",
+         "id": 3
+        },
+        "slot": {
+         "type": "uint32",
+         "id": 4
+        },
+        "epoch": {
+         "type": "uint64",
+         "id": 5
+        },
+        "keepWhenCutOff": {
+         "type": "bool",
+         "id": 6
+        },
+        "startMs": {
+         "type": "uint32",
+         "id": 7
+        },
+        "drainMs": {
+         "type": "uint32",
+         "id": 8
+        },
+        "stopMs": {
+         "type": "uint32",
+         "id": 9
+        },
+        "reason": {
+         "type": "string",
+         "id": 10
+        },
+        "slots": {
+         "type": "uint32",
+         "id": 11
+        },
+        "resized": {
+         "type": "bool",
+         "id": 12
+        }
+       }
+      },
+      "Discover": {
+       "fields": {
+        "id": {
+         "type": "uint64",
+         "id": 1
+        },
+        "role": {
+         "type": "string",
+         "id": 2
+        },
+        "strategy": {
+         "type": "string",
+         "id": 3
+        },
+        "options": {
+         "type": "bytes",
+         "id": 4
+        },
+        "cancel": {
+         "type": "bool",
+         "id": 5
+        },
+        "withLoad": {
+         "type": "bool",
+         "id": 6
+        }
+       }
+      },
+      "Presence": {
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "delta": {
+         "type": "bytes",
+         "id": 2
+        },
+        "whole": {
+         "type": "bool",
+         "id": 3
+        },
+        "peers": {
+         "rule": "repeated",
+         "type": "Peer",
+         "id": 4
+        },
+        "more": {
+         "type": "bool",
+         "id": 7
+        },
+        "slots": {
+         "type": "uint32",
+         "id": 6
+        }
+       }
+      },
+      "Peer": {
+       "fields": {
+        "number": {
+         "type": "uint32",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "labels": {
+         "keyType": "string",
+         "type": "string",
+         "id": 3
+        },
+        "addresses": {
+         "keyType": "string",
+         "type": "string",
+         "id": 4
+        },
+        "state": {
+         "type": "LifeState",
+         "id": 5
+        },
+        "away": {
+         "type": "bool",
+         "id": 6
+        },
+        "load": {
+         "type": "uint32",
+         "id": 7
+        },
+        "slot": {
+         "type": "uint32",
+         "id": 8
+        },
+        "epoch": {
+         "type": "uint64",
+         "id": 9
+        },
+        "fields": {
+         "type": "uint32",
+         "id": 10
+        }
+       }
+      },
+      "LockAcquire": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
+      "LockGrant": {
+       "fields": {
+        "epoch": {
+         "type": "uint64",
+         "id": 1
+        }
+       }
+      },
+      "LockRelease": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "epoch": {
+         "type": "uint64",
+         "id": 2
+        }
+       }
+      },
+      "LifeHidden": {
+       "fields": {}
+      },
+      "ProfileKind": {
+       "values": {
+        "PROFILE_KIND_UNSPECIFIED": 0,
+        "PROFILE_KIND_CPU": 1,
+        "PROFILE_KIND_HEAP": 2,
+        "PROFILE_KIND_GOROUTINE": 3,
+        "PROFILE_KIND_MUTEX": 4
+       }
+      },
+      "ProfileOrder": {
+       "fields": {
+        "kind": {
+         "type": "ProfileKind",
+         "id": 1
+        },
+        "seconds": {
+         "type": "uint32",
+         "id": 2
+        },
+        "allowLongPause": {
+         "type": "bool",
+         "id": 3
+        }
+       }
+      },
+      "ProfilePart": {
+       "oneofs": {
+        "_error": {
+         "oneof": [
+          "error"
+         ]
+        }
+       },
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "data": {
+         "type": "bytes",
+         "id": 2
+        },
+        "last": {
+         "type": "bool",
+         "id": 3
+        },
+        "error": {
+         "type": "string",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "longPause": {
+         "type": "bool",
+         "id": 5
+        },
+        "pauseMs": {
+         "type": "double",
+         "id": 6
+        }
+       }
+      },
+      "StrategyQuestion": {
+       "oneofs": {
+        "_key": {
+         "oneof": [
+          "key"
+         ]
+        }
+       },
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "strategy": {
+         "type": "string",
+         "id": 2
+        },
+        "key": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "count": {
+         "type": "uint32",
+         "id": 4
+        },
+        "near": {
+         "keyType": "string",
+         "type": "string",
+         "id": 5
+        },
+        "except": {
+         "keyType": "string",
+         "type": "string",
+         "id": 6
+        }
+       }
+      },
+      "StrategyChoice": {
+       "fields": {
+        "instances": {
+         "rule": "repeated",
+         "type": "ChosenInstance",
+         "id": 1
+        }
+       }
+      },
+      "ChosenInstance": {
+       "oneofs": {
+        "_slot": {
+         "oneof": [
+          "slot"
+         ]
+        }
+       },
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "role": {
+         "type": "string",
+         "id": 2
+        },
+        "state": {
+         "type": "LifeState",
+         "id": 3
+        },
+        "labels": {
+         "keyType": "string",
+         "type": "string",
+         "id": 4
+        },
+        "addresses": {
+         "keyType": "string",
+         "type": "string",
+         "id": 5
+        },
+        "load": {
+         "type": "double",
+         "id": 6
+        },
+        "slot": {
+         "type": "HeldSlot",
+         "id": 7,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "HeldSlot": {
+       "fields": {
+        "number": {
+         "type": "uint32",
+         "id": 1
+        },
+        "epoch": {
+         "type": "uint64",
+         "id": 2
+        }
+       }
+      },
+      "CommandRun": {
+       "oneofs": {
+        "_target": {
+         "oneof": [
+          "target"
+         ]
+        },
+        "_handler": {
+         "oneof": [
+          "handler"
+         ]
+        }
+       },
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "call": {
+         "type": "string",
+         "id": 2
+        },
+        "target": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "labels": {
+         "keyType": "string",
+         "type": "string",
+         "id": 4
+        },
+        "name": {
+         "type": "string",
+         "id": 5
+        },
+        "argsJson": {
+         "type": "string",
+         "id": 6
+        },
+        "atOnce": {
+         "type": "uint64",
+         "id": 7
+        },
+        "timeoutMs": {
+         "type": "uint64",
+         "id": 8
+        },
+        "handler": {
+         "type": "HandlerFence",
+         "id": 9,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "HandlerFence": {
+       "fields": {
+        "task": {
+         "type": "string",
+         "id": 1
+        },
+        "attempt": {
+         "type": "uint64",
+         "id": 2
+        }
+       }
+      },
+      "CommandAnswers": {
+       "fields": {
+        "part": {
+         "type": "uint32",
+         "id": 1
+        },
+        "answers": {
+         "rule": "repeated",
+         "type": "InstanceAnswer",
+         "id": 2
+        }
+       }
+      },
+      "InstanceAnswer": {
+       "oneofs": {
+        "_reason": {
+         "oneof": [
+          "reason"
+         ]
+        }
+       },
+       "fields": {
+        "instance": {
+         "type": "string",
+         "id": 1
+        },
+        "state": {
+         "type": "AnswerState",
+         "id": 2
+        },
+        "reason": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "resultJson": {
+         "type": "string",
+         "id": 4
+        }
+       }
+      },
+      "AnswerState": {
+       "values": {
+        "ANSWER_STATE_UNSPECIFIED": 0,
+        "ANSWER_STATE_DONE": 1,
+        "ANSWER_STATE_FAILED": 2,
+        "ANSWER_STATE_REFUSED": 3,
+        "ANSWER_STATE_UNKNOWN": 4
+       }
+      },
+      "HandlersServe": {
+       "fields": {
+        "strategies": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
+        },
+        "events": {
+         "rule": "repeated",
+         "type": "EventFilter",
+         "id": 2
+        },
+        "schedules": {
+         "rule": "repeated",
+         "type": "Schedule",
+         "id": 3
+        }
+       }
+      },
+      "EventFilter": {
+       "oneofs": {
+        "_role": {
+         "oneof": [
+          "role"
+         ]
+        }
+       },
+       "fields": {
+        "kind": {
+         "type": "string",
+         "id": 1
+        },
+        "role": {
+         "type": "string",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "Schedule": {
+       "fields": {
+        "cron": {
+         "type": "string",
+         "id": 1
+        },
+        "timeZone": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "HandlersWork": {
+       "oneofs": {
+        "kind": {
+         "oneof": [
+          "fault",
+          "ask",
+          "task"
+         ]
+        }
+       },
+       "fields": {
+        "fault": {
+         "type": "string",
+         "id": 1
+        },
+        "ask": {
+         "type": "StrategyAsk",
+         "id": 2
+        },
+        "task": {
+         "type": "HandlerTask",
+         "id": 3
+        }
+       }
+      },
+      "StrategyAsk": {
+       "fields": {
+        "id": {
+         "type": "uint64",
+         "id": 1
+        },
+        "question": {
+         "type": "StrategyQuestion",
+         "id": 2
+        }
+       }
+      },
+      "StrategyAnswer": {
+       "oneofs": {
+        "_reason": {
+         "oneof": [
+          "reason"
+         ]
+        }
+       },
+       "fields": {
+        "id": {
+         "type": "uint64",
+         "id": 1
+        },
+        "names": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        },
+        "reason": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "HandlerTask": {
+       "fields": {
+        "task": {
+         "type": "string",
+         "id": 1
+        },
+        "attempt": {
+         "type": "uint64",
+         "id": 2
+        },
+        "event": {
+         "type": "HandlerEvent",
+         "id": 3
+        }
+       }
+      },
+      "HandlerEvent": {
+       "oneofs": {
+        "_role": {
+         "oneof": [
+          "role"
+         ]
+        },
+        "_instance": {
+         "oneof": [
+          "instance"
+         ]
+        },
+        "_revision": {
+         "oneof": [
+          "revision"
+         ]
+        },
+        "_host": {
+         "oneof": [
+          "host"
+         ]
+        },
+        "_problem": {
+         "oneof": [
+          "problem"
+         ]
+        },
+        "_slot": {
+         "oneof": [
+          "slot"
+         ]
+        },
+        "_schedule": {
+         "oneof": [
+          "schedule"
+         ]
+        },
+        "_atWallMs": {
+         "oneof": [
+          "atWallMs"
+         ]
+        }
+       },
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "kind": {
+         "type": "string",
+         "id": 2
+        },
+        "role": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "instance": {
+         "type": "string",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "configs": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 5
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 6,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "host": {
+         "type": "string",
+         "id": 7,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "problem": {
+         "type": "EventProblem",
+         "id": 8,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "labels": {
+         "keyType": "string",
+         "type": "string",
+         "id": 9
+        },
+        "slot": {
+         "type": "HeldSlot",
+         "id": 10,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "schedule": {
+         "type": "string",
+         "id": 11,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "atWallMs": {
+         "type": "uint64",
+         "id": 12,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "EventProblem": {
+       "oneofs": {
+        "_endedMs": {
+         "oneof": [
+          "endedMs"
+         ]
+        }
+       },
+       "fields": {
+        "kind": {
+         "type": "string",
+         "id": 1
+        },
+        "subject": {
+         "type": "string",
+         "id": 2
+        },
+        "title": {
+         "type": "string",
+         "id": 3
+        },
+        "sinceMs": {
+         "type": "uint64",
+         "id": 4
+        },
+        "endedMs": {
+         "type": "uint64",
+         "id": 5,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "processes": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 6
+        },
+        "count": {
+         "type": "uint32",
+         "id": 7
+        }
+       }
+      },
+      "HandlersDone": {
+       "oneofs": {
+        "_reason": {
+         "oneof": [
+          "reason"
+         ]
+        }
+       },
+       "fields": {
+        "task": {
+         "type": "string",
+         "id": 1
+        },
+        "attempt": {
+         "type": "uint64",
+         "id": 2
+        },
+        "event": {
+         "type": "string",
+         "id": 3
+        },
+        "reason": {
+         "type": "string",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentFollow": {
+       "fields": {
+        "follows": {
+         "rule": "repeated",
+         "type": "AgentOrder",
+         "id": 1
+        },
+        "features": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "AgentMessage": {
+       "oneofs": {
+        "kind": {
+         "oneof": [
+          "order",
+          "inventory",
+          "secrets",
+          "ask"
+         ]
+        }
+       },
+       "fields": {
+        "order": {
+         "type": "AgentOrder",
+         "id": 1
+        },
+        "inventory": {
+         "type": "AgentInventory",
+         "id": 2
+        },
+        "secrets": {
+         "type": "AgentSecrets",
+         "id": 3
+        },
+        "ask": {
+         "type": "AgentAsk",
+         "id": 4
+        }
+       }
+      },
+      "AgentOrder": {
+       "oneofs": {
+        "_job": {
+         "oneof": [
+          "job"
+         ]
+        },
+        "_holder": {
+         "oneof": [
+          "holder"
+         ]
+        },
+        "_pin": {
+         "oneof": [
+          "pin"
+         ]
+        },
+        "_storeEpoch": {
+         "oneof": [
+          "storeEpoch"
+         ]
+        }
+       },
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        },
+        "want": {
+         "type": "Want",
+         "id": 2
+        },
+        "generation": {
+         "type": "uint64",
+         "id": 3
+        },
+        "program": {
+         "type": "AgentProgram",
+         "id": 4
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 5
+        },
+        "isJob": {
+         "type": "bool",
+         "id": 6
+        },
+        "job": {
+         "type": "AgentJobRules",
+         "id": 7,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "hasSlots": {
+         "type": "bool",
+         "id": 8
+        },
+        "startMs": {
+         "type": "uint64",
+         "id": 9
+        },
+        "stopMs": {
+         "type": "uint64",
+         "id": 10
+        },
+        "why": {
+         "type": "string",
+         "id": 11
+        },
+        "holder": {
+         "type": "AgentHolder",
+         "id": 12,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "pin": {
+         "type": "Pin",
+         "id": 13,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "storeEpoch": {
+         "type": "uint64",
+         "id": 14,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       },
+       "nested": {
+        "Want": {
+         "values": {
+          "WANT_UNSPECIFIED": 0,
+          "WANT_RUN": 1,
+          "WANT_LEAVE": 2,
+          "WANT_STOP": 3,
+          "WANT_KILL": 4
+         }
+        },
+        "Pin": {
+         "values": {
+          "PIN_UNSPECIFIED": 0,
+          "PIN_NEW": 1,
+          "PIN_MADE": 2
+         }
+        }
+       }
+      },
+      "AgentProgram": {
+       "oneofs": {
+        "_artefact": {
+         "oneof": [
+          "artefact"
+         ]
+        },
+        "_user": {
+         "oneof": [
+          "user"
+         ]
+        },
+        "_data": {
+         "oneof": [
+          "data"
+         ]
+        },
+        "_env": {
+         "oneof": [
+          "env"
+         ]
+        },
+        "_ports": {
+         "oneof": [
+          "ports"
+         ]
+        },
+        "_up": {
+         "oneof": [
+          "up"
+         ]
+        },
+        "_render": {
+         "oneof": [
+          "render"
+         ]
+        },
+        "_signal": {
+         "oneof": [
+          "signal"
+         ]
+        },
+        "_stopSignal": {
+         "oneof": [
+          "stopSignal"
+         ]
+        },
+        "_onChange": {
+         "oneof": [
+          "onChange"
+         ]
+        },
+        "_check": {
+         "oneof": [
+          "check"
+         ]
+        },
+        "_pprof": {
+         "oneof": [
+          "pprof"
+         ]
+        },
+        "_version": {
+         "oneof": [
+          "version"
+         ]
+        },
+        "_limits": {
+         "oneof": [
+          "limits"
+         ]
+        },
+        "_logs": {
+         "oneof": [
+          "logs"
+         ]
+        }
+       },
+       "fields": {
+        "command": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
+        },
+        "artefact": {
+         "type": "AgentArtefact",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "user": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "data": {
+         "type": "bool",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "env": {
+         "type": "ScalarMap",
+         "id": 5,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "ports": {
+         "type": "ScalarMap",
+         "id": 6,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "up": {
+         "type": "string",
+         "id": 7,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "render": {
+         "type": "TextMap",
+         "id": 8,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "signal": {
+         "type": "string",
+         "id": 9,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "stopSignal": {
+         "type": "string",
+         "id": 10,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "onChange": {
+         "type": "OnChange",
+         "id": 11,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "check": {
+         "type": "ScalarList",
+         "id": 12,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "pprof": {
+         "type": "string",
+         "id": 13,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "version": {
+         "type": "string",
+         "id": 14,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "limits": {
+         "type": "AgentProgramLimits",
+         "id": 15,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "logs": {
+         "type": "AgentLogLimits",
+         "id": 16,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       },
+       "nested": {
+        "OnChange": {
+         "values": {
+          "ON_CHANGE_UNSPECIFIED": 0,
+          "ON_CHANGE_RESTART": 1,
+          "ON_CHANGE_SIGNAL": 2,
+          "ON_CHANGE_REREAD": 3
+         }
+        }
+       }
+      },
+      "AgentProgramLimits": {
+       "oneofs": {
+        "_memory": {
+         "oneof": [
+          "memory"
+         ]
+        },
+        "_openFiles": {
+         "oneof": [
+          "openFiles"
+         ]
+        }
+       },
+       "fields": {
+        "memory": {
+         "type": "uint64",
+         "id": 1,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "openFiles": {
+         "type": "uint64",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentLogLimits": {
+       "oneofs": {
+        "_size": {
+         "oneof": [
+          "size"
+         ]
+        },
+        "_keep": {
+         "oneof": [
+          "keep"
+         ]
+        }
+       },
+       "fields": {
+        "size": {
+         "type": "uint64",
+         "id": 1,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "keep": {
+         "type": "uint64",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "Scalar": {
+       "oneofs": {
+        "value": {
+         "oneof": [
+          "text",
+          "number",
+          "flag"
+         ]
+        }
+       },
+       "fields": {
+        "text": {
+         "type": "string",
+         "id": 1
+        },
+        "number": {
+         "type": "double",
+         "id": 2
+        },
+        "flag": {
+         "type": "bool",
+         "id": 3
+        }
+       }
+      },
+      "ScalarMap": {
+       "fields": {
+        "items": {
+         "keyType": "string",
+         "type": "Scalar",
+         "id": 1
+        }
+       }
+      },
+      "ScalarList": {
+       "fields": {
+        "items": {
+         "rule": "repeated",
+         "type": "Scalar",
+         "id": 1
+        }
+       }
+      },
+      "TextMap": {
+       "fields": {
+        "items": {
+         "keyType": "string",
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
+      "AgentArtefact": {
+       "oneofs": {
+        "_sha256": {
+         "oneof": [
+          "sha256"
+         ]
+        },
+        "_login": {
+         "oneof": [
+          "login"
+         ]
+        }
+       },
+       "fields": {
+        "from": {
+         "type": "string",
+         "id": 1
+        },
+        "sha256": {
+         "type": "string",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "login": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentWantedArtefact": {
+       "oneofs": {
+        "_sha256": {
+         "oneof": [
+          "sha256"
+         ]
+        },
+        "_login": {
+         "oneof": [
+          "login"
+         ]
+        },
+        "_user": {
+         "oneof": [
+          "user"
+         ]
+        },
+        "_staysFile": {
+         "oneof": [
+          "staysFile"
+         ]
+        },
+        "_role": {
+         "oneof": [
+          "role"
+         ]
+        }
+       },
+       "fields": {
+        "from": {
+         "type": "string",
+         "id": 1
+        },
+        "sha256": {
+         "type": "string",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "login": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "user": {
+         "type": "string",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "staysFile": {
+         "type": "bool",
+         "id": 5,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "role": {
+         "type": "string",
+         "id": 6,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentJobRules": {
+       "oneofs": {
+        "_timeoutMs": {
+         "oneof": [
+          "timeoutMs"
+         ]
+        },
+        "_retries": {
+         "oneof": [
+          "retries"
+         ]
+        },
+        "_retryForMs": {
+         "oneof": [
+          "retryForMs"
+         ]
+        }
+       },
+       "fields": {
+        "timeoutMs": {
+         "type": "uint64",
+         "id": 1,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "retries": {
+         "type": "uint64",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "retryForMs": {
+         "type": "double",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentHolder": {
+       "oneofs": {
+        "_slot": {
+         "oneof": [
+          "slot"
+         ]
+        }
+       },
+       "fields": {
+        "session": {
+         "type": "string",
+         "id": 1
+        },
+        "machine": {
+         "type": "string",
+         "id": 2
+        },
+        "pid": {
+         "type": "uint32",
+         "id": 3
+        },
+        "state": {
+         "type": "State",
+         "id": 4
+        },
+        "slot": {
+         "type": "AgentHolderSlot",
+         "id": 5,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       },
+       "nested": {
+        "State": {
+         "values": {
+          "STATE_UNSPECIFIED": 0,
+          "STATE_JOINED": 1,
+          "STATE_READY": 2,
+          "STATE_BUSY": 3
+         }
+        }
+       }
+      },
+      "AgentHolderSlot": {
+       "fields": {
+        "number": {
+         "type": "uint32",
+         "id": 1
+        },
+        "epoch": {
+         "type": "uint64",
+         "id": 2
+        },
+        "of": {
+         "type": "uint32",
+         "id": 3
+        },
+        "incarnation": {
+         "type": "string",
+         "id": 4
+        }
+       }
+      },
+      "AgentInventory": {
+       "oneofs": {
+        "_trials": {
+         "oneof": [
+          "trials"
+         ]
+        }
+       },
+       "fields": {
+        "paths": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
+        },
+        "roles": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        },
+        "fetch": {
+         "rule": "repeated",
+         "type": "AgentWantedArtefact",
+         "id": 3
+        },
+        "trials": {
+         "type": "AgentTrialList",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentTrialList": {
+       "fields": {
+        "items": {
+         "rule": "repeated",
+         "type": "AgentTrial",
+         "id": 1
+        }
+       }
+      },
+      "AgentTrial": {
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "program": {
+         "type": "AgentProgram",
+         "id": 2
+        }
+       }
+      },
+      "AgentSecrets": {
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        },
+        "values": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "AgentAsk": {
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "question": {
+         "type": "AgentQuestion",
+         "id": 2
+        }
+       }
+      },
+      "AgentQuestion": {
+       "oneofs": {
+        "_path": {
+         "oneof": [
+          "path"
+         ]
+        },
+        "_lines": {
+         "oneof": [
+          "lines"
+         ]
+        },
+        "_cursor": {
+         "oneof": [
+          "cursor"
+         ]
+        }
+       },
+       "fields": {
+        "kind": {
+         "type": "Kind",
+         "id": 1
+        },
+        "path": {
+         "type": "string",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "lines": {
+         "type": "uint64",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "cursor": {
+         "type": "string",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       },
+       "nested": {
+        "Kind": {
+         "values": {
+          "KIND_UNSPECIFIED": 0,
+          "KIND_LOGS": 1,
+          "KIND_USAGE": 2,
+          "KIND_REPORT": 3,
+          "KIND_DELETE_DATA": 4
+         }
+        }
+       }
+      },
+      "AgentAnswer": {
+       "oneofs": {
+        "kind": {
+         "oneof": [
+          "error",
+          "logs",
+          "usage"
+         ]
+        }
+       },
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "error": {
+         "type": "string",
+         "id": 2
+        },
+        "logs": {
+         "type": "AgentLogPage",
+         "id": 3
+        },
+        "usage": {
+         "type": "AgentUsageMap",
+         "id": 4
+        }
+       }
+      },
+      "AgentLogPage": {
+       "fields": {
+        "text": {
+         "type": "bytes",
+         "id": 1
+        },
+        "cursor": {
+         "type": "string",
+         "id": 2
+        },
+        "more": {
+         "type": "bool",
+         "id": 3
+        }
+       }
+      },
+      "AgentUsageMap": {
+       "fields": {
+        "items": {
+         "keyType": "string",
+         "type": "AgentUsage",
+         "id": 1
+        }
+       }
+      },
+      "AgentUsage": {
+       "fields": {
+        "cores": {
+         "type": "double",
+         "id": 1
+        },
+        "rssBytes": {
+         "type": "uint64",
+         "id": 2
+        },
+        "descriptors": {
+         "type": "uint32",
+         "id": 3
+        }
+       }
+      },
+      "AgentReport": {
+       "oneofs": {
+        "_ability": {
+         "oneof": [
+          "ability"
+         ]
+        }
+       },
+       "fields": {
+        "runs": {
+         "rule": "repeated",
+         "type": "AgentRun",
+         "id": 1
+        },
+        "fetched": {
+         "rule": "repeated",
+         "type": "AgentFetched",
+         "id": 2
+        },
+        "ability": {
+         "type": "AgentAbility",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "trials": {
+         "rule": "repeated",
+         "type": "AgentTrialResult",
+         "id": 4
+        }
+       }
+      },
+      "AgentRun": {
+       "oneofs": {
+        "_job": {
+         "oneof": [
+          "job"
+         ]
+        },
+        "_restartFor": {
+         "oneof": [
+          "restartFor"
+         ]
+        },
+        "_revision": {
+         "oneof": [
+          "revision"
+         ]
+        },
+        "_keysFault": {
+         "oneof": [
+          "keysFault"
+         ]
+        },
+        "_ended": {
+         "oneof": [
+          "ended"
+         ]
+        }
+       },
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        },
+        "generation": {
+         "type": "uint64",
+         "id": 2
+        },
+        "state": {
+         "type": "State",
+         "id": 3
+        },
+        "sinceWallMs": {
+         "type": "uint64",
+         "id": 4
+        },
+        "reason": {
+         "type": "string",
+         "id": 5
+        },
+        "pid": {
+         "type": "uint32",
+         "id": 6
+        },
+        "version": {
+         "type": "string",
+         "id": 7
+        },
+        "addresses": {
+         "keyType": "string",
+         "type": "string",
+         "id": 8
+        },
+        "hasJoined": {
+         "type": "bool",
+         "id": 9
+        },
+        "credential": {
+         "type": "string",
+         "id": 10
+        },
+        "restarts": {
+         "type": "uint64",
+         "id": 11
+        },
+        "exits": {
+         "rule": "repeated",
+         "type": "AgentExit",
+         "id": 12
+        },
+        "job": {
+         "type": "AgentJobReport",
+         "id": 13,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "restartFor": {
+         "type": "string",
+         "id": 14,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 15,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "keysFault": {
+         "type": "string",
+         "id": 16,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "ended": {
+         "type": "AgentEndedSession",
+         "id": 17,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       },
+       "nested": {
+        "State": {
+         "values": {
+          "STATE_UNSPECIFIED": 0,
+          "STATE_PLACED": 1,
+          "STATE_FETCHING": 2,
+          "STATE_FAILED": 3,
+          "STATE_LAUNCHING": 4,
+          "STATE_RUNNING": 5,
+          "STATE_BACKOFF": 6,
+          "STATE_STOPPING": 7,
+          "STATE_STOPPED": 8,
+          "STATE_DONE": 9
+         }
+        }
+       }
+      },
+      "AgentExit": {
+       "oneofs": {
+        "_ageMs": {
+         "oneof": [
+          "ageMs"
+         ]
+        }
+       },
+       "fields": {
+        "wallMs": {
+         "type": "uint64",
+         "id": 1
+        },
+        "reason": {
+         "type": "string",
+         "id": 2
+        },
+        "ageMs": {
+         "type": "uint64",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentJobReport": {
+       "oneofs": {
+        "_endedWallMs": {
+         "oneof": [
+          "endedWallMs"
+         ]
+        },
+        "_hasTimedOut": {
+         "oneof": [
+          "hasTimedOut"
+         ]
+        },
+        "_result": {
+         "oneof": [
+          "result"
+         ]
+        }
+       },
+       "fields": {
+        "attempts": {
+         "type": "uint64",
+         "id": 1
+        },
+        "failures": {
+         "type": "uint64",
+         "id": 2
+        },
+        "startedWallMs": {
+         "type": "uint64",
+         "id": 3
+        },
+        "endedWallMs": {
+         "type": "uint64",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "reason": {
+         "type": "string",
+         "id": 5
+        },
+        "hasTimedOut": {
+         "type": "bool",
+         "id": 6,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "result": {
+         "type": "Result",
+         "id": 7,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       },
+       "nested": {
+        "Result": {
+         "values": {
+          "RESULT_UNSPECIFIED": 0,
+          "RESULT_SUCCEEDED": 1,
+          "RESULT_FAILED": 2,
+          "RESULT_TIMED_OUT": 3,
+          "RESULT_UNKNOWN": 4
+         }
+        }
+       }
+      },
+      "AgentEndedSession": {
+       "fields": {
+        "session": {
+         "type": "string",
+         "id": 1
+        },
+        "wasAsked": {
+         "type": "bool",
+         "id": 2
+        },
+        "reason": {
+         "type": "string",
+         "id": 3
+        }
+       }
+      },
+      "AgentFetched": {
+       "oneofs": {
+        "_isForUser": {
+         "oneof": [
+          "isForUser"
+         ]
+        },
+        "_isForRole": {
+         "oneof": [
+          "isForRole"
+         ]
+        },
+        "_error": {
+         "oneof": [
+          "error"
+         ]
+        }
+       },
+       "fields": {
+        "artefact": {
+         "type": "AgentWantedArtefact",
+         "id": 1
+        },
+        "isForUser": {
+         "type": "bool",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "isForRole": {
+         "type": "bool",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "error": {
+         "type": "string",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentAbility": {
+       "oneofs": {
+        "_defaultUser": {
+         "oneof": [
+          "defaultUser"
+         ]
+        },
+        "_bindings": {
+         "oneof": [
+          "bindings"
+         ]
+        }
+       },
+       "fields": {
+        "features": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
+        },
+        "users": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        },
+        "defaultUser": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "folders": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 4
+        },
+        "bindings": {
+         "type": "AgentBindingList",
+         "id": 5,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "memoryBytes": {
+         "type": "uint64",
+         "id": 6
+        },
+        "data": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 7
+        }
+       }
+      },
+      "AgentBindingList": {
+       "fields": {
+        "items": {
+         "rule": "repeated",
+         "type": "AgentBinding",
+         "id": 1
+        }
+       }
+      },
+      "AgentBinding": {
+       "fields": {
+        "kind": {
+         "type": "Kind",
+         "id": 1
+        },
+        "name": {
+         "type": "string",
+         "id": 2
+        },
+        "roles": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
+        }
+       },
+       "nested": {
+        "Kind": {
+         "values": {
+          "KIND_UNSPECIFIED": 0,
+          "KIND_USER": 1,
+          "KIND_FOLDER": 2
+         }
+        }
+       }
+      },
+      "AgentTrialResult": {
+       "oneofs": {
+        "_fault": {
+         "oneof": [
+          "fault"
+         ]
+        },
+        "_commandFault": {
+         "oneof": [
+          "commandFault"
+         ]
+        }
+       },
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        },
+        "fault": {
+         "type": "string",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "commandFault": {
+         "type": "string",
+         "id": 3,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "taken": {
+         "rule": "repeated",
+         "type": "uint32",
+         "id": 4
+        }
+       }
+      },
+      "AgentDrain": {
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        },
+        "session": {
+         "type": "string",
+         "id": 2
+        },
+        "why": {
+         "type": "string",
+         "id": 3
+        }
+       }
+      },
+      "AgentLogin": {
+       "oneofs": {
+        "_login": {
+         "oneof": [
+          "login"
+         ]
+        }
+       },
+       "fields": {
+        "from": {
+         "type": "string",
+         "id": 1
+        },
+        "login": {
+         "type": "string",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentLoginAnswer": {
+       "oneofs": {
+        "kind": {
+         "oneof": [
+          "login",
+          "error"
+         ]
+        }
+       },
+       "fields": {
+        "login": {
+         "type": "string",
+         "id": 1
+        },
+        "error": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
       "Sessions": {
        "methods": {
         "Attach": {
@@ -644,6 +3298,14 @@ export const descriptor: object = {
         "detailsJson": {
          "type": "string",
          "id": 3
+        },
+        "retryable": {
+         "type": "bool",
+         "id": 4
+        },
+        "streamReplaced": {
+         "type": "bool",
+         "id": 5
         }
        }
       },
@@ -759,332 +3421,6 @@ export const descriptor: object = {
         }
        }
       },
-      "KeyValue": {
-       "fields": {
-        "key": {
-         "type": "bytes",
-         "id": 1
-        },
-        "createRevision": {
-         "type": "uint64",
-         "id": 2
-        },
-        "modRevision": {
-         "type": "uint64",
-         "id": 3
-        },
-        "version": {
-         "type": "uint64",
-         "id": 4
-        },
-        "value": {
-         "type": "bytes",
-         "id": 5
-        },
-        "lease": {
-         "type": "sfixed64",
-         "id": 6
-        }
-       }
-      },
-      "RangeRequest": {
-       "fields": {
-        "key": {
-         "type": "bytes",
-         "id": 1
-        },
-        "rangeEnd": {
-         "type": "bytes",
-         "id": 2
-        },
-        "limit": {
-         "type": "uint32",
-         "id": 3
-        },
-        "revision": {
-         "type": "uint64",
-         "id": 4
-        },
-        "keysOnly": {
-         "type": "bool",
-         "id": 5
-        },
-        "countOnly": {
-         "type": "bool",
-         "id": 6
-        },
-        "serializable": {
-         "type": "bool",
-         "id": 7
-        },
-        "withoutCount": {
-         "type": "bool",
-         "id": 8
-        }
-       }
-      },
-      "RangeResponse": {
-       "fields": {
-        "kvs": {
-         "rule": "repeated",
-         "type": "KeyValue",
-         "id": 1
-        },
-        "more": {
-         "type": "bool",
-         "id": 2
-        },
-        "count": {
-         "type": "uint64",
-         "id": 3
-        },
-        "revision": {
-         "type": "uint64",
-         "id": 4
-        }
-       }
-      },
-      "PutRequest": {
-       "fields": {
-        "key": {
-         "type": "bytes",
-         "id": 1
-        },
-        "value": {
-         "type": "bytes",
-         "id": 2
-        },
-        "lease": {
-         "type": "sfixed64",
-         "id": 3
-        },
-        "prevKv": {
-         "type": "bool",
-         "id": 4
-        }
-       }
-      },
-      "DeleteRequest": {
-       "fields": {
-        "key": {
-         "type": "bytes",
-         "id": 1
-        },
-        "rangeEnd": {
-         "type": "bytes",
-         "id": 2
-        },
-        "prevKv": {
-         "type": "bool",
-         "id": 3
-        }
-       }
-      },
-      "Compare": {
-       "fields": {
-        "key": {
-         "type": "bytes",
-         "id": 1
-        },
-        "target": {
-         "type": "Target",
-         "id": 2
-        },
-        "comparison": {
-         "type": "Comparison",
-         "id": 3
-        },
-        "number": {
-         "type": "uint64",
-         "id": 4
-        },
-        "value": {
-         "type": "bytes",
-         "id": 5
-        },
-        "lease": {
-         "type": "sfixed64",
-         "id": 6
-        }
-       },
-       "nested": {
-        "Comparison": {
-         "values": {
-          "EQUAL": 0,
-          "GREATER": 1,
-          "LESS": 2,
-          "NOT_EQUAL": 3
-         }
-        },
-        "Target": {
-         "values": {
-          "VERSION": 0,
-          "CREATE": 1,
-          "MOD": 2,
-          "VALUE": 3,
-          "LEASE": 4
-         }
-        }
-       }
-      },
-      "Operation": {
-       "oneofs": {
-        "body": {
-         "oneof": [
-          "put",
-          "delete",
-          "range"
-         ]
-        }
-       },
-       "fields": {
-        "put": {
-         "type": "PutRequest",
-         "id": 1
-        },
-        "delete": {
-         "type": "DeleteRequest",
-         "id": 2
-        },
-        "range": {
-         "type": "RangeRequest",
-         "id": 3
-        }
-       }
-      },
-      "TxnRequest": {
-       "fields": {
-        "compares": {
-         "rule": "repeated",
-         "type": "Compare",
-         "id": 1
-        },
-        "success": {
-         "rule": "repeated",
-         "type": "Operation",
-         "id": 2
-        },
-        "failure": {
-         "rule": "repeated",
-         "type": "Operation",
-         "id": 3
-        }
-       }
-      },
-      "TxnResponse": {
-       "fields": {
-        "succeeded": {
-         "type": "bool",
-         "id": 1
-        },
-        "results": {
-         "rule": "repeated",
-         "type": "OperationResult",
-         "id": 2
-        }
-       }
-      },
-      "OperationResult": {
-       "oneofs": {
-        "body": {
-         "oneof": [
-          "put",
-          "delete",
-          "range"
-         ]
-        }
-       },
-       "fields": {
-        "put": {
-         "type": "PutResult",
-         "id": 1
-        },
-        "delete": {
-         "type": "DeleteResult",
-         "id": 2
-        },
-        "range": {
-         "type": "RangeResponse",
-         "id": 3
-        }
-       }
-      },
-      "PutResult": {
-       "fields": {
-        "prevKv": {
-         "type": "KeyValue",
-         "id": 1
-        }
-       }
-      },
-      "DeleteResult": {
-       "fields": {
-        "deleted": {
-         "type": "uint64",
-         "id": 1
-        },
-        "prevKvs": {
-         "rule": "repeated",
-         "type": "KeyValue",
-         "id": 2
-        }
-       }
-      },
-      "LeaseGrantRequest": {
-       "fields": {
-        "id": {
-         "type": "sfixed64",
-         "id": 1
-        },
-        "ttlSeconds": {
-         "type": "uint32",
-         "id": 2
-        }
-       }
-      },
-      "LeaseGrantResponse": {
-       "fields": {
-        "id": {
-         "type": "sfixed64",
-         "id": 1
-        },
-        "ttlSeconds": {
-         "type": "uint32",
-         "id": 2
-        }
-       }
-      },
-      "LeaseRevokeRequest": {
-       "fields": {
-        "id": {
-         "type": "sfixed64",
-         "id": 1
-        }
-       }
-      },
-      "LeaseRevokeResponse": {
-       "fields": {}
-      },
-      "LeaseKeepAliveRequest": {
-       "fields": {
-        "id": {
-         "type": "sfixed64",
-         "id": 1
-        }
-       }
-      },
-      "LeaseKeepAliveResponse": {
-       "fields": {
-        "id": {
-         "type": "sfixed64",
-         "id": 1
-        },
-        "ttlSeconds": {
-         "type": "uint32",
-         "id": 2
-        }
-       }
-      },
       "CommandBatch": {
        "fields": {
         "commands": {
@@ -1119,6 +3455,10 @@ export const descriptor: object = {
         "cancel": {
          "type": "bool",
          "id": 6
+        },
+        "profile": {
+         "type": "ProfileOrder",
+         "id": 7
         }
        }
       },
@@ -1193,232 +3533,61 @@ export const descriptor: object = {
         "stallAgoMs": {
          "type": "uint32",
          "id": 6
-        }
-       }
-      },
-      "Life": {
-       "fields": {
-        "state": {
-         "type": "LifeState",
-         "id": 1
         },
-        "epoch": {
-         "type": "uint64",
-         "id": 2
-        },
-        "load": {
-         "type": "uint32",
-         "id": 3
-        },
-        "reason": {
-         "type": "string",
-         "id": 4
-        },
-        "needsSlot": {
-         "type": "bool",
-         "id": 5
-        },
-        "commands": {
+        "readings": {
          "rule": "repeated",
-         "type": "CommandInfo",
-         "id": 6
-        },
-        "sameCommands": {
-         "type": "bool",
+         "type": "MetricReading",
          "id": 7
-        },
-        "errors": {
-         "type": "uint32",
-         "id": 30
-        },
-        "probeFault": {
-         "type": "string",
-         "id": 31
-        },
-        "probes": {
-         "type": "uint32",
-         "id": 32
         }
        }
       },
-      "CommandInfo": {
+      "MetricReading": {
+       "oneofs": {
+        "kind": {
+         "oneof": [
+          "value",
+          "rate",
+          "histogram"
+         ]
+        }
+       },
        "fields": {
         "name": {
          "type": "string",
          "id": 1
         },
-        "description": {
-         "type": "string",
+        "value": {
+         "type": "double",
          "id": 2
         },
-        "schemaJson": {
-         "type": "string",
-         "id": 3
-        }
-       }
-      },
-      "LifeState": {
-       "values": {
-        "LIFE_STATE_JOINED": 0,
-        "LIFE_STATE_STANDBY": 1,
-        "LIFE_STATE_STARTING": 2,
-        "LIFE_STATE_ACTIVE": 3,
-        "LIFE_STATE_DRAINING": 4,
-        "LIFE_STATE_STOPPING": 5
-       }
-      },
-      "Assignment": {
-       "fields": {
-        "stopped": {
-         "type": "bool",
-         "id": 1
-        },
-        "atOnce": {
-         "type": "bool",
-         "id": 2
-        },
-        "hasSlots": {
-         "type": "bool",
+        "rate": {
+         "type": "double",
          "id": 3
         },
-        "slot": {
-         "type": "uint32",
+        "histogram": {
+         "type": "Histogram",
          "id": 4
-        },
-        "epoch": {
-         "type": "uint64",
-         "id": 5
-        },
-        "keepWhenCutOff": {
-         "type": "bool",
-         "id": 6
-        },
-        "startMs": {
-         "type": "uint32",
-         "id": 7
-        },
-        "drainMs": {
-         "type": "uint32",
-         "id": 8
-        },
-        "stopMs": {
-         "type": "uint32",
-         "id": 9
-        },
-        "reason": {
-         "type": "string",
-         "id": 10
-        },
-        "slots": {
-         "type": "uint32",
-         "id": 11
-        },
-        "resized": {
-         "type": "bool",
-         "id": 12
         }
        }
       },
-      "Discover": {
+      "Histogram": {
        "fields": {
-        "id": {
-         "type": "uint64",
-         "id": 1
-        },
-        "role": {
-         "type": "string",
-         "id": 2
-        },
-        "strategy": {
-         "type": "string",
-         "id": 3
-        },
-        "options": {
-         "type": "bytes",
-         "id": 4
-        },
-        "cancel": {
-         "type": "bool",
-         "id": 5
-        },
-        "withLoad": {
-         "type": "bool",
-         "id": 6
-        }
-       }
-      },
-      "Presence": {
-       "fields": {
-        "role": {
-         "type": "string",
-         "id": 1
-        },
-        "delta": {
-         "type": "bytes",
-         "id": 2
-        },
-        "whole": {
-         "type": "bool",
-         "id": 3
-        },
-        "peers": {
+        "buckets": {
          "rule": "repeated",
-         "type": "Peer",
-         "id": 4
-        },
-        "more": {
-         "type": "bool",
-         "id": 7
-        },
-        "slots": {
-         "type": "uint32",
-         "id": 6
+         "type": "HistogramBucket",
+         "id": 1
         }
        }
       },
-      "Peer": {
+      "HistogramBucket": {
        "fields": {
-        "number": {
-         "type": "uint32",
+        "upperBound": {
+         "type": "double",
          "id": 1
         },
-        "name": {
-         "type": "string",
+        "count": {
+         "type": "double",
          "id": 2
-        },
-        "labels": {
-         "keyType": "string",
-         "type": "string",
-         "id": 3
-        },
-        "addresses": {
-         "keyType": "string",
-         "type": "string",
-         "id": 4
-        },
-        "state": {
-         "type": "LifeState",
-         "id": 5
-        },
-        "away": {
-         "type": "bool",
-         "id": 6
-        },
-        "load": {
-         "type": "uint32",
-         "id": 7
-        },
-        "slot": {
-         "type": "uint32",
-         "id": 8
-        },
-        "epoch": {
-         "type": "uint64",
-         "id": 9
-        },
-        "fields": {
-         "type": "uint32",
-         "id": 10
         }
        }
       },
@@ -1432,6 +3601,27 @@ export const descriptor: object = {
        }
       },
       "Call": {
+       "oneofs": {
+        "request": {
+         "oneof": [
+          "kvWatch",
+          "lockAcquire",
+          "lockRelease",
+          "lifeHidden",
+          "profilePart",
+          "discoverAsk",
+          "commandRun",
+          "handlersServe",
+          "handlersDone",
+          "strategyAnswer",
+          "agentFollow",
+          "agentReport",
+          "agentDrain",
+          "agentLogin",
+          "agentAnswer"
+         ]
+        }
+       },
        "fields": {
         "id": {
          "type": "uint64",
@@ -1448,6 +3638,66 @@ export const descriptor: object = {
         "cancel": {
          "type": "bool",
          "id": 4
+        },
+        "kvWatch": {
+         "type": "KvWatchRequest",
+         "id": 5
+        },
+        "lockAcquire": {
+         "type": "LockAcquire",
+         "id": 6
+        },
+        "lockRelease": {
+         "type": "LockRelease",
+         "id": 7
+        },
+        "lifeHidden": {
+         "type": "LifeHidden",
+         "id": 8
+        },
+        "profilePart": {
+         "type": "ProfilePart",
+         "id": 9
+        },
+        "discoverAsk": {
+         "type": "StrategyQuestion",
+         "id": 10
+        },
+        "commandRun": {
+         "type": "CommandRun",
+         "id": 11
+        },
+        "handlersServe": {
+         "type": "HandlersServe",
+         "id": 12
+        },
+        "handlersDone": {
+         "type": "HandlersDone",
+         "id": 13
+        },
+        "strategyAnswer": {
+         "type": "StrategyAnswer",
+         "id": 14
+        },
+        "agentFollow": {
+         "type": "AgentFollow",
+         "id": 20
+        },
+        "agentReport": {
+         "type": "AgentReport",
+         "id": 21
+        },
+        "agentDrain": {
+         "type": "AgentDrain",
+         "id": 22
+        },
+        "agentLogin": {
+         "type": "AgentLogin",
+         "id": 23
+        },
+        "agentAnswer": {
+         "type": "AgentAnswer",
+         "id": 24
         }
        }
       },
@@ -1461,6 +3711,19 @@ export const descriptor: object = {
        }
       },
       "Result": {
+       "oneofs": {
+        "response": {
+         "oneof": [
+          "kvWatch",
+          "lockAcquire",
+          "discoverAsk",
+          "commandRun",
+          "handlersServe",
+          "agentFollow",
+          "agentLogin"
+         ]
+        }
+       },
        "fields": {
         "id": {
          "type": "uint64",
@@ -1477,6 +3740,34 @@ export const descriptor: object = {
         "more": {
          "type": "bool",
          "id": 4
+        },
+        "kvWatch": {
+         "type": "KvWatchResponse",
+         "id": 5
+        },
+        "lockAcquire": {
+         "type": "LockGrant",
+         "id": 6
+        },
+        "discoverAsk": {
+         "type": "StrategyChoice",
+         "id": 10
+        },
+        "commandRun": {
+         "type": "CommandAnswers",
+         "id": 11
+        },
+        "handlersServe": {
+         "type": "HandlersWork",
+         "id": 12
+        },
+        "agentFollow": {
+         "type": "AgentMessage",
+         "id": 20
+        },
+        "agentLogin": {
+         "type": "AgentLoginAnswer",
+         "id": 23
         }
        }
       },
@@ -2679,67 +4970,6 @@ export const descriptor: object = {
         "revision": {
          "type": "uint64",
          "id": 2
-        }
-       }
-      },
-      "KvWatchRequest": {
-       "fields": {
-        "key": {
-         "type": "bytes",
-         "id": 1
-        },
-        "rangeEnd": {
-         "type": "bytes",
-         "id": 2
-        },
-        "startRevision": {
-         "type": "uint64",
-         "id": 3
-        },
-        "prevKv": {
-         "type": "bool",
-         "id": 4
-        },
-        "storeEpoch": {
-         "type": "uint64",
-         "id": 5
-        }
-       }
-      },
-      "KvWatchResponse": {
-       "fields": {
-        "revision": {
-         "type": "uint64",
-         "id": 1
-        },
-        "events": {
-         "rule": "repeated",
-         "type": "KvEvent",
-         "id": 2
-        },
-        "created": {
-         "type": "bool",
-         "id": 3
-        },
-        "storeEpoch": {
-         "type": "uint64",
-         "id": 4
-        }
-       }
-      },
-      "KvEvent": {
-       "fields": {
-        "deleted": {
-         "type": "bool",
-         "id": 1
-        },
-        "kv": {
-         "type": "KeyValue",
-         "id": 2
-        },
-        "prevKv": {
-         "type": "KeyValue",
-         "id": 3
         }
        }
       },
@@ -5960,6 +8190,14 @@ export const descriptor: object = {
         "allowLongPause": {
          "type": "bool",
          "id": 6
+        },
+        "kind": {
+         "type": "ProfileKind",
+         "id": 7
+        },
+        "withPprof": {
+         "type": "bool",
+         "id": 8
         }
        }
       },
@@ -6002,6 +8240,10 @@ export const descriptor: object = {
         "longPause": {
          "type": "bool",
          "id": 5
+        },
+        "pprof": {
+         "type": "bytes",
+         "id": 6
         }
        }
       },

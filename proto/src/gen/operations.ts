@@ -4,6 +4,40 @@ import type { EnumTypeDefinition, MessageTypeDefinition } from '@grpc/proto-load
 import type { Ack as _keeper_v1_Ack, Ack__Output as _keeper_v1_Ack__Output } from './keeper/v1/Ack.js';
 import type { AckBatch as _keeper_v1_AckBatch, AckBatch__Output as _keeper_v1_AckBatch__Output } from './keeper/v1/AckBatch.js';
 import type { AddMemberRequest as _keeper_v1_AddMemberRequest, AddMemberRequest__Output as _keeper_v1_AddMemberRequest__Output } from './keeper/v1/AddMemberRequest.js';
+import type { AgentAbility as _keeper_v1_AgentAbility, AgentAbility__Output as _keeper_v1_AgentAbility__Output } from './keeper/v1/AgentAbility.js';
+import type { AgentAnswer as _keeper_v1_AgentAnswer, AgentAnswer__Output as _keeper_v1_AgentAnswer__Output } from './keeper/v1/AgentAnswer.js';
+import type { AgentArtefact as _keeper_v1_AgentArtefact, AgentArtefact__Output as _keeper_v1_AgentArtefact__Output } from './keeper/v1/AgentArtefact.js';
+import type { AgentAsk as _keeper_v1_AgentAsk, AgentAsk__Output as _keeper_v1_AgentAsk__Output } from './keeper/v1/AgentAsk.js';
+import type { AgentBinding as _keeper_v1_AgentBinding, AgentBinding__Output as _keeper_v1_AgentBinding__Output } from './keeper/v1/AgentBinding.js';
+import type { AgentBindingList as _keeper_v1_AgentBindingList, AgentBindingList__Output as _keeper_v1_AgentBindingList__Output } from './keeper/v1/AgentBindingList.js';
+import type { AgentDrain as _keeper_v1_AgentDrain, AgentDrain__Output as _keeper_v1_AgentDrain__Output } from './keeper/v1/AgentDrain.js';
+import type { AgentEndedSession as _keeper_v1_AgentEndedSession, AgentEndedSession__Output as _keeper_v1_AgentEndedSession__Output } from './keeper/v1/AgentEndedSession.js';
+import type { AgentExit as _keeper_v1_AgentExit, AgentExit__Output as _keeper_v1_AgentExit__Output } from './keeper/v1/AgentExit.js';
+import type { AgentFetched as _keeper_v1_AgentFetched, AgentFetched__Output as _keeper_v1_AgentFetched__Output } from './keeper/v1/AgentFetched.js';
+import type { AgentFollow as _keeper_v1_AgentFollow, AgentFollow__Output as _keeper_v1_AgentFollow__Output } from './keeper/v1/AgentFollow.js';
+import type { AgentHolder as _keeper_v1_AgentHolder, AgentHolder__Output as _keeper_v1_AgentHolder__Output } from './keeper/v1/AgentHolder.js';
+import type { AgentHolderSlot as _keeper_v1_AgentHolderSlot, AgentHolderSlot__Output as _keeper_v1_AgentHolderSlot__Output } from './keeper/v1/AgentHolderSlot.js';
+import type { AgentInventory as _keeper_v1_AgentInventory, AgentInventory__Output as _keeper_v1_AgentInventory__Output } from './keeper/v1/AgentInventory.js';
+import type { AgentJobReport as _keeper_v1_AgentJobReport, AgentJobReport__Output as _keeper_v1_AgentJobReport__Output } from './keeper/v1/AgentJobReport.js';
+import type { AgentJobRules as _keeper_v1_AgentJobRules, AgentJobRules__Output as _keeper_v1_AgentJobRules__Output } from './keeper/v1/AgentJobRules.js';
+import type { AgentLogLimits as _keeper_v1_AgentLogLimits, AgentLogLimits__Output as _keeper_v1_AgentLogLimits__Output } from './keeper/v1/AgentLogLimits.js';
+import type { AgentLogPage as _keeper_v1_AgentLogPage, AgentLogPage__Output as _keeper_v1_AgentLogPage__Output } from './keeper/v1/AgentLogPage.js';
+import type { AgentLogin as _keeper_v1_AgentLogin, AgentLogin__Output as _keeper_v1_AgentLogin__Output } from './keeper/v1/AgentLogin.js';
+import type { AgentLoginAnswer as _keeper_v1_AgentLoginAnswer, AgentLoginAnswer__Output as _keeper_v1_AgentLoginAnswer__Output } from './keeper/v1/AgentLoginAnswer.js';
+import type { AgentMessage as _keeper_v1_AgentMessage, AgentMessage__Output as _keeper_v1_AgentMessage__Output } from './keeper/v1/AgentMessage.js';
+import type { AgentOrder as _keeper_v1_AgentOrder, AgentOrder__Output as _keeper_v1_AgentOrder__Output } from './keeper/v1/AgentOrder.js';
+import type { AgentProgram as _keeper_v1_AgentProgram, AgentProgram__Output as _keeper_v1_AgentProgram__Output } from './keeper/v1/AgentProgram.js';
+import type { AgentProgramLimits as _keeper_v1_AgentProgramLimits, AgentProgramLimits__Output as _keeper_v1_AgentProgramLimits__Output } from './keeper/v1/AgentProgramLimits.js';
+import type { AgentQuestion as _keeper_v1_AgentQuestion, AgentQuestion__Output as _keeper_v1_AgentQuestion__Output } from './keeper/v1/AgentQuestion.js';
+import type { AgentReport as _keeper_v1_AgentReport, AgentReport__Output as _keeper_v1_AgentReport__Output } from './keeper/v1/AgentReport.js';
+import type { AgentRun as _keeper_v1_AgentRun, AgentRun__Output as _keeper_v1_AgentRun__Output } from './keeper/v1/AgentRun.js';
+import type { AgentSecrets as _keeper_v1_AgentSecrets, AgentSecrets__Output as _keeper_v1_AgentSecrets__Output } from './keeper/v1/AgentSecrets.js';
+import type { AgentTrial as _keeper_v1_AgentTrial, AgentTrial__Output as _keeper_v1_AgentTrial__Output } from './keeper/v1/AgentTrial.js';
+import type { AgentTrialList as _keeper_v1_AgentTrialList, AgentTrialList__Output as _keeper_v1_AgentTrialList__Output } from './keeper/v1/AgentTrialList.js';
+import type { AgentTrialResult as _keeper_v1_AgentTrialResult, AgentTrialResult__Output as _keeper_v1_AgentTrialResult__Output } from './keeper/v1/AgentTrialResult.js';
+import type { AgentUsage as _keeper_v1_AgentUsage, AgentUsage__Output as _keeper_v1_AgentUsage__Output } from './keeper/v1/AgentUsage.js';
+import type { AgentUsageMap as _keeper_v1_AgentUsageMap, AgentUsageMap__Output as _keeper_v1_AgentUsageMap__Output } from './keeper/v1/AgentUsageMap.js';
+import type { AgentWantedArtefact as _keeper_v1_AgentWantedArtefact, AgentWantedArtefact__Output as _keeper_v1_AgentWantedArtefact__Output } from './keeper/v1/AgentWantedArtefact.js';
 import type { ApplyFile as _keeper_v1_ApplyFile, ApplyFile__Output as _keeper_v1_ApplyFile__Output } from './keeper/v1/ApplyFile.js';
 import type { ApplyHeader as _keeper_v1_ApplyHeader, ApplyHeader__Output as _keeper_v1_ApplyHeader__Output } from './keeper/v1/ApplyHeader.js';
 import type { ApplyRequest as _keeper_v1_ApplyRequest, ApplyRequest__Output as _keeper_v1_ApplyRequest__Output } from './keeper/v1/ApplyRequest.js';
@@ -18,14 +52,17 @@ import type { ChangeDataRequest as _keeper_v1_ChangeDataRequest, ChangeDataReque
 import type { ChangeDataResponse as _keeper_v1_ChangeDataResponse, ChangeDataResponse__Output as _keeper_v1_ChangeDataResponse__Output } from './keeper/v1/ChangeDataResponse.js';
 import type { ChangeHostRequest as _keeper_v1_ChangeHostRequest, ChangeHostRequest__Output as _keeper_v1_ChangeHostRequest__Output } from './keeper/v1/ChangeHostRequest.js';
 import type { ChangeHostResponse as _keeper_v1_ChangeHostResponse, ChangeHostResponse__Output as _keeper_v1_ChangeHostResponse__Output } from './keeper/v1/ChangeHostResponse.js';
+import type { ChosenInstance as _keeper_v1_ChosenInstance, ChosenInstance__Output as _keeper_v1_ChosenInstance__Output } from './keeper/v1/ChosenInstance.js';
 import type { ClientFrame as _keeper_v1_ClientFrame, ClientFrame__Output as _keeper_v1_ClientFrame__Output } from './keeper/v1/ClientFrame.js';
 import type { ClusterClient as _keeper_v1_ClusterClient, ClusterDefinition as _keeper_v1_ClusterDefinition } from './keeper/v1/Cluster.js';
 import type { Command as _keeper_v1_Command, Command__Output as _keeper_v1_Command__Output } from './keeper/v1/Command.js';
 import type { CommandAck as _keeper_v1_CommandAck, CommandAck__Output as _keeper_v1_CommandAck__Output } from './keeper/v1/CommandAck.js';
 import type { CommandAckBatch as _keeper_v1_CommandAckBatch, CommandAckBatch__Output as _keeper_v1_CommandAckBatch__Output } from './keeper/v1/CommandAckBatch.js';
 import type { CommandAnswer as _keeper_v1_CommandAnswer, CommandAnswer__Output as _keeper_v1_CommandAnswer__Output } from './keeper/v1/CommandAnswer.js';
+import type { CommandAnswers as _keeper_v1_CommandAnswers, CommandAnswers__Output as _keeper_v1_CommandAnswers__Output } from './keeper/v1/CommandAnswers.js';
 import type { CommandBatch as _keeper_v1_CommandBatch, CommandBatch__Output as _keeper_v1_CommandBatch__Output } from './keeper/v1/CommandBatch.js';
 import type { CommandInfo as _keeper_v1_CommandInfo, CommandInfo__Output as _keeper_v1_CommandInfo__Output } from './keeper/v1/CommandInfo.js';
+import type { CommandRun as _keeper_v1_CommandRun, CommandRun__Output as _keeper_v1_CommandRun__Output } from './keeper/v1/CommandRun.js';
 import type { CommandUpdate as _keeper_v1_CommandUpdate, CommandUpdate__Output as _keeper_v1_CommandUpdate__Output } from './keeper/v1/CommandUpdate.js';
 import type { CommandView as _keeper_v1_CommandView, CommandView__Output as _keeper_v1_CommandView__Output } from './keeper/v1/CommandView.js';
 import type { CommandsRequest as _keeper_v1_CommandsRequest, CommandsRequest__Output as _keeper_v1_CommandsRequest__Output } from './keeper/v1/CommandsRequest.js';
@@ -45,21 +82,33 @@ import type { DeployClient as _keeper_v1_DeployClient, DeployDefinition as _keep
 import type { Diagnostic as _keeper_v1_Diagnostic, Diagnostic__Output as _keeper_v1_Diagnostic__Output } from './keeper/v1/Diagnostic.js';
 import type { Discover as _keeper_v1_Discover, Discover__Output as _keeper_v1_Discover__Output } from './keeper/v1/Discover.js';
 import type { DiscoverRequest as _keeper_v1_DiscoverRequest, DiscoverRequest__Output as _keeper_v1_DiscoverRequest__Output } from './keeper/v1/DiscoverRequest.js';
+import type { EventFilter as _keeper_v1_EventFilter, EventFilter__Output as _keeper_v1_EventFilter__Output } from './keeper/v1/EventFilter.js';
+import type { EventProblem as _keeper_v1_EventProblem, EventProblem__Output as _keeper_v1_EventProblem__Output } from './keeper/v1/EventProblem.js';
 import type { ExitView as _keeper_v1_ExitView, ExitView__Output as _keeper_v1_ExitView__Output } from './keeper/v1/ExitView.js';
 import type { GetConfigRequest as _keeper_v1_GetConfigRequest, GetConfigRequest__Output as _keeper_v1_GetConfigRequest__Output } from './keeper/v1/GetConfigRequest.js';
 import type { Goodbye as _keeper_v1_Goodbye, Goodbye__Output as _keeper_v1_Goodbye__Output } from './keeper/v1/Goodbye.js';
+import type { HandlerEvent as _keeper_v1_HandlerEvent, HandlerEvent__Output as _keeper_v1_HandlerEvent__Output } from './keeper/v1/HandlerEvent.js';
+import type { HandlerFence as _keeper_v1_HandlerFence, HandlerFence__Output as _keeper_v1_HandlerFence__Output } from './keeper/v1/HandlerFence.js';
+import type { HandlerTask as _keeper_v1_HandlerTask, HandlerTask__Output as _keeper_v1_HandlerTask__Output } from './keeper/v1/HandlerTask.js';
 import type { HandlerTrouble as _keeper_v1_HandlerTrouble, HandlerTrouble__Output as _keeper_v1_HandlerTrouble__Output } from './keeper/v1/HandlerTrouble.js';
+import type { HandlersDone as _keeper_v1_HandlersDone, HandlersDone__Output as _keeper_v1_HandlersDone__Output } from './keeper/v1/HandlersDone.js';
+import type { HandlersServe as _keeper_v1_HandlersServe, HandlersServe__Output as _keeper_v1_HandlersServe__Output } from './keeper/v1/HandlersServe.js';
+import type { HandlersWork as _keeper_v1_HandlersWork, HandlersWork__Output as _keeper_v1_HandlersWork__Output } from './keeper/v1/HandlersWork.js';
 import type { Heartbeat as _keeper_v1_Heartbeat, Heartbeat__Output as _keeper_v1_Heartbeat__Output } from './keeper/v1/Heartbeat.js';
 import type { HeartbeatReply as _keeper_v1_HeartbeatReply, HeartbeatReply__Output as _keeper_v1_HeartbeatReply__Output } from './keeper/v1/HeartbeatReply.js';
 import type { HeldConfig as _keeper_v1_HeldConfig, HeldConfig__Output as _keeper_v1_HeldConfig__Output } from './keeper/v1/HeldConfig.js';
 import type { HeldName as _keeper_v1_HeldName, HeldName__Output as _keeper_v1_HeldName__Output } from './keeper/v1/HeldName.js';
+import type { HeldSlot as _keeper_v1_HeldSlot, HeldSlot__Output as _keeper_v1_HeldSlot__Output } from './keeper/v1/HeldSlot.js';
 import type { Hello as _keeper_v1_Hello, Hello__Output as _keeper_v1_Hello__Output } from './keeper/v1/Hello.js';
+import type { Histogram as _keeper_v1_Histogram, Histogram__Output as _keeper_v1_Histogram__Output } from './keeper/v1/Histogram.js';
+import type { HistogramBucket as _keeper_v1_HistogramBucket, HistogramBucket__Output as _keeper_v1_HistogramBucket__Output } from './keeper/v1/HistogramBucket.js';
 import type { HistoryEntry as _keeper_v1_HistoryEntry, HistoryEntry__Output as _keeper_v1_HistoryEntry__Output } from './keeper/v1/HistoryEntry.js';
 import type { HistoryRequest as _keeper_v1_HistoryRequest, HistoryRequest__Output as _keeper_v1_HistoryRequest__Output } from './keeper/v1/HistoryRequest.js';
 import type { HistoryResponse as _keeper_v1_HistoryResponse, HistoryResponse__Output as _keeper_v1_HistoryResponse__Output } from './keeper/v1/HistoryResponse.js';
 import type { HostView as _keeper_v1_HostView, HostView__Output as _keeper_v1_HostView__Output } from './keeper/v1/HostView.js';
 import type { HostsRequest as _keeper_v1_HostsRequest, HostsRequest__Output as _keeper_v1_HostsRequest__Output } from './keeper/v1/HostsRequest.js';
 import type { HostsResponse as _keeper_v1_HostsResponse, HostsResponse__Output as _keeper_v1_HostsResponse__Output } from './keeper/v1/HostsResponse.js';
+import type { InstanceAnswer as _keeper_v1_InstanceAnswer, InstanceAnswer__Output as _keeper_v1_InstanceAnswer__Output } from './keeper/v1/InstanceAnswer.js';
 import type { InstanceView as _keeper_v1_InstanceView, InstanceView__Output as _keeper_v1_InstanceView__Output } from './keeper/v1/InstanceView.js';
 import type { InstancesRequest as _keeper_v1_InstancesRequest, InstancesRequest__Output as _keeper_v1_InstancesRequest__Output } from './keeper/v1/InstancesRequest.js';
 import type { InstancesResponse as _keeper_v1_InstancesResponse, InstancesResponse__Output as _keeper_v1_InstancesResponse__Output } from './keeper/v1/InstancesResponse.js';
@@ -89,15 +138,20 @@ import type { LedgerRequest as _keeper_v1_LedgerRequest, LedgerRequest__Output a
 import type { LedgerRow as _keeper_v1_LedgerRow, LedgerRow__Output as _keeper_v1_LedgerRow__Output } from './keeper/v1/LedgerRow.js';
 import type { LedgerView as _keeper_v1_LedgerView, LedgerView__Output as _keeper_v1_LedgerView__Output } from './keeper/v1/LedgerView.js';
 import type { Life as _keeper_v1_Life, Life__Output as _keeper_v1_Life__Output } from './keeper/v1/Life.js';
+import type { LifeHidden as _keeper_v1_LifeHidden, LifeHidden__Output as _keeper_v1_LifeHidden__Output } from './keeper/v1/LifeHidden.js';
 import type { ListConfigsRequest as _keeper_v1_ListConfigsRequest, ListConfigsRequest__Output as _keeper_v1_ListConfigsRequest__Output } from './keeper/v1/ListConfigsRequest.js';
 import type { ListConfigsResponse as _keeper_v1_ListConfigsResponse, ListConfigsResponse__Output as _keeper_v1_ListConfigsResponse__Output } from './keeper/v1/ListConfigsResponse.js';
 import type { ListMembersRequest as _keeper_v1_ListMembersRequest, ListMembersRequest__Output as _keeper_v1_ListMembersRequest__Output } from './keeper/v1/ListMembersRequest.js';
 import type { ListProcessesRequest as _keeper_v1_ListProcessesRequest, ListProcessesRequest__Output as _keeper_v1_ListProcessesRequest__Output } from './keeper/v1/ListProcessesRequest.js';
+import type { LockAcquire as _keeper_v1_LockAcquire, LockAcquire__Output as _keeper_v1_LockAcquire__Output } from './keeper/v1/LockAcquire.js';
+import type { LockGrant as _keeper_v1_LockGrant, LockGrant__Output as _keeper_v1_LockGrant__Output } from './keeper/v1/LockGrant.js';
+import type { LockRelease as _keeper_v1_LockRelease, LockRelease__Output as _keeper_v1_LockRelease__Output } from './keeper/v1/LockRelease.js';
 import type { LogsRequest as _keeper_v1_LogsRequest, LogsRequest__Output as _keeper_v1_LogsRequest__Output } from './keeper/v1/LogsRequest.js';
 import type { LogsResponse as _keeper_v1_LogsResponse, LogsResponse__Output as _keeper_v1_LogsResponse__Output } from './keeper/v1/LogsResponse.js';
 import type { MemberStatus as _keeper_v1_MemberStatus, MemberStatus__Output as _keeper_v1_MemberStatus__Output } from './keeper/v1/MemberStatus.js';
 import type { MembersClient as _keeper_v1_MembersClient, MembersDefinition as _keeper_v1_MembersDefinition } from './keeper/v1/Members.js';
 import type { MembersResponse as _keeper_v1_MembersResponse, MembersResponse__Output as _keeper_v1_MembersResponse__Output } from './keeper/v1/MembersResponse.js';
+import type { MetricReading as _keeper_v1_MetricReading, MetricReading__Output as _keeper_v1_MetricReading__Output } from './keeper/v1/MetricReading.js';
 import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1_Operation__Output } from './keeper/v1/Operation.js';
 import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Output as _keeper_v1_OperationResult__Output } from './keeper/v1/OperationResult.js';
 import type { OperationsClient as _keeper_v1_OperationsClient, OperationsDefinition as _keeper_v1_OperationsDefinition } from './keeper/v1/Operations.js';
@@ -122,6 +176,8 @@ import type { ProcessUsage as _keeper_v1_ProcessUsage, ProcessUsage__Output as _
 import type { ProcessView as _keeper_v1_ProcessView, ProcessView__Output as _keeper_v1_ProcessView__Output } from './keeper/v1/ProcessView.js';
 import type { ProcessesRequest as _keeper_v1_ProcessesRequest, ProcessesRequest__Output as _keeper_v1_ProcessesRequest__Output } from './keeper/v1/ProcessesRequest.js';
 import type { ProcessesResponse as _keeper_v1_ProcessesResponse, ProcessesResponse__Output as _keeper_v1_ProcessesResponse__Output } from './keeper/v1/ProcessesResponse.js';
+import type { ProfileOrder as _keeper_v1_ProfileOrder, ProfileOrder__Output as _keeper_v1_ProfileOrder__Output } from './keeper/v1/ProfileOrder.js';
+import type { ProfilePart as _keeper_v1_ProfilePart, ProfilePart__Output as _keeper_v1_ProfilePart__Output } from './keeper/v1/ProfilePart.js';
 import type { ProfileRequest as _keeper_v1_ProfileRequest, ProfileRequest__Output as _keeper_v1_ProfileRequest__Output } from './keeper/v1/ProfileRequest.js';
 import type { ProfileResponse as _keeper_v1_ProfileResponse, ProfileResponse__Output as _keeper_v1_ProfileResponse__Output } from './keeper/v1/ProfileResponse.js';
 import type { ProfilingOff as _keeper_v1_ProfilingOff, ProfilingOff__Output as _keeper_v1_ProfilingOff__Output } from './keeper/v1/ProfilingOff.js';
@@ -157,6 +213,10 @@ import type { RunsRequest as _keeper_v1_RunsRequest, RunsRequest__Output as _kee
 import type { RunsResponse as _keeper_v1_RunsResponse, RunsResponse__Output as _keeper_v1_RunsResponse__Output } from './keeper/v1/RunsResponse.js';
 import type { Sample as _keeper_v1_Sample, Sample__Output as _keeper_v1_Sample__Output } from './keeper/v1/Sample.js';
 import type { SaveSnapshotRequest as _keeper_v1_SaveSnapshotRequest, SaveSnapshotRequest__Output as _keeper_v1_SaveSnapshotRequest__Output } from './keeper/v1/SaveSnapshotRequest.js';
+import type { Scalar as _keeper_v1_Scalar, Scalar__Output as _keeper_v1_Scalar__Output } from './keeper/v1/Scalar.js';
+import type { ScalarList as _keeper_v1_ScalarList, ScalarList__Output as _keeper_v1_ScalarList__Output } from './keeper/v1/ScalarList.js';
+import type { ScalarMap as _keeper_v1_ScalarMap, ScalarMap__Output as _keeper_v1_ScalarMap__Output } from './keeper/v1/ScalarMap.js';
+import type { Schedule as _keeper_v1_Schedule, Schedule__Output as _keeper_v1_Schedule__Output } from './keeper/v1/Schedule.js';
 import type { SeriesPoint as _keeper_v1_SeriesPoint, SeriesPoint__Output as _keeper_v1_SeriesPoint__Output } from './keeper/v1/SeriesPoint.js';
 import type { SeriesRequest as _keeper_v1_SeriesRequest, SeriesRequest__Output as _keeper_v1_SeriesRequest__Output } from './keeper/v1/SeriesRequest.js';
 import type { SeriesResponse as _keeper_v1_SeriesResponse, SeriesResponse__Output as _keeper_v1_SeriesResponse__Output } from './keeper/v1/SeriesResponse.js';
@@ -175,11 +235,16 @@ import type { SourceStatus as _keeper_v1_SourceStatus, SourceStatus__Output as _
 import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__Output } from './keeper/v1/Status.js';
 import type { StatusRequest as _keeper_v1_StatusRequest, StatusRequest__Output as _keeper_v1_StatusRequest__Output } from './keeper/v1/StatusRequest.js';
 import type { StatusResponse as _keeper_v1_StatusResponse, StatusResponse__Output as _keeper_v1_StatusResponse__Output } from './keeper/v1/StatusResponse.js';
+import type { StrategyAnswer as _keeper_v1_StrategyAnswer, StrategyAnswer__Output as _keeper_v1_StrategyAnswer__Output } from './keeper/v1/StrategyAnswer.js';
+import type { StrategyAsk as _keeper_v1_StrategyAsk, StrategyAsk__Output as _keeper_v1_StrategyAsk__Output } from './keeper/v1/StrategyAsk.js';
+import type { StrategyChoice as _keeper_v1_StrategyChoice, StrategyChoice__Output as _keeper_v1_StrategyChoice__Output } from './keeper/v1/StrategyChoice.js';
+import type { StrategyQuestion as _keeper_v1_StrategyQuestion, StrategyQuestion__Output as _keeper_v1_StrategyQuestion__Output } from './keeper/v1/StrategyQuestion.js';
 import type { Subscribe as _keeper_v1_Subscribe, Subscribe__Output as _keeper_v1_Subscribe__Output } from './keeper/v1/Subscribe.js';
 import type { SubscribeFailure as _keeper_v1_SubscribeFailure, SubscribeFailure__Output as _keeper_v1_SubscribeFailure__Output } from './keeper/v1/SubscribeFailure.js';
 import type { SubscribeResult as _keeper_v1_SubscribeResult, SubscribeResult__Output as _keeper_v1_SubscribeResult__Output } from './keeper/v1/SubscribeResult.js';
 import type { TelemetryClient as _keeper_v1_TelemetryClient, TelemetryDefinition as _keeper_v1_TelemetryDefinition } from './keeper/v1/Telemetry.js';
 import type { TelemetryBatch as _keeper_v1_TelemetryBatch, TelemetryBatch__Output as _keeper_v1_TelemetryBatch__Output } from './keeper/v1/TelemetryBatch.js';
+import type { TextMap as _keeper_v1_TextMap, TextMap__Output as _keeper_v1_TextMap__Output } from './keeper/v1/TextMap.js';
 import type { TransferLeadershipRequest as _keeper_v1_TransferLeadershipRequest, TransferLeadershipRequest__Output as _keeper_v1_TransferLeadershipRequest__Output } from './keeper/v1/TransferLeadershipRequest.js';
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
@@ -200,6 +265,41 @@ export interface ProtoGrpcType {
       AckBatch: MessageTypeDefinition<_keeper_v1_AckBatch, _keeper_v1_AckBatch__Output>
       AckState: EnumTypeDefinition
       AddMemberRequest: MessageTypeDefinition<_keeper_v1_AddMemberRequest, _keeper_v1_AddMemberRequest__Output>
+      AgentAbility: MessageTypeDefinition<_keeper_v1_AgentAbility, _keeper_v1_AgentAbility__Output>
+      AgentAnswer: MessageTypeDefinition<_keeper_v1_AgentAnswer, _keeper_v1_AgentAnswer__Output>
+      AgentArtefact: MessageTypeDefinition<_keeper_v1_AgentArtefact, _keeper_v1_AgentArtefact__Output>
+      AgentAsk: MessageTypeDefinition<_keeper_v1_AgentAsk, _keeper_v1_AgentAsk__Output>
+      AgentBinding: MessageTypeDefinition<_keeper_v1_AgentBinding, _keeper_v1_AgentBinding__Output>
+      AgentBindingList: MessageTypeDefinition<_keeper_v1_AgentBindingList, _keeper_v1_AgentBindingList__Output>
+      AgentDrain: MessageTypeDefinition<_keeper_v1_AgentDrain, _keeper_v1_AgentDrain__Output>
+      AgentEndedSession: MessageTypeDefinition<_keeper_v1_AgentEndedSession, _keeper_v1_AgentEndedSession__Output>
+      AgentExit: MessageTypeDefinition<_keeper_v1_AgentExit, _keeper_v1_AgentExit__Output>
+      AgentFetched: MessageTypeDefinition<_keeper_v1_AgentFetched, _keeper_v1_AgentFetched__Output>
+      AgentFollow: MessageTypeDefinition<_keeper_v1_AgentFollow, _keeper_v1_AgentFollow__Output>
+      AgentHolder: MessageTypeDefinition<_keeper_v1_AgentHolder, _keeper_v1_AgentHolder__Output>
+      AgentHolderSlot: MessageTypeDefinition<_keeper_v1_AgentHolderSlot, _keeper_v1_AgentHolderSlot__Output>
+      AgentInventory: MessageTypeDefinition<_keeper_v1_AgentInventory, _keeper_v1_AgentInventory__Output>
+      AgentJobReport: MessageTypeDefinition<_keeper_v1_AgentJobReport, _keeper_v1_AgentJobReport__Output>
+      AgentJobRules: MessageTypeDefinition<_keeper_v1_AgentJobRules, _keeper_v1_AgentJobRules__Output>
+      AgentLogLimits: MessageTypeDefinition<_keeper_v1_AgentLogLimits, _keeper_v1_AgentLogLimits__Output>
+      AgentLogPage: MessageTypeDefinition<_keeper_v1_AgentLogPage, _keeper_v1_AgentLogPage__Output>
+      AgentLogin: MessageTypeDefinition<_keeper_v1_AgentLogin, _keeper_v1_AgentLogin__Output>
+      AgentLoginAnswer: MessageTypeDefinition<_keeper_v1_AgentLoginAnswer, _keeper_v1_AgentLoginAnswer__Output>
+      AgentMessage: MessageTypeDefinition<_keeper_v1_AgentMessage, _keeper_v1_AgentMessage__Output>
+      AgentOrder: MessageTypeDefinition<_keeper_v1_AgentOrder, _keeper_v1_AgentOrder__Output>
+      AgentProgram: MessageTypeDefinition<_keeper_v1_AgentProgram, _keeper_v1_AgentProgram__Output>
+      AgentProgramLimits: MessageTypeDefinition<_keeper_v1_AgentProgramLimits, _keeper_v1_AgentProgramLimits__Output>
+      AgentQuestion: MessageTypeDefinition<_keeper_v1_AgentQuestion, _keeper_v1_AgentQuestion__Output>
+      AgentReport: MessageTypeDefinition<_keeper_v1_AgentReport, _keeper_v1_AgentReport__Output>
+      AgentRun: MessageTypeDefinition<_keeper_v1_AgentRun, _keeper_v1_AgentRun__Output>
+      AgentSecrets: MessageTypeDefinition<_keeper_v1_AgentSecrets, _keeper_v1_AgentSecrets__Output>
+      AgentTrial: MessageTypeDefinition<_keeper_v1_AgentTrial, _keeper_v1_AgentTrial__Output>
+      AgentTrialList: MessageTypeDefinition<_keeper_v1_AgentTrialList, _keeper_v1_AgentTrialList__Output>
+      AgentTrialResult: MessageTypeDefinition<_keeper_v1_AgentTrialResult, _keeper_v1_AgentTrialResult__Output>
+      AgentUsage: MessageTypeDefinition<_keeper_v1_AgentUsage, _keeper_v1_AgentUsage__Output>
+      AgentUsageMap: MessageTypeDefinition<_keeper_v1_AgentUsageMap, _keeper_v1_AgentUsageMap__Output>
+      AgentWantedArtefact: MessageTypeDefinition<_keeper_v1_AgentWantedArtefact, _keeper_v1_AgentWantedArtefact__Output>
+      AnswerState: EnumTypeDefinition
       ApplyFile: MessageTypeDefinition<_keeper_v1_ApplyFile, _keeper_v1_ApplyFile__Output>
       ApplyHeader: MessageTypeDefinition<_keeper_v1_ApplyHeader, _keeper_v1_ApplyHeader__Output>
       ApplyRequest: MessageTypeDefinition<_keeper_v1_ApplyRequest, _keeper_v1_ApplyRequest__Output>
@@ -214,14 +314,17 @@ export interface ProtoGrpcType {
       ChangeDataResponse: MessageTypeDefinition<_keeper_v1_ChangeDataResponse, _keeper_v1_ChangeDataResponse__Output>
       ChangeHostRequest: MessageTypeDefinition<_keeper_v1_ChangeHostRequest, _keeper_v1_ChangeHostRequest__Output>
       ChangeHostResponse: MessageTypeDefinition<_keeper_v1_ChangeHostResponse, _keeper_v1_ChangeHostResponse__Output>
+      ChosenInstance: MessageTypeDefinition<_keeper_v1_ChosenInstance, _keeper_v1_ChosenInstance__Output>
       ClientFrame: MessageTypeDefinition<_keeper_v1_ClientFrame, _keeper_v1_ClientFrame__Output>
       Cluster: SubtypeConstructor<typeof grpc.Client, _keeper_v1_ClusterClient> & { service: _keeper_v1_ClusterDefinition }
       Command: MessageTypeDefinition<_keeper_v1_Command, _keeper_v1_Command__Output>
       CommandAck: MessageTypeDefinition<_keeper_v1_CommandAck, _keeper_v1_CommandAck__Output>
       CommandAckBatch: MessageTypeDefinition<_keeper_v1_CommandAckBatch, _keeper_v1_CommandAckBatch__Output>
       CommandAnswer: MessageTypeDefinition<_keeper_v1_CommandAnswer, _keeper_v1_CommandAnswer__Output>
+      CommandAnswers: MessageTypeDefinition<_keeper_v1_CommandAnswers, _keeper_v1_CommandAnswers__Output>
       CommandBatch: MessageTypeDefinition<_keeper_v1_CommandBatch, _keeper_v1_CommandBatch__Output>
       CommandInfo: MessageTypeDefinition<_keeper_v1_CommandInfo, _keeper_v1_CommandInfo__Output>
+      CommandRun: MessageTypeDefinition<_keeper_v1_CommandRun, _keeper_v1_CommandRun__Output>
       CommandUpdate: MessageTypeDefinition<_keeper_v1_CommandUpdate, _keeper_v1_CommandUpdate__Output>
       CommandView: MessageTypeDefinition<_keeper_v1_CommandView, _keeper_v1_CommandView__Output>
       CommandsRequest: MessageTypeDefinition<_keeper_v1_CommandsRequest, _keeper_v1_CommandsRequest__Output>
@@ -241,21 +344,33 @@ export interface ProtoGrpcType {
       Diagnostic: MessageTypeDefinition<_keeper_v1_Diagnostic, _keeper_v1_Diagnostic__Output>
       Discover: MessageTypeDefinition<_keeper_v1_Discover, _keeper_v1_Discover__Output>
       DiscoverRequest: MessageTypeDefinition<_keeper_v1_DiscoverRequest, _keeper_v1_DiscoverRequest__Output>
+      EventFilter: MessageTypeDefinition<_keeper_v1_EventFilter, _keeper_v1_EventFilter__Output>
+      EventProblem: MessageTypeDefinition<_keeper_v1_EventProblem, _keeper_v1_EventProblem__Output>
       ExitView: MessageTypeDefinition<_keeper_v1_ExitView, _keeper_v1_ExitView__Output>
       GetConfigRequest: MessageTypeDefinition<_keeper_v1_GetConfigRequest, _keeper_v1_GetConfigRequest__Output>
       Goodbye: MessageTypeDefinition<_keeper_v1_Goodbye, _keeper_v1_Goodbye__Output>
+      HandlerEvent: MessageTypeDefinition<_keeper_v1_HandlerEvent, _keeper_v1_HandlerEvent__Output>
+      HandlerFence: MessageTypeDefinition<_keeper_v1_HandlerFence, _keeper_v1_HandlerFence__Output>
+      HandlerTask: MessageTypeDefinition<_keeper_v1_HandlerTask, _keeper_v1_HandlerTask__Output>
       HandlerTrouble: MessageTypeDefinition<_keeper_v1_HandlerTrouble, _keeper_v1_HandlerTrouble__Output>
+      HandlersDone: MessageTypeDefinition<_keeper_v1_HandlersDone, _keeper_v1_HandlersDone__Output>
+      HandlersServe: MessageTypeDefinition<_keeper_v1_HandlersServe, _keeper_v1_HandlersServe__Output>
+      HandlersWork: MessageTypeDefinition<_keeper_v1_HandlersWork, _keeper_v1_HandlersWork__Output>
       Heartbeat: MessageTypeDefinition<_keeper_v1_Heartbeat, _keeper_v1_Heartbeat__Output>
       HeartbeatReply: MessageTypeDefinition<_keeper_v1_HeartbeatReply, _keeper_v1_HeartbeatReply__Output>
       HeldConfig: MessageTypeDefinition<_keeper_v1_HeldConfig, _keeper_v1_HeldConfig__Output>
       HeldName: MessageTypeDefinition<_keeper_v1_HeldName, _keeper_v1_HeldName__Output>
+      HeldSlot: MessageTypeDefinition<_keeper_v1_HeldSlot, _keeper_v1_HeldSlot__Output>
       Hello: MessageTypeDefinition<_keeper_v1_Hello, _keeper_v1_Hello__Output>
+      Histogram: MessageTypeDefinition<_keeper_v1_Histogram, _keeper_v1_Histogram__Output>
+      HistogramBucket: MessageTypeDefinition<_keeper_v1_HistogramBucket, _keeper_v1_HistogramBucket__Output>
       HistoryEntry: MessageTypeDefinition<_keeper_v1_HistoryEntry, _keeper_v1_HistoryEntry__Output>
       HistoryRequest: MessageTypeDefinition<_keeper_v1_HistoryRequest, _keeper_v1_HistoryRequest__Output>
       HistoryResponse: MessageTypeDefinition<_keeper_v1_HistoryResponse, _keeper_v1_HistoryResponse__Output>
       HostView: MessageTypeDefinition<_keeper_v1_HostView, _keeper_v1_HostView__Output>
       HostsRequest: MessageTypeDefinition<_keeper_v1_HostsRequest, _keeper_v1_HostsRequest__Output>
       HostsResponse: MessageTypeDefinition<_keeper_v1_HostsResponse, _keeper_v1_HostsResponse__Output>
+      InstanceAnswer: MessageTypeDefinition<_keeper_v1_InstanceAnswer, _keeper_v1_InstanceAnswer__Output>
       InstanceView: MessageTypeDefinition<_keeper_v1_InstanceView, _keeper_v1_InstanceView__Output>
       InstancesRequest: MessageTypeDefinition<_keeper_v1_InstancesRequest, _keeper_v1_InstancesRequest__Output>
       InstancesResponse: MessageTypeDefinition<_keeper_v1_InstancesResponse, _keeper_v1_InstancesResponse__Output>
@@ -285,16 +400,21 @@ export interface ProtoGrpcType {
       LedgerRow: MessageTypeDefinition<_keeper_v1_LedgerRow, _keeper_v1_LedgerRow__Output>
       LedgerView: MessageTypeDefinition<_keeper_v1_LedgerView, _keeper_v1_LedgerView__Output>
       Life: MessageTypeDefinition<_keeper_v1_Life, _keeper_v1_Life__Output>
+      LifeHidden: MessageTypeDefinition<_keeper_v1_LifeHidden, _keeper_v1_LifeHidden__Output>
       LifeState: EnumTypeDefinition
       ListConfigsRequest: MessageTypeDefinition<_keeper_v1_ListConfigsRequest, _keeper_v1_ListConfigsRequest__Output>
       ListConfigsResponse: MessageTypeDefinition<_keeper_v1_ListConfigsResponse, _keeper_v1_ListConfigsResponse__Output>
       ListMembersRequest: MessageTypeDefinition<_keeper_v1_ListMembersRequest, _keeper_v1_ListMembersRequest__Output>
       ListProcessesRequest: MessageTypeDefinition<_keeper_v1_ListProcessesRequest, _keeper_v1_ListProcessesRequest__Output>
+      LockAcquire: MessageTypeDefinition<_keeper_v1_LockAcquire, _keeper_v1_LockAcquire__Output>
+      LockGrant: MessageTypeDefinition<_keeper_v1_LockGrant, _keeper_v1_LockGrant__Output>
+      LockRelease: MessageTypeDefinition<_keeper_v1_LockRelease, _keeper_v1_LockRelease__Output>
       LogsRequest: MessageTypeDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsRequest__Output>
       LogsResponse: MessageTypeDefinition<_keeper_v1_LogsResponse, _keeper_v1_LogsResponse__Output>
       MemberStatus: MessageTypeDefinition<_keeper_v1_MemberStatus, _keeper_v1_MemberStatus__Output>
       Members: SubtypeConstructor<typeof grpc.Client, _keeper_v1_MembersClient> & { service: _keeper_v1_MembersDefinition }
       MembersResponse: MessageTypeDefinition<_keeper_v1_MembersResponse, _keeper_v1_MembersResponse__Output>
+      MetricReading: MessageTypeDefinition<_keeper_v1_MetricReading, _keeper_v1_MetricReading__Output>
       Operation: MessageTypeDefinition<_keeper_v1_Operation, _keeper_v1_Operation__Output>
       OperationResult: MessageTypeDefinition<_keeper_v1_OperationResult, _keeper_v1_OperationResult__Output>
       Operations: SubtypeConstructor<typeof grpc.Client, _keeper_v1_OperationsClient> & { service: _keeper_v1_OperationsDefinition }
@@ -319,6 +439,9 @@ export interface ProtoGrpcType {
       ProcessView: MessageTypeDefinition<_keeper_v1_ProcessView, _keeper_v1_ProcessView__Output>
       ProcessesRequest: MessageTypeDefinition<_keeper_v1_ProcessesRequest, _keeper_v1_ProcessesRequest__Output>
       ProcessesResponse: MessageTypeDefinition<_keeper_v1_ProcessesResponse, _keeper_v1_ProcessesResponse__Output>
+      ProfileKind: EnumTypeDefinition
+      ProfileOrder: MessageTypeDefinition<_keeper_v1_ProfileOrder, _keeper_v1_ProfileOrder__Output>
+      ProfilePart: MessageTypeDefinition<_keeper_v1_ProfilePart, _keeper_v1_ProfilePart__Output>
       ProfileRequest: MessageTypeDefinition<_keeper_v1_ProfileRequest, _keeper_v1_ProfileRequest__Output>
       ProfileResponse: MessageTypeDefinition<_keeper_v1_ProfileResponse, _keeper_v1_ProfileResponse__Output>
       ProfilingOff: MessageTypeDefinition<_keeper_v1_ProfilingOff, _keeper_v1_ProfilingOff__Output>
@@ -354,6 +477,10 @@ export interface ProtoGrpcType {
       RunsResponse: MessageTypeDefinition<_keeper_v1_RunsResponse, _keeper_v1_RunsResponse__Output>
       Sample: MessageTypeDefinition<_keeper_v1_Sample, _keeper_v1_Sample__Output>
       SaveSnapshotRequest: MessageTypeDefinition<_keeper_v1_SaveSnapshotRequest, _keeper_v1_SaveSnapshotRequest__Output>
+      Scalar: MessageTypeDefinition<_keeper_v1_Scalar, _keeper_v1_Scalar__Output>
+      ScalarList: MessageTypeDefinition<_keeper_v1_ScalarList, _keeper_v1_ScalarList__Output>
+      ScalarMap: MessageTypeDefinition<_keeper_v1_ScalarMap, _keeper_v1_ScalarMap__Output>
+      Schedule: MessageTypeDefinition<_keeper_v1_Schedule, _keeper_v1_Schedule__Output>
       SeriesPoint: MessageTypeDefinition<_keeper_v1_SeriesPoint, _keeper_v1_SeriesPoint__Output>
       SeriesRequest: MessageTypeDefinition<_keeper_v1_SeriesRequest, _keeper_v1_SeriesRequest__Output>
       SeriesResponse: MessageTypeDefinition<_keeper_v1_SeriesResponse, _keeper_v1_SeriesResponse__Output>
@@ -372,11 +499,16 @@ export interface ProtoGrpcType {
       Status: MessageTypeDefinition<_keeper_v1_Status, _keeper_v1_Status__Output>
       StatusRequest: MessageTypeDefinition<_keeper_v1_StatusRequest, _keeper_v1_StatusRequest__Output>
       StatusResponse: MessageTypeDefinition<_keeper_v1_StatusResponse, _keeper_v1_StatusResponse__Output>
+      StrategyAnswer: MessageTypeDefinition<_keeper_v1_StrategyAnswer, _keeper_v1_StrategyAnswer__Output>
+      StrategyAsk: MessageTypeDefinition<_keeper_v1_StrategyAsk, _keeper_v1_StrategyAsk__Output>
+      StrategyChoice: MessageTypeDefinition<_keeper_v1_StrategyChoice, _keeper_v1_StrategyChoice__Output>
+      StrategyQuestion: MessageTypeDefinition<_keeper_v1_StrategyQuestion, _keeper_v1_StrategyQuestion__Output>
       Subscribe: MessageTypeDefinition<_keeper_v1_Subscribe, _keeper_v1_Subscribe__Output>
       SubscribeFailure: MessageTypeDefinition<_keeper_v1_SubscribeFailure, _keeper_v1_SubscribeFailure__Output>
       SubscribeResult: MessageTypeDefinition<_keeper_v1_SubscribeResult, _keeper_v1_SubscribeResult__Output>
       Telemetry: SubtypeConstructor<typeof grpc.Client, _keeper_v1_TelemetryClient> & { service: _keeper_v1_TelemetryDefinition }
       TelemetryBatch: MessageTypeDefinition<_keeper_v1_TelemetryBatch, _keeper_v1_TelemetryBatch__Output>
+      TextMap: MessageTypeDefinition<_keeper_v1_TextMap, _keeper_v1_TextMap__Output>
       TransferLeadershipRequest: MessageTypeDefinition<_keeper_v1_TransferLeadershipRequest, _keeper_v1_TransferLeadershipRequest__Output>
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>

@@ -3,26 +3,78 @@ import type { EnumTypeDefinition, MessageTypeDefinition } from '@grpc/proto-load
 
 import type { Ack as _keeper_v1_Ack, Ack__Output as _keeper_v1_Ack__Output } from './keeper/v1/Ack.js';
 import type { AckBatch as _keeper_v1_AckBatch, AckBatch__Output as _keeper_v1_AckBatch__Output } from './keeper/v1/AckBatch.js';
+import type { AgentAbility as _keeper_v1_AgentAbility, AgentAbility__Output as _keeper_v1_AgentAbility__Output } from './keeper/v1/AgentAbility.js';
+import type { AgentAnswer as _keeper_v1_AgentAnswer, AgentAnswer__Output as _keeper_v1_AgentAnswer__Output } from './keeper/v1/AgentAnswer.js';
+import type { AgentArtefact as _keeper_v1_AgentArtefact, AgentArtefact__Output as _keeper_v1_AgentArtefact__Output } from './keeper/v1/AgentArtefact.js';
+import type { AgentAsk as _keeper_v1_AgentAsk, AgentAsk__Output as _keeper_v1_AgentAsk__Output } from './keeper/v1/AgentAsk.js';
+import type { AgentBinding as _keeper_v1_AgentBinding, AgentBinding__Output as _keeper_v1_AgentBinding__Output } from './keeper/v1/AgentBinding.js';
+import type { AgentBindingList as _keeper_v1_AgentBindingList, AgentBindingList__Output as _keeper_v1_AgentBindingList__Output } from './keeper/v1/AgentBindingList.js';
+import type { AgentDrain as _keeper_v1_AgentDrain, AgentDrain__Output as _keeper_v1_AgentDrain__Output } from './keeper/v1/AgentDrain.js';
+import type { AgentEndedSession as _keeper_v1_AgentEndedSession, AgentEndedSession__Output as _keeper_v1_AgentEndedSession__Output } from './keeper/v1/AgentEndedSession.js';
+import type { AgentExit as _keeper_v1_AgentExit, AgentExit__Output as _keeper_v1_AgentExit__Output } from './keeper/v1/AgentExit.js';
+import type { AgentFetched as _keeper_v1_AgentFetched, AgentFetched__Output as _keeper_v1_AgentFetched__Output } from './keeper/v1/AgentFetched.js';
+import type { AgentFollow as _keeper_v1_AgentFollow, AgentFollow__Output as _keeper_v1_AgentFollow__Output } from './keeper/v1/AgentFollow.js';
+import type { AgentHolder as _keeper_v1_AgentHolder, AgentHolder__Output as _keeper_v1_AgentHolder__Output } from './keeper/v1/AgentHolder.js';
+import type { AgentHolderSlot as _keeper_v1_AgentHolderSlot, AgentHolderSlot__Output as _keeper_v1_AgentHolderSlot__Output } from './keeper/v1/AgentHolderSlot.js';
+import type { AgentInventory as _keeper_v1_AgentInventory, AgentInventory__Output as _keeper_v1_AgentInventory__Output } from './keeper/v1/AgentInventory.js';
+import type { AgentJobReport as _keeper_v1_AgentJobReport, AgentJobReport__Output as _keeper_v1_AgentJobReport__Output } from './keeper/v1/AgentJobReport.js';
+import type { AgentJobRules as _keeper_v1_AgentJobRules, AgentJobRules__Output as _keeper_v1_AgentJobRules__Output } from './keeper/v1/AgentJobRules.js';
+import type { AgentLogLimits as _keeper_v1_AgentLogLimits, AgentLogLimits__Output as _keeper_v1_AgentLogLimits__Output } from './keeper/v1/AgentLogLimits.js';
+import type { AgentLogPage as _keeper_v1_AgentLogPage, AgentLogPage__Output as _keeper_v1_AgentLogPage__Output } from './keeper/v1/AgentLogPage.js';
+import type { AgentLogin as _keeper_v1_AgentLogin, AgentLogin__Output as _keeper_v1_AgentLogin__Output } from './keeper/v1/AgentLogin.js';
+import type { AgentLoginAnswer as _keeper_v1_AgentLoginAnswer, AgentLoginAnswer__Output as _keeper_v1_AgentLoginAnswer__Output } from './keeper/v1/AgentLoginAnswer.js';
+import type { AgentMessage as _keeper_v1_AgentMessage, AgentMessage__Output as _keeper_v1_AgentMessage__Output } from './keeper/v1/AgentMessage.js';
+import type { AgentOrder as _keeper_v1_AgentOrder, AgentOrder__Output as _keeper_v1_AgentOrder__Output } from './keeper/v1/AgentOrder.js';
+import type { AgentProgram as _keeper_v1_AgentProgram, AgentProgram__Output as _keeper_v1_AgentProgram__Output } from './keeper/v1/AgentProgram.js';
+import type { AgentProgramLimits as _keeper_v1_AgentProgramLimits, AgentProgramLimits__Output as _keeper_v1_AgentProgramLimits__Output } from './keeper/v1/AgentProgramLimits.js';
+import type { AgentQuestion as _keeper_v1_AgentQuestion, AgentQuestion__Output as _keeper_v1_AgentQuestion__Output } from './keeper/v1/AgentQuestion.js';
+import type { AgentReport as _keeper_v1_AgentReport, AgentReport__Output as _keeper_v1_AgentReport__Output } from './keeper/v1/AgentReport.js';
+import type { AgentRun as _keeper_v1_AgentRun, AgentRun__Output as _keeper_v1_AgentRun__Output } from './keeper/v1/AgentRun.js';
+import type { AgentSecrets as _keeper_v1_AgentSecrets, AgentSecrets__Output as _keeper_v1_AgentSecrets__Output } from './keeper/v1/AgentSecrets.js';
+import type { AgentTrial as _keeper_v1_AgentTrial, AgentTrial__Output as _keeper_v1_AgentTrial__Output } from './keeper/v1/AgentTrial.js';
+import type { AgentTrialList as _keeper_v1_AgentTrialList, AgentTrialList__Output as _keeper_v1_AgentTrialList__Output } from './keeper/v1/AgentTrialList.js';
+import type { AgentTrialResult as _keeper_v1_AgentTrialResult, AgentTrialResult__Output as _keeper_v1_AgentTrialResult__Output } from './keeper/v1/AgentTrialResult.js';
+import type { AgentUsage as _keeper_v1_AgentUsage, AgentUsage__Output as _keeper_v1_AgentUsage__Output } from './keeper/v1/AgentUsage.js';
+import type { AgentUsageMap as _keeper_v1_AgentUsageMap, AgentUsageMap__Output as _keeper_v1_AgentUsageMap__Output } from './keeper/v1/AgentUsageMap.js';
+import type { AgentWantedArtefact as _keeper_v1_AgentWantedArtefact, AgentWantedArtefact__Output as _keeper_v1_AgentWantedArtefact__Output } from './keeper/v1/AgentWantedArtefact.js';
 import type { Assignment as _keeper_v1_Assignment, Assignment__Output as _keeper_v1_Assignment__Output } from './keeper/v1/Assignment.js';
 import type { Call as _keeper_v1_Call, Call__Output as _keeper_v1_Call__Output } from './keeper/v1/Call.js';
 import type { CallBatch as _keeper_v1_CallBatch, CallBatch__Output as _keeper_v1_CallBatch__Output } from './keeper/v1/CallBatch.js';
+import type { ChosenInstance as _keeper_v1_ChosenInstance, ChosenInstance__Output as _keeper_v1_ChosenInstance__Output } from './keeper/v1/ChosenInstance.js';
 import type { ClientFrame as _keeper_v1_ClientFrame, ClientFrame__Output as _keeper_v1_ClientFrame__Output } from './keeper/v1/ClientFrame.js';
 import type { Command as _keeper_v1_Command, Command__Output as _keeper_v1_Command__Output } from './keeper/v1/Command.js';
 import type { CommandAck as _keeper_v1_CommandAck, CommandAck__Output as _keeper_v1_CommandAck__Output } from './keeper/v1/CommandAck.js';
 import type { CommandAckBatch as _keeper_v1_CommandAckBatch, CommandAckBatch__Output as _keeper_v1_CommandAckBatch__Output } from './keeper/v1/CommandAckBatch.js';
+import type { CommandAnswers as _keeper_v1_CommandAnswers, CommandAnswers__Output as _keeper_v1_CommandAnswers__Output } from './keeper/v1/CommandAnswers.js';
 import type { CommandBatch as _keeper_v1_CommandBatch, CommandBatch__Output as _keeper_v1_CommandBatch__Output } from './keeper/v1/CommandBatch.js';
 import type { CommandInfo as _keeper_v1_CommandInfo, CommandInfo__Output as _keeper_v1_CommandInfo__Output } from './keeper/v1/CommandInfo.js';
+import type { CommandRun as _keeper_v1_CommandRun, CommandRun__Output as _keeper_v1_CommandRun__Output } from './keeper/v1/CommandRun.js';
 import type { Compare as _keeper_v1_Compare, Compare__Output as _keeper_v1_Compare__Output } from './keeper/v1/Compare.js';
 import type { ConfigChange as _keeper_v1_ConfigChange, ConfigChange__Output as _keeper_v1_ConfigChange__Output } from './keeper/v1/ConfigChange.js';
 import type { DeleteRequest as _keeper_v1_DeleteRequest, DeleteRequest__Output as _keeper_v1_DeleteRequest__Output } from './keeper/v1/DeleteRequest.js';
 import type { DeleteResult as _keeper_v1_DeleteResult, DeleteResult__Output as _keeper_v1_DeleteResult__Output } from './keeper/v1/DeleteResult.js';
 import type { Discover as _keeper_v1_Discover, Discover__Output as _keeper_v1_Discover__Output } from './keeper/v1/Discover.js';
+import type { EventFilter as _keeper_v1_EventFilter, EventFilter__Output as _keeper_v1_EventFilter__Output } from './keeper/v1/EventFilter.js';
+import type { EventProblem as _keeper_v1_EventProblem, EventProblem__Output as _keeper_v1_EventProblem__Output } from './keeper/v1/EventProblem.js';
 import type { Goodbye as _keeper_v1_Goodbye, Goodbye__Output as _keeper_v1_Goodbye__Output } from './keeper/v1/Goodbye.js';
+import type { HandlerEvent as _keeper_v1_HandlerEvent, HandlerEvent__Output as _keeper_v1_HandlerEvent__Output } from './keeper/v1/HandlerEvent.js';
+import type { HandlerFence as _keeper_v1_HandlerFence, HandlerFence__Output as _keeper_v1_HandlerFence__Output } from './keeper/v1/HandlerFence.js';
+import type { HandlerTask as _keeper_v1_HandlerTask, HandlerTask__Output as _keeper_v1_HandlerTask__Output } from './keeper/v1/HandlerTask.js';
+import type { HandlersDone as _keeper_v1_HandlersDone, HandlersDone__Output as _keeper_v1_HandlersDone__Output } from './keeper/v1/HandlersDone.js';
+import type { HandlersServe as _keeper_v1_HandlersServe, HandlersServe__Output as _keeper_v1_HandlersServe__Output } from './keeper/v1/HandlersServe.js';
+import type { HandlersWork as _keeper_v1_HandlersWork, HandlersWork__Output as _keeper_v1_HandlersWork__Output } from './keeper/v1/HandlersWork.js';
 import type { Heartbeat as _keeper_v1_Heartbeat, Heartbeat__Output as _keeper_v1_Heartbeat__Output } from './keeper/v1/Heartbeat.js';
 import type { HeartbeatReply as _keeper_v1_HeartbeatReply, HeartbeatReply__Output as _keeper_v1_HeartbeatReply__Output } from './keeper/v1/HeartbeatReply.js';
 import type { HeldConfig as _keeper_v1_HeldConfig, HeldConfig__Output as _keeper_v1_HeldConfig__Output } from './keeper/v1/HeldConfig.js';
+import type { HeldSlot as _keeper_v1_HeldSlot, HeldSlot__Output as _keeper_v1_HeldSlot__Output } from './keeper/v1/HeldSlot.js';
 import type { Hello as _keeper_v1_Hello, Hello__Output as _keeper_v1_Hello__Output } from './keeper/v1/Hello.js';
+import type { Histogram as _keeper_v1_Histogram, Histogram__Output as _keeper_v1_Histogram__Output } from './keeper/v1/Histogram.js';
+import type { HistogramBucket as _keeper_v1_HistogramBucket, HistogramBucket__Output as _keeper_v1_HistogramBucket__Output } from './keeper/v1/HistogramBucket.js';
+import type { InstanceAnswer as _keeper_v1_InstanceAnswer, InstanceAnswer__Output as _keeper_v1_InstanceAnswer__Output } from './keeper/v1/InstanceAnswer.js';
 import type { KeyValue as _keeper_v1_KeyValue, KeyValue__Output as _keeper_v1_KeyValue__Output } from './keeper/v1/KeyValue.js';
+import type { KvEvent as _keeper_v1_KvEvent, KvEvent__Output as _keeper_v1_KvEvent__Output } from './keeper/v1/KvEvent.js';
+import type { KvWatchRequest as _keeper_v1_KvWatchRequest, KvWatchRequest__Output as _keeper_v1_KvWatchRequest__Output } from './keeper/v1/KvWatchRequest.js';
+import type { KvWatchResponse as _keeper_v1_KvWatchResponse, KvWatchResponse__Output as _keeper_v1_KvWatchResponse__Output } from './keeper/v1/KvWatchResponse.js';
 import type { LeaseGrantRequest as _keeper_v1_LeaseGrantRequest, LeaseGrantRequest__Output as _keeper_v1_LeaseGrantRequest__Output } from './keeper/v1/LeaseGrantRequest.js';
 import type { LeaseGrantResponse as _keeper_v1_LeaseGrantResponse, LeaseGrantResponse__Output as _keeper_v1_LeaseGrantResponse__Output } from './keeper/v1/LeaseGrantResponse.js';
 import type { LeaseKeepAliveRequest as _keeper_v1_LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output as _keeper_v1_LeaseKeepAliveRequest__Output } from './keeper/v1/LeaseKeepAliveRequest.js';
@@ -31,11 +83,18 @@ import type { LeaseRevokeRequest as _keeper_v1_LeaseRevokeRequest, LeaseRevokeRe
 import type { LeaseRevokeResponse as _keeper_v1_LeaseRevokeResponse, LeaseRevokeResponse__Output as _keeper_v1_LeaseRevokeResponse__Output } from './keeper/v1/LeaseRevokeResponse.js';
 import type { Leave as _keeper_v1_Leave, Leave__Output as _keeper_v1_Leave__Output } from './keeper/v1/Leave.js';
 import type { Life as _keeper_v1_Life, Life__Output as _keeper_v1_Life__Output } from './keeper/v1/Life.js';
+import type { LifeHidden as _keeper_v1_LifeHidden, LifeHidden__Output as _keeper_v1_LifeHidden__Output } from './keeper/v1/LifeHidden.js';
+import type { LockAcquire as _keeper_v1_LockAcquire, LockAcquire__Output as _keeper_v1_LockAcquire__Output } from './keeper/v1/LockAcquire.js';
+import type { LockGrant as _keeper_v1_LockGrant, LockGrant__Output as _keeper_v1_LockGrant__Output } from './keeper/v1/LockGrant.js';
+import type { LockRelease as _keeper_v1_LockRelease, LockRelease__Output as _keeper_v1_LockRelease__Output } from './keeper/v1/LockRelease.js';
+import type { MetricReading as _keeper_v1_MetricReading, MetricReading__Output as _keeper_v1_MetricReading__Output } from './keeper/v1/MetricReading.js';
 import type { Operation as _keeper_v1_Operation, Operation__Output as _keeper_v1_Operation__Output } from './keeper/v1/Operation.js';
 import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Output as _keeper_v1_OperationResult__Output } from './keeper/v1/OperationResult.js';
 import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output } from './keeper/v1/Peer.js';
 import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Presence__Output } from './keeper/v1/Presence.js';
 import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Output as _keeper_v1_ProcessIdentity__Output } from './keeper/v1/ProcessIdentity.js';
+import type { ProfileOrder as _keeper_v1_ProfileOrder, ProfileOrder__Output as _keeper_v1_ProfileOrder__Output } from './keeper/v1/ProfileOrder.js';
+import type { ProfilePart as _keeper_v1_ProfilePart, ProfilePart__Output as _keeper_v1_ProfilePart__Output } from './keeper/v1/ProfilePart.js';
 import type { Push as _keeper_v1_Push, Push__Output as _keeper_v1_Push__Output } from './keeper/v1/Push.js';
 import type { PushChunk as _keeper_v1_PushChunk, PushChunk__Output as _keeper_v1_PushChunk__Output } from './keeper/v1/PushChunk.js';
 import type { PutRequest as _keeper_v1_PutRequest, PutRequest__Output as _keeper_v1_PutRequest__Output } from './keeper/v1/PutRequest.js';
@@ -49,13 +108,22 @@ import type { RequestBatch as _keeper_v1_RequestBatch, RequestBatch__Output as _
 import type { Result as _keeper_v1_Result, Result__Output as _keeper_v1_Result__Output } from './keeper/v1/Result.js';
 import type { ResultBatch as _keeper_v1_ResultBatch, ResultBatch__Output as _keeper_v1_ResultBatch__Output } from './keeper/v1/ResultBatch.js';
 import type { Sample as _keeper_v1_Sample, Sample__Output as _keeper_v1_Sample__Output } from './keeper/v1/Sample.js';
+import type { Scalar as _keeper_v1_Scalar, Scalar__Output as _keeper_v1_Scalar__Output } from './keeper/v1/Scalar.js';
+import type { ScalarList as _keeper_v1_ScalarList, ScalarList__Output as _keeper_v1_ScalarList__Output } from './keeper/v1/ScalarList.js';
+import type { ScalarMap as _keeper_v1_ScalarMap, ScalarMap__Output as _keeper_v1_ScalarMap__Output } from './keeper/v1/ScalarMap.js';
+import type { Schedule as _keeper_v1_Schedule, Schedule__Output as _keeper_v1_Schedule__Output } from './keeper/v1/Schedule.js';
 import type { ServerFrame as _keeper_v1_ServerFrame, ServerFrame__Output as _keeper_v1_ServerFrame__Output } from './keeper/v1/ServerFrame.js';
 import type { SessionsClient as _keeper_v1_SessionsClient, SessionsDefinition as _keeper_v1_SessionsDefinition } from './keeper/v1/Sessions.js';
 import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__Output } from './keeper/v1/Status.js';
+import type { StrategyAnswer as _keeper_v1_StrategyAnswer, StrategyAnswer__Output as _keeper_v1_StrategyAnswer__Output } from './keeper/v1/StrategyAnswer.js';
+import type { StrategyAsk as _keeper_v1_StrategyAsk, StrategyAsk__Output as _keeper_v1_StrategyAsk__Output } from './keeper/v1/StrategyAsk.js';
+import type { StrategyChoice as _keeper_v1_StrategyChoice, StrategyChoice__Output as _keeper_v1_StrategyChoice__Output } from './keeper/v1/StrategyChoice.js';
+import type { StrategyQuestion as _keeper_v1_StrategyQuestion, StrategyQuestion__Output as _keeper_v1_StrategyQuestion__Output } from './keeper/v1/StrategyQuestion.js';
 import type { Subscribe as _keeper_v1_Subscribe, Subscribe__Output as _keeper_v1_Subscribe__Output } from './keeper/v1/Subscribe.js';
 import type { SubscribeFailure as _keeper_v1_SubscribeFailure, SubscribeFailure__Output as _keeper_v1_SubscribeFailure__Output } from './keeper/v1/SubscribeFailure.js';
 import type { SubscribeResult as _keeper_v1_SubscribeResult, SubscribeResult__Output as _keeper_v1_SubscribeResult__Output } from './keeper/v1/SubscribeResult.js';
 import type { TelemetryBatch as _keeper_v1_TelemetryBatch, TelemetryBatch__Output as _keeper_v1_TelemetryBatch__Output } from './keeper/v1/TelemetryBatch.js';
+import type { TextMap as _keeper_v1_TextMap, TextMap__Output as _keeper_v1_TextMap__Output } from './keeper/v1/TextMap.js';
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
 import type { Welcome as _keeper_v1_Welcome, Welcome__Output as _keeper_v1_Welcome__Output } from './keeper/v1/Welcome.js';
@@ -70,26 +138,79 @@ export interface ProtoGrpcType {
       Ack: MessageTypeDefinition<_keeper_v1_Ack, _keeper_v1_Ack__Output>
       AckBatch: MessageTypeDefinition<_keeper_v1_AckBatch, _keeper_v1_AckBatch__Output>
       AckState: EnumTypeDefinition
+      AgentAbility: MessageTypeDefinition<_keeper_v1_AgentAbility, _keeper_v1_AgentAbility__Output>
+      AgentAnswer: MessageTypeDefinition<_keeper_v1_AgentAnswer, _keeper_v1_AgentAnswer__Output>
+      AgentArtefact: MessageTypeDefinition<_keeper_v1_AgentArtefact, _keeper_v1_AgentArtefact__Output>
+      AgentAsk: MessageTypeDefinition<_keeper_v1_AgentAsk, _keeper_v1_AgentAsk__Output>
+      AgentBinding: MessageTypeDefinition<_keeper_v1_AgentBinding, _keeper_v1_AgentBinding__Output>
+      AgentBindingList: MessageTypeDefinition<_keeper_v1_AgentBindingList, _keeper_v1_AgentBindingList__Output>
+      AgentDrain: MessageTypeDefinition<_keeper_v1_AgentDrain, _keeper_v1_AgentDrain__Output>
+      AgentEndedSession: MessageTypeDefinition<_keeper_v1_AgentEndedSession, _keeper_v1_AgentEndedSession__Output>
+      AgentExit: MessageTypeDefinition<_keeper_v1_AgentExit, _keeper_v1_AgentExit__Output>
+      AgentFetched: MessageTypeDefinition<_keeper_v1_AgentFetched, _keeper_v1_AgentFetched__Output>
+      AgentFollow: MessageTypeDefinition<_keeper_v1_AgentFollow, _keeper_v1_AgentFollow__Output>
+      AgentHolder: MessageTypeDefinition<_keeper_v1_AgentHolder, _keeper_v1_AgentHolder__Output>
+      AgentHolderSlot: MessageTypeDefinition<_keeper_v1_AgentHolderSlot, _keeper_v1_AgentHolderSlot__Output>
+      AgentInventory: MessageTypeDefinition<_keeper_v1_AgentInventory, _keeper_v1_AgentInventory__Output>
+      AgentJobReport: MessageTypeDefinition<_keeper_v1_AgentJobReport, _keeper_v1_AgentJobReport__Output>
+      AgentJobRules: MessageTypeDefinition<_keeper_v1_AgentJobRules, _keeper_v1_AgentJobRules__Output>
+      AgentLogLimits: MessageTypeDefinition<_keeper_v1_AgentLogLimits, _keeper_v1_AgentLogLimits__Output>
+      AgentLogPage: MessageTypeDefinition<_keeper_v1_AgentLogPage, _keeper_v1_AgentLogPage__Output>
+      AgentLogin: MessageTypeDefinition<_keeper_v1_AgentLogin, _keeper_v1_AgentLogin__Output>
+      AgentLoginAnswer: MessageTypeDefinition<_keeper_v1_AgentLoginAnswer, _keeper_v1_AgentLoginAnswer__Output>
+      AgentMessage: MessageTypeDefinition<_keeper_v1_AgentMessage, _keeper_v1_AgentMessage__Output>
+      AgentOrder: MessageTypeDefinition<_keeper_v1_AgentOrder, _keeper_v1_AgentOrder__Output>
+      AgentProgram: MessageTypeDefinition<_keeper_v1_AgentProgram, _keeper_v1_AgentProgram__Output>
+      AgentProgramLimits: MessageTypeDefinition<_keeper_v1_AgentProgramLimits, _keeper_v1_AgentProgramLimits__Output>
+      AgentQuestion: MessageTypeDefinition<_keeper_v1_AgentQuestion, _keeper_v1_AgentQuestion__Output>
+      AgentReport: MessageTypeDefinition<_keeper_v1_AgentReport, _keeper_v1_AgentReport__Output>
+      AgentRun: MessageTypeDefinition<_keeper_v1_AgentRun, _keeper_v1_AgentRun__Output>
+      AgentSecrets: MessageTypeDefinition<_keeper_v1_AgentSecrets, _keeper_v1_AgentSecrets__Output>
+      AgentTrial: MessageTypeDefinition<_keeper_v1_AgentTrial, _keeper_v1_AgentTrial__Output>
+      AgentTrialList: MessageTypeDefinition<_keeper_v1_AgentTrialList, _keeper_v1_AgentTrialList__Output>
+      AgentTrialResult: MessageTypeDefinition<_keeper_v1_AgentTrialResult, _keeper_v1_AgentTrialResult__Output>
+      AgentUsage: MessageTypeDefinition<_keeper_v1_AgentUsage, _keeper_v1_AgentUsage__Output>
+      AgentUsageMap: MessageTypeDefinition<_keeper_v1_AgentUsageMap, _keeper_v1_AgentUsageMap__Output>
+      AgentWantedArtefact: MessageTypeDefinition<_keeper_v1_AgentWantedArtefact, _keeper_v1_AgentWantedArtefact__Output>
+      AnswerState: EnumTypeDefinition
       Assignment: MessageTypeDefinition<_keeper_v1_Assignment, _keeper_v1_Assignment__Output>
       Call: MessageTypeDefinition<_keeper_v1_Call, _keeper_v1_Call__Output>
       CallBatch: MessageTypeDefinition<_keeper_v1_CallBatch, _keeper_v1_CallBatch__Output>
+      ChosenInstance: MessageTypeDefinition<_keeper_v1_ChosenInstance, _keeper_v1_ChosenInstance__Output>
       ClientFrame: MessageTypeDefinition<_keeper_v1_ClientFrame, _keeper_v1_ClientFrame__Output>
       Command: MessageTypeDefinition<_keeper_v1_Command, _keeper_v1_Command__Output>
       CommandAck: MessageTypeDefinition<_keeper_v1_CommandAck, _keeper_v1_CommandAck__Output>
       CommandAckBatch: MessageTypeDefinition<_keeper_v1_CommandAckBatch, _keeper_v1_CommandAckBatch__Output>
+      CommandAnswers: MessageTypeDefinition<_keeper_v1_CommandAnswers, _keeper_v1_CommandAnswers__Output>
       CommandBatch: MessageTypeDefinition<_keeper_v1_CommandBatch, _keeper_v1_CommandBatch__Output>
       CommandInfo: MessageTypeDefinition<_keeper_v1_CommandInfo, _keeper_v1_CommandInfo__Output>
+      CommandRun: MessageTypeDefinition<_keeper_v1_CommandRun, _keeper_v1_CommandRun__Output>
       Compare: MessageTypeDefinition<_keeper_v1_Compare, _keeper_v1_Compare__Output>
       ConfigChange: MessageTypeDefinition<_keeper_v1_ConfigChange, _keeper_v1_ConfigChange__Output>
       DeleteRequest: MessageTypeDefinition<_keeper_v1_DeleteRequest, _keeper_v1_DeleteRequest__Output>
       DeleteResult: MessageTypeDefinition<_keeper_v1_DeleteResult, _keeper_v1_DeleteResult__Output>
       Discover: MessageTypeDefinition<_keeper_v1_Discover, _keeper_v1_Discover__Output>
+      EventFilter: MessageTypeDefinition<_keeper_v1_EventFilter, _keeper_v1_EventFilter__Output>
+      EventProblem: MessageTypeDefinition<_keeper_v1_EventProblem, _keeper_v1_EventProblem__Output>
       Goodbye: MessageTypeDefinition<_keeper_v1_Goodbye, _keeper_v1_Goodbye__Output>
+      HandlerEvent: MessageTypeDefinition<_keeper_v1_HandlerEvent, _keeper_v1_HandlerEvent__Output>
+      HandlerFence: MessageTypeDefinition<_keeper_v1_HandlerFence, _keeper_v1_HandlerFence__Output>
+      HandlerTask: MessageTypeDefinition<_keeper_v1_HandlerTask, _keeper_v1_HandlerTask__Output>
+      HandlersDone: MessageTypeDefinition<_keeper_v1_HandlersDone, _keeper_v1_HandlersDone__Output>
+      HandlersServe: MessageTypeDefinition<_keeper_v1_HandlersServe, _keeper_v1_HandlersServe__Output>
+      HandlersWork: MessageTypeDefinition<_keeper_v1_HandlersWork, _keeper_v1_HandlersWork__Output>
       Heartbeat: MessageTypeDefinition<_keeper_v1_Heartbeat, _keeper_v1_Heartbeat__Output>
       HeartbeatReply: MessageTypeDefinition<_keeper_v1_HeartbeatReply, _keeper_v1_HeartbeatReply__Output>
       HeldConfig: MessageTypeDefinition<_keeper_v1_HeldConfig, _keeper_v1_HeldConfig__Output>
+      HeldSlot: MessageTypeDefinition<_keeper_v1_HeldSlot, _keeper_v1_HeldSlot__Output>
       Hello: MessageTypeDefinition<_keeper_v1_Hello, _keeper_v1_Hello__Output>
+      Histogram: MessageTypeDefinition<_keeper_v1_Histogram, _keeper_v1_Histogram__Output>
+      HistogramBucket: MessageTypeDefinition<_keeper_v1_HistogramBucket, _keeper_v1_HistogramBucket__Output>
+      InstanceAnswer: MessageTypeDefinition<_keeper_v1_InstanceAnswer, _keeper_v1_InstanceAnswer__Output>
       KeyValue: MessageTypeDefinition<_keeper_v1_KeyValue, _keeper_v1_KeyValue__Output>
+      KvEvent: MessageTypeDefinition<_keeper_v1_KvEvent, _keeper_v1_KvEvent__Output>
+      KvWatchRequest: MessageTypeDefinition<_keeper_v1_KvWatchRequest, _keeper_v1_KvWatchRequest__Output>
+      KvWatchResponse: MessageTypeDefinition<_keeper_v1_KvWatchResponse, _keeper_v1_KvWatchResponse__Output>
       LeaseGrantRequest: MessageTypeDefinition<_keeper_v1_LeaseGrantRequest, _keeper_v1_LeaseGrantRequest__Output>
       LeaseGrantResponse: MessageTypeDefinition<_keeper_v1_LeaseGrantResponse, _keeper_v1_LeaseGrantResponse__Output>
       LeaseKeepAliveRequest: MessageTypeDefinition<_keeper_v1_LeaseKeepAliveRequest, _keeper_v1_LeaseKeepAliveRequest__Output>
@@ -98,12 +219,20 @@ export interface ProtoGrpcType {
       LeaseRevokeResponse: MessageTypeDefinition<_keeper_v1_LeaseRevokeResponse, _keeper_v1_LeaseRevokeResponse__Output>
       Leave: MessageTypeDefinition<_keeper_v1_Leave, _keeper_v1_Leave__Output>
       Life: MessageTypeDefinition<_keeper_v1_Life, _keeper_v1_Life__Output>
+      LifeHidden: MessageTypeDefinition<_keeper_v1_LifeHidden, _keeper_v1_LifeHidden__Output>
       LifeState: EnumTypeDefinition
+      LockAcquire: MessageTypeDefinition<_keeper_v1_LockAcquire, _keeper_v1_LockAcquire__Output>
+      LockGrant: MessageTypeDefinition<_keeper_v1_LockGrant, _keeper_v1_LockGrant__Output>
+      LockRelease: MessageTypeDefinition<_keeper_v1_LockRelease, _keeper_v1_LockRelease__Output>
+      MetricReading: MessageTypeDefinition<_keeper_v1_MetricReading, _keeper_v1_MetricReading__Output>
       Operation: MessageTypeDefinition<_keeper_v1_Operation, _keeper_v1_Operation__Output>
       OperationResult: MessageTypeDefinition<_keeper_v1_OperationResult, _keeper_v1_OperationResult__Output>
       Peer: MessageTypeDefinition<_keeper_v1_Peer, _keeper_v1_Peer__Output>
       Presence: MessageTypeDefinition<_keeper_v1_Presence, _keeper_v1_Presence__Output>
       ProcessIdentity: MessageTypeDefinition<_keeper_v1_ProcessIdentity, _keeper_v1_ProcessIdentity__Output>
+      ProfileKind: EnumTypeDefinition
+      ProfileOrder: MessageTypeDefinition<_keeper_v1_ProfileOrder, _keeper_v1_ProfileOrder__Output>
+      ProfilePart: MessageTypeDefinition<_keeper_v1_ProfilePart, _keeper_v1_ProfilePart__Output>
       Push: MessageTypeDefinition<_keeper_v1_Push, _keeper_v1_Push__Output>
       PushChunk: MessageTypeDefinition<_keeper_v1_PushChunk, _keeper_v1_PushChunk__Output>
       PutRequest: MessageTypeDefinition<_keeper_v1_PutRequest, _keeper_v1_PutRequest__Output>
@@ -117,13 +246,22 @@ export interface ProtoGrpcType {
       Result: MessageTypeDefinition<_keeper_v1_Result, _keeper_v1_Result__Output>
       ResultBatch: MessageTypeDefinition<_keeper_v1_ResultBatch, _keeper_v1_ResultBatch__Output>
       Sample: MessageTypeDefinition<_keeper_v1_Sample, _keeper_v1_Sample__Output>
+      Scalar: MessageTypeDefinition<_keeper_v1_Scalar, _keeper_v1_Scalar__Output>
+      ScalarList: MessageTypeDefinition<_keeper_v1_ScalarList, _keeper_v1_ScalarList__Output>
+      ScalarMap: MessageTypeDefinition<_keeper_v1_ScalarMap, _keeper_v1_ScalarMap__Output>
+      Schedule: MessageTypeDefinition<_keeper_v1_Schedule, _keeper_v1_Schedule__Output>
       ServerFrame: MessageTypeDefinition<_keeper_v1_ServerFrame, _keeper_v1_ServerFrame__Output>
       Sessions: SubtypeConstructor<typeof grpc.Client, _keeper_v1_SessionsClient> & { service: _keeper_v1_SessionsDefinition }
       Status: MessageTypeDefinition<_keeper_v1_Status, _keeper_v1_Status__Output>
+      StrategyAnswer: MessageTypeDefinition<_keeper_v1_StrategyAnswer, _keeper_v1_StrategyAnswer__Output>
+      StrategyAsk: MessageTypeDefinition<_keeper_v1_StrategyAsk, _keeper_v1_StrategyAsk__Output>
+      StrategyChoice: MessageTypeDefinition<_keeper_v1_StrategyChoice, _keeper_v1_StrategyChoice__Output>
+      StrategyQuestion: MessageTypeDefinition<_keeper_v1_StrategyQuestion, _keeper_v1_StrategyQuestion__Output>
       Subscribe: MessageTypeDefinition<_keeper_v1_Subscribe, _keeper_v1_Subscribe__Output>
       SubscribeFailure: MessageTypeDefinition<_keeper_v1_SubscribeFailure, _keeper_v1_SubscribeFailure__Output>
       SubscribeResult: MessageTypeDefinition<_keeper_v1_SubscribeResult, _keeper_v1_SubscribeResult__Output>
       TelemetryBatch: MessageTypeDefinition<_keeper_v1_TelemetryBatch, _keeper_v1_TelemetryBatch__Output>
+      TextMap: MessageTypeDefinition<_keeper_v1_TextMap, _keeper_v1_TextMap__Output>
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>
       Welcome: MessageTypeDefinition<_keeper_v1_Welcome, _keeper_v1_Welcome__Output>

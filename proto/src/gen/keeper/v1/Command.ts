@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/session.proto
 
+import type { ProfileOrder as _keeper_v1_ProfileOrder, ProfileOrder__Output as _keeper_v1_ProfileOrder__Output } from '../../keeper/v1/ProfileOrder.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface Command {
@@ -9,6 +10,7 @@ export interface Command {
   'deadlineUnixMs'?: (number | string | Long);
   'timeoutMs'?: (number);
   'cancel'?: (boolean);
+  'profile'?: (_keeper_v1_ProfileOrder | null);
 }
 
 export interface Command__Output {
@@ -18,4 +20,5 @@ export interface Command__Output {
   'deadlineUnixMs': (string);
   'timeoutMs': (number);
   'cancel': (boolean);
+  'profile': (_keeper_v1_ProfileOrder__Output | null);
 }

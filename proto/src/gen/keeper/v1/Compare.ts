@@ -1,8 +1,8 @@
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/kv.proto
 
 import type { Long } from '@grpc/proto-loader';
 
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/kv.proto
 
 export const _keeper_v1_Compare_Comparison = {
   EQUAL: 'EQUAL',
@@ -23,7 +23,7 @@ export type _keeper_v1_Compare_Comparison =
 
 export type _keeper_v1_Compare_Comparison__Output = typeof _keeper_v1_Compare_Comparison[keyof typeof _keeper_v1_Compare_Comparison]
 
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/kv.proto
 
 export const _keeper_v1_Compare_Target = {
   VERSION: 'VERSION',

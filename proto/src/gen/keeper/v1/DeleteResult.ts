@@ -1,4 +1,4 @@
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/kv.proto
 
 import type { KeyValue as _keeper_v1_KeyValue, KeyValue__Output as _keeper_v1_KeyValue__Output } from '../../keeper/v1/KeyValue.js';
 import type { Long } from '@grpc/proto-loader';

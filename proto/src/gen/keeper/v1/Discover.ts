@@ -1,4 +1,4 @@
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/life.proto
 
 import type { Long } from '@grpc/proto-loader';
 

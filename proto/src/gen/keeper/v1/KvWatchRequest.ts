@@ -1,4 +1,4 @@
-// Original file: proto/keeper/v1/admin.proto
+// Original file: proto/keeper/v1/kv.proto
 
 import type { Long } from '@grpc/proto-loader';
 

@@ -1,4 +1,4 @@
-// Original file: proto/keeper/v1/admin.proto
+// Original file: proto/keeper/v1/kv.proto
 
 import type { KvEvent as _keeper_v1_KvEvent, KvEvent__Output as _keeper_v1_KvEvent__Output } from '../../keeper/v1/KvEvent.js';
 import type { Long } from '@grpc/proto-loader';

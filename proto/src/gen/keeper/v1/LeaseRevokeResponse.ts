@@ -1,4 +1,4 @@
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/kv.proto
 
 
 export interface LeaseRevokeResponse {

@@ -1,4 +1,4 @@
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/life.proto
 
 import type { LifeState as _keeper_v1_LifeState, LifeState__Output as _keeper_v1_LifeState__Output } from '../../keeper/v1/LifeState.js';
 import type { CommandInfo as _keeper_v1_CommandInfo, CommandInfo__Output as _keeper_v1_CommandInfo__Output } from '../../keeper/v1/CommandInfo.js';

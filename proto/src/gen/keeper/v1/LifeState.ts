@@ -1,4 +1,4 @@
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/life.proto
 
 export const LifeState = {
   LIFE_STATE_JOINED: 'LIFE_STATE_JOINED',

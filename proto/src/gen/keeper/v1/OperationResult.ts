@@ -1,4 +1,4 @@
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/kv.proto
 
 import type { PutResult as _keeper_v1_PutResult, PutResult__Output as _keeper_v1_PutResult__Output } from '../../keeper/v1/PutResult.js';
 import type { DeleteResult as _keeper_v1_DeleteResult, DeleteResult__Output as _keeper_v1_DeleteResult__Output } from '../../keeper/v1/DeleteResult.js';

@@ -1,4 +1,4 @@
-// Original file: proto/keeper/v1/session.proto
+// Original file: proto/keeper/v1/life.proto
 
 import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output } from '../../keeper/v1/Peer.js';
 

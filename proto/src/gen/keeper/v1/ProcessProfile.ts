@@ -7,6 +7,7 @@ export interface ProcessProfile {
   'error'?: (string);
   'id'?: (string);
   'longPause'?: (boolean);
+  'pprof'?: (Buffer | Uint8Array | string);
 }
 
 export interface ProcessProfile__Output {
@@ -15,4 +16,5 @@ export interface ProcessProfile__Output {
   'error': (string);
   'id': (string);
   'longPause': (boolean);
+  'pprof': (Buffer);
 }

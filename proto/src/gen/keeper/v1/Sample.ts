@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/session.proto
 
+import type { MetricReading as _keeper_v1_MetricReading, MetricReading__Output as _keeper_v1_MetricReading__Output } from '../../keeper/v1/MetricReading.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface Sample {
@@ -9,6 +10,7 @@ export interface Sample {
   'metrics'?: (Buffer | Uint8Array | string);
   'stallUs'?: (number);
   'stallAgoMs'?: (number);
+  'readings'?: (_keeper_v1_MetricReading)[];
 }
 
 export interface Sample__Output {
@@ -18,4 +20,5 @@ export interface Sample__Output {
   'metrics': (Buffer);
   'stallUs': (number);
   'stallAgoMs': (number);
+  'readings': (_keeper_v1_MetricReading__Output)[];
 }

@@ -5,10 +5,14 @@ export interface Status {
   'code'?: (string);
   'message'?: (string);
   'detailsJson'?: (string);
+  'retryable'?: (boolean);
+  'streamReplaced'?: (boolean);
 }
 
 export interface Status__Output {
   'code': (string);
   'message': (string);
   'detailsJson': (string);
+  'retryable': (boolean);
+  'streamReplaced': (boolean);
 }

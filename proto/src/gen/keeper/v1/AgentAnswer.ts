@@ -1,0 +1,20 @@
+// Original file: proto/keeper/v1/agent.proto
+
+import type { AgentLogPage as _keeper_v1_AgentLogPage, AgentLogPage__Output as _keeper_v1_AgentLogPage__Output } from '../../keeper/v1/AgentLogPage.js';
+import type { AgentUsageMap as _keeper_v1_AgentUsageMap, AgentUsageMap__Output as _keeper_v1_AgentUsageMap__Output } from '../../keeper/v1/AgentUsageMap.js';
+
+export interface AgentAnswer {
+  'id'?: (string);
+  'error'?: (string);
+  'logs'?: (_keeper_v1_AgentLogPage | null);
+  'usage'?: (_keeper_v1_AgentUsageMap | null);
+  'kind'?: "error"|"logs"|"usage";
+}
+
+export interface AgentAnswer__Output {
+  'id': (string);
+  'error'?: (string);
+  'logs'?: (_keeper_v1_AgentLogPage__Output | null);
+  'usage'?: (_keeper_v1_AgentUsageMap__Output | null);
+  'kind'?: "error"|"logs"|"usage";
+}

@@ -1,0 +1,12 @@
+// Original file: proto/keeper/v1/agent.proto
+
+
+export interface AgentSecrets {
+  'path'?: (string);
+  'values'?: (string)[];
+}
+
+export interface AgentSecrets__Output {
+  'path': (string);
+  'values': (string)[];
+}
