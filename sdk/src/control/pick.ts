@@ -107,10 +107,14 @@ function scatter(ranked: readonly Instance[], count: number, chosen: readonly In
   return all
 }
 
-/** What it may fail together with: its zone, its host, and the port that a firewall may close. */
+/**
+ * What it may fail together with: its zone, its host, and the port that a firewall may close. Of several addresses the one
+ * with the least name counts, because maps have no order on the wire.
+ */
 function placesOf({ labels, addresses }: Instance): string[] {
   const places = labels.zone === undefined ? [] : [`zone ${labels.zone}`]
-  const [address] = Object.values(addresses)
+  const [name] = Object.keys(addresses).sort()
+  const address = name === undefined ? undefined : addresses[name]
   const at = address?.lastIndexOf(':') ?? -1
   if (address === undefined || at < 0) return places
   return [...places, `host ${address.slice(0, at)}`, `port ${address.slice(at + 1)}`]
@@ -136,14 +140,14 @@ function hashOf(instance: Instance): number {
 }
 
 /** FNV-1a of the text's UTF-16 units. */
-function hash(text: string): number {
+export function hash(text: string): number {
   let value = 0x811c9dc5
   for (let at = 0; at < text.length; at++) value = Math.imul(value ^ text.charCodeAt(at), 0x01000193)
   return value
 }
 
 /** Spreads 32 bits evenly, as MurmurHash3 does at its end; 0 to 2^32 - 1. */
-function mix(value: number): number {
+export function mix(value: number): number {
   let mixed = Math.imul(value ^ (value >>> 16), 0x85ebca6b)
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)
   return (mixed ^ (mixed >>> 16)) >>> 0
