@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import protobuf from 'protobufjs'
 import descriptors from 'protobufjs/ext/descriptor/index.js'
 import { codecsOf } from './write-codecs.mjs'
+import { plainOf } from './write-plain.mjs'
 
 const files = [
   'keeper/v1/kv.proto',
@@ -50,7 +51,7 @@ function writeFileDescriptors(out) {
 function generate(out) {
   const root = new protobuf.Root()
   root.resolvePath = (_origin, path) => (path.startsWith('proto/') ? path : join('proto', path))
-  root.loadSync(files, { keepCase: false }).resolveAll()
+  root.loadSync(files, { keepCase: false, alternateCommentMode: true, preferTrailingComment: true }).resolveAll()
   // No types: the loader reads a plain object.
   const json = JSON.stringify(root.toJSON(), null, 1)
   execFileSync(
@@ -79,6 +80,7 @@ function generate(out) {
   )
   writeFileSync(join(out, 'descriptor.ts'), `${header}export const descriptor: object = ${json}\n`)
   writeFileSync(join(out, 'codecs.ts'), codecsOf(root))
+  writeFileSync(join(out, 'plain.ts'), plainOf(root))
   writeFileDescriptors(out)
 }
 

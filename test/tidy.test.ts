@@ -140,12 +140,12 @@ describe('the modules', () => {
     expect(breaches, 'hand it in (base/clock.ts, base/random.ts): the simulator must own it').toEqual([])
   })
 
-  test('are imported by no service: sdk and proto never reach into keeper, the agent only into the sdk', () => {
+  test('are imported by no service: sdk and proto never reach into keeper, the agent only into those two', () => {
     const breaches: string[] = []
     const table: Record<string, RegExp> = {
       sdk: /^(?:\.|node:|@keeper\/proto\/wire$)/,
       proto: /^(?:\.|node:|@grpc\/(?:grpc-js|proto-loader)$)/,
-      agent: /^(?:\.|node:|@keeper\/sdk(?:\/host-lock)?$|(?:tar|yauzl|https-proxy-agent)$)/,
+      agent: /^(?:\.|node:|@keeper\/(?:sdk|sdk\/host-lock|proto\/wire)$|(?:tar|yauzl|https-proxy-agent)$)/,
     }
     // they are built into no package
     const ownTests = new Set(['sdk/src/testing/wire-server.ts'])

@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import { mkdir, realpath } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import type { Plain } from '@keeper/proto/wire'
 import { type AllowList, offerOf, readAllowList } from './allow-list.js'
 import { roleOfName } from './bindings.js'
 import { withDefaultUser } from './default-user.js'
@@ -21,12 +22,12 @@ import type {
   Fetched,
   Following,
   Inventory,
-  LoginAnswer,
+  LogPage,
+  LogQuestion,
   Message,
   Order,
   Question,
   Report,
-  Reports,
   Used,
   WantedArtefact,
 } from './protocol.js'
@@ -102,7 +103,7 @@ export class Agent {
       informed: new Promise((resolve) => {
         this.#tellInformed = resolve
       }),
-      drain: (request, signal) => this.#link.ask('agent.drain', request, signal, limits.awayMs),
+      drain: async (request, signal) => void (await this.#link.ask('agent.drain', request, signal, limits.awayMs)),
       report: () => this.#report(),
     }
     this.#trials = new Trials(this.#host)
@@ -149,11 +150,8 @@ export class Agent {
     return paths
   }
 
-  /** Answers the keepers, and the command line on this host. */
-  async answer(request: Question | LocalRequest): Promise<unknown> {
-    if (request.kind === 'usage') return this.#usage()
-    if (request.kind === 'delete-data') await this.#deleteData(request.path)
-    if (request.kind === 'delete-data' || request.kind === 'report') return this.#report().then(() => true)
+  /** Answers the command line on this host. */
+  async answer(request: LocalRequest): Promise<unknown> {
     if (request.kind === 'shutdown') return this.shutDown()
     if (request.kind === 'ps') {
       const usage = await this.#usage()
@@ -161,13 +159,30 @@ export class Agent {
         ({ ended: _ended, credential: _credential, ...report }): LocalProcess => ({ ...report, ...usage[report.path] }),
       )
     }
+    if (request.kind === 'logs') return this.#readLog(request)
     const supervisor = this.#find(request.path)
     this.#scrub(supervisor)
-    if (request.kind === 'logs') return supervisor.log.read(request)
     supervisor.setStoppedHere(request.kind === 'stop')
     await supervisor.file.save()
     if (request.kind === 'stop') await supervisor.running?.gone
     return supervisor.saved.order
+  }
+
+  async #answerKeepers({ kind, path = '', lines = 0, cursor = '' }: Question): Promise<Omit<Plain.AgentAnswer, 'id'>> {
+    if (kind === 'usage') return { usage: await this.#usage() }
+    if (kind === 'logs') {
+      const { base64, ...page } = await this.#readLog({ kind, path, lines, cursor })
+      return { logs: { ...page, text: Buffer.from(base64, 'base64') } }
+    }
+    if (kind === 'delete-data') await this.#deleteData(path)
+    await this.#report()
+    return {}
+  }
+
+  #readLog(question: LogQuestion): Promise<LogPage> {
+    const supervisor = this.#find(question.path)
+    this.#scrub(supervisor)
+    return supervisor.log.read(question)
   }
 
   async #deleteData(path: string): Promise<void> {
@@ -235,11 +250,8 @@ export class Agent {
     if (order) this.#takeOrder(order)
     if (inventory) this.#takeInventory(inventory)
     if (ask)
-      this.answer(ask.question)
-        .then(
-          (answer) => ({ answer }),
-          (error: unknown) => ({ error: reasonOf(error) }),
-        )
+      this.#answerKeepers(ask.question)
+        .catch((error: unknown) => ({ error: reasonOf(error) }))
         .then((reply) => this.#link.ask('agent.answer', { id: ask.id, ...reply }))
         .catch(() => {})
   }
@@ -268,7 +280,7 @@ export class Agent {
   }
 
   async #login({ from, login }: Artefact): Promise<string> {
-    const answer = await this.#link.ask<LoginAnswer>('agent.login', { from, login }, undefined, limits.awayMs)
+    const answer = (await this.#link.ask('agent.login', { from, login }, undefined, limits.awayMs))?.response
     if (answer?.login !== undefined) return answer.login
     throw new Error(`cannot get its login: ${answer?.error ?? 'no keeper of 0.6.0 or later answers'}`)
   }
@@ -324,7 +336,7 @@ export class Agent {
       }
       const all = [...runs, fetched, ...Object.values(news)]
       if (all.every((one) => reported.has(one))) return
-      if (!(await this.#link.ask<true>('agent.report', { runs, fetched, ...news } satisfies Reports))) return
+      if (!(await this.#link.ask('agent.report', { runs, fetched, trials: [], ...news }))) return
       for (const one of all) reported.add(one)
     }
   }

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { createSecureContext } from 'node:tls'
+import type { Method, Plain } from '@keeper/proto/wire'
 import { codeOf, reasonOf } from './errors.js'
 import type { AgentOptions } from './host.js'
 import { limits } from './limits.js'
@@ -50,10 +51,9 @@ export class Link {
       else if (state !== 'live') this.#cancelAway = this.#machine.setTimer(limits.awayMs, () => this.#reach.abort())
       else if (this.#reach.signal.aborted) this.#reached()
     })
-    const onPart = (part: Buffer): void => onMessage(JSON.parse(part.toString()))
     for (let told = ''; ; await sleep(this.#machine, limits.retryMs)) {
       const reason = await keeper
-        .call('agent.follow', onStream, { onPart, signal: fenced.signal })
+        .call('agent.follow', onStream, { onPart: onMessage, signal: fenced.signal })
         .then(() => '', reasonOf)
       fenced.signal.throwIfAborted()
       if (reason !== told && keeper.status.state === 'live') tell(`no orders: ${reason}`)
@@ -65,17 +65,17 @@ export class Link {
    * Asks until the keepers answer. Resolves with undefined when they are out of reach, or fail for `patienceMs` as they do
    * without a quorum. Rejects with their refusal.
    */
-  async ask<Answer>(
-    method: `agent.${string}`,
-    body: object,
+  async ask<M extends Method & `agent.${string}`>(
+    method: M,
+    request: Plain.Requests[M],
     signal?: AbortSignal,
     patienceMs = Number.POSITIVE_INFINITY,
-  ): Promise<Answer | undefined> {
+  ): Promise<{ readonly response: Plain.Responses[M] | undefined } | undefined> {
     const over = signal ? AbortSignal.any([signal, this.#reach.signal]) : this.#reach.signal
     let failedMs: number | undefined
     while (!over.aborted && (failedMs === undefined || this.#machine.monotonicMs() - failedMs < patienceMs)) {
       try {
-        return await this.#keeper?.call<Answer>(method, body, { signal: over })
+        return this.#keeper && { response: await this.#keeper.call(method, request, { signal: over }) }
       } catch (error) {
         if (final.has(codeOf(error))) throw error
         failedMs ??= this.#machine.monotonicMs()

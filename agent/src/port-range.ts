@@ -1,5 +1,5 @@
 /** The first and the last port of `9000-9099`, or of one port. The keepers use it, too. */
-export function rangeOf(range: string | number): readonly [first: number, last: number] {
+export function rangeOf(range: string | number | boolean): readonly [first: number, last: number] {
   const [first = 0, last = first] = String(range).split('-').map(Number)
   return [first, last]
 }

@@ -2,6 +2,7 @@
  * What is on the wire of a session, and TLS, without the libraries for all of gRPC: for what lives in other people's processes.
  */
 
+export { type CallForm, type Method, methodOf, typedCalls } from './calls.js'
 export { openSocket, placeOf } from './dial.js'
 export { fileNameTrouble } from './file-name.js'
 export {
@@ -22,8 +23,12 @@ export {
   status,
 } from './frames.js'
 export type * from './gen/messages.js'
+export type * as Plain from './gen/plain.js'
+export { jsonCalls, type SparseQuestion, sparseQuestion } from './json-calls.js'
 export { toBigInt, toSafe } from './numbers.js'
+export { type Profile, pprofOf } from './pprof.js'
 export { rangePages } from './range-pages.js'
 export { roughSize } from './rough-size.js'
+export { retryableCodes, Serves } from './serves.js'
 export { expecting, type SecureContext, secureContext, type TlsFiles, tlsTrouble } from './tls.js'
 export { isLoopback, readToken, TOKEN_PREFIX, type TokenSource, tokenHeader } from './token.js'

@@ -1,3 +1,4 @@
+import type { Method, Plain } from '@keeper/proto/wire'
 import {
   checkFunction,
   checkName,
@@ -29,7 +30,7 @@ import type {
   Strategy,
   Task,
 } from './control/types.js'
-import type { CallParts } from './core/calls.js'
+import type { CallParts, RequestOf } from './core/calls.js'
 import type { Client, Connection } from './core/client.js'
 import { ClientUse } from './core/client-use.js'
 import type { Entry } from './core/entry.js'
@@ -316,8 +317,12 @@ export class Keeper {
   }
 
   /** For Keeper's own agent: a call on this session. Services do not need it, and its methods may change. */
-  call<Value>(method: `agent.${string}`, body: unknown, parts?: CallParts): Promise<Value> {
-    return this.#parts.client.control.call(method, body, { ...parts, standing: true })
+  call<M extends Method & `agent.${string}`>(
+    method: M,
+    request: RequestOf<M>,
+    parts?: CallParts<M>,
+  ): Promise<Plain.Responses[M] | undefined> {
+    return this.#parts.client.control.call(method, request, { ...parts, standing: true })
   }
 
   /** Drains, stops, ends running commands, says goodbye and saves the last good values. Never rejects; may be called again. */

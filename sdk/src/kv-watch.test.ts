@@ -8,8 +8,8 @@ function watching() {
   const keeper = { send: (_message: object) => {}, resumesAt: () => 0 }
   const calls: WatchCalls = {
     call: (_method, body, parts) => {
-      keeper.send = (message) => parts?.onPart?.(Buffer.from(kvWatchResponse.encode(message)))
-      keeper.resumesAt = () => (body as () => { startRevision: number })().startRevision
+      keeper.send = (message) => parts?.onPart?.(kvWatchResponse.decode(kvWatchResponse.encode(message)))
+      keeper.resumesAt = () => Number(body().startRevision)
       return new Promise(() => {})
     },
   }

@@ -1,4 +1,4 @@
-import { type KvEvent__Output, kvWatchResponse, toSafe } from '@keeper/proto/wire'
+import { type KvEvent__Output, type KvWatchResponse, type KvWatchResponse__Output, toSafe } from '@keeper/proto/wire'
 import { checkObject, wholeOf } from './arguments.js'
 import type { Control } from './control/control.js'
 import { KeeperClientError } from './errors.js'
@@ -41,10 +41,10 @@ async function* changesOf(
 ): AsyncGenerator<KvChange> {
   checkObject('options', options)
   const { key, rangeEnd } = wireRange(range)
-  const from = { key: key.toString('base64'), rangeEnd: rangeEnd.toString('base64'), prevKv: options.previous === true }
+  const from = { key, rangeEnd, prevKv: options.previous === true }
   let next = wholeOf('fromRevision', options.fromRevision ?? 0)
   let storeEpoch = 0
-  const body = () => ({ ...from, startRevision: next, storeEpoch })
+  const body = () => ({ ...from, startRevision: String(next), storeEpoch: String(storeEpoch) })
   const queue: KvChange[] = []
   while (!closed.aborted) {
     options.signal?.throwIfAborted()
@@ -56,8 +56,9 @@ async function* changesOf(
     let failure: { readonly error: unknown } | undefined
     // A large revision comes in several messages. It waits here for the last one, because a new stream repeats all of it.
     let partial: KvChange[] = []
-    const onPart = (value: Buffer) => {
-      const response = kvWatchResponse.decode(value)
+    const onPart = (part: KvWatchResponse): void => {
+      // It was read from the wire, so every field is set.
+      const response = part as KvWatchResponse__Output
       if (response.created) {
         storeEpoch = toSafe(response.storeEpoch)
         // This message names the newest revision, which a watch of the past has not reached.

@@ -62,7 +62,13 @@ export interface RoleSpec {
   readonly deploy: DeploySpec | undefined
 }
 
-export const roleDefaults = { startMs: 60_000, stopMs: 15_000, hostLostMs: 600_000, watchMs: 600_000 } as const
+export const roleDefaults = {
+  startMs: 60_000,
+  drainMs: 30_000,
+  stopMs: 15_000,
+  hostLostMs: 600_000,
+  watchMs: 600_000,
+} as const
 
 /** As the schema lets it through. A file from before role files had a schema may hold anything. */
 interface RoleFile {

@@ -1,6 +1,6 @@
 import type { ClientFrame__Output, Welcome } from '@keeper/proto'
 import type { CheckedHello } from './hub/hello.js'
-import type { CallHandler } from './stream/calls.js'
+import type { CallHandlers } from './stream/calls.js'
 import type { Session } from './stream/session.js'
 import type { LedgerEntry } from './types.js'
 import type { Masking } from './wire/free-text.js'
@@ -15,7 +15,7 @@ export interface SessionFeature {
   /** Each kind of frame belongs to one feature. */
   readonly frames?: Partial<Record<FrameKind, FrameHandler>>
   /** Calls that it answers, by method. Each method belongs to one feature. */
-  readonly calls?: Readonly<Record<string, CallHandler>>
+  readonly calls?: CallHandlers
   /**
    * A session has a stream here, its first or a later one. Gives the feature's fields of the welcome, which is not sent
    * yet. An error that it throws refuses the session; `ended` follows.

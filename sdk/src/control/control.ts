@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { ClientFrame, ServerFrame__Output } from '@keeper/proto/wire'
+import { type ClientFrame, type Plain, type ServerFrame__Output, Serves } from '@keeper/proto/wire'
 import { checkedJson, checkObject, waitOf, wrong } from '../arguments.js'
-import { type CallParts, type Calls, Serves } from '../core/calls.js'
+import type { Caller, Calls } from '../core/calls.js'
 import { cutReason, type KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
@@ -47,6 +47,7 @@ export interface ControlDeps {
  * the roles that it follows, and calls to the keepers. After each welcome it tells all of it again.
  */
 export class Control {
+  readonly call: Caller = (method, request, parts) => this.#deps.calls.call(method, request, parts)
   readonly lifecycle: Lifecycle
   readonly commands: Commands
   readonly locks: Locks
@@ -58,6 +59,7 @@ export class Control {
   readonly discovery: Discovery
   readonly #deps: ControlDeps
   #serves = false
+  #isTyped = false
   #live = false
   #telling = false
   #toldCommands = ''
@@ -84,7 +86,7 @@ export class Control {
       answer: (ack) => deps.send({ commandAcks: { acks: [ack] } }),
       changed: () => this.#tellLifeSoon(),
     })
-    const call = (method: string, body: unknown, parts?: CallParts) => this.call(method, body, parts)
+    const { call } = this
     const { remembered } = deps
     this.discovery = new Discovery({
       runtime,
@@ -147,15 +149,17 @@ export class Control {
   }
 
   /** A stream was welcomed. */
-  welcomed(serves: string): void {
+  welcomed(bits: string): void {
+    const serves = Number(BigInt.asUintN(31, BigInt(bits)))
     this.#live = true
-    if ((BigInt(serves) & Serves.telemetry) !== 0n) this.#sampler.start()
-    this.#serves = (BigInt(serves) & Serves.control) !== 0n
+    this.#isTyped = (serves & Serves.typed) !== 0
+    if (serves & Serves.telemetry) this.#sampler.start(this.#isTyped)
+    this.#serves = (serves & Serves.control) !== 0
     this.#toldCommands = ''
     this.#tellLife()
     if (this.#serves) this.discovery.welcomed()
     else this.lifecycle.startAlone()
-    this.#deps.calls.welcomed(BigInt(serves))
+    this.#deps.calls.welcomed(serves)
   }
 
   away(): void {
@@ -174,15 +178,10 @@ export class Control {
       this.#deps.holdingChanged()
     }
     for (const command of frame.commands?.commands ?? [])
-      if (command.kind === 'keeper:profile') void this.#profiler.receive(command)
+      if (command.kind === 'keeper:profile') void this.#profiler.receive(command, this.#isTyped)
       else this.#deps.scope.outside(() => this.commands.receive(command))
     for (const result of frame.results?.results ?? []) this.#deps.calls.onResult(result)
     if (frame.presence) this.discovery.receive(frame.presence)
-  }
-
-  /** As `Calls.call`. */
-  call<Value>(method: string, body: unknown, parts?: CallParts): Promise<Value> {
-    return this.#deps.calls.call(method, body, parts)
   }
 
   /** As `Keeper.command`. */
@@ -201,19 +200,21 @@ export class Control {
         throw wrong(`${option}: expected a whole number above 0, got ${String(value)}`)
     const call = newId(this.#deps.runtime)
     const handler = this.#deps.scope.current
-    // A copy, because a repeated call must have the same arguments.
-    const json = checkedJson('args', args)
-    const sent = { id: String(id), call, to, name, args: json === '' ? undefined : JSON.parse(json), atOnce, timeoutMs }
-    // Answers come in numbered parts, because together they may exceed a frame. A repeated call sends them again.
-    const parts: Answer<Result>[][] = []
-    const onPart = (value: Buffer): void => {
-      if (value.length === 0) return
-      const { part, answers } = JSON.parse(value.toString()) as { part: number; answers: Answer<Result>[] }
-      parts.splice(part, Infinity, answers)
+    const sent = {
+      id: String(id),
+      call,
+      ...(typeof to === 'string' ? { target: to, labels: {} } : { labels: { ...to } }),
+      name,
+      argsJson: checkedJson('args', args),
+      atOnce: atOnce ?? 0,
+      timeoutMs: timeoutMs ?? 0,
     }
-    const body = (): object => ({ ...sent, handler: handler?.fence })
+    // Answers come in numbered parts, because together they may exceed a frame. A repeated call sends them again.
+    const parts: (readonly Plain.InstanceAnswer[])[] = []
+    const onPart = ({ part, answers }: Plain.CommandAnswers): void => void parts.splice(part, Infinity, answers)
+    const body = (): Plain.CommandRun => ({ ...sent, handler: handler?.fence })
     await this.call('command.run', body, { ...waitOf(options, limits.commandTimeoutMs), onPart })
-    return parts.flat()
+    return parts.flat().map(answerOf<Result>)
   }
 
   /** The keepers let this process' session end: what it held may have another holder. */
@@ -284,3 +285,10 @@ export class Control {
 }
 
 const newId = (runtime: Runtime): string => Buffer.from(runtime.randomBytes(12)).toString('hex')
+
+const answerOf = <Result>({ instance, state, reason, resultJson }: Plain.InstanceAnswer): Answer<Result> => ({
+  instance,
+  state,
+  ...(reason !== undefined && { reason }),
+  ...(resultJson !== '' && { result: JSON.parse(resultJson) }),
+})

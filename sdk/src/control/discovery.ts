@@ -1,6 +1,6 @@
-import type { ClientFrame, Presence__Output } from '@keeper/proto/wire'
+import type { ClientFrame, Presence__Output, SparseQuestion } from '@keeper/proto/wire'
 import { shown } from '../arguments.js'
-import type { CallParts } from '../core/calls.js'
+import type { Caller } from '../core/calls.js'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
@@ -12,7 +12,7 @@ export interface DiscoveryDeps {
   readonly runtime: Runtime
   readonly log: Logger
   send(frame: ClientFrame): void
-  call(method: string, body: unknown, parts?: CallParts): Promise<unknown>
+  readonly call: Caller
   /** Lists of roles as an earlier run had them. */
   readonly remembered: ReadonlyMap<string, RememberedPeers>
   /** A list that should be remembered has changed. */
@@ -148,14 +148,16 @@ export class Discovery {
     this.#deps.send({ discover: { id, role: list.role, withLoad: list.needsLoad } })
   }
 
-  async #askStrategy(question: object): Promise<readonly Instance[]> {
+  async #askStrategy(question: SparseQuestion): Promise<readonly Instance[]> {
     const { runtime, call } = this.#deps
     const controller = new AbortController()
     const cancel = runtime.setDeadline(limits.strategyTimeoutMs, () =>
       controller.abort(new KeeperClientError('E_TIMEOUT', `no answer within ${limits.strategyTimeoutMs} ms`)),
     )
     try {
-      return (await call('discover.ask', question, { signal: controller.signal })) as readonly Instance[]
+      const { near = {}, except = {} } = question
+      const choice = await call('discover.ask', { ...question, near, except }, { signal: controller.signal })
+      return choice?.instances.map(({ slot, ...rest }) => ({ ...rest, ...(slot && { slot }) })) ?? []
     } finally {
       cancel()
     }

@@ -1,5 +1,6 @@
+import { type Plain, type SparseQuestion, sparseQuestion } from '@keeper/proto/wire'
 import { checkFunction, checkObject, shown, wrong } from '../arguments.js'
-import type { CallParts } from '../core/calls.js'
+import type { Caller } from '../core/calls.js'
 import { cutReason, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Logger } from '../logger.js'
@@ -8,7 +9,7 @@ import type { HandlerScope } from './handler-scope.js'
 import { namesOf } from './pick.js'
 import { checkCron, checkTimeZone } from './schedule.js'
 import { within } from './task.js'
-import type { Ask, Event, Firing, Instance, Strategy } from './types.js'
+import type { Event, Firing, Instance, Strategy } from './types.js'
 
 const kinds = [
   ...['instance.active', 'instance.draining', 'instance.left', 'instance.lost'],
@@ -19,15 +20,9 @@ const kinds = [
 /** An event as it comes: those of a schedule have no more than a time. */
 type Sent = Event & { readonly schedule?: string; readonly atWallMs?: number }
 
-/** What a keeper sends on the open call. */
-interface Message {
-  readonly fault?: string
-  readonly ask?: number
-  readonly question?: Ask & { readonly role: string; readonly strategy: string }
-  readonly task?: string
-  readonly attempt?: number
-  readonly event?: Sent
-}
+/** Handlers get `configs` only with the events that have some. */
+const sentOf = ({ configs, ...rest }: Plain.HandlerEvent): Sent =>
+  ({ ...rest, ...(configs.length > 0 && { configs }) }) as Sent
 
 interface Handler {
   /** What the keepers are told. */
@@ -50,7 +45,7 @@ export interface HandlersDeps {
   readonly runtime: Runtime
   readonly log: Logger
   readonly scope: HandlerScope
-  call(method: string, body: unknown, parts?: CallParts): Promise<unknown>
+  readonly call: Caller
   /** Those of a role that may be picked. */
   choosable(role: string): Promise<readonly Instance[]>
 }
@@ -146,7 +141,7 @@ export class Handlers {
       events: [...this.#handlers].flatMap(({ events }) => events ?? []),
       schedules: [...this.#handlers].flatMap(({ schedules }) => schedules ?? []),
     }
-    const onPart = (value: Buffer) => void this.#receive(JSON.parse(value.toString()) as Message)
+    const onPart = (work: Plain.HandlersWork): void => void this.#receive(work)
     this.#deps.call('handlers.serve', body, { signal, onPart, standing: true }).catch((error: unknown) => {
       if (signal.aborted || (error instanceof KeeperClientError && ['E_STOPPED', 'E_FENCED'].includes(error.code)))
         return
@@ -161,18 +156,20 @@ export class Handlers {
     before.abort(new KeeperClientError('E_STOPPED', 'this process serves others now'))
   }
 
-  async #receive({ fault, ask, question, task, attempt, event }: Message): Promise<void> {
+  async #receive({ fault, ask, task }: Plain.HandlersWork): Promise<void> {
     if (fault !== undefined) this.#deps.log.warn({}, `keeper: ${fault}`)
-    if (ask !== undefined && question) {
-      const answer = await this.#choose(question).catch((error: unknown) => ({ reason: cutReason(messageOf(error)) }))
-      await this.#deps.call('strategy.answer', { id: ask, ...answer }).catch(() => {})
+    if (ask) {
+      const failed = (error: unknown) => ({ names: [], reason: cutReason(messageOf(error)) })
+      const answer = await this.#choose(sparseQuestion(ask.question)).catch(failed)
+      await this.#deps.call('strategy.answer', { id: ask.id, ...answer }).catch(() => {})
     }
-    if (task === undefined || attempt === undefined || !event) return
-    const handling: Promise<void> = this.#handle(task, attempt, event).finally(() => this.#inFlight.delete(handling))
+    if (!task) return
+    const handled = this.#handle(task.task, task.attempt, sentOf(task.event))
+    const handling: Promise<void> = handled.finally(() => this.#inFlight.delete(handling))
     this.#inFlight.add(handling)
   }
 
-  async #choose({ role, strategy: name, ...ask }: NonNullable<Message['question']>): Promise<{ names: string[] }> {
+  async #choose({ role, strategy: name, ...ask }: SparseQuestion): Promise<{ names: string[] }> {
     const strategy = this.#strategies.get(name)
     if (!strategy) throw new Error('this process does not serve it any more')
     const instances = await this.#deps.choosable(role)

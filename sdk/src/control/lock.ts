@@ -45,7 +45,7 @@ export class Locks {
       hasAsked = true
       const { calls, runtime, lease } = this.#deps
       for (;;) {
-        const { epoch } = await calls.call<{ epoch: number }>('lock.acquire', { name }, { signal })
+        const { epoch = 0 } = (await calls.call('lock.acquire', { name }, { signal })) ?? {}
         // After an outage the lock counts only once a heartbeat is confirmed.
         if (runtime.monotonicMs() < lease.aliveUntilMs) return this.#hold(name, epoch, own, done)
         await new Promise<void>((resolve) => runtime.setTimer(limits.confirmEveryMs, resolve))

@@ -1,15 +1,26 @@
-import { type ClientFrame, type Result__Output, toSafe } from '@keeper/proto/wire'
-import { checkedJson } from '../arguments.js'
-import { errorOfStatus, KeeperClientError } from '../errors.js'
+import {
+  type CallForm,
+  type ClientFrame,
+  clientFrame,
+  jsonCalls,
+  type Method,
+  type Plain,
+  type Result__Output,
+  retryableCodes,
+  Serves,
+  toSafe,
+  typedCalls,
+} from '@keeper/proto/wire'
+import { errorOfStatus, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
-import { Outstanding, Pending, type RequestsHost, unavailable } from './outstanding.js'
+import { Outstanding, Pending, type RequestsHost } from './outstanding.js'
 
 /** How a call ends early, and how it is answered in parts. */
-export interface CallParts {
+export interface CallParts<M extends Method> {
   readonly signal?: AbortSignal | undefined
   /** Gets the parts of the answer before the last. */
-  readonly onPart?: (value: Buffer) => void
+  readonly onPart?: (part: Plain.Responses[M]) => void
   /** Bounds each wait for a keeper that accepts the call. Default: no limit. */
   readonly timeoutMs?: number
   /** It stays open by design, so a missing answer says nothing about the keeper. */
@@ -20,15 +31,23 @@ export interface CallParts {
   readonly barrier?: boolean
 }
 
-interface Call extends CallParts {
-  readonly method: string
-  readonly json: () => string
+/** A function gives the request for each attempt. */
+export type RequestOf<M extends Method> = Plain.Requests[M] | (() => Plain.Requests[M])
+
+/** As `Calls.call`. */
+export type Caller = <M extends Method>(
+  method: M,
+  request: RequestOf<M>,
+  parts?: CallParts<M>,
+) => Promise<Plain.Responses[M] | undefined>
+
+interface Call extends Omit<CallParts<Method>, 'onPart'> {
+  readonly method: Method
+  write(form: CallForm): object
+  takePart(form: CallForm, result: Result__Output): void
 }
 
-type PendingCall = Pending<Call, Buffer>
-
-/** Bits of `Welcome.serves`. With `receipts`, a keeper sends a first part as soon as it has accepted a command. */
-export const Serves = { control: 1n, telemetry: 2n, receipts: 4n } as const
+type PendingCall = Pending<Call, Result__Output>
 
 const busy: ReadonlySet<string> = new Set(['E_NO_SPACE', 'E_TOO_MANY', 'E_TIMEOUT', 'E_CONFLICT', 'E_INTERNAL'])
 
@@ -36,10 +55,11 @@ const busy: ReadonlySet<string> = new Set(['E_NO_SPACE', 'E_TOO_MANY', 'E_TIMEOU
 export class Calls {
   readonly #runtime: Runtime
   readonly #host: RequestsHost & { send(frame: ClientFrame): void }
-  readonly #open: Outstanding<Call, Buffer>
+  readonly #open: Outstanding<Call, Result__Output>
   readonly #barriers = new Set<PendingCall>()
   /** What the keeper serves; undefined without a stream. */
-  #serves: bigint | undefined
+  #serves: number | undefined
+  #form: CallForm = typedCalls
 
   constructor(runtime: Runtime, host: RequestsHost & { send(frame: ClientFrame): void }) {
     this.#runtime = runtime
@@ -61,25 +81,32 @@ export class Calls {
     return this.#barriers.size > 0
   }
 
-  /**
-   * `body` may be a function that gives the body for each attempt. Rejects with the keeper's error, the signal's reason,
-   * E_TIMEOUT, E_STOPPED, or E_UNSUPPORTED when the keeper is too old.
-   */
-  call<Value>(method: string, body: unknown, parts: CallParts = {}): Promise<Value> {
-    const bodyOf = (): unknown => (typeof body === 'function' ? body() : body)
+  /** Rejects with the keeper's error, the signal's reason, E_TIMEOUT, E_STOPPED, or E_UNSUPPORTED when the keeper is too old. */
+  call<M extends Method>(
+    method: M,
+    request: RequestOf<M>,
+    parts: CallParts<M> = {},
+  ): Promise<Plain.Responses[M] | undefined> {
+    const write = (form: CallForm): object =>
+      form.writeCall(method, typeof request === 'function' ? request() : request)
+    const takePart = (form: CallForm, result: Result__Output): void => {
+      const part = form.readResult(method, result)
+      if (part) parts.onPart?.(part)
+    }
+    const read = (result: Result__Output): unknown => this.#form.readResult(method, result)
     return new Promise<unknown>((resolve, reject) => {
-      // A keeper ends the stream at a frame that is too large, and the call would be sent again for ever.
-      checkedJson(`the call ${method}`, bodyOf(), limits.sentFrameBytes)
-      const call = new Pending({ ...parts, method, json: () => JSON.stringify(bodyOf()) }, { read, resolve, reject })
+      checkSize(method, () => write(this.#form))
+      const call = new Pending({ ...parts, method, write, takePart }, { read, resolve, reject })
       call.isUrgent = !parts.standing || parts.barrier === true
       const leastMs = this.#serves === undefined ? 0 : limits.receiptMsMin
       this.#open.add(call, { timeoutMs: Math.max(parts.timeoutMs ?? Infinity, leastMs), signal: parts.signal })
       if (parts.barrier) this.#barriers.add(call)
       this.#send(call)
-    }) as Promise<Value>
+    }) as Promise<Plain.Responses[M] | undefined>
   }
 
-  welcomed(serves: bigint): void {
+  welcomed(serves: number): void {
+    this.#form = serves & Serves.typed ? typedCalls : jsonCalls
     this.#serves = serves
     this.#open.served()
     for (const call of this.#open.pending.values()) this.#send(call)
@@ -93,10 +120,11 @@ export class Calls {
     }
   }
 
-  onResult({ id, error, value, more }: Result__Output): void {
+  onResult(result: Result__Output): void {
+    const { id, error, more } = result
     const call = this.#open.pending.get(toSafe(id))
     if (!call) return
-    if (error && (unavailable.has(error.code) || (call.body.insistent && busy.has(error.code)))) {
+    if (error && (retryableCodes.has(error.code) || (call.body.insistent && busy.has(error.code)))) {
       this.#open.startDeadline(call)
       this.#open.retry(call, error.code)
       return
@@ -104,12 +132,12 @@ export class Calls {
     this.#open.served()
     call.sent = more
     if (error) this.#open.fail(call, errorOfStatus(error))
-    else if (!more) this.#open.answer(call, value)
+    else if (!more) this.#open.answer(call, result)
     else {
       call.deadlineMs = Infinity
       call.isUrgent = !call.body.standing
       if (this.#barriers.delete(call)) this.#host.wake()
-      call.body.onPart?.(value)
+      call.body.takePart(this.#form, result)
     }
   }
 
@@ -130,9 +158,18 @@ export class Calls {
     }
     if (!(this.#serves & Serves.receipts)) call.deadlineMs = Infinity
     this.#open.sent(call, this.#runtime.monotonicMs())
-    const { method, json } = call.body
-    this.#host.send({ calls: { calls: [{ id: call.sequence, method, body: Buffer.from(json()) }] } })
+    this.#host.send({ calls: { calls: [{ id: call.sequence, ...call.body.write(this.#form) }] } })
   }
 }
 
-const read = (value: Buffer): unknown => (value.length > 0 ? JSON.parse(value.toString()) : undefined)
+/** A keeper ends the stream at a frame that is too large, and the call would be sent again for ever. */
+function checkSize(method: Method, write: () => object): void {
+  let bytes: number
+  try {
+    bytes = clientFrame.encode({ calls: { calls: [write()] } }).length
+  } catch (cause) {
+    throw new KeeperClientError('E_INVALID_ARGUMENT', `the call ${method}: ${messageOf(cause)}`, {}, { cause })
+  }
+  if (bytes > limits.sentFrameBytes)
+    throw new KeeperClientError('E_TOO_LARGE', `the call ${method} has more than ${limits.sentFrameBytes} bytes`)
+}

@@ -1,3 +1,4 @@
+import { retryableCodes } from '@keeper/proto/wire'
 import type { Wait } from '../arguments.js'
 import { KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
@@ -39,17 +40,6 @@ export class Pending<Body, Answer> {
     this.caller = caller
   }
 }
-
-/** The keeper could not try, or does not know the outcome. Another keeper, or the next leader, may serve the request. */
-export const unavailable: ReadonlySet<string> = new Set([
-  'E_UNAVAILABLE',
-  'E_NOT_LEADER',
-  'E_PROPOSAL_DROPPED',
-  'E_UNCERTAIN',
-  'E_STOPPED',
-  'E_DISK',
-  'E_HALTED',
-])
 
 export interface RequestsHost {
   /** There is something to write. */
@@ -157,7 +147,7 @@ export class Outstanding<Body, Answer> {
       if (request.sentAtMs === before && request.sent) this.#framing.sendAgain(request)
     })
     const now = this.#runtime.monotonicMs()
-    if (!unavailable.has(code) || !request.isUrgent) return
+    if (!retryableCodes.has(code) || !request.isUrgent) return
     this.#refusedSinceMs ??= now
     if (now - this.#refusedSinceMs < limits.moveAfterMs) return
     this.#refusedSinceMs = undefined

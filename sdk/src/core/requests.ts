@@ -1,9 +1,16 @@
-import { type Reply__Output, type Request, type RequestBatch, roughSize, toSafe } from '@keeper/proto/wire'
+import {
+  type Reply__Output,
+  type Request,
+  type RequestBatch,
+  retryableCodes,
+  roughSize,
+  toSafe,
+} from '@keeper/proto/wire'
 import { type Wait, waitOf } from '../arguments.js'
 import { errorOfStatus, KeeperClientError } from '../errors.js'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
-import { type Caller, Outstanding, Pending, type RequestsHost, unavailable } from './outstanding.js'
+import { type Caller, Outstanding, Pending, type RequestsHost } from './outstanding.js'
 import { WriteOrder } from './write-order.js'
 
 /** A request's body as the wire has it, made for this request alone: its sequence is written into it when it is taken up. */
@@ -97,7 +104,7 @@ export class Requests {
     const sequence = toSafe(reply.sequence)
     const pending = this.#open.pending.get(sequence)
     if (!pending) return
-    if (reply.error && (unavailable.has(reply.error.code) || reply.error.code === 'E_TOO_MANY')) {
+    if (reply.error && (retryableCodes.has(reply.error.code) || reply.error.code === 'E_TOO_MANY')) {
       this.#open.retry(pending, reply.error.code)
       return
     }

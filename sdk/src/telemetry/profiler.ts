@@ -1,22 +1,12 @@
-import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
-import type { Command__Output } from '@keeper/proto/wire'
+import { gzipSync } from 'node:zlib'
+import { type Command__Output, type Plain, pprofOf, type Profile as Stacks } from '@keeper/proto/wire'
 import { KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 
-/** Where the main thread spent its time; JSON. */
-export interface Profile {
-  /** Name, file and line of each function. */
-  readonly frames: readonly (readonly [name: string, file: string, line: number])[]
-  /** Frames from the innermost outwards, and microseconds. */
-  readonly stacks: readonly (readonly [readonly number[], number])[]
-  /** In which the process was busy. */
-  readonly samples: number
-  readonly durationMs: number
-  /** The longest time for which profiling held the process. */
-  readonly pauseMs: number
-  /** The stacks have bytes in use in place of microseconds. */
-  readonly heap?: true
+/** Where a process spends its time or memory. */
+export interface Profile extends Stacks {
+  /** The file that it was read from, gzipped. The keepers get it untouched. */
+  readonly pprof?: Buffer
 }
 
 /** Asks for a heap profile in place of a CPU profile. */
@@ -30,7 +20,7 @@ export interface ProfilerDeps {
   /** Absent where profiles are forbidden, or there is nothing to profile. */
   readonly capture: CaptureProfile | undefined
   /** Hands a part of a profile, or an error, to the keepers; resolves when they have it. */
-  readonly sendPart: (part: object) => Promise<unknown>
+  readonly sendPart: (part: Plain.ProfilePart) => Promise<unknown>
 }
 
 interface Request {
@@ -42,7 +32,7 @@ interface Request {
 export class Profiler {
   readonly #deps: ProfilerDeps
   #running:
-    | { readonly packed: Promise<Buffer>; readonly isHeap: boolean; readonly controller: AbortController }
+    | { readonly profile: Promise<Profile>; readonly isHeap: boolean; readonly controller: AbortController }
     | undefined
 
   constructor(deps: ProfilerDeps) {
@@ -50,20 +40,22 @@ export class Profiler {
   }
 
   /** Answers the command `keeper:profile` with a profile or an error. Never rejects. */
-  async receive({ id, payload, cancel }: Command__Output): Promise<void> {
-    if (cancel) return this.stop()
+  async receive(command: Command__Output, takesPprof: boolean): Promise<void> {
+    if (command.cancel) return this.stop()
+    const empty = { id: command.id, data: Buffer.alloc(0), last: false, longPause: false, pauseMs: 0 }
     const { sendPart } = this.#deps
     try {
-      const bytes = await this.#shared(JSON.parse(payload.toString()) as Request)
+      const { pprof, ...profile } = await this.#shared(requestOf(command))
+      const bytes = takesPprof ? (pprof ?? pprofOf(profile)) : gzipSync(JSON.stringify(profile))
       // One part at a time: heartbeats never wait behind a profile.
       for (let at = 0; at < bytes.length; at += limits.profilePartBytes) {
-        const data = bytes.subarray(at, at + limits.profilePartBytes).toString('base64')
-        await sendPart({ id, data, last: at + limits.profilePartBytes >= bytes.length })
+        const end = at + limits.profilePartBytes
+        await sendPart({ ...empty, data: bytes.subarray(at, end), last: end >= bytes.length, pauseMs: profile.pauseMs })
       }
     } catch (error) {
-      const longPause = error instanceof KeeperClientError && error.details.longPause
+      const longPause = error instanceof KeeperClientError && error.details.longPause === true
       // The keeper may have given up already.
-      await sendPart({ id, error: messageOf(error), longPause }).catch(() => {})
+      await sendPart({ ...empty, error: messageOf(error), longPause }).catch(() => {})
     }
   }
 
@@ -72,27 +64,36 @@ export class Profiler {
     this.#running?.controller.abort(new KeeperClientError('E_STOPPED', 'the capture was cancelled'))
   }
 
-  #shared(request: Request): Promise<Buffer> {
+  #shared(request: Request): Promise<Profile> {
     const isHeap = request.heap !== undefined
     if (!this.#running) {
       const controller = new AbortController()
-      const packed = this.#capture(request, controller.signal).finally(() => {
+      const profile = this.#capture(request, controller.signal).finally(() => {
         this.#running = undefined
       })
-      this.#running = { packed, isHeap, controller }
+      this.#running = { profile, isHeap, controller }
     }
     if (this.#running.isHeap !== isHeap) throw refusal(`a ${isHeap ? 'CPU' : 'heap'} profile is running: try again`)
-    return this.#running.packed
+    return this.#running.profile
   }
 
-  async #capture({ seconds, heap }: Request, signal: AbortSignal): Promise<Buffer> {
+  async #capture({ seconds, heap }: Request, signal: AbortSignal): Promise<Profile> {
     const { capture } = this.#deps
     if (!capture) throw refusal('this process forbids profiles, or its program has no pprof address')
     const profile = await capture(Math.min(limits.profileSecondsMax, Math.max(1, seconds)), signal, heap)
     signal.throwIfAborted()
     if (heap && !profile.heap) throw refusal('this program gives no heap profiles')
-    return await promisify(gzip)(JSON.stringify(profile))
+    return profile
   }
 }
 
 const refusal = (message: string) => new KeeperClientError('E_REJECTED', message)
+
+function requestOf({ profile, payload }: Command__Output): Request {
+  // Keepers before 0.8.0 send JSON.
+  if (!profile) return JSON.parse(payload.toString())
+  const { kind, seconds, allowLongPause } = profile
+  if (kind === 'PROFILE_KIND_CPU') return { seconds }
+  if (kind === 'PROFILE_KIND_HEAP') return { seconds, heap: { allowLongPause } }
+  throw refusal('it gives profiles of CPU and heap only: those of goroutines and mutexes need the Go SDK')
+}

@@ -1,7 +1,7 @@
-import type { ClientFrame } from '@keeper/proto/wire'
+import type { ClientFrame, MetricReading, Sample } from '@keeper/proto/wire'
 import { limits } from '../limits.js'
 import type { Runtime } from '../runtime.js'
-import type { Metrics } from './metrics.js'
+import type { Metrics, Reading } from './metrics.js'
 
 /** What the process used since the last call. */
 export interface Usage {
@@ -35,6 +35,7 @@ export class Sampler {
   readonly #deps: SamplerDeps
   #dueAtMs = Number.POSITIVE_INFINITY
   #hasStarted = false
+  #isTyped = false
   /** The longest stall between the last sample and a new connection, which the stall may have caused. */
   #unsentStallMs = 0
 
@@ -43,7 +44,8 @@ export class Sampler {
   }
 
   /** A keeper is there that takes samples. The first one follows soon, at a time of its own for each process. */
-  start(): void {
+  start(isTyped: boolean): void {
+    this.#isTyped = isTyped
     this.stop()
     const { runtime, takeUsage } = this.#deps
     if (!takeUsage) return
@@ -75,7 +77,6 @@ export class Sampler {
     const stallMs = Math.max(usage.stallMs ?? 0, this.#unsentStallMs)
     this.#unsentStallMs = 0
     const readings = await metrics.read()
-    const text = JSON.stringify(readings)
     send({
       telemetry: {
         list: [
@@ -84,10 +85,22 @@ export class Sampler {
             rssBytes,
             lagUs: microseconds(lagMs),
             ...(stallMs > 0 && { stallUs: microseconds(stallMs), stallAgoMs: Math.round(usage.stallAgoMs ?? 0) }),
-            ...(text !== '{}' && text.length <= limits.sampleBytesMax && { metrics: Buffer.from(text) }),
+            ...(this.#isTyped ? { readings: Object.entries(readings).map(readingOf) } : asJson(readings)),
           },
         ],
       },
     })
   }
+}
+
+function readingOf([name, reading]: [string, Reading]): MetricReading {
+  if (!('buckets' in reading)) return { name, ...reading }
+  const buckets = reading.buckets.map(([bound, count]) => ({ upperBound: bound ?? Infinity, count }))
+  return { name, histogram: { buckets } }
+}
+
+/** For keepers before 0.8.0. */
+function asJson(readings: Record<string, Reading>): Sample {
+  const text = JSON.stringify(readings)
+  return text !== '{}' && text.length <= limits.sampleBytesMax ? { metrics: Buffer.from(text) } : {}
 }

@@ -1,4 +1,4 @@
-import type { Call__Output, Result } from '@keeper/proto/wire'
+import { type Call__Output, type Method, methodOf, type Plain, type Result, typedCalls } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
 import { keeperLimits } from './keeper-limits.js'
 import type { Peer } from './memory-transport.js'
@@ -6,19 +6,18 @@ import type { Process } from './processes.js'
 import { statusOf, unsupported } from './refusals.js'
 
 /** A call of a process that is not answered yet. */
-export interface OpenCall<Body> {
+export interface OpenCall<M extends Method> {
   readonly process: Process
-  readonly body: Body
+  readonly body: Plain.Requests[M]
   /** Aborts when the process cancels it, or its stream ends. */
   readonly signal: AbortSignal
   /** Sends a part of the answer. */
-  send(part: Uint8Array): void
+  send(part: Plain.Responses[M]): void
 }
 
-/** By method. Each names the body that the SDK sends; its result is sent as JSON. */
-export type Methods = Readonly<Record<string, (call: OpenCall<never>) => unknown>>
+type Serve<M extends Method> = (call: OpenCall<M>) => Promise<Plain.Responses[M]> | Promise<void> | void
 
-export const jsonOf = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? '')
+export type Methods = { readonly [M in Method]?: Serve<M> }
 
 /** The calls of one stream. */
 export class MemoryCalls {
@@ -31,22 +30,29 @@ export class MemoryCalls {
     this.#peer = peer
   }
 
-  async take(process: Process, { id, method, body, cancel }: Call__Output): Promise<void> {
+  async take(process: Process, call: Call__Output): Promise<void> {
+    const { id, cancel } = call
     if (cancel) return this.#cancel(id)
     const controller = new AbortController()
     const { signal } = controller
     const tell = (result: Result): void => {
       if (!signal.aborted) this.#peer.send({ results: { results: [{ id, ...result }] } })
     }
-    const send = (part: Uint8Array): void => tell({ value: Buffer.from(part), more: true })
+    const answer = async <M extends Method>(method: M): Promise<void> => {
+      const serve: Serve<M> | undefined = this.#methods[method]
+      if (!serve) throw unsupported(`the call ${method}`)
+      const send = (part: Plain.Responses[M]): void => tell({ ...typedCalls.writeResult(method, part), more: true })
+      const response = await serve({ process, body: typedCalls.readCall(method, call), signal, send })
+      tell(typedCalls.writeResult(method, response ?? undefined))
+    }
     try {
       const { callsInFlightMax } = keeperLimits
       if (this.#open.size >= callsInFlightMax)
         throw new KeeperClientError('E_TOO_MANY', `a process has at most ${callsInFlightMax} calls in flight`)
-      const serve = this.#methods[method]
-      if (!serve) throw unsupported(`the call ${method}`)
+      const method = methodOf(call)
+      if (!method) throw unsupported('this call')
       this.#open.set(id, controller)
-      tell({ value: jsonOf(await serve({ process, body: JSON.parse(body.toString()) as never, signal, send })) })
+      await answer(method)
     } catch (error) {
       tell({ error: statusOf(error) })
     } finally {

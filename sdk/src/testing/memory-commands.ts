@@ -1,10 +1,10 @@
+import type { Plain } from '@keeper/proto/wire'
 import { shown, wrong } from '../arguments.js'
-import type { Fence } from '../control/handler-scope.js'
 import type { Answer, Labels } from '../control/types.js'
 import { KeeperClientError } from '../errors.js'
 import type { Deliveries } from './deliveries.js'
 import { keeperLimits } from './keeper-limits.js'
-import { jsonOf, type OpenCall } from './memory-calls.js'
+import type { OpenCall } from './memory-calls.js'
 import type { MemoryEvents } from './memory-events.js'
 import type { Process, Processes } from './processes.js'
 import { matcherOf } from './targets.js'
@@ -13,18 +13,7 @@ import type { Timers } from './timers.js'
 /** What a test answers to a command: answers, or a function that makes them of the arguments. */
 export type Reply = readonly Answer[] | ((args: unknown, to: string | Labels) => readonly Answer[])
 
-/** The body of `command.run`. */
-interface Request {
-  readonly id: string
-  /** The same when the SDK repeats the call on a new stream. */
-  readonly call: string
-  readonly to: string | Labels
-  readonly name: string
-  readonly args?: unknown
-  readonly atOnce?: number
-  readonly timeoutMs?: number
-  readonly handler?: Fence
-}
+type Request = Plain.CommandRun
 
 /** A command, over all attempts under its id. */
 interface Command {
@@ -59,15 +48,20 @@ export class MemoryCommands {
   }
 
   /** Serves `command.run`. */
-  async run({ process, body, send }: OpenCall<Request>): Promise<void> {
+  async run({ process, body, send }: OpenCall<'command.run'>): Promise<void> {
     if (this.#commands.get(body.id)?.call !== body.call) this.#spend(process)
     if (body.handler) this.#deps.events.checkFence(process, body.handler)
     checkRequest(body)
-    const isTarget = matcherOf(body.to)
+    const to = body.target ?? body.labels
+    const isTarget = matcherOf(to)
     const command = this.#commandOf(body)
     const reply = this.replies.get(body.name)
-    const tell = (answers: readonly Answer[]): void => send(jsonOf({ part: 0, answers }))
-    if (reply) return tell(typeof reply === 'function' ? reply(body.args, body.to) : reply)
+    const tell = (answers: readonly Answer[]): void =>
+      send({ part: 0, answers: answers.map((one) => ({ ...one, resultJson: jsonOf(one.result) })) })
+    if (reply)
+      return tell(
+        typeof reply === 'function' ? reply(body.argsJson ? JSON.parse(body.argsJson) : undefined, to) : reply,
+      )
     // This first part is the receipt: the command is accepted.
     tell([])
     if (!command.running && command.call !== body.call)
@@ -82,11 +76,17 @@ export class MemoryCommands {
   send(process: Process, name: string, given: unknown): Promise<Answer> {
     // No process can choose this id, because it has a space.
     const id = `test ${++this.#sent}/1`
-    return this.#deps.deliveries.ask(process, { id, name, args: argsOf(given), timeoutMs: 0, checksSchema: false })
+    return this.#deps.deliveries.ask(process, {
+      id,
+      name,
+      args: checkedArgs(jsonOf(given)),
+      timeoutMs: 0,
+      checksSchema: false,
+    })
   }
 
-  #commandOf({ id, name, args: given }: Request): Command {
-    const args = argsOf(given)
+  #commandOf({ id, name, argsJson }: Request): Command {
+    const args = checkedArgs(argsJson)
     const command: Command = this.#commands.get(id) ?? { name, args, attempt: 0, call: '', answers: new Map() }
     // Other arguments may correct a command that failed somewhere.
     const answers = [...command.answers.values()]
@@ -104,7 +104,7 @@ export class MemoryCommands {
   async #attempt(command: Command, request: Request, targets: readonly Process[]): Promise<void> {
     const { name, args, answers } = command
     const { commandsAtOnceMax, commandTimeoutMs } = keeperLimits
-    const { atOnce = commandsAtOnceMax, timeoutMs = commandTimeoutMs } = request
+    const [atOnce, timeoutMs] = [request.atOnce || commandsAtOnceMax, request.timeoutMs || commandTimeoutMs]
     const delivery = { id: `${request.id}/${++command.attempt}`, name, args, timeoutMs, checksSchema: true }
     command.call = request.call
     for (const [path, { state }] of answers) if (state !== 'done') answers.delete(path)
@@ -127,7 +127,7 @@ export class MemoryCommands {
   }
 }
 
-function checkRequest({ id, name, atOnce = 0, timeoutMs = 0 }: Request): void {
+function checkRequest({ id, name, atOnce, timeoutMs }: Request): void {
   for (const [what, text] of Object.entries({ id, command: name }))
     if (!/^[\w.:-]{1,128}$/.test(text))
       throw wrong(`${what} ${shown(text)}: expected 1 to 128 letters, digits, "_", "-", "." or ":"`)
@@ -135,9 +135,10 @@ function checkRequest({ id, name, atOnce = 0, timeoutMs = 0 }: Request): void {
   if (Math.max(atOnce, timeoutMs) > 2 ** 31) throw wrong('atOnce and timeoutMs are at most 2^31')
 }
 
-function argsOf(given: unknown): string {
-  const json = jsonOf(given)
-  if (json.length > keeperLimits.commandBytesMax)
+const jsonOf = (value: unknown): string => JSON.stringify(value) ?? ''
+
+function checkedArgs(json: string): string {
+  if (Buffer.byteLength(json) > keeperLimits.commandBytesMax)
     throw new KeeperClientError('E_TOO_LARGE', `the arguments have more than ${keeperLimits.commandBytesMax} bytes`)
-  return json.toString()
+  return json
 }

@@ -1,3 +1,4 @@
+import type { Plain } from '@keeper/proto/wire'
 import type { Fence } from '../control/handler-scope.js'
 import type { Event } from '../control/types.js'
 import { KeeperClientError } from '../errors.js'
@@ -7,12 +8,6 @@ import type { OpenCall } from './memory-calls.js'
 import type { Process, Processes } from './processes.js'
 import type { Served, Serving } from './serving.js'
 import type { Timers } from './timers.js'
-
-/** The body of `handlers.done`. */
-export interface Done extends Fence {
-  /** Why the handler failed. */
-  readonly reason?: string
-}
 
 /** The event of one subject that one role has to handle. */
 interface Task {
@@ -37,7 +32,7 @@ const minuteMs = 60_000
 const awaitedPauseMsMax = 4_000
 
 /** Whether a process has a handler for an event. */
-export const handles = ({ events }: Pick<Served, 'events'>, event: Pick<Event, 'kind' | 'role'>): boolean =>
+export const handles = ({ events }: Pick<Served, 'events'>, event: Plain.EventFilter): boolean =>
   events.some(({ kind, role = event.role }) => kind === event.kind && role === event.role)
 
 /** Gives each event to one process of each role that handles it, until a handler has resolved. */
@@ -61,7 +56,7 @@ export class MemoryEvents {
   }
 
   /** A process has said what it serves. Its new call gets the tasks that it has not finished. */
-  serves({ process, body }: OpenCall<Served>): void {
+  serves({ process, body }: OpenCall<'handlers.serve'>): void {
     const before = this.#handled.get(process.role) ?? []
     this.#handled.set(process.role, [...before, ...body.events.filter((one) => !handles({ events: before }, one))])
     for (const task of this.#tasks.values()) if (task.process === process) this.#send(task)
@@ -72,7 +67,7 @@ export class MemoryEvents {
     this.#handled.clear()
   }
 
-  done(process: Process, { task: path, attempt, reason }: Done): void {
+  done(process: Process, { task: path, attempt, reason }: Plain.HandlersDone): void {
     const task = this.#tasks.get(path)
     if (task?.process === process && task.attempt === attempt) this.#finish(task, reason)
   }
@@ -126,8 +121,8 @@ export class MemoryEvents {
   }
 
   /** Processes that are not stopped: active ones first, then by how long they have served. */
-  #candidates(): OpenCall<Served>[] {
-    const isIdle = ({ process }: OpenCall<Served>): number => Number(process.state !== 'active')
+  #candidates(): OpenCall<'handlers.serve'>[] {
+    const isIdle = ({ process }: OpenCall<'handlers.serve'>): number => Number(process.state !== 'active')
     const running = this.#serving.all().filter(({ process }) => !process.isStopped)
     return running.sort((a, b) => isIdle(a) - isIdle(b))
   }
@@ -170,7 +165,7 @@ export class MemoryEvents {
   }
 
   #send({ process, path, attempt, event }: Task): void {
-    if (process) this.#serving.tell(process, { task: path, attempt, event })
+    if (process) this.#serving.tell(process, { task: { task: path, attempt, event: { configs: [], ...event } } })
   }
 
   #finish(task: Task, reason: string | undefined): void {

@@ -1,22 +1,22 @@
 import type { ClientFrame__Output, Hello__Output } from '@keeper/proto/wire'
-import { Serves } from '../core/calls.js'
+import { Serves } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
 import { Deliveries } from './deliveries.js'
 import { Idle } from './idle.js'
 import { keeperLimits } from './keeper-limits.js'
-import { MemoryCalls, type Methods, type OpenCall } from './memory-calls.js'
+import { MemoryCalls, type Methods } from './memory-calls.js'
 import { MemoryCommands } from './memory-commands.js'
 import { MemoryConfigs, type TestAck } from './memory-configs.js'
-import { type Done, MemoryEvents } from './memory-events.js'
+import { MemoryEvents } from './memory-events.js'
 import { MemoryKv } from './memory-kv.js'
 import { MemoryLocks } from './memory-locks.js'
 import { MemoryPresence } from './memory-presence.js'
 import { MemorySlots } from './memory-slots.js'
-import { type Choice, MemoryStrategies, type Question } from './memory-strategies.js'
+import { MemoryStrategies } from './memory-strategies.js'
 import type { Peer, PeerHandler } from './memory-transport.js'
 import { type Process, Processes } from './processes.js'
 import { statusOf } from './refusals.js'
-import { type Served, Serving } from './serving.js'
+import { Serving } from './serving.js'
 import { Timers } from './timers.js'
 
 /** One keeper's side of the session protocol, in memory. It connects the parts and hands each frame to its part. */
@@ -44,14 +44,14 @@ export class MemoryKeeper {
     'kv.watch': (call) => this.#kv.watch(call),
     // Every list has the change already, and no request is in flight between the processes of a test.
     'life.hidden': () => {},
-    'handlers.serve': async (call: OpenCall<Served>) => {
+    'handlers.serve': async (call) => {
       const replaced = this.#serving.open(call)
       this.events.serves(call)
       await replaced
     },
-    'handlers.done': ({ process, body }: OpenCall<Done>) => this.events.done(process, body),
-    'strategy.answer': ({ body }: OpenCall<Choice>) => this.#strategies.answered(body),
-    'discover.ask': ({ body }: OpenCall<Question>) => this.#strategies.choose(body),
+    'handlers.done': ({ process, body }) => this.events.done(process, body),
+    'strategy.answer': ({ body }) => this.#strategies.answered(body),
+    'discover.ask': async ({ body }) => ({ instances: await this.#strategies.choose(body) }),
   }
 
   /** As `MemoryConfigs.publish`. */
@@ -128,7 +128,7 @@ export class MemoryKeeper {
     const session = { sessionId, attachment: 1, resumed: given === sessionId, ttlMs }
     const heartbeatIntervalMs = Math.floor(Math.min(keeperLimits.heartbeatIntervalMs, ttlMs / 3))
     const place = { clusterId: 'test', memberName: 'test', storeEpoch: 1, revision: this.configs.revision }
-    const serves = String(Serves.control | Serves.receipts)
+    const serves = String(Serves.control | Serves.receipts | Serves.typed)
     this.configs.attach(process, peer)
     this.configs.subscribe(process, { names, held, cancel: [] }, (answer) =>
       peer.send({ welcome: { ...session, ...place, ...answer, serves, heartbeatIntervalMs, reconnectDelayMs: 100 } }),

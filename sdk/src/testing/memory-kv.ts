@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { kvWatchResponse, type Reply, type Request__Output, type RequestBatch__Output } from '@keeper/proto/wire'
+import type { Reply, Request__Output, RequestBatch__Output } from '@keeper/proto/wire'
 import { wrong } from '../arguments.js'
 import { KeeperClientError } from '../errors.js'
 import type { CancelTimer } from '../runtime.js'
@@ -10,14 +10,6 @@ import type { Process } from './processes.js'
 import { statusOf, unsupported } from './refusals.js'
 import type { Timers } from './timers.js'
 import { readRange, runTxn } from './transaction.js'
-
-/** The body of `kv.watch`. Keys are base64. */
-interface WatchRequest {
-  readonly key: string
-  readonly rangeEnd: string
-  readonly startRevision: number
-  readonly prevKv: boolean
-}
 
 interface Lease {
   readonly ttlSeconds: number
@@ -55,19 +47,18 @@ export class MemoryKv {
   }
 
   /** Serves `kv.watch`. Rejects E_FUTURE_REVISION. */
-  async watch({ body, signal, send }: OpenCall<WatchRequest>): Promise<void> {
+  async watch({ body, signal, send }: OpenCall<'kv.watch'>): Promise<void> {
     const space = this.#space
-    const span = { key: Buffer.from(body.key, 'base64'), rangeEnd: Buffer.from(body.rangeEnd, 'base64') }
-    let next = body.startRevision || space.revision + 1
+    let next = Number(body.startRevision) || space.revision + 1
     if (next > space.revision + 1)
       throw new KeeperClientError('E_FUTURE_REVISION', `there is no r${next - 1} yet, only r${space.revision}`)
     const tell = (): void => {
-      const news = space.since(next).filter(({ kv }) => contains(span, kv.key))
+      const news = space.since(next).filter(({ kv }) => contains(body, kv.key))
       const events = body.prevKv ? news : news.map((change) => ({ ...change, prevKv: null }))
       next = space.revision + 1
-      if (events.length > 0) send(kvWatchResponse.encode({ events, revision: space.revision }))
+      if (events.length > 0) send({ events, revision: space.revision })
     }
-    send(kvWatchResponse.encode({ created: true, storeEpoch: 1, revision: space.revision }))
+    send({ created: true, storeEpoch: 1, revision: space.revision })
     tell()
     this.#watchers.add(tell)
     this.#armAll()

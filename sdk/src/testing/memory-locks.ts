@@ -12,7 +12,7 @@ export class MemoryLocks {
   }
 
   /** A holder gets its epoch again, because an answer may have been lost. */
-  acquire({ process, body: { name }, signal }: OpenCall<{ name: string }>): Promise<{ epoch: number }> {
+  acquire({ process, body: { name }, signal }: OpenCall<'lock.acquire'>): Promise<{ epoch: number }> {
     checkLockName(name)
     return this.#processes.until(() => {
       signal.throwIfAborted()
@@ -26,7 +26,7 @@ export class MemoryLocks {
   }
 
   /** Epoch 0 stands for any hold of the process. */
-  release({ process, body: { name, epoch } }: OpenCall<{ name: string; epoch: number }>): void {
+  release({ process, body: { name, epoch } }: OpenCall<'lock.release'>): void {
     const holder = this.#holders.get(name)
     if (holder?.process === process && [0, holder.epoch].includes(epoch)) this.#holders.delete(name)
   }

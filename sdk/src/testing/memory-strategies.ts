@@ -1,3 +1,4 @@
+import type { Plain } from '@keeper/proto/wire'
 import type { Instance } from '../control/types.js'
 import { KeeperClientError } from '../errors.js'
 import { keeperLimits } from './keeper-limits.js'
@@ -6,19 +7,8 @@ import type { Process } from './processes.js'
 import type { Serving } from './serving.js'
 import type { Timers } from './timers.js'
 
-/** The body of `discover.ask`. */
-export interface Question {
-  readonly role: string
-  readonly strategy: string
-  readonly count: number
-}
-
-/** The body of `strategy.answer`. */
-export interface Choice {
-  readonly id: number
-  readonly names?: readonly string[]
-  readonly reason?: string
-}
+type Question = Plain.StrategyQuestion
+type Choice = Plain.StrategyAnswer
 
 /** Asks the processes that serve a named strategy, in turn. */
 export class MemoryStrategies {
@@ -39,7 +29,7 @@ export class MemoryStrategies {
     const { role, strategy, count } = question
     const id = ++this.#ids
     const { names, reason } = await this.#ask(this.#serverOf(strategy, id), id, question)
-    if (!names) throw new KeeperClientError('E_STRATEGY', `strategy ${strategy}: ${reason}`)
+    if (reason !== undefined) throw new KeeperClientError('E_STRATEGY', `strategy ${strategy}: ${reason}`)
     const byName = new Map(this.#presence.list(role).map(({ instance }) => [instance.name, instance]))
     return names.slice(0, count).flatMap((name) => byName.get(name) ?? [])
   }
@@ -66,7 +56,7 @@ export class MemoryStrategies {
         cancel()
         resolve(choice)
       })
-      this.#serving.tell(process, { ask: id, question })
+      this.#serving.tell(process, { ask: { id, question } })
     }).finally(() => this.#open.delete(id))
   }
 }

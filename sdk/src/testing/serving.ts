@@ -1,23 +1,20 @@
 import { once } from 'node:events'
+import type { Plain } from '@keeper/proto/wire'
 import { KeeperClientError } from '../errors.js'
 import { keeperLimits } from './keeper-limits.js'
-import { jsonOf, type OpenCall } from './memory-calls.js'
+import type { OpenCall } from './memory-calls.js'
 import type { Process } from './processes.js'
 
 /** What a process says in `handlers.serve`. */
-export interface Served {
-  readonly strategies: readonly string[]
-  readonly events: readonly { readonly kind: string; readonly role?: string }[]
-  readonly schedules: readonly { readonly cron: string; readonly timeZone: string }[]
-}
+export type Served = Plain.HandlersServe
 
 /** The open calls by which processes get their events and the questions for their strategies. */
 export class Serving {
   /** The newest call of each process; the process that has served longest comes first. */
-  readonly #calls = new Map<Process, OpenCall<Served>>()
+  readonly #calls = new Map<Process, OpenCall<'handlers.serve'>>()
 
   /** Serves `handlers.serve` until the process replaces the call. Throws E_TOO_MANY. */
-  open(call: OpenCall<Served>): Promise<unknown> {
+  open(call: OpenCall<'handlers.serve'>): Promise<unknown> {
     const { strategies, events, schedules } = call.body
     const most = keeperLimits.handlersPerProcessMax
     if (strategies.length + events.length + schedules.length > most)
@@ -27,12 +24,12 @@ export class Serving {
   }
 
   /** Of processes that have a session, with or without a stream. */
-  all(): OpenCall<Served>[] {
+  all(): OpenCall<'handlers.serve'>[] {
     return [...this.#calls.values()].filter(({ process }) => !process.ended)
   }
 
   /** Without a stream the message is lost. */
-  tell(process: Process, message: object): void {
-    this.#calls.get(process)?.send(jsonOf(message))
+  tell(process: Process, work: Plain.HandlersWork): void {
+    this.#calls.get(process)?.send(work)
   }
 }

@@ -1,20 +1,11 @@
 import { gunzipSync, gzipSync } from 'node:zlib'
+import type { Profile } from '@keeper/proto/wire'
 import { KeeperError } from '../errors.js'
 import { limits } from '../limits.js'
 
-/** A profile as the SDK sends it: see ProcessProfile in telemetry.proto. */
-export interface Profile {
-  readonly frames: readonly (readonly [name: string, file: string, line: number])[]
-  /** Frames from the innermost outwards, and microseconds. */
-  readonly stacks: readonly (readonly [readonly number[], number])[]
-  readonly samples: number
-  readonly durationMs: number
-  readonly pauseMs: number
-  /** The stacks have bytes in use in place of microseconds. */
-  readonly heap?: true
-}
+export type { Profile }
 
-/** A profile as it travels: gzipped JSON. */
+/** A profile as clients get it: see ProcessProfile in telemetry.proto. */
 export const packProfile = (profile: Profile): Buffer => gzipSync(JSON.stringify(profile))
 
 /** Throws E_INVALID_ARGUMENT for anything but a packed profile within the limits. */
@@ -26,8 +17,11 @@ export function unpackProfile(packed: Uint8Array): Profile {
   } catch {
     // Every cause has the same remedy.
   }
-  throw new KeeperError('E_INVALID_ARGUMENT', 'the profile is malformed or too large')
+  throw malformed()
 }
+
+export const malformed = (): KeeperError =>
+  new KeeperError('E_INVALID_ARGUMENT', 'the profile is malformed or too large')
 
 const isAmount = (value: number): boolean => Number.isFinite(value) && value >= 0
 
@@ -63,6 +57,7 @@ export function addProfiles(profiles: readonly Profile[]): AddedProfile {
     durationMs: sum(({ durationMs }) => durationMs),
     pauseMs: Math.max(...profiles.map(({ pauseMs }) => pauseMs)),
     ...(profiles[0]?.heap && { heap: true }),
+    ...(profiles[0]?.kind && { kind: profiles[0].kind }),
     busyMs: stacks.reduce((all, [, us]) => all + us, 0) / 1_000,
   }
 }
@@ -71,20 +66,20 @@ export interface FunctionShare {
   readonly name: string
   readonly file: string
   readonly line: number
-  /** Shares of a core, or bytes of a heap: in the function itself, and with all that it calls. */
+  /** Shares of a core, bytes of a heap, goroutines, or microseconds of waiting: in the function itself, and with all that it calls. */
   readonly self: number
   readonly total: number
 }
 
 /** The dearest first. */
-export function functionsOf({ frames, stacks, durationMs, heap }: AddedProfile): FunctionShare[] {
+export function functionsOf({ frames, stacks, durationMs, heap, kind }: AddedProfile): FunctionShare[] {
   const self = new Float64Array(frames.length)
   const total = new Float64Array(frames.length)
   for (const [stack, us] of stacks) {
     self[stack[0] ?? 0] = (self[stack[0] ?? 0] ?? 0) + us
     for (const frame of new Set(stack)) total[frame] = (total[frame] ?? 0) + us
   }
-  const unit = heap ? 1 : Math.max(1, durationMs * 1_000)
+  const unit = heap || kind ? 1 : Math.max(1, durationMs * 1_000)
   return frames
     .map(([name, file, line], at) => ({
       name,

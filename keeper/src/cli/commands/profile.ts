@@ -1,9 +1,9 @@
 import { writeFile } from 'node:fs/promises'
 import type { ProcessProfile__Output, ProfileResponse__Output } from '@keeper/proto'
+import { pprofOf } from '@keeper/proto'
 import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { pprofOf } from '../../base/profile/pprof.js'
 import {
   type AddedProfile,
   addProfiles,

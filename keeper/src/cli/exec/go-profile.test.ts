@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { gzipSync } from 'node:zlib'
+import { pprofOf } from '@keeper/proto'
 import { afterEach, expect, test } from 'vitest'
-import { pprofOf } from '../../base/profile/pprof.js'
 import { addProfiles } from '../../base/profile/profile.js'
 import { goProfile, parsePprof } from './go-profile.js'
 
@@ -24,8 +24,8 @@ test('a profile in pprof is read with functions, places and times', async () => 
     ['encode', 'main.go', 9],
   ]
   const one = { frames, stacks: [[[1, 0], 700_000]], samples: 1, durationMs: 2_000, pauseMs: 0 }
-  const read = await served(200, pprofOf(addProfiles([one])))
-  expect(read).toEqual(one)
+  const pprof = pprofOf(addProfiles([one]))
+  expect(await served(200, pprof)).toEqual({ ...one, pprof })
 })
 
 test.each([

@@ -22,7 +22,7 @@ export async function goProfile(base: URL, seconds: number, signal: AbortSignal,
   if (!response.ok) throw new Error(`${url} answers ${response.status}: does the program import net/http/pprof?`)
   if (!bytes) throw new Error(`${url} gives more than ${bytesMax} bytes`)
   try {
-    return readPprof(bytes)
+    return { ...readPprof(bytes), pprof: bytes }
   } catch (cause) {
     throw new Error(`${url} gives no profile that can be read`, { cause })
   }

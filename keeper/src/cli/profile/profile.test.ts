@@ -1,7 +1,7 @@
 import { gunzipSync } from 'node:zlib'
+import { pprofOf } from '@keeper/proto'
 import { Profile } from 'pprof-format'
 import { expect, test } from 'vitest'
-import { pprofOf } from '../../base/profile/pprof.js'
 import { addProfiles, functionsOf } from '../../base/profile/profile.js'
 import { flameGraph } from './flame-graph.js'
 

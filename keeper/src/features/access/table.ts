@@ -4,6 +4,7 @@
  */
 
 import type * as Wire from '@keeper/proto'
+import type { Plain } from '@keeper/proto'
 import type { Permission } from '../../model/records/access.js'
 import {
   type Asker,
@@ -92,14 +93,15 @@ const discovery = <Request>(roleOf: (request: Request) => string): Rule => ({
   check: (request: Request, asker) => asker.maySome('join') || asker.require('read', roleOf(request)),
 })
 
-const lock: Rule = { needs: ['write'], check: ({ name }: Body, asker) => asker.require('write', `kv:${name}`) }
+const lock: Rule = {
+  needs: ['write'],
+  check: ({ name }: Plain.LockAcquire, asker) => asker.require('write', `kv:${name}`),
+}
 
 const storing: Rule = {
   needs: ['publish', 'write'],
   check: ({ name }: Body, asker) => asker.may('write', `secret:${name}`) || asker.require('publish', `secret:${name}`),
 }
-
-const bytesOf = (base64: unknown): Buffer => Buffer.from(typeof base64 === 'string' ? base64 : '', 'base64')
 
 export const table: Readonly<Record<string, Rule>> = {
   'Health.Check': anyone,
@@ -245,10 +247,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'frame calls': joined,
   subscribe: { ...joined, check: requireAudience },
   request: { needs: ['write', 'read'], check: requireRequest },
-  'call kv.watch': {
-    needs: ['read'],
-    check: ({ key, rangeEnd }: Body, asker) => requireRead({ key: bytesOf(key), rangeEnd: bytesOf(rangeEnd) }, asker),
-  },
+  'call kv.watch': { needs: ['read'], check: requireRead },
   'call agent.follow': { needs: ['agent'] },
   'call agent.report': { needs: ['agent'] },
   'call agent.drain': { needs: ['agent'] },
@@ -261,7 +260,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'call discover.ask': joined,
   'call command.run': {
     needs: ['command'],
-    check: ({ to }: { to?: string }, asker) => requireTarget(asker, 'command', to ?? ''),
+    check: ({ target, labels }: Plain.CommandRun, asker) => requireTarget(asker, 'command', target ?? labels),
   },
   // Each event and each question is checked when it is handed out, so one forbidden handler stops no other.
   'call handlers.serve': joined,

@@ -11,9 +11,9 @@ import type {
   PublishResult__Output,
   SeriesResponse__Output,
 } from '@keeper/proto'
+import { pprofOf } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { pprofOf } from '../../base/profile/pprof.js'
 import { addProfiles, unpackProfile } from '../../base/profile/profile.js'
 import { timelineKinds } from '../../model/records.js'
 import { roleFileName } from '../../model/role.js'

@@ -1,6 +1,5 @@
 import { choosable, chooseAmong, type Instance } from '@keeper/sdk'
 import type { Clock } from '../../base/clock.js'
-import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Presence, PresenceFeed } from './presence.js'
 import type { DiscoverQuestion } from './service.js'
@@ -67,12 +66,3 @@ const peerOf = (role: string, { name, state, labels, addresses, slot, epoch }: P
   load: Math.max(0, (loads[name] ?? 0) - 1) / 20,
   ...(epoch > 0 && { slot: { number: slot, epoch } }),
 })
-
-/** What a process asks a named strategy. Throws E_INVALID_ARGUMENT. */
-export function questionOf(body: Readonly<Record<string, unknown>>): DiscoverQuestion {
-  const { role, strategy, key, count = 0, near, except } = body
-  const isText = [role, strategy, key ?? ''].every((one) => typeof one === 'string')
-  if (!isText || !Number.isSafeInteger(count) || ![near ?? {}, except ?? {}].every((one) => typeof one === 'object'))
-    throw new KeeperError('E_INVALID_ARGUMENT', 'expected a role, a strategy, and what is asked of it')
-  return body as unknown as DiscoverQuestion
-}

@@ -1,5 +1,5 @@
 import type { ProcessView } from '@keeper/proto'
-import { services } from '@keeper/proto'
+import { Serves, services, sparseQuestion } from '@keeper/proto'
 import type { Instance } from '@keeper/sdk'
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
@@ -8,7 +8,7 @@ import type { Session } from '../../session/stream/session.js'
 import type { Feature, Platform } from '../feature.js'
 import { connectCommands } from './commands/commands.js'
 import { runForSession } from './commands/session-command.js'
-import { Discovery, questionOf } from './discover.js'
+import { Discovery } from './discover.js'
 import { DiscoverHttp } from './discover-http.js'
 import { eventQueue } from './handlers/event-queue.js'
 import { Serving } from './handlers/serving.js'
@@ -20,9 +20,6 @@ import { Locks } from './locks.js'
 import { PresenceFeed } from './presence.js'
 import { type DiscoverQuestion, type OperationsContext, operationsService, processViews } from './service.js'
 import { slotController, vacantSlots } from './slots.js'
-
-/** Bits of `Welcome.serves`: control, and receipts of commands. */
-const SERVES = 1 | 4
 
 export interface ControlFeature extends Feature {
   /** The newest figure of `keeper.errors`, 0 to 1, of a process with a stream here. */
@@ -81,19 +78,19 @@ export function controlFeature(platform: Platform, onResume?: OperationsContext[
         discover: (session, frame) => frame.discover && presence.follow(session, frame.discover),
       },
       calls: {
-        'lock.acquire': (session, { name }, { signal }) => locks.acquire(session, String(name), signal),
-        'lock.release': (session, { name, epoch }) => locks.release(session, String(name), Number(epoch)),
+        'lock.acquire': (session, { name }, { signal }) => locks.acquire(session, name, signal),
+        'lock.release': (session, { name, epoch }) => locks.release(session, name, epoch),
         'life.hidden': hidden,
         'command.run': (session, body, stream) =>
           runForSession(platform, session, body, stream, (...handler) => serving.checkHandler(...handler)),
         'handlers.serve': (session, body, stream) => serving.serve(session, body, stream),
         'handlers.done': (session, body) => serving.done(session, body),
         'strategy.answer': (session, body) => strategies.answered(String(session.id), body),
-        'discover.ask': (_session, body) => find(questionOf(body)),
+        'discover.ask': async (_session, question) => ({ instances: await find(sparseQuestion(question)) }),
       },
       opened(session, hello) {
         if (hello.predatesCommands) delivery.refuseFor(session)
-        return { serves: SERVES }
+        return { serves: Serves.control | Serves.receipts }
       },
       writable: (session) => presence.writable(session),
       detached: (session) => lives.detached(session),

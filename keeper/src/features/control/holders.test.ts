@@ -65,14 +65,14 @@ test('a task inside a snapshot reaches the connected handler', async () => {
   const serving = new Serving({ ...actor, access: openGate })
   new Controllers(actor).run(serving)
   const sent = []
-  const stream = { signal: new AbortController().signal, send: (part) => sent.push(JSON.parse(Buffer.from(part))) }
+  const stream = { signal: new AbortController().signal, send: (part) => sent.push(part) }
   const session = { id: 1n, rights: allRights, identity: { cluster: 'push', role: 'job', instance: 'job-0' } }
-  void serving.serve(session, { events: [{ kind: 'host.lost' }] }, stream)
-  await expect.poll(() => serving.tell('1', {})).toBe(true)
+  void serving.serve(session, { strategies: [], events: [{ kind: 'host.lost' }], schedules: [] }, stream)
+  await expect.poll(() => serving.ask('1', {})).toBe(true)
   const task = { v: 1, event: { id: 'e' }, attempt: 1, session: '1' }
   member.silently(() => {
     void transact(actor, { ...bySystem, skipsBarrier: true }, (tx) => tx.set('task', 'push/job/host/h1', task))
     log.flush()
   })
-  expect(sent.at(-1)).toEqual({ task: 'push/job/host/h1', attempt: 1, event: { id: 'e' } })
+  expect(sent.at(-1)).toMatchObject({ task: { task: 'push/job/host/h1', attempt: 1, event: { id: 'e' } } })
 })

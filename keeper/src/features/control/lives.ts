@@ -8,7 +8,7 @@ import { instanceOf, pathOf, readStop, roleOf } from '../../model/process.js'
 import { isControlPaused, readRecords } from '../../model/read.js'
 import type { LifeRecord, LifeStateName, SlotRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE, decodeRecord, recordKey } from '../../model/records.js'
-import { readRole, roleOfFile } from '../../model/role.js'
+import { readRole, roleDefaults, roleOfFile } from '../../model/role.js'
 import type { Member } from '../../node/types.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { allSettled } from '../../runtime/controller.js'
@@ -197,7 +197,9 @@ export class Lives implements Controller {
       slots: slot?.of ?? role.slots ?? 0,
       epoch: slot?.epoch ?? 0,
       keepWhenCutOff: role.whenCutOff === 'keep',
-      ...role.stated,
+      startMs: role.startMs,
+      drainMs: role.stated.drainMs || roleDefaults.drainMs,
+      stopMs: role.stopMs,
     }
   }
 

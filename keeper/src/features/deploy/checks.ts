@@ -29,7 +29,7 @@ function userFault(ability: AbilityRecord, role: string, program: Program): stri
 /** Good for one plan. */
 export class HostChecks {
   /** The trials that this plan needs, by their path. */
-  readonly asked = new Map<string, Program>()
+  readonly asked: Map<string, Program> = new Map()
   readonly ports: PortBook
   readonly #fleet: Fleet
 

@@ -1,6 +1,6 @@
 /** `agent.login`: the login of an artefact, with its secrets. An agent asks for each download, and stores nothing of it. */
 
-import type { LoginAnswer } from '@keeper/agent'
+import type { Plain } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
 import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
@@ -14,8 +14,8 @@ import type { Agent, Deploying } from './types.js'
 export async function loginFor(
   { member, fillSecrets }: Pick<Deploying, 'member' | 'fillSecrets'>,
   { host: name, mayRun }: Agent,
-  { from, login }: Readonly<Record<string, unknown>>,
-): Promise<LoginAnswer> {
+  { from, login }: Plain.AgentLogin,
+): Promise<Plain.AgentLoginAnswer> {
   await member.linearizableRead()
   const { store } = member
   const host = readRecord(store, namespace, 'host', name)?.record
@@ -26,7 +26,7 @@ export async function loginFor(
       [role.program.artefact, role.going].some((one) => one?.from === from && one?.login === login) &&
       (placed.some(({ path }) => roleOf(path) === role.name) || (host && fits(role, name, host))),
   )
-  if (!isGiven || typeof login !== 'string') return { error: `no role that may run on ${name} has this login` }
+  if (!isGiven || login === undefined) return { error: `no role that may run on ${name} has this login` }
   try {
     return { login: fillSecrets(login) }
   } catch (thrown) {

@@ -1,7 +1,6 @@
 /** `agent.follow`: what the keepers want of a host, at first in full and then at each change. */
 
 import type { Following, Inventory, Message, Order, Program } from '@keeper/agent'
-import { encodeText } from '../../base/codec.js'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { hasRecord, readRecord, readRecords } from '../../model/read.js'
@@ -43,16 +42,16 @@ const namesSecrets = ({ kind, kv }: RecordChange): boolean =>
 export async function sendOrders(
   actor: Actor & Pick<DeployOptions, 'masks'>,
   claimant: Agent,
-  { follows, features }: Partial<Record<keyof Following, unknown>>,
-  stream: CallStream,
+  { follows, features }: Following,
+  stream: CallStream<'agent.follow'>,
 ): Promise<void> {
   const { store } = actor.member
   const { host } = claimant
   const { signal } = stream
   // A member that lags behind must not take an agent back to older orders.
   await actor.member.linearizableRead({ signal })
-  const knowsData = Array.isArray(features) && features.includes('data')
-  const masks = Array.isArray(features) && features.includes('secrets') ? actor.masks : undefined
+  const knowsData = features.includes('data')
+  const masks = features.includes('secrets') ? actor.masks : undefined
   // An older agent has taken the place of a newer one.
   if (!knowsData && hasRecord(store, 'ability', host))
     await transact(actor, bySystem, (tx) => tx.set('ability', host, undefined))
@@ -85,11 +84,10 @@ export async function sendOrders(
     if (store.clusterVersion() < placingSince && doubtful.length === 0) againIn(limits.agentAnswerMs)
     const own = [...paths].filter((path) => claimant.mayRun(roleOf(path)))
     const secrets = masks ? own.flatMap((path) => secretsFor(store, masks, host, path)) : []
-    const texts = [...secrets, ...messagesFor(store, claimant, own, new Set(doubtful))].map((message) =>
-      JSON.stringify(knowsData ? message : withoutData(message)),
-    )
-    for (const text of texts) if (!sent.has(text) && !stream.send(encodeText(text))) await stream.writable()
-    sent = new Set(texts)
+    const all = [...secrets, ...messagesFor(store, claimant, own, new Set(doubtful))]
+    const messages = new Map((knowsData ? all : all.map(withoutData)).map((one) => [JSON.stringify(one), one]))
+    for (const [text, message] of messages) if (!sent.has(text) && !stream.send(message)) await stream.writable()
+    sent = new Set(messages.keys())
   }
 }
 

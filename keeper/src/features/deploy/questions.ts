@@ -1,5 +1,5 @@
-import type { Message, Question } from '@keeper/agent'
-import { encodeText } from '../../base/codec.js'
+import type { LogPage, Question } from '@keeper/agent'
+import type { Plain } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { Shares } from '../../base/shares.js'
@@ -8,12 +8,18 @@ import { MemberCall } from '../../runtime/member-call.js'
 import type { CallStream } from '../../session/stream/calls.js'
 import type { Platform } from '../feature.js'
 
-type Reply = Readonly<Record<string, unknown>>
+/** As it travels between members. It is empty when the agent gives none. */
+interface Reply {
+  readonly answer?: LogPage | Plain.AgentUsageMap | true
+  readonly error?: string
+}
+
+type Stream = CallStream<'agent.follow'>
 
 /** Asks agents for what never enters the log: logs and usage. A question goes by the member that has the agent's stream. */
 export class Questions {
   readonly #platform: Platform
-  readonly #streams = new Map<string, CallStream>()
+  readonly #streams = new Map<string, Stream>()
   /** By `host/id`. */
   readonly #waiting = new Map<string, (reply: Reply) => void>()
   /** By host, so that one agent that hangs leaves room for the questions to others. */
@@ -25,13 +31,14 @@ export class Questions {
     this.#call = new MemberCall(platform.member, 'deploy.ask', ({ host, question }) => this.#askHere(host, question))
   }
 
-  attach(host: string, stream: CallStream): void {
+  attach(host: string, stream: Stream): void {
     this.#streams.set(host, stream)
     stream.signal.addEventListener('abort', () => this.#streams.get(host) === stream && this.#streams.delete(host))
   }
 
-  answered(host: string, reply: Reply): void {
-    this.#waiting.get(`${host}/${reply.id}`)?.(reply)
+  answered(host: string, { id, error, logs, usage }: Plain.AgentAnswer): void {
+    const page = logs && { base64: logs.text.toString('base64'), cursor: logs.cursor, more: logs.more }
+    this.#waiting.get(`${host}/${id}`)?.(error === undefined ? { answer: page ?? usage ?? true } : { error })
   }
 
   /** Rejects E_HOST_SILENT, E_TOO_MANY, and E_NOT_FOUND with the agent's words. */
@@ -42,7 +49,7 @@ export class Questions {
         if (asKeeperError(thrown).code === 'E_TOO_MANY') throw thrown
         return {}
       })
-    if (error !== undefined) throw new KeeperError('E_NOT_FOUND', String(error))
+    if (error !== undefined) throw new KeeperError('E_NOT_FOUND', error)
     if (!answer) throw new KeeperError('E_HOST_SILENT', `the agent of ${host} does not answer`)
     return answer as Answer
   }
@@ -65,7 +72,7 @@ export class Questions {
       }
       const cancel = clock.setTimer(limits.agentAnswerMs, () => end({}))
       this.#waiting.set(`${host}/${id}`, end)
-      stream.send(encodeText(JSON.stringify({ ask: { id, question } } satisfies Message)))
+      stream.send({ ask: { id, question } })
     })
   }
 }

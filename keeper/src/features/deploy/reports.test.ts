@@ -26,7 +26,7 @@ test.each([
   const [member] = new SharedLog(systemClock, ['n1']).members
   const actor = { member, clock: systemClock, masks: { of: () => undefined } }
   const report = (from, state: string) =>
-    takeReports(actor, agent, from, { runs: [{ ...nothing, path, generation: 1, state }], fetched: [] })
+    takeReports(actor, agent, from, { runs: [{ ...nothing, path, generation: 1, state }], fetched: [], trials: [] })
   await transact(actor, bySystem, (tx) => {
     tx.set('placement', path, { v: 1, host: 'h1' })
     tx.set('session', '2', { v: 1, attachment: 2 })
@@ -48,7 +48,7 @@ test('a reported exit frees the slot of that session alone, also after its name 
   })
   const holdersAfter = async (session: string) => {
     const run = { ...nothing, path, generation: 1, state: 'backoff', ended: { session, wasAsked: false, reason: '' } }
-    await takeReports(actor, agent, { id: 2n, attachment: 1 }, { runs: [run], fetched: [] })
+    await takeReports(actor, agent, { id: 2n, attachment: 1 }, { runs: [run], fetched: [], trials: [] })
     return [0, 1].map((number) => readRecord(member.store, 'default', 'slot', `push/room/${number}`).record.session)
   }
   expect(await holdersAfter('9')).toEqual(['7', '9'])

@@ -1,7 +1,8 @@
 /** `agent.report` and `agent.drain`. An agent is heard only about the names that are placed on its own host. */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Ability, Fetched, JobReport, JobResult, Report, RunState } from '@keeper/agent'
+import type { Report } from '@keeper/agent'
+import type { Plain } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
@@ -19,10 +20,8 @@ import { maskFreeText } from '../../session/wire/free-text.js'
 import type { StoreReader } from '../../store/types.js'
 import { writeJobRuns } from './job-runs.js'
 import { maskedReport, maskOfName } from './masking.js'
-import { isAbility, isTrialResult, writeAbility, writeResults } from './trials.js'
+import { writeAbility, writeResults } from './trials.js'
 import type { Agent, DeployOptions } from './types.js'
-
-type Body = Readonly<Record<string, unknown>>
 
 const isPlacedOn = (store: StoreReader, host: string, path: string): boolean =>
   readRecord(store, namespace, 'placement', path)?.record.host === host
@@ -32,16 +31,14 @@ export async function takeReports(
   actor: Actor & Pick<DeployOptions, 'masks'>,
   agent: Agent,
   from: Pick<Session, 'id' | 'attachment'>,
-  body: Body,
-): Promise<true> {
+  { ability, ...given }: Plain.AgentReport,
+): Promise<void> {
   const { host } = agent
-  const said = {
-    runs: [...new Map(listOf(body.runs, isReport).map((report) => [report.path, report])).values()],
-    fetched: listOf(body.fetched, isFetched),
-    trials: listOf(body.trials ?? [], isTrialResult),
-  }
-  const ability = body.ability as Ability | undefined
-  if (ability !== undefined && !isAbility(ability)) throw invalid()
+  const isWithinLimits =
+    [given.runs, given.fetched, given.trials].every(isSmall) &&
+    JSON.stringify(ability ?? {}).length <= limits.abilityBytesMax
+  if (!isWithinLimits || !given.runs.every(({ credential }) => /^(?:[0-9a-f]{64})?$/.test(credential))) throw invalid()
+  const said = { ...given, runs: [...new Map(given.runs.map((report) => [report.path, report])).values()] }
   await transact(actor, bySystem, (tx) => {
     // A report that waited at another keeper must not replace a newer one, because an agent sends each report once.
     if (tx.get('session', String(from.id))?.attachment !== from.attachment)
@@ -55,7 +52,6 @@ export async function takeReports(
     if (ability && tx.store.clusterVersion() >= placingSince)
       writeAbility(tx, agent, ability, actor.member.status().identity.storeEpoch)
   })
-  return true
 }
 
 /** Undefined removes the name. */
@@ -143,15 +139,14 @@ function endSlotOf(tx: Tx, path: string, session: string): void {
 export async function drain(
   actor: Actor & Pick<DeployOptions, 'masks'>,
   { host, mayRun }: Agent,
-  body: Body,
+  { path, session, why }: Plain.AgentDrain,
   signal: AbortSignal,
 ): Promise<void> {
-  const [path, session] = [String(body.path), String(body.session)]
   const isDrained = (tx: Tx): boolean => {
     const life = readRecord(tx.store, namespace, 'life', path)?.record
     if (life?.session !== session || !isPlacedOn(tx.store, host, path) || !mayRun(roleOf(path))) return true
     if (readRecord(tx.store, namespace, 'stopped', path)) return life.state === 'standby' || life.state === 'joined'
-    const said = { why: String(body.why) }
+    const said = { why }
     maskFreeText(said, () => maskOfName(tx.store, actor.masks, host, path))
     const reason = said.why.slice(0, limits.reasonBytesMax)
     const stop = { v: 1, author: `agent ${host}`, reason, wallMs: tx.wallMs, byAgent: true } as const
@@ -167,52 +162,6 @@ export async function drain(
 const invalid = (): KeeperError =>
   new KeeperError('E_INVALID_ARGUMENT', 'the report of the agent is malformed or too large')
 
-function listOf<Item>(given: unknown, isItem: (item: Item) => boolean): Item[] {
-  const isSound = (item: Item): boolean =>
-    Boolean(item) && JSON.stringify(item).length <= limits.reportBytesMax && isItem(item)
-  if (!Array.isArray(given) || given.length > limits.reportsPerCallMax || !given.every(isSound)) throw invalid()
-  return given
-}
-
-const isText = (value: unknown): boolean => typeof value === 'string'
-const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0
-
-const states: readonly RunState[] = [
-  'placed',
-  'fetching',
-  'failed',
-  'launching',
-  'running',
-  'backoff',
-  'stopping',
-  'stopped',
-  'done',
-]
-
-const jobResults: readonly JobResult[] = ['succeeded', 'failed', 'timed-out', 'unknown']
-
-const isJobReport = (job: JobReport): boolean =>
-  isText(job?.reason) &&
-  [job.attempts, job.failures, job.startedWallMs, job.endedWallMs ?? 0].every(isCount) &&
-  jobResults.includes(job.result ?? 'unknown')
-
-const isReport = (one: Report): boolean =>
-  states.includes(one.state) &&
-  [
-    one.path,
-    one.reason,
-    one.version,
-    one.credential,
-    one.restartFor ?? '',
-    one.keysFault ?? '',
-    one.ended ? one.ended.reason : '',
-  ].every(isText) &&
-  [one.generation, one.sinceWallMs, one.pid, one.restarts, one.revision ?? 0].every(isCount) &&
-  /^(?:[0-9a-f]{64})?$/.test(one.credential) &&
-  (one.job === undefined || isJobReport(one.job)) &&
-  one.addresses instanceof Object &&
-  Object.values(one.addresses).every(isText) &&
-  Array.isArray(one.exits) &&
-  one.exits.every((exit) => isCount(exit?.wallMs) && isCount(exit.ageMs ?? 0) && isText(exit.reason))
-
-const isFetched = ({ artefact, error = '' }: Fetched): boolean => isText(artefact?.from) && isText(error)
+const isSmall = (items: readonly object[]): boolean =>
+  items.length <= limits.reportsPerCallMax &&
+  items.every((item) => JSON.stringify(item).length <= limits.reportBytesMax)

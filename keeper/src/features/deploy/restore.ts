@@ -14,20 +14,17 @@ import { writePlacement } from './reports.js'
 import { fits, type Role, readDeployedRoles } from './roles.js'
 import type { Agent } from './types.js'
 
-const isCount = (value: number): boolean => Number.isSafeInteger(value) && value >= 0
-
 const isOrder = (order: Order): boolean =>
-  /^[^/_][^/]*\/[^/]+\/[^/]+$/.test(order?.path) &&
-  [order.generation, order.revision].every(isCount) &&
-  Array.isArray(order.program?.command) &&
+  /^[^/_][^/]*\/[^/]+\/[^/]+$/.test(order.path) &&
+  order.program.command.length > 0 &&
   JSON.stringify(order).length <= 2 * limits.programCharsMax
 
 /** Takes the orders of another epoch that an agent follows. A name that has been placed since the restore stays as it is. */
-export async function adopt(actor: Actor, claimant: Agent, follows: unknown): Promise<void> {
+export async function adopt(actor: Actor, claimant: Agent, follows: readonly Order[]): Promise<void> {
   const { store } = actor.member
   const { storeEpoch } = actor.member.status().identity
-  if (storeEpoch === 1 || !Array.isArray(follows)) return
-  const orders = follows.filter((order: Order) => isOrder(order) && order.storeEpoch !== storeEpoch) as Order[]
+  if (storeEpoch === 1) return
+  const orders = follows.filter((order) => isOrder(order) && order.storeEpoch !== storeEpoch)
   if (orders.length === 0) return
   const isUnknown = ({ record }: { record: PlacementRecord }): boolean =>
     record.host === claimant.host && record.keptRevision !== undefined

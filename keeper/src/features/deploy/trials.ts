@@ -1,7 +1,7 @@
 /** What agents say of their hosts, and the trials that the scheduler asks of them. */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Ability, Binding, Program, Trial, TrialResult } from '@keeper/agent'
+import type { Ability, Program, Trial, TrialResult } from '@keeper/agent'
 import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
@@ -58,16 +58,3 @@ export function writeAbility(tx: Tx, { host, mayRun }: Agent, ability: Ability, 
   }
   for (const path of data.filter(isUnmade)) tx.set('pin', path, { v: 1, host, isMade: true })
 }
-
-const isTexts = (given: unknown): boolean => Array.isArray(given) && given.every((one) => typeof one === 'string')
-
-const isBinding = (one: Binding): boolean => isTexts([one?.kind, one?.name]) && isTexts(one.roles)
-
-export const isAbility = (one: Ability): boolean =>
-  [one?.features, one?.users, one?.folders, one?.data, [one?.defaultUser ?? '']].every(isTexts) &&
-  (one.bindings === undefined || (Array.isArray(one.bindings) && one.bindings.every(isBinding))) &&
-  Number.isSafeInteger(one.memoryBytes) &&
-  JSON.stringify(one).length <= limits.abilityBytesMax
-
-export const isTrialResult = ({ id, fault = '', commandFault = '', taken }: TrialResult): boolean =>
-  isTexts([id, fault, commandFault]) && Array.isArray(taken) && taken.every(Number.isInteger)

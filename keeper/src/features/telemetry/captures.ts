@@ -12,20 +12,36 @@ import { switchedOff } from './switch.js'
 /** The command that the SDK answers itself. */
 const COMMAND = 'keeper:profile'
 
+const orderKinds = {
+  cpu: 'PROFILE_KIND_CPU',
+  heap: 'PROFILE_KIND_HEAP',
+  goroutine: 'PROFILE_KIND_GOROUTINE',
+  mutex: 'PROFILE_KIND_MUTEX',
+} as const
+
 interface Capture {
   readonly session: Session
   readonly parts: Buffer[]
   bytes: number
-  readonly resolve: (profile: Buffer) => void
+  readonly resolve: (profile: Captured) => void
   readonly reject: (error: KeeperError) => void
+}
+
+/** A profile as its process sent it. */
+export interface Captured {
+  readonly bytes: Buffer
+  readonly pauseMs: number
 }
 
 export interface CaptureRequest {
   /** `cluster/role/instance` */
   readonly instance: string
   readonly seconds: number
-  /** Absent: a CPU profile. */
+  /** Without this and `kind`: a CPU profile. */
   readonly heap?: { readonly allowLongPause: boolean }
+  readonly kind?: 'goroutine' | 'mutex'
+  /** Also give the profile as its process sent it. */
+  readonly withPprof?: boolean
 }
 
 /** Asks the processes with a stream here for profiles, and collects the parts that they send. */
@@ -62,22 +78,24 @@ export class Captures {
     return this.#sessions.has(path)
   }
 
-  /** A packed profile. Rejects E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
-  async take({ instance, ...wanted }: CaptureRequest): Promise<Buffer> {
+  /** Rejects E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
+  async take({ instance, seconds, heap, kind }: CaptureRequest): Promise<Captured> {
     const { member, clock } = this.#platform
     const off = switchedOff(member.store, instance)
     if (off) throw off
     const session = this.#sessions.get(instance)
     if (!session) throw new KeeperError('E_CONNECTION', 'the process is not connected')
     const id = randomUUID()
-    const timeoutMs = wanted.seconds * 1_000 + limits.profileGraceMs
+    const timeoutMs = seconds * 1_000 + limits.profileGraceMs
     const late = `no profile within ${timeoutMs / 1_000} s: its event loop is blocked, or its SDK is too old`
     const cancel = clock.setTimer(timeoutMs, () => this.#captures.get(id)?.reject(new KeeperError('E_TIMEOUT', late)))
     try {
-      return await new Promise<Buffer>((resolve, reject) => {
+      return await new Promise<Captured>((resolve, reject) => {
         this.#captures.set(id, { session, parts: [], bytes: 0, resolve, reject })
-        const payload = Buffer.from(JSON.stringify(wanted))
-        session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, payload, timeoutMs }] } })
+        const profile = { kind: orderKinds[kind ?? (heap ? 'heap' : 'cpu')], seconds, ...heap }
+        // SDKs before 0.8.0 read this in place of `profile`.
+        const payload = Buffer.from(JSON.stringify({ seconds, heap }))
+        session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, profile, payload, timeoutMs }] } })
       })
     } finally {
       cancel()
@@ -86,19 +104,16 @@ export class Captures {
   }
 
   /** `profile.part`: the next part of a profile, or an `error` in place of it. */
-  readonly receive: CallHandler = (session, { id, data, last, error, longPause }) => {
-    const capture = this.#captures.get(String(id))
+  readonly receive: CallHandler<'profile.part'> = (session, { id, data: part, last, error, longPause, pauseMs }) => {
+    const capture = this.#captures.get(id)
     if (capture?.session !== session) throw new KeeperError('E_NOT_FOUND', 'nobody waits for this profile')
-    if (typeof error === 'string')
-      return capture.reject(
-        new KeeperError('E_REJECTED', error.slice(0, limits.reasonBytesMax), { longPause: longPause === true }),
-      )
-    const part = Buffer.from(String(data), 'base64')
+    if (error !== undefined)
+      return capture.reject(new KeeperError('E_REJECTED', error.slice(0, limits.reasonBytesMax), { longPause }))
     capture.bytes += part.length
     if (capture.bytes > limits.profileBytesMax)
       return capture.reject(new KeeperError('E_TOO_LARGE', `the profile has more than ${limits.profileBytesMax} bytes`))
     capture.parts.push(part)
-    if (last === true) capture.resolve(Buffer.concat(capture.parts))
+    if (last) capture.resolve({ bytes: Buffer.concat(capture.parts), pauseMs })
   }
 
   /** Ends the captures of the processes for which there is an error. */

@@ -1,4 +1,4 @@
-import { services, toSafe } from '@keeper/proto'
+import { Serves, services, toSafe } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { every } from '../../runtime/controller.js'
 import type { Session } from '../../session/stream/session.js'
@@ -22,9 +22,6 @@ export interface TelemetryOptions {
   /** Which configs a process runs with. */
   readonly configsOf: (session: Session) => readonly LedgerEntry[]
 }
-
-/** Bit of `Welcome.serves`. */
-const SERVES_TELEMETRY = 2
 
 /** What processes use, and what each config revision did to them. Samples and profiles never enter the log. */
 export function telemetryFeature(
@@ -65,19 +62,19 @@ export function telemetryFeature(
     sessions: {
       opened(session) {
         captures.opened(session)
-        return { serves: SERVES_TELEMETRY }
+        return { serves: Serves.telemetry }
       },
       calls: { 'profile.part': captures.receive },
       frames: {
         telemetry(session, { telemetry }) {
-          for (const { cpu, rssBytes, lagUs, stallUs, stallAgoMs, metrics } of telemetry?.list ?? []) {
+          for (const { cpu, rssBytes, lagUs, stallUs, stallAgoMs, ...given } of telemetry?.list ?? []) {
             const sample = {
               cpu,
               rssBytes: toSafe(rssBytes),
               lagUs,
               stallUs,
               stallAgoMs,
-              metrics: readReadings(metrics),
+              metrics: readReadings(given),
             }
             samples.take(session, sample, configsOf(session))
           }

@@ -1,8 +1,8 @@
 import type { KeptProfileResponse, ProcessProfile } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { pprofOf, readPprof } from '../../base/profile/pprof.js'
-import { packProfile, unpackProfile } from '../../base/profile/profile.js'
+import { readCaptured, readPprof } from '../../base/profile/pprof.js'
+import { packProfile } from '../../base/profile/profile.js'
 import { roleOf } from '../../model/process.js'
 import { selectLive } from '../../model/selector.js'
 import { MemberCall } from '../../runtime/member-call.js'
@@ -11,8 +11,13 @@ import type { Platform } from '../feature.js'
 import type { CaptureRequest, Captures } from './captures.js'
 import type { KeptProfile, KeptProfiles } from './kept-profiles.js'
 
-/** `ProcessProfile` as JSON: the profile is in base64. */
-type Taken = Omit<ProcessProfile, 'profile'> & { readonly profile?: string; readonly pauseMs?: number }
+/** `ProcessProfile` as JSON: the profiles are in base64. */
+type Taken = Omit<ProcessProfile, 'profile' | 'pprof'> & {
+  readonly profile?: string
+  readonly pprof?: string
+  readonly pauseMs?: number
+  readonly kind?: CaptureRequest['kind']
+}
 
 interface Whose {
   /** Empty: all processes. */
@@ -46,20 +51,27 @@ export class Profiles {
 
   /** Never rejects: `error` says why there is no profile. */
   take(request: CaptureRequest): Promise<ProcessProfile> {
-    const { instance, seconds } = request
-    return this.#take
-      .memberOf(instance, request, seconds * 1_000 + limits.profileGraceMs)
-      .then(viewOf, (thrown) => ({ instance, error: `its keeper does not answer: ${asKeeperError(thrown).message}` }))
+    const { instance, seconds, kind } = request
+    // An older SDK or keeper does not know `kind`, and takes a CPU profile.
+    const other = {
+      instance,
+      error: `it gives no ${kind} profiles: they need the Go SDK, and keepers of 0.8.0 or later`,
+    }
+    return this.#take.memberOf(instance, request, seconds * 1_000 + limits.profileGraceMs).then(
+      (taken) => (taken.error || taken.kind === kind ? viewOf(taken) : other),
+      (thrown) => ({ instance, error: `its keeper does not answer: ${asKeeperError(thrown).message}` }),
+    )
   }
 
   /** Profiles a process with a stream here, and keeps a CPU profile. Never rejects. */
   async takeHere(request: CaptureRequest): Promise<Taken> {
     const { instance } = request
     try {
-      const packed = await this.#captures.take(request)
-      const profile = unpackProfile(packed)
-      const id = request.heap ? '' : await this.#keep(instance, pprofOf(profile))
-      return { instance, id, profile: packed.toString('base64'), pauseMs: profile.pauseMs }
+      const { profile, pprof } = readCaptured(await this.#captures.take(request))
+      const { heap, kind, pauseMs } = profile
+      const id = request.heap || heap || kind ? '' : await this.#keep(instance, pprof)
+      const original = request.withPprof && { pprof: pprof.toString('base64') }
+      return { instance, id, profile: packProfile(profile).toString('base64'), pauseMs, kind, ...original }
     } catch (thrown) {
       const { message, details } = asKeeperError(thrown)
       return { instance, error: message, longPause: details?.longPause === true }
@@ -131,7 +143,8 @@ export class Profiles {
   }
 }
 
-const viewOf = ({ profile = '', ...rest }: Taken): ProcessProfile => ({
+const viewOf = ({ profile = '', pprof = '', ...rest }: Taken): ProcessProfile => ({
   ...rest,
+  pprof: Buffer.from(pprof, 'base64'),
   profile: Buffer.from(profile, 'base64'),
 })

@@ -1,22 +1,33 @@
+import type { MetricReading__Output, Sample__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import type { Reading, Readings } from './types.js'
 
 /** Metrics of a sample, as far as they are sound: a process may send anything. */
-export function readReadings(bytes: Uint8Array): Readings {
-  if (bytes.length === 0 || bytes.length > limits.sampleBytesMax) return {}
-  let value: unknown
-  try {
-    value = JSON.parse(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('utf8'))
-  } catch {
-    return {}
-  }
-  if (typeof value !== 'object' || value === null) return {}
-  const sound = Object.entries(value).flatMap(([name, reading]): [string, Reading][] => {
+export function readReadings({ readings, metrics }: Pick<Sample__Output, 'readings' | 'metrics'>): Readings {
+  const given = readings.length > 0 ? readings.slice(0, limits.metricsMax).map(entryOf) : entriesOfJson(metrics)
+  const sound = given.flatMap(([name, reading]): [string, Reading][] => {
     const read = readOne(reading)
     // Sums are plain objects, in which a name such as `constructor` is taken.
     return read && name.length <= 128 && !(name in Object.prototype) ? [[name, read]] : []
   })
   return Object.fromEntries(sound.slice(0, limits.metricsMax))
+}
+
+function entryOf({ name, value, rate, histogram }: MetricReading__Output): [string, unknown] {
+  const buckets = histogram?.buckets.map(({ upperBound, count }) => [
+    upperBound === Infinity ? null : upperBound,
+    count,
+  ])
+  return [name, { value, rate, buckets }]
+}
+
+/** SDKs before 0.8.0 send JSON. */
+function entriesOfJson(bytes: Buffer): [string, unknown][] {
+  try {
+    return bytes.length > 0 && bytes.length <= limits.sampleBytesMax ? Object.entries(JSON.parse(bytes.toString())) : []
+  } catch {
+    return []
+  }
 }
 
 function readOne(reading: unknown): Reading | undefined {

@@ -1,4 +1,4 @@
-import { type TelemetryHandlers, toSafe } from '@keeper/proto'
+import { type ProfileRequest__Output, type TelemetryHandlers, toSafe } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { selectLive } from '../../model/selector.js'
@@ -6,6 +6,7 @@ import { commit } from '../../runtime/transact.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
+import type { CaptureRequest } from './captures.js'
 import type { Profiles } from './profiles.js'
 import type { Samples } from './samples.js'
 import { offFor, setProfiling, switchedOff } from './switch.js'
@@ -31,7 +32,8 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
     Revisions: all.unary(({ name, namespace }) =>
       ['', DEFAULT_NAMESPACE].includes(namespace) ? samples.revisions(name) : {},
     ),
-    Profile: calls.serverStream(async ({ target, seconds, beforeRevision, heap, allowLongPause }, sink, { rights }) => {
+    Profile: calls.serverStream(async (request, sink, { rights }) => {
+      const { target, seconds, beforeRevision, withPprof } = request
       const paths = selectLive(member.store, target).flatMap(({ path }) => (rights.may('command', path) ? path : []))
       const offs = (paths.length > 0 ? paths : ['']).map((path) => switchedOff(member.store, path))
       if (offs.every(Boolean)) throw offs[0]
@@ -42,7 +44,7 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
       const length = Math.min(seconds || DEFAULT_SECONDS, limits.profileSecondsMax)
       const taken = busiest
         .slice(0, limits.profileProcessesMax)
-        .map((instance) => profiles.take({ instance, seconds: length, ...(heap && { heap: { allowLongPause } }) }))
+        .map((instance) => profiles.take({ instance, seconds: length, withPprof, ...kindOf(request) }))
       const before = await profiles.before({ target, ...readerOf(rights) }, toSafe(beforeRevision))
       sink.send({ profiles: await Promise.all(taken), processes: paths.length, before })
     }),
@@ -67,6 +69,12 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
 }
 
 const DEFAULT_SECONDS = 10
+
+function kindOf({ kind, heap, allowLongPause }: ProfileRequest__Output): Pick<CaptureRequest, 'heap' | 'kind'> {
+  if (kind === 'PROFILE_KIND_GOROUTINE') return { kind: 'goroutine' }
+  if (kind === 'PROFILE_KIND_MUTEX') return { kind: 'mutex' }
+  return heap || kind === 'PROFILE_KIND_HEAP' ? { heap: { allowLongPause } } : {}
+}
 
 const readerOf = (rights: Rights): { reader?: readonly string[] } =>
   rights.may('read', '') ? {} : { reader: rights.principals }

@@ -47,8 +47,34 @@ test('sums of a revision are those of all members, with the p99 of their buckets
   expect(shownMetrics(merged.metrics)).toEqual({ open: 6, seconds: 1 })
 })
 
+test('typed metrics are read like those in JSON', () => {
+  const buckets = [
+    { upperBound: 0.5, count: 2 },
+    { upperBound: Infinity, count: 1 },
+    { upperBound: Number.NaN, count: 1 },
+  ]
+  const readings = [
+    { name: 'open', value: 0 },
+    { name: 'calls', rate: 2.5 },
+    { name: 'seconds', histogram: { buckets } },
+    { name: 'broken', value: Number.NaN },
+    { name: 'constructor', value: 1 },
+  ]
+  expect(readReadings({ readings, metrics: Buffer.alloc(0) })).toEqual({
+    open: { value: 0 },
+    calls: { rate: 2.5 },
+    seconds: {
+      buckets: [
+        [0.5, 2],
+        [null, 1],
+      ],
+    },
+  })
+})
+
 test('of what a process sends only sound metrics are taken', () => {
-  const read = (value) => readReadings(Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)))
+  const read = (value) =>
+    readReadings({ readings: [], metrics: Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)) })
   expect(read('no json')).toEqual({})
   expect(Object.keys(read('{"__proto__": {"value": 1}, "constructor": {"value": 1}}'))).toEqual([])
   expect(read([1])).toEqual({})

@@ -1,20 +1,15 @@
 /** Errors on the wire: a gRPC status, a message for people, and the registry's code in a binary trailer. */
 
-import { status as statusCodec } from '@keeper/proto'
+import { type Status, status as statusCodec } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { Logger } from '../../base/logger.js'
+import { statusOf } from '../wire/frames.js'
 
 /** Trailer with a serialized keeper.v1.Status. */
 export const ERROR_TRAILER = 'keeper-error-bin'
 
 const MESSAGE_CHARS_MAX = 1_024
 const DETAILS_CHARS_MAX = 2_048
-
-export interface WireStatus {
-  readonly code: string
-  readonly message: string
-  readonly detailsJson: string
-}
 
 /** The error that a client may see. The text of a defect stays in the keeper's log. */
 export function publicError(thrown: unknown, logger: Logger): KeeperError {
@@ -24,10 +19,10 @@ export function publicError(thrown: unknown, logger: Logger): KeeperError {
 }
 
 /** keeper.v1.Status of an error; details that are too large are left out. */
-export function wireStatus(error: KeeperError): WireStatus {
-  const detailsJson = Object.keys(error.details).length > 0 ? JSON.stringify(error.details) : ''
+export function wireStatus(error: KeeperError): Required<Status> {
+  const { detailsJson, ...status } = statusOf(error)
   return {
-    code: error.code,
+    ...status,
     message: error.message.slice(0, MESSAGE_CHARS_MAX),
     detailsJson: detailsJson.length > DETAILS_CHARS_MAX ? '' : detailsJson,
   }

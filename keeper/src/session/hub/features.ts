@@ -1,7 +1,7 @@
-import type { Welcome } from '@keeper/proto'
+import { type Method, Serves, type Welcome } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { FrameHandler, FrameKind, SessionFeature } from '../feature.js'
-import type { CallHandler } from '../stream/calls.js'
+import type { CallHandler, CallHandlers } from '../stream/calls.js'
 import type { Session } from '../stream/session.js'
 import type { LedgerEntry } from '../types.js'
 import { maskFreeText } from '../wire/free-text.js'
@@ -11,7 +11,7 @@ import type { CheckedHello } from './hello.js'
 export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' | 'calls' | 'maskOf'>> {
   readonly #all: SessionFeature[] = []
   readonly #handlers = new Map<string, FrameHandler>()
-  readonly #calls = new Map<string, CallHandler>()
+  #calls: CallHandlers = {}
 
   /** Throws E_INTERNAL when another feature has one of its frames already. */
   add(feature: SessionFeature): void {
@@ -19,10 +19,9 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
       if (this.#handlers.has(kind)) throw new KeeperError('E_INTERNAL', `two features handle ${kind} frames`)
       this.#handlers.set(kind, handler)
     }
-    for (const [method, handler] of Object.entries(feature.calls ?? {})) {
-      if (this.#calls.has(method)) throw new KeeperError('E_INTERNAL', `two features answer ${method}`)
-      this.#calls.set(method, handler)
-    }
+    for (const method of Object.keys(feature.calls ?? {}))
+      if (method in this.#calls) throw new KeeperError('E_INTERNAL', `two features answer ${method}`)
+    this.#calls = { ...this.#calls, ...feature.calls }
     this.#all.push(feature)
   }
 
@@ -30,8 +29,8 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
     return this.#handlers.get(kind)
   }
 
-  callOf(method: string): CallHandler | undefined {
-    const handler = this.#calls.get(method)
+  callOf<M extends Method>(method: M): CallHandler<M> | undefined {
+    const handler: CallHandler<M> | undefined = this.#calls[method]
     if (!handler) return undefined
     return (session, body, stream) => {
       this.mask(session, body)
@@ -43,7 +42,7 @@ export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' |
     try {
       const parts = this.#all.map((feature) => feature.opened?.(session, hello) ?? {})
       // Each feature has bits of its own.
-      const serves = parts.reduce((bits, part) => bits | Number(part.serves ?? 0), 0)
+      const serves = parts.reduce<number>((bits, part) => bits | Number(part.serves ?? 0), Serves.typed)
       return Object.assign({}, ...parts, { serves })
     } catch (thrown) {
       this.ended(session)

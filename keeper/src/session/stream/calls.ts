@@ -1,6 +1,14 @@
 import { once } from 'node:events'
-import type { Call__Output, Result } from '@keeper/proto'
-import { decodeText, encodeText } from '../../base/codec.js'
+import {
+  type Call__Output,
+  type CallForm,
+  jsonCalls,
+  type Method,
+  methodOf,
+  type Plain,
+  type Result,
+  typedCalls,
+} from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
@@ -10,19 +18,24 @@ import { statusOf } from '../wire/frames.js'
 import type { Session } from './session.js'
 
 /** What a call that answers more than once writes to. */
-export interface CallStream {
+export interface CallStream<M extends Method> {
   /** Aborts when the caller's stream is over, and when it cancels the call. */
   readonly signal: AbortSignal
   /** False when the process is slow: wait for `writable` before more. */
-  send(value: Uint8Array): boolean
+  send(part: Plain.Responses[M]): boolean
   writable(): Promise<void>
 }
 
-/** As `stream.send`. */
-export const sendJson = (stream: CallStream, part: object): boolean => stream.send(encodeText(JSON.stringify(part)))
+/** Answers a call. What it returns is the response of the last result. */
+export type CallHandler<M extends Method> = (
+  session: Session,
+  request: Plain.Requests[M],
+  stream: CallStream<M>,
+) => Promise<Plain.Responses[M] | undefined> | Promise<void> | void
 
-/** Answers a call: with bytes as they are, anything else as JSON. */
-export type CallHandler = (session: Session, body: Readonly<Record<string, unknown>>, stream: CallStream) => unknown
+export type CallHandlers = { readonly [M in Method]?: CallHandler<M> }
+
+type HandlerOf = <M extends Method>(method: M) => CallHandler<M> | undefined
 
 /** What is under way for one session. */
 interface Open {
@@ -33,11 +46,11 @@ interface Open {
 
 /** Calls of processes to the keepers: each is answered in full, in any order. */
 export class SessionCalls {
-  readonly #handlerOf: (method: string) => CallHandler | undefined
+  readonly #handlerOf: HandlerOf
   readonly #logger: Logger
   readonly #open = new Map<Session, Open>()
 
-  constructor(handlerOf: (method: string) => CallHandler | undefined, logger: Logger) {
+  constructor(handlerOf: HandlerOf, logger: Logger) {
     this.#handlerOf = handlerOf
     this.#logger = logger
   }
@@ -64,7 +77,8 @@ export class SessionCalls {
     this.detached(session)
   }
 
-  async #answer(session: Session, { id, method, body }: Call__Output): Promise<void> {
+  async #answer(session: Session, call: Call__Output): Promise<void> {
+    const { id } = call
     const open = this.#open.get(session) ?? { calls: new Map(), events: new EventTarget() }
     this.#open.set(session, open)
     const controller = new AbortController()
@@ -74,10 +88,13 @@ export class SessionCalls {
       if (open.calls.size >= limits.callsInFlightMax)
         throw new KeeperError('E_TOO_MANY', `a process has at most ${limits.callsInFlightMax} calls under way`)
       open.calls.set(id, controller)
-      const handler = this.#handlerOf(method)
-      if (!handler) throw new KeeperError('E_UNSUPPORTED', `this keeper does not serve ${method}`)
+      const method = methodOf(call)
+      const handler = method && this.#handlerOf(method)
+      if (!method || !handler)
+        throw new KeeperError('E_UNSUPPORTED', `this keeper does not serve ${call.method || 'this call'}`)
       const { signal } = controller
-      const request = bodyOf(body)
+      const form = call.request ? typedCalls : jsonCalls
+      const request = requestOf(form, method, call)
       stopAsking = askWhileOpen(session.rights, `call ${method}`, request, (refusal) => {
         if (!signal.aborted) tell({ error: statusOf(refusal) })
         controller.abort(refusal)
@@ -85,7 +102,7 @@ export class SessionCalls {
       const value = await handler(session, request, {
         signal,
         send(part) {
-          if (!signal.aborted) tell({ value: Buffer.from(part), more: true })
+          if (!signal.aborted) tell({ ...form.writeResult(method, part), more: true })
           return session.takesFrames
         },
         async writable() {
@@ -93,8 +110,7 @@ export class SessionCalls {
           while (!session.takesFrames) await once(open.events, 'writable', { signal })
         },
       })
-      const bytes = value instanceof Uint8Array ? value : encodeText(value === undefined ? '' : JSON.stringify(value))
-      tell({ value: Buffer.from(bytes) })
+      tell(form.writeResult(method, value ?? undefined))
     } catch (thrown) {
       if (!controller.signal.aborted) tell({ error: statusOf(publicError(thrown, this.#logger)) })
     } finally {
@@ -104,14 +120,12 @@ export class SessionCalls {
   }
 }
 
-function bodyOf(bytes: Uint8Array): Readonly<Record<string, unknown>> {
-  let body: unknown
+function requestOf<M extends Method>(form: CallForm, method: M, call: Call__Output): Plain.Requests[M] {
   try {
-    body = bytes.length === 0 ? {} : JSON.parse(decodeText(bytes))
-  } catch {
-    throw new KeeperError('E_INVALID_ARGUMENT', 'the body of a call is no JSON')
+    return form.readCall(method, call)
+  } catch (cause) {
+    // The message of a SyntaxError quotes the body, which may hold a secret.
+    const why = cause instanceof SyntaxError ? 'its body is no JSON' : (cause as Error).message
+    throw new KeeperError('E_INVALID_ARGUMENT', `the call ${method} is malformed: ${why}`)
   }
-  if (typeof body !== 'object' || body === null || Array.isArray(body))
-    throw new KeeperError('E_INVALID_ARGUMENT', 'the body of a call is no JSON object')
-  return { ...body }
 }

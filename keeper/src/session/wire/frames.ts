@@ -1,16 +1,18 @@
 /** Small frames that are made for one session each. */
 
-import { type ServerFrame, type Status, serverFrame } from '@keeper/proto'
+import { retryableCodes, type ServerFrame, type Status, serverFrame } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import type { EncodedFrame } from '../types.js'
 
 export const encodeFrame = (frame: ServerFrame): EncodedFrame => ({ bytes: serverFrame.encode(frame) })
 
 /** An error as the wire has it. */
-export const statusOf = (error: KeeperError): Status => ({
+export const statusOf = (error: KeeperError): Required<Status> => ({
   code: error.code,
   message: error.message,
   detailsJson: Object.keys(error.details).length === 0 ? '' : JSON.stringify(error.details),
+  retryable: retryableCodes.has(error.code),
+  streamReplaced: error.code === 'E_FENCED' && error.details.by === 'attachment',
 })
 
 export const goodbyeFrame = (

@@ -16,7 +16,7 @@ const textFields: ReadonlySet<string> = new Set([
 /** Keys, values and names that go to their receivers as they are. */
 const dataFields: ReadonlySet<string> = new Set([
   ...['requests', 'calls', 'telemetry'],
-  ...['args', 'options', 'to', 'labels', 'addresses', 'follows'],
+  ...['labels', 'near', 'except', 'addresses', 'follows'],
 ])
 
 /** SDKs cut at a number of bytes, between characters. Agents cut at a number of characters. */

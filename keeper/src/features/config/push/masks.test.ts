@@ -56,7 +56,7 @@ test('acks, hellos, leaves, frames and calls of a process have none of the secre
       life: (_session, { life }) => seen.push(life.reason, life.probeFault),
       commandAcks: (_session, { commandAcks }) => seen.push(commandAcks.acks[0].result.toString()),
     },
-    calls: { 'handlers.done': (_session, body) => seen.push(body) },
+    calls: { 'handlers.done': (_session, body) => void seen.push(body.reason) },
   })
   const client = await TestClient.join(hub, 'room-1', { subscriptions })
   const reason = 'bad password hunter2" in {"pw":"hunter2\\""}'
@@ -68,7 +68,8 @@ test('acks, hellos, leaves, frames and calls of a process have none of the secre
   client.say({ life: { reason, probeFault: reason } })
   client.say({ commandAcks: { acks: [{ id: '1', result }] } })
   client.say({ calls: { calls: [{ id: 1, method: 'handlers.done', body: Buffer.from(JSON.stringify({ reason })) }] } })
-  expect(seen).toEqual([shown, shown, '{"***": [12345678901234567890, "a ***"]}', { reason: shown }])
+  client.say({ calls: { calls: [{ id: 2, handlersDone: { reason } }] } })
+  expect(seen).toEqual([shown, shown, '{"***": [12345678901234567890, "a ***"]}', shown, shown])
 
   const { hash } = client.pushes[0].changes.find(({ name }) => name === 'push/common')
   client.disconnect()

@@ -1,4 +1,4 @@
-import type { Answer } from '@keeper/sdk'
+import type { Plain } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { instanceOf, pathOf } from '../../../model/process.js'
@@ -6,7 +6,6 @@ import { readRecord } from '../../../model/read.js'
 import type { AnswerEntry } from '../../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { CallStream } from '../../../session/stream/calls.js'
-import { sendJson } from '../../../session/stream/calls.js'
 import type { Session } from '../../../session/stream/session.js'
 import type { Platform } from '../../feature.js'
 import { inBatches } from './messages.js'
@@ -19,45 +18,40 @@ const budgets = new WeakMap<Session, { tokens: number; at: number }>()
 export async function runForSession(
   platform: Platform,
   session: Session,
-  body: Readonly<Record<string, unknown>>,
-  stream: CallStream,
-  checkHandler: (session: Session, handler: unknown) => Promise<void>,
+  { id, call, target, labels, name, argsJson, atOnce, timeoutMs, handler }: Plain.CommandRun,
+  stream: CallStream<'command.run'>,
+  checkHandler: (session: Session, handler: Plain.HandlerFence) => Promise<void>,
 ): Promise<void> {
-  const { clock } = platform
-  const { id, call, to, name, args, atOnce = 0, timeoutMs = 0 } = body
-  if (typeof to !== 'string' && (typeof to !== 'object' || to === null))
-    throw new KeeperError('E_INVALID_ARGUMENT', 'to: expected a role, an instance or labels')
   // A call that is repeated on a new stream is no new command.
-  const isRepeated =
-    call && readRecord(platform.member.store, DEFAULT_NAMESPACE, 'command', String(id))?.record.call === call
-  if (!isRepeated) spend(session, clock.monotonic())
-  await checkHandler(session, body.handler)
+  const isRepeated = call && readRecord(platform.member.store, DEFAULT_NAMESPACE, 'command', id)?.record.call === call
+  if (!isRepeated) spend(session, platform.clock.monotonic())
+  if (handler) await checkHandler(session, handler)
   const record = await beginCommand(platform, {
-    id: String(id),
-    call: String(call ?? ''),
-    target: to as string | Record<string, string>,
-    name: String(name),
-    args: args === undefined ? '' : JSON.stringify(args),
-    atOnce: Number(atOnce),
-    timeoutMs: Number(timeoutMs),
+    id,
+    call,
+    target: target ?? labels,
+    name,
+    args: argsJson,
+    atOnce,
+    timeoutMs,
     author: session.rights.sign(pathOf(session.identity)),
     rights: session.rights,
     signal: stream.signal,
   })
   // The receipt: the process waits for a keeper no longer.
-  sendJson(stream, { part: 0, answers: [] })
+  stream.send({ part: 0, answers: [] })
   const answers: AnswerEntry[] = []
   for await (const news of followCommand(platform, record.id, stream.signal, async () => []))
     answers.push(...news.answers)
   for (const [part, batch] of inBatches(answers).entries())
-    if (!sendJson(stream, { part, answers: batch.map(answerOf) })) await stream.writable()
+    if (!stream.send({ part, answers: batch.map(answerOf) })) await stream.writable()
 }
 
-const answerOf = ({ path, state, reason, result }: AnswerEntry): Answer => ({
+const answerOf = ({ path, state, reason, result = '' }: AnswerEntry): Plain.InstanceAnswer => ({
   instance: instanceOf(path),
   state,
-  ...(reason !== undefined && { reason }),
-  ...(result !== undefined && result !== '' && { result: JSON.parse(result) }),
+  reason,
+  resultJson: result,
 })
 
 function spend(session: Session, now: number): void {

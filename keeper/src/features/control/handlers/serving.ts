@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { Plain } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { pathOf, roleOf } from '../../../model/process.js'
@@ -10,7 +11,6 @@ import type { Actor } from '../../../runtime/transact.js'
 import { bySystem, transact } from '../../../runtime/transact.js'
 import type { Rights } from '../../../session/rights.js'
 import type { CallStream } from '../../../session/stream/calls.js'
-import { sendJson } from '../../../session/stream/calls.js'
 import type { Session } from '../../../session/stream/session.js'
 import { eventKey, failedTask } from './assignments.js'
 import { deniedParts, eventFor, type RightsOf, rightsIn } from './permitted.js'
@@ -18,7 +18,7 @@ import { faultOfSchedule, scheduleKey } from './schedules.js'
 
 const namespace = DEFAULT_NAMESPACE
 
-type Body = Readonly<Record<string, unknown>>
+type Stream = CallStream<'handlers.serve'>
 
 /**
  * The processes of this member that serve strategies, events and schedules. Each has one call open, and gets its tasks as
@@ -30,7 +30,7 @@ export class Serving implements Controller {
   readonly watches = ['task'] as const
   readonly #platform: Actor & { readonly access: RightsOf }
   /** By session id. */
-  readonly #streams = new Map<string, { readonly stream: CallStream; readonly rights: Rights }>()
+  readonly #streams = new Map<string, { readonly stream: Stream; readonly rights: Rights }>()
 
   constructor(platform: Actor & { readonly access: RightsOf }) {
     this.#platform = platform
@@ -47,11 +47,11 @@ export class Serving implements Controller {
     }
   }
 
-  /** `handlers.serve`: says what a process serves, until the next such call. Rejects E_INVALID_ARGUMENT, E_TOO_MANY. */
-  async serve(session: Session, body: Body, stream: CallStream): Promise<void> {
+  /** `handlers.serve`: says what a process serves, until the next such call. Rejects E_TOO_MANY. */
+  async serve(session: Session, body: Plain.HandlersServe, stream: Stream): Promise<void> {
     const id = String(session.id)
     const { record, faults } = this.#recordOf(session, body)
-    for (const fault of [...faults, ...deniedParts(session.rights, record)]) sendJson(stream, { fault })
+    for (const fault of [...faults, ...deniedParts(session.rights, record)]) stream.send({ fault })
     await this.#register(session, record, stream.signal)
     stream.signal.throwIfAborted()
     this.#streams.set(id, { stream, rights: session.rights })
@@ -65,32 +65,29 @@ export class Serving implements Controller {
     }
   }
 
-  /** Hands a message to a process; false when it has no stream here. */
-  tell(session: string, message: object): boolean {
+  /** Hands a question to a process; false when it has no stream here. */
+  ask(session: string, ask: Plain.StrategyAsk): boolean {
     const stream = this.#streams.get(session)?.stream
-    if (stream) sendJson(stream, message)
+    stream?.send({ ask })
     return stream !== undefined
   }
 
   /** `handlers.done`: a handler has ended. The report of one that was replaced is ignored. */
-  async done(session: Session, { task, attempt, event, reason }: Body): Promise<void> {
-    const path = String(task)
+  async done(session: Session, { task: path, attempt, event, reason }: Plain.HandlersDone): Promise<void> {
     await transact(this.#platform, bySystem, (tx) => {
       const record = tx.get('task', path)
       if (!record || !isHeldBy(record, session, attempt) || record.event.id !== event) return
-      if (typeof reason === 'string')
+      if (reason !== undefined)
         tx.set('task', path, failedTask(record, reason.slice(0, limits.reasonBytesMax), tx.wallMs))
       else tx.set('task', path, record.next && { v: 1, event: record.next, attempt: record.attempt })
     })
   }
 
   /** Throws E_FENCED unless the handler that sends something still has its task. */
-  async checkHandler(session: Session, handler: unknown): Promise<void> {
-    if (typeof handler !== 'object' || handler === null) return
-    const { task, attempt } = handler as Body
+  async checkHandler(session: Session, { task, attempt }: Plain.HandlerFence): Promise<void> {
     const { member } = this.#platform
     await member.linearizableRead()
-    const stored = readRecord(member.store, namespace, 'task', String(task))
+    const stored = readRecord(member.store, namespace, 'task', task)
     if (!stored || !isHeldBy(stored.record, session, attempt))
       throw new KeeperError(
         'E_FENCED',
@@ -108,25 +105,19 @@ export class Serving implements Controller {
     const { stream, rights } = this.#streams.get(session ?? '') ?? {}
     // The leader takes a task away from a process that has lost the permission.
     const shown = rights && eventFor(rights, event)
-    if (stream && shown) sendJson(stream, { task, attempt, event: shown })
+    if (stream && shown) stream.send({ task: { task, attempt, event: { configs: [], ...shown } } })
   }
 
-  #recordOf(session: Session, { strategies = [], events = [], schedules = [] }: Body) {
-    const lists = [strategies, events, schedules]
-    if (!lists.every(Array.isArray)) throw invalid('expected lists of strategies, events and schedules')
-    const count = lists.reduce((sum: number, list) => sum + (list as unknown[]).length, 0)
+  #recordOf(session: Session, { strategies, events, schedules }: Plain.HandlersServe) {
+    const count = strategies.length + events.length + schedules.length
     if (count > limits.handlersPerProcessMax)
       throw new KeeperError(
         'E_TOO_MANY',
         `a process serves at most ${limits.handlersPerProcessMax} strategies and handlers`,
       )
     const now = this.#platform.clock.wall()
-    const given = (schedules as Body[]).map(({ cron, timeZone }) => ({
-      cron: String(cron),
-      timeZone: String(timeZone),
-    }))
     const faults: string[] = []
-    const sound = given.filter((schedule) => {
+    const sound = schedules.filter((schedule) => {
       // To find that a date never comes takes long: one such date is enough.
       const fault = faults.length > 0 ? 'another schedule is wrong' : faultOfSchedule(schedule, now)
       if (fault !== undefined) faults.push(`schedule "${schedule.cron}" (${schedule.timeZone}) is not served: ${fault}`)
@@ -136,11 +127,8 @@ export class Serving implements Controller {
       v: 1,
       session: String(session.id),
       principals: session.rights.principals,
-      strategies: (strategies as unknown[]).map(String),
-      events: (events as Body[]).map(({ kind, role }) => ({
-        kind: String(kind),
-        ...(role !== undefined && { role: String(role) }),
-      })),
+      strategies,
+      events: events.map(({ kind, role }) => ({ kind, ...(role !== undefined && { role }) })),
       schedules: sound,
       wallMs: now,
     }
@@ -174,7 +162,5 @@ export class Serving implements Controller {
   }
 }
 
-const isHeldBy = (task: TaskRecord, session: Session, attempt: unknown): boolean =>
+const isHeldBy = (task: TaskRecord, session: Session, attempt: number): boolean =>
   task.session === String(session.id) && task.attempt === attempt
-
-const invalid = (message: string) => new KeeperError('E_INVALID_ARGUMENT', message)

@@ -1,3 +1,4 @@
+import type { Plain } from '@keeper/proto'
 import type { CancelTimer } from '../../../base/clock.js'
 import { asKeeperError, KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
@@ -69,12 +70,10 @@ export class Strategies {
   }
 
   /** `strategy.answer` of a process. */
-  answered(session: string, { id, names, reason }: Readonly<Record<string, unknown>>): void {
-    const asked = this.#open.get(Number(id))
+  answered(session: string, { id, names, reason }: Plain.StrategyAnswer): void {
+    const asked = this.#open.get(id)
     if (asked?.session !== session) return
-    if (typeof reason === 'string') asked.resolve({ reason: reason.slice(0, limits.reasonBytesMax) })
-    else if (Array.isArray(names)) asked.resolve({ names: names.map(String) })
-    else asked.resolve({ reason: 'its answer is no list of names' })
+    asked.resolve(reason === undefined ? { names } : { reason: reason.slice(0, limits.reasonBytesMax) })
   }
 
   /** In turn; those that are stopped or owe an answer last. */
@@ -135,7 +134,8 @@ export class Strategies {
           new KeeperError('E_TIMEOUT', `strategy ${question.strategy} did not answer within ${limits.strategyMs} ms`),
         )
       })
-      if (!this.#serving.tell(session, { ask: id, question })) finish({ moved: true })
+      const whole = { strategy: '', near: {}, except: {}, ...question }
+      if (!this.#serving.ask(session, { id, question: whole })) finish({ moved: true })
     })
   }
 }

@@ -1,0 +1,43 @@
+/** The calls of a session, between plain values and the messages `Call` and `Result`. */
+
+import type { Call, Call__Output, Result, Result__Output } from './gen/messages.js'
+import { methods, type Requests, type Responses } from './gen/plain.js'
+import { fromPlain, toPlain } from './plain.js'
+
+/** `lock.acquire` is the field `lock_acquire` of `Call` and `Result`. */
+export type Method = keyof Requests
+
+/** How requests and responses stand in a frame. Each function throws for a value that does not fit its message. */
+export interface CallForm {
+  writeCall<M extends Method>(method: M, request: Requests[M]): Call
+  readCall<M extends Method>(method: M, call: Call__Output): Requests[M]
+  /** Without a response it only ends the call. */
+  writeResult<M extends Method>(method: M, response: Responses[M] | undefined): Result
+  readResult<M extends Method>(method: M, result: Result__Output): Responses[M] | undefined
+}
+
+export const typedCalls: CallForm = {
+  writeCall(method, request) {
+    const [field, type] = methods[method]
+    return { [field]: fromPlain(type, request) }
+  },
+  readCall<M extends Method>(method: M, call: Call__Output) {
+    const [field, type] = methods[method]
+    return toPlain(type, call[field]) as Requests[M]
+  },
+  writeResult(method, response) {
+    const [field, , type] = methods[method]
+    return type === '' || response === undefined ? {} : { [field]: fromPlain(type, response) }
+  },
+  readResult<M extends Method>(method: M, result: Result__Output) {
+    const [field, , type] = methods[method]
+    const { response } = result
+    return response === field ? (toPlain(type, result[response]) as Responses[M]) : undefined
+  },
+}
+
+const allMethods = Object.keys(methods) as Method[]
+
+/** Undefined for a call that this version does not know. */
+export const methodOf = ({ request, method }: Call__Output): Method | undefined =>
+  allMethods.find((one) => (request ? methods[one][0] === request : one === method))

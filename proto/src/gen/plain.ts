@@ -1,0 +1,696 @@
+// Generated from the .proto files by `npm run generate`.
+import type { KvWatchRequest__Output, KvWatchResponse } from './messages.js'
+
+export interface Requests {
+  'kv.watch': KvWatchRequest__Output
+  'lock.acquire': LockAcquire
+  'lock.release': LockRelease
+  'life.hidden': LifeHidden
+  'profile.part': ProfilePart
+  'discover.ask': StrategyQuestion
+  'command.run': CommandRun
+  'handlers.serve': HandlersServe
+  'handlers.done': HandlersDone
+  'strategy.answer': StrategyAnswer
+  'agent.follow': AgentFollow
+  'agent.report': AgentReport
+  'agent.drain': AgentDrain
+  'agent.login': AgentLogin
+  'agent.answer': AgentAnswer
+}
+
+export interface Responses {
+  'kv.watch': KvWatchResponse
+  'lock.acquire': LockGrant
+  'lock.release': never
+  'life.hidden': never
+  'profile.part': never
+  'discover.ask': StrategyChoice
+  'command.run': CommandAnswers
+  'handlers.serve': HandlersWork
+  'handlers.done': never
+  'strategy.answer': never
+  'agent.follow': AgentMessage
+  'agent.report': never
+  'agent.drain': never
+  'agent.login': AgentLoginAnswer
+  'agent.answer': never
+}
+
+/** What a host can run. */
+export interface AgentAbility {
+  /** as in AgentFollow */
+  readonly features: readonly string[]
+  readonly users: readonly string[]
+  /** of a role without `deploy.user` */
+  readonly defaultUser?: string | undefined
+  readonly folders: readonly string[]
+  readonly bindings?: AgentBindingList | undefined
+  readonly memoryBytes: number
+  /** the names that have a data folder here */
+  readonly data: readonly string[]
+}
+
+export interface AgentAnswer {
+  readonly id: string
+  readonly error?: string | undefined
+  readonly logs?: AgentLogPage | undefined
+  readonly usage?: AgentUsageMap | undefined
+}
+
+export interface AgentArtefact {
+  /** a file, a folder or an archive below an allowed folder, or an https URL */
+  readonly from: string
+  readonly sha256?: string | undefined
+  /** for a URL; it names its secrets, whose values an agent gets by `AgentLogin` */
+  readonly login?: string | undefined
+}
+
+/** Answer it with an `AgentAnswer`. */
+export interface AgentAsk {
+  readonly id: string
+  readonly question: AgentQuestion
+}
+
+/** A user or a folder that only some roles may use. */
+export interface AgentBinding {
+  readonly kind: AgentBindingKind
+  readonly name: string
+  /** each is `cluster/` or `cluster/role` */
+  readonly roles: readonly string[]
+}
+
+export type AgentBindingKind = 'user' | 'folder'
+
+export type AgentBindingList = readonly AgentBinding[]
+
+/** Drains and stops the process of one session. It is answered when the process has done so, or is gone. */
+export interface AgentDrain {
+  readonly path: string
+  readonly session: string
+  readonly why: string
+}
+
+/** The session of a process that is gone. The keepers end it, which frees its slot and locks. */
+export interface AgentEndedSession {
+  readonly session: string
+  readonly wasAsked: boolean
+  readonly reason: string
+}
+
+/** How a process ended that nobody stopped. */
+export interface AgentExit {
+  readonly wallMs: number
+  readonly reason: string
+  /** how long it had lived */
+  readonly ageMs?: number | undefined
+}
+
+/** An artefact that was fetched ahead of its rollout. */
+export interface AgentFetched {
+  readonly artefact: AgentWantedArtefact
+  /** the outcome is that of `artefact.user`; an agent up to 0.5.0 has one for all users */
+  readonly isForUser?: boolean | undefined
+  /** and that of `artefact.role`; an agent before 0.7.0 has one for all roles */
+  readonly isForRole?: boolean | undefined
+  /** absent: it is there, and its sum is right */
+  readonly error?: string | undefined
+}
+
+/** Stays open. The keeper sends all that it wants of the host, then each change. */
+export interface AgentFollow {
+  /** restored keepers learn from these what runs */
+  readonly follows: readonly AgentOrder[]
+  /** `trials`: it answers them. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks its files with them. */
+  readonly features: readonly string[]
+}
+
+/** The live session that has a name. */
+export interface AgentHolder {
+  /** its id, in decimal */
+  readonly session: string
+  /** the host name of its machine, as the kernel has it */
+  readonly machine: string
+  readonly pid: number
+  readonly state: AgentHolderState
+  /** of a program without the SDK that holds one */
+  readonly slot?: AgentHolderSlot | undefined
+}
+
+export interface AgentHolderSlot {
+  readonly number: number
+  readonly epoch: number
+  readonly of: number
+  readonly incarnation: string
+}
+
+export type AgentHolderState = 'joined' | 'ready' | 'busy'
+
+/** All that a host shall have. */
+export interface AgentInventory {
+  readonly paths: readonly string[]
+  /** that the keepers deploy; a process of another role is left running */
+  readonly roles: readonly string[]
+  readonly fetch: readonly AgentWantedArtefact[]
+  /** absent while a keeper is from before 0.6.0 */
+  readonly trials?: AgentTrialList | undefined
+}
+
+/** The run of a job, from its first attempt on this host. Times are those of the host. */
+export interface AgentJobReport {
+  readonly attempts: number
+  readonly failures: number
+  readonly startedWallMs: number
+  /** of the newest attempt that has ended */
+  readonly endedWallMs?: number | undefined
+  /** why that attempt ended */
+  readonly reason: string
+  readonly hasTimedOut?: boolean | undefined
+  /** set with the state DONE */
+  readonly result?: AgentJobReportResult | undefined
+}
+
+export type AgentJobReportResult = 'succeeded' | 'failed' | 'timed-out' | 'unknown'
+
+/** The bounds of a job's run. */
+export interface AgentJobRules {
+  /** of each attempt */
+  readonly timeoutMs?: number | undefined
+  /** so many attempts may follow a failed one; default: no bound */
+  readonly retries?: number | undefined
+  /** No retry begins later than this after the first attempt. It is no time of day, because the host's clock may be wrong. */
+  readonly retryForMs?: number | undefined
+}
+
+/** Asks for the login of an artefact, with its secrets filled in. */
+export interface AgentLogin {
+  readonly from: string
+  readonly login?: string | undefined
+}
+
+export interface AgentLoginAnswer {
+  readonly login?: string | undefined
+  readonly error?: string | undefined
+}
+
+export interface AgentLogLimits {
+  /** bytes */
+  readonly size?: number | undefined
+  readonly keep?: number | undefined
+}
+
+export interface AgentLogPage {
+  readonly text: Buffer
+  /** where the next page begins */
+  readonly cursor: string
+  readonly more: boolean
+}
+
+export interface AgentMessage {
+  readonly order?: AgentOrder | undefined
+  /** follows the orders that it names */
+  readonly inventory?: AgentInventory | undefined
+  /** comes ahead of the order of its name */
+  readonly secrets?: AgentSecrets | undefined
+  readonly ask?: AgentAsk | undefined
+}
+
+/** What the keepers want of one name on this host. */
+export interface AgentOrder {
+  readonly path: string
+  readonly want: AgentOrderWant
+  /** a process of another generation is stopped and started again */
+  readonly generation: number
+  readonly program: AgentProgram
+  /** of the role file; as the label `deployed` it keeps the configs of a newer program from this one */
+  readonly revision: number
+  /** exit code 0 ends the generation */
+  readonly isJob: boolean
+  readonly job?: AgentJobRules | undefined
+  readonly hasSlots: boolean
+  readonly startMs: number
+  readonly stopMs: number
+  /** the cause of a stop or of the new generation, for people */
+  readonly why: string
+  readonly holder?: AgentHolder | undefined
+  /** the keepers have pinned the name to this host */
+  readonly pin?: AgentOrderPin | undefined
+  /** of the keepers that gave it, if they were restored from a snapshot */
+  readonly storeEpoch?: number | undefined
+}
+
+export type AgentOrderPin = 'new' | 'made'
+
+export type AgentOrderWant = 'run' | 'leave' | 'stop' | 'kill'
+
+/** How a process runs: the part of a role's `deploy` that an agent needs. */
+export interface AgentProgram {
+  readonly command: readonly string[]
+  readonly artefact?: AgentArtefact | undefined
+  readonly user?: string | undefined
+  /** it has a lasting folder, which pins it to its host */
+  readonly data?: boolean | undefined
+  readonly env?: ScalarMap | undefined
+  /** name → a port, or a range as `9000-9099` */
+  readonly ports?: ScalarMap | undefined
+  /** `PORT` takes connections, or `PORT/path` answers with 2xx */
+  readonly up?: string | undefined
+  /** config, or `config#/pointer` → file */
+  readonly render?: TextMap | undefined
+  readonly signal?: string | undefined
+  /** default: TERM */
+  readonly stopSignal?: string | undefined
+  /** default: SIGNAL if there is one */
+  readonly onChange?: AgentProgramOnChange | undefined
+  /** a command that refuses a new file, which it gets as `{file}` */
+  readonly check?: ScalarList | undefined
+  /** the name of a port, or a URL on loopback */
+  readonly pprof?: string | undefined
+  readonly version?: string | undefined
+  readonly limits?: AgentProgramLimits | undefined
+  readonly logs?: AgentLogLimits | undefined
+}
+
+export interface AgentProgramLimits {
+  /** bytes */
+  readonly memory?: number | undefined
+  readonly openFiles?: number | undefined
+}
+
+/** How a program without the SDK takes a changed file. */
+export type AgentProgramOnChange = 'restart' | 'signal' | 'reread'
+
+export interface AgentQuestion {
+  readonly kind: AgentQuestionKind
+  /** of LOGS and DELETE_DATA */
+  readonly path?: string | undefined
+  /** of LOGS without a cursor: the last so many */
+  readonly lines?: number | undefined
+  readonly cursor?: string | undefined
+}
+
+export type AgentQuestionKind = 'logs' | 'usage' | 'report' | 'delete-data'
+
+/** An agent has one such call open at a time, so that an older report never follows a newer one. */
+export interface AgentReport {
+  /** those that have changed */
+  readonly runs: readonly AgentRun[]
+  /** all */
+  readonly fetched: readonly AgentFetched[]
+  /** this and the next only when changed, and when the inventory has `trials` */
+  readonly ability?: AgentAbility | undefined
+  readonly trials: readonly AgentTrialResult[]
+}
+
+/** What an agent says of one name. The newest report counts. */
+export interface AgentRun {
+  readonly path: string
+  readonly generation: number
+  readonly state: AgentRunState
+  readonly sinceWallMs: number
+  /** why it is not up */
+  readonly reason: string
+  /** 0 while no process runs */
+  readonly pid: number
+  readonly version: string
+  readonly addresses: Readonly<Record<string, string>>
+  /** the process has had a session, so it is down without one */
+  readonly hasJoined: boolean
+  /** SHA-256 of the process' token, in hex; empty when it has none */
+  readonly credential: string
+  /** of this generation */
+  readonly restarts: number
+  /** the last few, oldest first */
+  readonly exits: readonly AgentExit[]
+  /** of this generation */
+  readonly job?: AgentJobReport | undefined
+  /** why it needs a restart to take a changed file; the keepers order it within `away` */
+  readonly restartFor?: string | undefined
+  /** of a program without the SDK: the newest revision of its role file whose keys were tried */
+  readonly revision?: number | undefined
+  /** why those keys do not work; the process keeps the keys that it had */
+  readonly keysFault?: string | undefined
+  readonly ended?: AgentEndedSession | undefined
+}
+
+export type AgentRunState = 'placed' | 'fetching' | 'failed' | 'launching' | 'running' | 'backoff' | 'stopping' | 'stopped' | 'done'
+
+/** The values of the secrets in the configs of a name. */
+export interface AgentSecrets {
+  readonly path: string
+  readonly values: readonly string[]
+}
+
+/** Could this program start here? */
+export interface AgentTrial {
+  readonly id: string
+  readonly program: AgentProgram
+}
+
+export type AgentTrialList = readonly AgentTrial[]
+
+export interface AgentTrialResult {
+  readonly id: string
+  /** why the user or the artefact is not to be had */
+  readonly fault?: string | undefined
+  /** why the command or the check cannot start */
+  readonly commandFault?: string | undefined
+  /** the ports of its ranges on which some program listens */
+  readonly taken: readonly number[]
+}
+
+/** What a process and its children use. */
+export interface AgentUsage {
+  readonly cores: number
+  readonly rssBytes: number
+  readonly descriptors: number
+}
+
+export type AgentUsageMap = Readonly<Record<string, AgentUsage>>
+
+/** An artefact, and what its program needs of it. */
+export interface AgentWantedArtefact {
+  readonly from: string
+  readonly sha256?: string | undefined
+  readonly login?: string | undefined
+  readonly user?: string | undefined
+  /** the program opens the file itself, so it is not unpacked; absent from keepers up to 0.5.0 */
+  readonly staysFile?: boolean | undefined
+  /** cluster/role; absent from keepers before 0.7.0 */
+  readonly role?: string | undefined
+}
+
+export type AnswerState = 'done' | 'failed' | 'refused' | 'unknown'
+
+export interface ChosenInstance {
+  readonly name: string
+  /** cluster/role */
+  readonly role: string
+  readonly state: LifeState
+  readonly labels: Readonly<Record<string, string>>
+  readonly addresses: Readonly<Record<string, string>>
+  /** 0 to 1, in steps of 0.05 */
+  readonly load: number
+  readonly slot?: HeldSlot | undefined
+}
+
+/** The first one is the receipt: part 0 without answers. The answers follow from part 0 on, when all processes have answered. A part replaces the part of its number and all later ones, because a repeated call sends them again. */
+export interface CommandAnswers {
+  readonly part: number
+  readonly answers: readonly InstanceAnswer[]
+}
+
+/** Sends a command to other processes. */
+export interface CommandRun {
+  /** the same id is the same command: 1 to 128 of letters, digits and `_.:-` */
+  readonly id: string
+  /** random; the same when this call is repeated on another stream */
+  readonly call: string
+  /** a role or an instance; if absent, `labels` selects the processes */
+  readonly target?: string | undefined
+  readonly labels: Readonly<Record<string, string>>
+  readonly name: string
+  /** empty: no arguments */
+  readonly argsJson: string
+  /** how many processes run it at a time; 0: all */
+  readonly atOnce: number
+  /** for each process, without progress; 0: 30 s */
+  readonly timeoutMs: number
+  /** of the event handler that sends it */
+  readonly handler?: HandlerFence | undefined
+}
+
+export interface EventFilter {
+  /** e.g. instance.lost */
+  readonly kind: string
+  /** cluster/role; if absent, every role */
+  readonly role?: string | undefined
+}
+
+export interface EventProblem {
+  /** as in `keeper status`, e.g. crashing */
+  readonly kind: string
+  readonly subject: string
+  readonly title: string
+  /** Unix milliseconds */
+  readonly sinceMs: number
+  readonly endedMs?: number | undefined
+  /** the first ones concerned, as cluster/role/instance */
+  readonly processes: readonly string[]
+  readonly count: number
+}
+
+export interface HandlerEvent {
+  /** the same after a crash */
+  readonly id: string
+  readonly kind: string
+  readonly role?: string | undefined
+  readonly instance?: string | undefined
+  /** of `config.*` and `rollout.*` */
+  readonly configs: readonly string[]
+  readonly revision?: number | undefined
+  /** of `host.*` */
+  readonly host?: string | undefined
+  /** of `problem.*` */
+  readonly problem?: EventProblem | undefined
+  readonly labels: Readonly<Record<string, string>>
+  /** of `slot.*` */
+  readonly slot?: HeldSlot | undefined
+  /** of a firing: the time zone, a space, and the cron expression */
+  readonly schedule?: string | undefined
+  /** when the firing was due, in Unix milliseconds */
+  readonly atWallMs?: number | undefined
+}
+
+/** A keeper refuses a command with E_FENCED when this attempt no longer has the task. */
+export interface HandlerFence {
+  readonly task: string
+  readonly attempt: number
+}
+
+export interface HandlersDone {
+  readonly task: string
+  readonly attempt: number
+  /** its id */
+  readonly event: string
+  /** set when a handler failed */
+  readonly reason?: string | undefined
+}
+
+/** All that this process serves. The call stays open. To change the lists, send a new call and cancel this one. */
+export interface HandlersServe {
+  readonly strategies: readonly string[]
+  readonly events: readonly EventFilter[]
+  readonly schedules: readonly Schedule[]
+}
+
+export interface HandlersWork {
+  /** why an entry of `HandlersServe` is not served; for the log */
+  readonly fault?: string | undefined
+  readonly ask?: StrategyAsk | undefined
+  readonly task?: HandlerTask | undefined
+}
+
+/** Answer it with a `HandlersDone`. An attempt that comes again runs once, and is answered again. */
+export interface HandlerTask {
+  readonly task: string
+  readonly attempt: number
+  readonly event: HandlerEvent
+}
+
+export interface HeldSlot {
+  readonly number: number
+  readonly epoch: number
+}
+
+export interface InstanceAnswer {
+  readonly instance: string
+  readonly state: AnswerState
+  readonly reason?: string | undefined
+  /** empty: no result */
+  readonly resultJson: string
+}
+
+/** Follows a `Life` with the state DRAINING. It is answered when other processes no longer pick this one. */
+export type LifeHidden = Record<string, never>
+
+export type LifeState = 'joined' | 'standby' | 'starting' | 'active' | 'draining' | 'stopping'
+
+/** Waits until the session holds the lock. If it holds the lock already, the answer comes at once with the same epoch. */
+export interface LockAcquire {
+  readonly name: string
+}
+
+export interface LockGrant {
+  /** greater than that of every earlier holder */
+  readonly epoch: number
+}
+
+export interface LockRelease {
+  readonly name: string
+  /** 0: withdraws a `LockAcquire` whose outcome is unknown */
+  readonly epoch: number
+}
+
+/** The next part of a profile, or an `error` in place of the profile. Send a part when the one before is answered. */
+export interface ProfilePart {
+  /** of the `Command` */
+  readonly id: string
+  /** together the parts are one pprof file, gzipped */
+  readonly data: Buffer
+  readonly last: boolean
+  readonly error?: string | undefined
+  /** with `error`: the profile needs `allow_long_pause` */
+  readonly longPause: boolean
+  /** with `last`: the longest time for which profiling held the process */
+  readonly pauseMs: number
+}
+
+/** A value as the role file has it. */
+export type Scalar = string | number | boolean
+
+export type ScalarList = readonly Scalar[]
+
+export type ScalarMap = Readonly<Record<string, Scalar>>
+
+export interface Schedule {
+  /** fields separated by one space */
+  readonly cron: string
+  /** e.g. UTC, Europe/Berlin */
+  readonly timeZone: string
+}
+
+export interface StrategyAnswer {
+  /** of the `StrategyAsk` */
+  readonly id: number
+  /** of instances, best first */
+  readonly names: readonly string[]
+  /** set when the strategy failed */
+  readonly reason?: string | undefined
+}
+
+/** Answer it with a `StrategyAnswer`. */
+export interface StrategyAsk {
+  readonly id: number
+  readonly question: StrategyQuestion
+}
+
+export interface StrategyChoice {
+  /** best first */
+  readonly instances: readonly ChosenInstance[]
+}
+
+/** Asks a named strategy, which some process serves. That process gets the same message in a `HandlersWork`. */
+export interface StrategyQuestion {
+  /** cluster/role */
+  readonly role: string
+  readonly strategy: string
+  readonly key?: string | undefined
+  /** 0: all */
+  readonly count: number
+  /** instances with these labels come first */
+  readonly near: Readonly<Record<string, string>>
+  /** instances with these labels are left out */
+  readonly except: Readonly<Record<string, string>>
+}
+
+export type TextMap = Readonly<Record<string, string>>
+
+/** Method → its field in Call and Result, the type of its request, and the type of its response. */
+export const methods = {
+  'kv.watch': ["kvWatch","KvWatchRequest","KvWatchResponse"],
+  'lock.acquire': ["lockAcquire","LockAcquire","LockGrant"],
+  'lock.release': ["lockRelease","LockRelease",""],
+  'life.hidden': ["lifeHidden","LifeHidden",""],
+  'profile.part': ["profilePart","ProfilePart",""],
+  'discover.ask': ["discoverAsk","StrategyQuestion","StrategyChoice"],
+  'command.run': ["commandRun","CommandRun","CommandAnswers"],
+  'handlers.serve': ["handlersServe","HandlersServe","HandlersWork"],
+  'handlers.done': ["handlersDone","HandlersDone",""],
+  'strategy.answer': ["strategyAnswer","StrategyAnswer",""],
+  'agent.follow': ["agentFollow","AgentFollow","AgentMessage"],
+  'agent.report': ["agentReport","AgentReport",""],
+  'agent.drain': ["agentDrain","AgentDrain",""],
+  'agent.login': ["agentLogin","AgentLogin","AgentLoginAnswer"],
+  'agent.answer': ["agentAnswer","AgentAnswer",""],
+} as const
+
+/** Name on the wire → plain name. */
+export const enums: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  AgentBindingKind: {"KIND_USER":"user","KIND_FOLDER":"folder"},
+  AgentHolderState: {"STATE_JOINED":"joined","STATE_READY":"ready","STATE_BUSY":"busy"},
+  AgentJobReportResult: {"RESULT_SUCCEEDED":"succeeded","RESULT_FAILED":"failed","RESULT_TIMED_OUT":"timed-out","RESULT_UNKNOWN":"unknown"},
+  AgentOrderPin: {"PIN_NEW":"new","PIN_MADE":"made"},
+  AgentOrderWant: {"WANT_RUN":"run","WANT_LEAVE":"leave","WANT_STOP":"stop","WANT_KILL":"kill"},
+  AgentProgramOnChange: {"ON_CHANGE_RESTART":"restart","ON_CHANGE_SIGNAL":"signal","ON_CHANGE_REREAD":"reread"},
+  AgentQuestionKind: {"KIND_LOGS":"logs","KIND_USAGE":"usage","KIND_REPORT":"report","KIND_DELETE_DATA":"delete-data"},
+  AgentRunState: {"STATE_PLACED":"placed","STATE_FETCHING":"fetching","STATE_FAILED":"failed","STATE_LAUNCHING":"launching","STATE_RUNNING":"running","STATE_BACKOFF":"backoff","STATE_STOPPING":"stopping","STATE_STOPPED":"stopped","STATE_DONE":"done"},
+  AnswerState: {"ANSWER_STATE_DONE":"done","ANSWER_STATE_FAILED":"failed","ANSWER_STATE_REFUSED":"refused","ANSWER_STATE_UNKNOWN":"unknown"},
+  LifeState: {"LIFE_STATE_JOINED":"joined","LIFE_STATE_STANDBY":"standby","LIFE_STATE_STARTING":"starting","LIFE_STATE_ACTIVE":"active","LIFE_STATE_DRAINING":"draining","LIFE_STATE_STOPPING":"stopping"},
+}
+
+export type Field = readonly [name: string, type: string, rule: 'one' | 'optional' | 'list' | 'map']
+
+export const messages: Readonly<Record<string, readonly Field[]>> = {
+  AgentAbility: [["bindings","AgentBindingList","optional"],["data","string","list"],["defaultUser","string","optional"],["features","string","list"],["folders","string","list"],["memoryBytes","uint64","one"],["users","string","list"]],
+  AgentAnswer: [["error","string","optional"],["id","string","one"],["logs","AgentLogPage","optional"],["usage","AgentUsageMap","optional"]],
+  AgentArtefact: [["from","string","one"],["login","string","optional"],["sha256","string","optional"]],
+  AgentAsk: [["id","string","one"],["question","AgentQuestion","one"]],
+  AgentBinding: [["kind","AgentBindingKind","one"],["name","string","one"],["roles","string","list"]],
+  AgentBindingList: [["items","AgentBinding","list"]],
+  AgentDrain: [["path","string","one"],["session","string","one"],["why","string","one"]],
+  AgentEndedSession: [["reason","string","one"],["session","string","one"],["wasAsked","bool","one"]],
+  AgentExit: [["ageMs","uint64","optional"],["reason","string","one"],["wallMs","uint64","one"]],
+  AgentFetched: [["artefact","AgentWantedArtefact","one"],["error","string","optional"],["isForRole","bool","optional"],["isForUser","bool","optional"]],
+  AgentFollow: [["features","string","list"],["follows","AgentOrder","list"]],
+  AgentHolder: [["machine","string","one"],["pid","uint32","one"],["session","string","one"],["slot","AgentHolderSlot","optional"],["state","AgentHolderState","one"]],
+  AgentHolderSlot: [["epoch","uint64","one"],["incarnation","string","one"],["number","uint32","one"],["of","uint32","one"]],
+  AgentInventory: [["fetch","AgentWantedArtefact","list"],["paths","string","list"],["roles","string","list"],["trials","AgentTrialList","optional"]],
+  AgentJobReport: [["attempts","uint64","one"],["endedWallMs","uint64","optional"],["failures","uint64","one"],["hasTimedOut","bool","optional"],["reason","string","one"],["result","AgentJobReportResult","optional"],["startedWallMs","uint64","one"]],
+  AgentJobRules: [["retries","uint64","optional"],["retryForMs","double","optional"],["timeoutMs","uint64","optional"]],
+  AgentLogin: [["from","string","one"],["login","string","optional"]],
+  AgentLoginAnswer: [["error","string","optional"],["login","string","optional"]],
+  AgentLogLimits: [["keep","uint64","optional"],["size","uint64","optional"]],
+  AgentLogPage: [["cursor","string","one"],["more","bool","one"],["text","bytes","one"]],
+  AgentMessage: [["ask","AgentAsk","optional"],["inventory","AgentInventory","optional"],["order","AgentOrder","optional"],["secrets","AgentSecrets","optional"]],
+  AgentOrder: [["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["want","AgentOrderWant","one"],["why","string","one"]],
+  AgentProgram: [["artefact","AgentArtefact","optional"],["check","ScalarList","optional"],["command","string","list"],["data","bool","optional"],["env","ScalarMap","optional"],["limits","AgentProgramLimits","optional"],["logs","AgentLogLimits","optional"],["onChange","AgentProgramOnChange","optional"],["ports","ScalarMap","optional"],["pprof","string","optional"],["render","TextMap","optional"],["signal","string","optional"],["stopSignal","string","optional"],["up","string","optional"],["user","string","optional"],["version","string","optional"]],
+  AgentProgramLimits: [["memory","uint64","optional"],["openFiles","uint64","optional"]],
+  AgentQuestion: [["cursor","string","optional"],["kind","AgentQuestionKind","one"],["lines","uint64","optional"],["path","string","optional"]],
+  AgentReport: [["ability","AgentAbility","optional"],["fetched","AgentFetched","list"],["runs","AgentRun","list"],["trials","AgentTrialResult","list"]],
+  AgentRun: [["addresses","string","map"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["sinceWallMs","uint64","one"],["state","AgentRunState","one"],["version","string","one"]],
+  AgentSecrets: [["path","string","one"],["values","string","list"]],
+  AgentTrial: [["id","string","one"],["program","AgentProgram","one"]],
+  AgentTrialList: [["items","AgentTrial","list"]],
+  AgentTrialResult: [["commandFault","string","optional"],["fault","string","optional"],["id","string","one"],["taken","uint32","list"]],
+  AgentUsage: [["cores","double","one"],["descriptors","uint32","one"],["rssBytes","uint64","one"]],
+  AgentUsageMap: [["items","AgentUsage","map"]],
+  AgentWantedArtefact: [["from","string","one"],["login","string","optional"],["role","string","optional"],["sha256","string","optional"],["staysFile","bool","optional"],["user","string","optional"]],
+  ChosenInstance: [["addresses","string","map"],["labels","string","map"],["load","double","one"],["name","string","one"],["role","string","one"],["slot","HeldSlot","optional"],["state","LifeState","one"]],
+  CommandAnswers: [["answers","InstanceAnswer","list"],["part","uint32","one"]],
+  CommandRun: [["argsJson","string","one"],["atOnce","uint64","one"],["call","string","one"],["handler","HandlerFence","optional"],["id","string","one"],["labels","string","map"],["name","string","one"],["target","string","optional"],["timeoutMs","uint64","one"]],
+  EventFilter: [["kind","string","one"],["role","string","optional"]],
+  EventProblem: [["count","uint32","one"],["endedMs","uint64","optional"],["kind","string","one"],["processes","string","list"],["sinceMs","uint64","one"],["subject","string","one"],["title","string","one"]],
+  HandlerEvent: [["atWallMs","uint64","optional"],["configs","string","list"],["host","string","optional"],["id","string","one"],["instance","string","optional"],["kind","string","one"],["labels","string","map"],["problem","EventProblem","optional"],["revision","uint64","optional"],["role","string","optional"],["schedule","string","optional"],["slot","HeldSlot","optional"]],
+  HandlerFence: [["attempt","uint64","one"],["task","string","one"]],
+  HandlersDone: [["attempt","uint64","one"],["event","string","one"],["reason","string","optional"],["task","string","one"]],
+  HandlersServe: [["events","EventFilter","list"],["schedules","Schedule","list"],["strategies","string","list"]],
+  HandlersWork: [["ask","StrategyAsk","optional"],["fault","string","optional"],["task","HandlerTask","optional"]],
+  HandlerTask: [["attempt","uint64","one"],["event","HandlerEvent","one"],["task","string","one"]],
+  HeldSlot: [["epoch","uint64","one"],["number","uint32","one"]],
+  InstanceAnswer: [["instance","string","one"],["reason","string","optional"],["resultJson","string","one"],["state","AnswerState","one"]],
+  LifeHidden: [],
+  LockAcquire: [["name","string","one"]],
+  LockGrant: [["epoch","uint64","one"]],
+  LockRelease: [["epoch","uint64","one"],["name","string","one"]],
+  ProfilePart: [["data","bytes","one"],["error","string","optional"],["id","string","one"],["last","bool","one"],["longPause","bool","one"],["pauseMs","double","one"]],
+  Scalar: [["flag","bool","optional"],["number","double","optional"],["text","string","optional"]],
+  ScalarList: [["items","Scalar","list"]],
+  ScalarMap: [["items","Scalar","map"]],
+  Schedule: [["cron","string","one"],["timeZone","string","one"]],
+  StrategyAnswer: [["id","uint64","one"],["names","string","list"],["reason","string","optional"]],
+  StrategyAsk: [["id","uint64","one"],["question","StrategyQuestion","one"]],
+  StrategyChoice: [["instances","ChosenInstance","list"]],
+  StrategyQuestion: [["count","uint32","one"],["except","string","map"],["key","string","optional"],["near","string","map"],["role","string","one"],["strategy","string","one"]],
+  TextMap: [["items","string","map"]],
+}

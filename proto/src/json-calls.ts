@@ -1,0 +1,126 @@
+/**
+ * Calls in the form of the releases before 0.8.0: a method's name, and JSON. Keepers answer older SDKs and agents through this
+ * adapter, and the Node SDK talks to older keepers through it. The JSON is the plain value, except for the cases listed here.
+ */
+
+import type { CallForm, Method } from './calls.js'
+import { kvWatchResponse } from './frames.js'
+import { methods, type Requests, type Responses } from './gen/plain.js'
+import { toSafe } from './numbers.js'
+import { fromPlain, toPlain } from './plain.js'
+
+// biome-ignore lint/suspicious/noExplicitAny: `checked` verifies every value that is read
+type Json = any
+
+type Differences<Values> = {
+  readonly [M in keyof Values]?: { write(value: Values[M]): unknown; read(json: Json): unknown }
+}
+
+const bytesOf = (base64: unknown): Buffer => Buffer.from(typeof base64 === 'string' ? base64 : '', 'base64')
+const parsed = (text: string): unknown => (text === '' ? undefined : JSON.parse(text))
+
+const requests: Differences<Requests> = {
+  'kv.watch': {
+    write: ({ key, rangeEnd, startRevision, storeEpoch, prevKv }) => ({
+      key: key.toString('base64'),
+      rangeEnd: rangeEnd.toString('base64'),
+      startRevision: toSafe(startRevision),
+      storeEpoch: toSafe(storeEpoch),
+      prevKv,
+    }),
+    read: ({ key, rangeEnd, startRevision, storeEpoch, prevKv }) => ({
+      key: bytesOf(key),
+      rangeEnd: bytesOf(rangeEnd),
+      startRevision: String(toSafe(startRevision)),
+      storeEpoch: String(toSafe(storeEpoch)),
+      prevKv: prevKv === true,
+    }),
+  },
+  'command.run': {
+    write: ({ target, labels, argsJson, ...rest }) => ({ ...rest, to: target ?? labels, args: parsed(argsJson) }),
+    read({ to, args, ...rest }) {
+      if (to === undefined || to === null) throw new TypeError('to: expected a role, an instance or labels')
+      return { ...rest, [typeof to === 'string' ? 'target' : 'labels']: to, argsJson: JSON.stringify(args) }
+    },
+  },
+  'profile.part': {
+    write: (part) => ({ ...part, data: part.data.toString('base64') }),
+    read: (part) => ({ ...part, data: bytesOf(part.data) }),
+  },
+  'agent.answer': {
+    write({ id, error, logs, usage }) {
+      const page = logs && { base64: logs.text.toString('base64'), cursor: logs.cursor, more: logs.more }
+      return error === undefined ? { id, answer: page ?? usage ?? true } : { id, error }
+    },
+    read({ answer, ...rest }) {
+      if (typeof answer?.base64 === 'string') return { ...rest, logs: { ...answer, text: bytesOf(answer.base64) } }
+      return typeof answer === 'object' ? { ...rest, usage: answer } : rest
+    },
+  },
+}
+
+const responses: Differences<Responses> = {
+  'discover.ask': { write: ({ instances }) => instances, read: (instances) => ({ instances }) },
+  'command.run': {
+    write: ({ part, answers }) => ({
+      part,
+      answers: answers.map(({ resultJson, ...rest }) => ({ ...rest, result: parsed(resultJson) })),
+    }),
+    read: ({ part, answers }) => ({
+      part,
+      answers: answers.map((answer: Json) => ({ ...answer, resultJson: JSON.stringify(answer.result) })),
+    }),
+  },
+  'handlers.serve': {
+    write({ fault, ask, task }) {
+      const event = task && { ...task.event, configs: task.event.configs.length > 0 ? task.event.configs : undefined }
+      return { fault, ask: ask?.id, question: ask && sparseQuestion(ask.question), ...task, event }
+    },
+    read: (work) => (work.question ? { ask: { ...work, id: work.ask } } : work.event ? { task: work } : work),
+  },
+}
+
+/** A question as strategies get it: `near` and `except` are absent where they are empty. */
+export function sparseQuestion({ near, except, key, ...rest }: Requests['discover.ask']): SparseQuestion {
+  return {
+    ...rest,
+    ...(key !== undefined && { key }),
+    ...(Object.keys(near).length > 0 && { near }),
+    ...(Object.keys(except).length > 0 && { except }),
+  }
+}
+
+type Labels = Readonly<Record<string, string>>
+
+export interface SparseQuestion {
+  readonly role: string
+  readonly strategy: string
+  readonly key?: string
+  readonly count: number
+  readonly near?: Labels
+  readonly except?: Labels
+}
+
+const written = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? '')
+const checked = (type: string, value: unknown): unknown => toPlain(type, fromPlain(type, value))
+
+export const jsonCalls: CallForm = {
+  writeCall: (method, request) => ({ method, body: written(requests[method]?.write(request) ?? request) }),
+  readCall<M extends Method>(method: M, { body }: { readonly body: Buffer }) {
+    const json = parsed(body.toString()) ?? {}
+    return checked(methods[method][1], requests[method]?.read(json) ?? json) as Requests[M]
+  },
+  writeResult(method, response) {
+    // An older agent takes a result without a value for a lost report.
+    if (response === undefined) return { value: written(method === 'agent.report' || undefined) }
+    if (method === 'kv.watch') return { value: kvWatchResponse.encode(response as Responses['kv.watch']) }
+    return { value: written(responses[method]?.write(response) ?? response) }
+  },
+  readResult<M extends Method>(method: M, { value }: { readonly value: Buffer }) {
+    const type = methods[method][2]
+    if (method === 'kv.watch') return kvWatchResponse.decode(value) as Responses[M]
+    if (type === '' || value.length === 0) return undefined
+    const json = parsed(value.toString())
+    return checked(type, responses[method]?.read(json) ?? json) as Responses[M]
+  },
+}
