@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import protobuf from 'protobufjs'
 import descriptors from 'protobufjs/ext/descriptor/index.js'
 import { codecsOf } from './write-codecs.mjs'
+import { methodsOf } from './write-methods.mjs'
 import { plainOf } from './write-plain.mjs'
 
 const files = [
@@ -78,6 +79,7 @@ function generate(out) {
     join(out, 'messages.ts'),
     messages.map((file) => `export type * from './keeper/v1/${file.replace(/\.ts$/, '.js')}'\n`).join(''),
   )
+  writeFileSync(join(out, 'methods.ts'), header + methodsOf(root))
   writeFileSync(join(out, 'descriptor.ts'), `${header}export const descriptor: object = ${json}\n`)
   writeFileSync(join(out, 'codecs.ts'), codecsOf(root))
   writeFileSync(join(out, 'plain.ts'), plainOf(root))

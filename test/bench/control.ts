@@ -218,7 +218,7 @@ class Bench {
   async #term(): Promise<number> {
     const client = new KeeperClient(this.#cluster.endpoints, { deadlineMs: 30_000 })
     try {
-      return Number((await client.call<{ term: string }>('cluster', 'Status', {})).term)
+      return Number((await client.call('cluster', 'Status', {})).term)
     } finally {
       client.close()
     }

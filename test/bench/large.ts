@@ -1,7 +1,6 @@
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import type { HistoryResponse__Output } from '@keeper/proto'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { table } from '../../keeper/src/cli/output/output.js'
 import { Keeper } from '../../sdk/src/index.js'
@@ -165,7 +164,7 @@ async function measure(folder: string, { lines, sessions, changed, more, yaml }:
 async function published(endpoint: string, name: string): Promise<void> {
   const client = new KeeperClient([endpoint])
   const there = async () => {
-    const { entries } = await client.call<HistoryResponse__Output>('configs', 'History', { name, limit: 1 })
+    const { entries } = await client.call('configs', 'History', { name, limit: 1 })
     return entries.length > 0
   }
   await until(`config ${name}`, () => there().catch(() => false), 60_000).finally(() => client.close())

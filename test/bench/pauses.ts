@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto'
 import { parseArgs } from 'node:util'
-import type { KvTxnResponse__Output } from '@keeper/proto'
 import { Keeper } from '@keeper/sdk'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { table } from '../../keeper/src/cli/output/output.js'
@@ -105,7 +104,7 @@ async function measure(cluster: Cluster, keys: number, bytes: number): Promise<r
     })
     await during(`their delete`, async () => {
       const range = { key: Buffer.from('many/'), rangeEnd: Buffer.from('many0') }
-      const { txn } = await client.call<KvTxnResponse__Output>('kv', 'Txn', { txn: { success: [{ delete: range }] } })
+      const { txn } = await client.call('kv', 'Txn', { txn: { success: [{ delete: range }] } })
       const deleted = Number(txn?.results[0]?.delete?.deleted)
       if (deleted !== keys) throw new Error(`${deleted} keys were deleted`)
     })

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import type { ApplyResponse__Output, FollowView__Output } from '@keeper/proto'
+import type { FollowView__Output } from '@keeper/proto'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import type { Context } from '../../keeper/src/cli/client/context.js'
 import { sendTree } from '../../keeper/src/cli/client/send-tree.js'
@@ -114,7 +114,7 @@ async function round(context: Context, tree: SourceTree): Promise<Round> {
   const committed = performance.now()
   const request = { names: ['push/room'], revision, share: 1, timeoutMs: 30_000 }
   let last: FollowView__Output | undefined
-  for await (const view of await context.client.watch<FollowView__Output>('changes', 'Follow', request)) last = view
+  for await (const view of await context.client.watch('changes', 'Follow', request)) last = view
   return {
     planMs: planned - start,
     applyMs: committed - planned,
@@ -125,8 +125,8 @@ async function round(context: Context, tree: SourceTree): Promise<Round> {
 }
 
 async function apply(context: Context, tree: SourceTree): Promise<string> {
-  const to = { service: 'configs', method: 'Apply' } as const
-  const [answer] = await sendTree<ApplyResponse__Output>(context, to, header, tree)
+  const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
+  const [answer] = await sendTree(context, open, header, tree)
   if (!answer?.result?.ok) throw new Error(`refused: ${answer?.result?.status?.message}`)
   return answer.result.revision
 }

@@ -1,4 +1,3 @@
-import type { KvTxnResponse__Output, RangeResponse__Output } from '@keeper/proto'
 import { seededRandom } from '../../keeper/src/base/testing/seeded-random.js'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
@@ -69,7 +68,7 @@ export async function write(
     const key = `${prefix}/${at}`
     const value = `${key}=${'x'.repeat(at % 300)}`
     try {
-      const { revision } = await client.call<KvTxnResponse__Output>('kv', 'Txn', {
+      const { revision } = await client.call('kv', 'Txn', {
         txn: { success: [{ put: { key: Buffer.from(key), value: Buffer.from(value) } }] },
       })
       acknowledged.set(key, { revision: Number(revision), value })
@@ -83,7 +82,7 @@ export async function write(
 export async function missing(client: KeeperClient, acknowledged: ReadonlyMap<string, Written>): Promise<string[]> {
   const found = new Map<string, Written>()
   for (let key = Buffer.from([0]), more = true; more; ) {
-    const page = await client.call<RangeResponse__Output>('kv', 'Range', {
+    const page = await client.call('kv', 'Range', {
       key,
       rangeEnd: Buffer.from([0]),
       limit: 5_000,

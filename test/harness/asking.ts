@@ -1,4 +1,4 @@
-import type { RangeResponse__Output, StatusResponse__Output } from '@keeper/proto'
+import type { StatusResponse__Output } from '@keeper/proto'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 
 /** Asks one keeper, without a process of the command line in between. */
@@ -14,7 +14,7 @@ export const putAt = (endpoint: string, key: string, value: string): Promise<unk
 
 /** Undefined when there is no such key. */
 export async function valueAt(endpoint: string, key: string): Promise<string | undefined> {
-  const range = (client: KeeperClient) => client.call<RangeResponse__Output>('kv', 'Range', { key: Buffer.from(key) })
+  const range = (client: KeeperClient) => client.call('kv', 'Range', { key: Buffer.from(key) })
   return (await asking(endpoint, range)).kvs[0]?.value.toString()
 }
 

@@ -5,7 +5,7 @@ import { chmod, mkdir, mkdtemp, realpath, rm, symlink } from 'node:fs/promises'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { PlacementsResponse__Output, PlacementView__Output } from '@keeper/proto'
+import type { PlacementView__Output } from '@keeper/proto'
 import { otherPids, signal, statOf } from '../../agent/src/proc.js'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { type Ended, keeperCommand } from './command-line.js'
@@ -103,7 +103,7 @@ export class Deployment {
   }
 
   async placements(target: string): Promise<PlacementView__Output[]> {
-    return (await this.client.call<PlacementsResponse__Output>('deploy', 'Placements', { target })).placements
+    return (await this.client.call('deploy', 'Placements', { target })).placements
   }
 
   /** Resolves with the names of a target once all are as wanted. */

@@ -171,7 +171,7 @@ export class KeeperCluster {
 async function leaderBy(process: KeeperProcess, tls?: TlsFiles): Promise<string | undefined> {
   const client = new KeeperClient([process.endpoint], { deadlineMs: 1_000, tls })
   try {
-    const status = await client.call<{ leader: string }>('cluster', 'Status', {})
+    const status = await client.call('cluster', 'Status', {})
     return status.leader || undefined
   } catch {
     return undefined

@@ -1,11 +1,12 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { ServiceName } from '@keeper/proto'
 import { type JoinOptions, Keeper } from '@keeper/sdk'
 import { type Logger, silentLogger } from '../../keeper/src/base/logger.js'
 import { systemRandom } from '../../keeper/src/base/random.js'
 import { newSealingKey, readSealingKeys } from '../../keeper/src/base/sealing.js'
-import { KeeperClient, type ServiceName } from '../../keeper/src/cli/client/client.js'
+import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { initFile, writeInitFile } from '../../keeper/src/features/access/init-file.js'
 import { startKeeper } from '../../keeper/src/main.js'
 import { type AccessLine, tokenHash } from '../../keeper/src/model/records/access.js'
@@ -27,6 +28,16 @@ export const team = (name: string, more: readonly string[] = []): AccessLine[] =
   { who: `token:${name}`, may: ['join'], as: `${name}/main` },
 ]
 
+/** These tests take methods and requests from tables, so no type of a call fits them. */
+interface TableClient {
+  call(service: ServiceName, method: string, request: object): Promise<Answer>
+  watch(service: ServiceName, method: string, request: object): Promise<AsyncIterable<Answer>>
+  stream(
+    service: ServiceName,
+    method: string,
+  ): Promise<AsyncIterable<Answer> & { write(message: object): Promise<void>; end(): void }>
+}
+
 /** A closed keeper in this process. The text of each token is its name. */
 export async function openTeams(lines: readonly AccessLine[]) {
   const dataDir = mkdtempSync(join(tmpdir(), 'keeper-teams-'))
@@ -39,9 +50,9 @@ export async function openTeams(lines: readonly AccessLine[]) {
   const clients = new Map<string, KeeperClient>()
   const processes: Keeper[] = []
 
-  function client(token: string): KeeperClient {
+  function client(token: string): TableClient {
     if (!clients.has(token)) clients.set(token, new KeeperClient(endpoints, { token }))
-    return clients.get(token) as KeeperClient
+    return clients.get(token) as unknown as TableClient
   }
   const call = (token: string, service: ServiceName, method: string, request: object = {}): Promise<Answer> =>
     client(token).call(service, method, request)
@@ -63,7 +74,7 @@ export async function openTeams(lines: readonly AccessLine[]) {
   }
   async function events(token: string, request: object = {}): Promise<Answer[]> {
     const all: Answer[] = []
-    for await (const batch of await client(token).watch<Answer>('control', 'Events', request)) all.push(...batch.events)
+    for await (const batch of await client(token).watch('control', 'Events', request)) all.push(...batch.events)
     return all
   }
   const named = new Set<string>()

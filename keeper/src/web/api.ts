@@ -1,7 +1,17 @@
 /** Requests to the keeper that served the page. */
 
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { ActionName, ActionRequest, ActionResult, Details, LiveViews, Summary } from '../features/console/types.js'
+import type {
+  ActionName,
+  ActionRequest,
+  ActionResult,
+  Details,
+  LiveViews,
+  ParameterOf,
+  RouteName,
+  Summary,
+} from '../features/console/types.js'
+import { routeParameters } from '../features/console/types.js'
 import { type Query, searchOf } from './address.js'
 import { namespace, settings } from './settings.js'
 
@@ -29,11 +39,18 @@ let clockOffsetMs = 0
 /** The keeper's time, so that "4 min ago" is right on a laptop whose clock is wrong. */
 export const now = (): number => Date.now() + clockOffsetMs
 
-export const urlOf = (route: string, query: Query = {}): string =>
+/** The parameters of a route. */
+export type QueryOf<Route extends RouteName> = { readonly [Name in ParameterOf<Route>]?: Query[string] }
+
+/** `Given`, if `Wanted` has all its fields. TypeScript checks that only in literals, not in spreads or variables. */
+export type Exact<Given, Wanted> = Given & NoInfer<Record<Exclude<KeyOf<Given>, keyof Wanted>, never>>
+type KeyOf<Given> = Given extends unknown ? keyof Given : never
+
+const urlOf = (route: RouteName | `actions/${ActionName}`, query: Query = {}): string =>
   `v1/console/${route}${searchOf({ ...query, namespace })}`
 
 /** Rejects with an ApiError when the keeper refuses. */
-export async function send(url: string, init: RequestInit = {}): Promise<Response> {
+async function send(url: string, init: RequestInit = {}): Promise<Response> {
   const headers = { ...init.headers, ...(settings.token && { authorization: `Bearer ${settings.token}` }) }
   const response = await fetch(url, { ...init, headers, cache: 'no-store' })
   const offsetMs = Date.parse(response.headers.get('date') ?? '') - Date.now()
@@ -46,7 +63,19 @@ export async function send(url: string, init: RequestInit = {}): Promise<Respons
 const getDetail = async <Name extends keyof Details>(name: Name, query: Query): Promise<Details[Name]> =>
   (await send(urlOf(name, query), { signal: AbortSignal.timeout(3 * graceMs) })).json()
 
-export async function act(name: ActionName, request: ActionRequest): Promise<ActionResult> {
+/** Reads a live view once. */
+export const getView = async <Name extends keyof LiveViews, Given extends QueryOf<Name>>(
+  name: Name,
+  query: Exact<Given, QueryOf<Name>>,
+): Promise<LiveViews[Name]> => (await send(urlOf(name, query))).json()
+
+export const getPprof = async (id: string): Promise<Blob> =>
+  (await send(urlOf('pprof', { id } satisfies QueryOf<'pprof'>))).blob()
+
+export async function act<Given extends ActionRequest>(
+  name: ActionName,
+  request: Exact<Given, ActionRequest>,
+): Promise<ActionResult> {
   // The second header tells the keeper behind a proxy that this is its own page.
   const headers = { 'content-type': 'application/json', 'x-keeper-console': '1' }
   const init = { method: 'POST', headers, body: JSON.stringify(request) }
@@ -59,9 +88,9 @@ export interface Loaded<Data> {
 }
 
 /** Reads a detail, and again when the query or `version` changes. The old data stays until the new one is there. */
-export function useDetail<Name extends keyof Details>(
+export function useDetail<Name extends keyof Details, Given extends QueryOf<Name>>(
   name: Name,
-  query: Query,
+  query: Exact<Given, QueryOf<Name>>,
   version: unknown = 0,
 ): Loaded<Details[Name]> {
   const [loaded, setLoaded] = useState<Loaded<Details[Name]>>({})
@@ -100,8 +129,9 @@ export interface Live extends Loaded<LiveViews[keyof LiveViews] & { readonly sum
   readonly readMs?: number
 }
 
-/** Follows a view by long polls. After an error the last data stays. */
-export function useLive(page: string, name: keyof LiveViews, query: Query): Live {
+/** Follows a view by long polls, with those values of `given` that its route takes. After an error the last data stays. */
+export function useLive(page: string, name: keyof LiveViews, given: Query): Live {
+  const query = Object.fromEntries(routeParameters[name].map((parameter) => [parameter, given[parameter]]))
   const [live, setLive] = useState<Live>({})
   const { hidden } = document
   useEffect(() => {

@@ -4,7 +4,7 @@ import type { VNode } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { LiveViews, Summary } from '../features/console/types.js'
 import { hrefOf } from './address.js'
-import { now, send, urlOf } from './api.js'
+import { getView, now } from './api.js'
 import { Dialog } from './parts/commands.js'
 import { instanceOf } from './parts/inline.js'
 import { zoneName } from './parts/time.js'
@@ -64,10 +64,7 @@ function onKey(event: KeyboardEvent, showKeys: () => void): void {
 
 const noNames = { configs: [], processes: [] }
 
-const namesLike = (q: string): Promise<LiveViews['names']> =>
-  send(urlOf('names', { q }))
-    .then((response) => response.json())
-    .catch(() => noNames)
+const namesLike = (q: string): Promise<LiveViews['names']> => getView('names', { q }).catch(() => noNames)
 
 async function hrefFor(text: string): Promise<string> {
   if (/^r\d+$/.test(text)) return hrefOf('timeline', text)

@@ -25,22 +25,19 @@ interface Page {
   readonly tab: Phrase
   readonly route: keyof LiveViews
   readonly View: ComponentType<ViewProps<keyof LiveViews>>
-  /** The parts of the address that the route takes. */
-  readonly parameters: readonly string[]
 }
 
 const page = <Route extends keyof LiveViews>(
   tab: Phrase,
   route: Route,
   View: ComponentType<ViewProps<Route>>,
-  ...parameters: string[]
-): Page => ({ tab, route, View: View as Page['View'], parameters })
+): Page => ({ tab, route, View: View as Page['View'] })
 
 const home = page('Now', 'now', Now)
 const pages = new Map([
-  ['processes', page('Processes', 'processes', Processes, 'role', 'zone', 'health', 'q', 'sort', 'page')],
-  ['process', page('Processes', 'process', Process, 'name')],
-  ['config', page('Configs', 'config', Config, 'name')],
+  ['processes', page('Processes', 'processes', Processes)],
+  ['process', page('Processes', 'process', Process)],
+  ['config', page('Configs', 'config', Config)],
   ['rollouts', page('Rollouts', 'rollouts', Rollouts)],
   ['timeline', page('Timeline', 'summary', Timeline)],
   ['profiles', page('Profiles', 'summary', Profiles)],
@@ -66,10 +63,10 @@ const footer = ({ data, readMs = 0 }: Live): ComponentChildren =>
 
 function App(): VNode {
   const address = currentAddress()
-  const { tab, route, View, parameters } = pages.get(address.view) ?? home
+  const { tab, route, View } = pages.get(address.view) ?? home
   const given: Record<string, string> = { ...address.query, name: address.name }
   const id = hrefOf(address.view, address.name)
-  const live = useLive(id, route, Object.fromEntries(parameters.map((name) => [name, given[name]])))
+  const live = useLive(id, route, given)
   const { data, error, readMs } = live
   const [intent, ask] = useState<Intent>()
   const isCutOff = error !== undefined && (error.status === 0 || error.status >= 429)

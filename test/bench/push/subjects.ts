@@ -4,7 +4,6 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as grpc from '@grpc/grpc-js'
 import { loadSync } from '@grpc/proto-loader'
-import type { ApplyRequest, ApplyResponse__Output, HistoryResponse__Output } from '@keeper/proto'
 import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
 import { freePort } from '../../../keeper/src/transport/testing/free-address.js'
 import { KeeperProcess, until } from '../../harness/keeper-process.js'
@@ -35,14 +34,14 @@ export async function keeperSubject(
     ca: tls?.ca,
     pid: keeper.pid,
     async publish(seq, bytes) {
-      const stream = await client.stream<ApplyRequest, ApplyResponse__Output>('configs', 'Apply')
+      const stream = await client.stream('configs', 'Apply')
       await stream.write({ header: { source: 'bench', author: 'bench', reason: `update ${seq}` } })
       await stream.write({ file: { path: 'push/room.json', bytes: payload(seq, bytes), last: true } })
       stream.end()
       for await (const answer of stream) {
         if (answer.result && !answer.result.ok) throw new Error(answer.result.status?.message ?? 'refused')
       }
-      const { entries } = await client.call<HistoryResponse__Output>('configs', 'History', {
+      const { entries } = await client.call('configs', 'History', {
         name: 'push/room',
         limit: 1,
       })

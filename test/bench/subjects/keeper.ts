@@ -1,5 +1,4 @@
 import { join } from 'node:path'
-import type { RangeResponse__Output } from '@keeper/proto'
 import { version } from '../../../keeper/src/base/version.js'
 import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
 import { freePorts } from '../../../keeper/src/transport/testing/free-address.js'
@@ -48,7 +47,7 @@ export async function keeperBlueprint(
     async compact() {
       const keeper = new KeeperClient(client)
       try {
-        const { revision } = await keeper.call<RangeResponse__Output>('kv', 'Range', { key: Buffer.from('bench/none') })
+        const { revision } = await keeper.call('kv', 'Range', { key: Buffer.from('bench/none') })
         await keeper.call('kv', 'Compact', { revision })
       } finally {
         keeper.close()

@@ -1,5 +1,6 @@
 import type { MethodDefinition } from '@grpc/grpc-js'
-import { type ApplyHeader, type ApplyResponse__Output, type PublishResult__Output, services } from '@keeper/proto'
+import type { MethodOf, RequestOf, ResponseOf, ServiceName } from '@keeper/proto'
+import { type ApplyHeader, type PublishResult__Output, services } from '@keeper/proto'
 import { errorKinds } from '../../../keeper/src/base/errors.js'
 import { pieces } from '../../../keeper/src/cli/client/send-tree.js'
 import { tree } from '../../../keeper/src/features/config/compile/testing/tree.js'
@@ -30,7 +31,11 @@ export class Operator {
   }
 
   /** Resolves with all answers. Rejects with the keepers' refusal. */
-  async call<Answer>(name: keyof typeof services, method: string, ...messages: object[]): Promise<Answer[]> {
+  async call<Service extends ServiceName, Method extends MethodOf<Service>>(
+    name: Service,
+    method: Method,
+    ...messages: RequestOf<Service, Method>[]
+  ): Promise<ResponseOf<Service, Method>[]> {
     const { time, random, trace } = this.#fleet.keepers
     const service = services[name]
     const codec = service[method] as MethodDefinition<object, object>
@@ -52,7 +57,7 @@ export class Operator {
       } else if (outcome) {
         const encoded = outcome.map((answer) => codec.responseSerialize(answer))
         for (const bytes of encoded) this.#fleet.onDelivery(undefined, bytes)
-        return encoded.map((bytes) => codec.responseDeserialize(bytes) as Answer)
+        return encoded.map((bytes) => codec.responseDeserialize(bytes) as ResponseOf<Service, Method>)
       }
     }
   }
@@ -61,7 +66,7 @@ export class Operator {
   async apply(files: Files, header: ApplyHeader = {}): Promise<PublishResult__Output> {
     const sent = tree(files).files.flatMap((file) => [...pieces(file)].map((piece) => ({ file: piece })))
     const first = { header: { source: 'git', author: this.#name, ...header } }
-    const [answer] = await this.call<ApplyResponse__Output>('configs', 'Apply', first, ...sent)
+    const [answer] = await this.call('configs', 'Apply', first, ...sent)
     const result = answer?.result
     if (result?.ok) return result
     const places = result?.diagnostics.map(({ file, line, message }) => `${file}:${line}: ${message}`)

@@ -2,6 +2,11 @@ import * as grpc from '@grpc/grpc-js'
 import {
   type ChannelSecurity,
   channelSecurity,
+  type Exact,
+  type MethodOf,
+  type RequestOf,
+  type ResponseOf,
+  type ServiceName,
   services,
   status as statusCodec,
   type TlsFiles,
@@ -17,12 +22,14 @@ const REQUEST_ID = 'keeper-request-id'
 /** Trailer that carries a serialized keeper.v1.Status. */
 const ERROR_TRAILER = 'keeper-error-bin'
 
-export type ServiceName = Exclude<keyof typeof services, 'sessions'>
-
-export interface StreamCall<Request, Response> extends AsyncIterable<Response> {
-  write(request: Request): Promise<void>
-  end(): void
+/** The answers of a call. */
+export interface Answers<Response> extends AsyncIterable<Response> {
   cancel(): void
+}
+
+export interface StreamCall<Request, Response> extends Answers<Response> {
+  write<Given extends Request>(request: Exact<Given, Request>): Promise<void>
+  end(): void
 }
 
 export interface ClientOptions extends TokenSource {
@@ -63,12 +70,16 @@ export class KeeperClient {
    * Asks endpoint after endpoint until one answers, each for `waitMs`. The request has an id, so that a keeper carries
    * it out once.
    */
-  call<Response>(
-    service: ServiceName,
-    method: string,
-    request: object,
+  call<
+    Service extends ServiceName,
+    Method extends MethodOf<Service, 'unary'>,
+    Given extends RequestOf<Service, Method>,
+  >(
+    service: Service,
+    method: Method,
+    request: Exact<Given, RequestOf<Service, Method>>,
     waitMs: number = this.#deadlineMs,
-  ): Promise<Response> {
+  ): Promise<ResponseOf<Service, Method>> {
     const requestId = newRequestId()
     return untilAnswered((reached) => this.#askEach({ service, method, request, requestId, waitMs }, reached), {
       client: this,
@@ -102,7 +113,15 @@ export class KeeperClient {
   }
 
   /** A server's stream of answers to one request, from the first endpoint that connects. */
-  async watch<Response>(service: ServiceName, method: string, request: object): Promise<StreamCall<never, Response>> {
+  async watch<
+    Service extends ServiceName,
+    Method extends MethodOf<Service, 'serverStream'>,
+    Given extends RequestOf<Service, Method>,
+  >(
+    service: Service,
+    method: Method,
+    request: Exact<Given, RequestOf<Service, Method>>,
+  ): Promise<Answers<ResponseOf<Service, Method>>> {
     const { client, definition, endpoint } = await this.#connected(service, method)
     const call = client.makeServerStreamRequest(
       definition.path,
@@ -111,15 +130,15 @@ export class KeeperClient {
       request,
       this.#metadata(endpoint),
     )
-    return readable<never, Response>(call, call, (error) => this.#failed(endpoint, error))
+    return readable(call, call, (error) => this.#failed(endpoint, error))
   }
 
-  /** A stream both ways. With an id the request may be sent again, in another stream. */
-  async stream<Request extends object, Response>(
-    service: ServiceName,
-    method: string,
+  /** A stream of requests, and its answers. With an id the request may be sent again, in another stream. */
+  async stream<Service extends ServiceName, Method extends MethodOf<Service, 'clientStream' | 'bidi'>>(
+    service: Service,
+    method: Method,
     requestId?: string,
-  ): Promise<StreamCall<Request, Response>> {
+  ): Promise<StreamCall<RequestOf<Service, Method>, ResponseOf<Service, Method>>> {
     const { client, definition, endpoint } = await this.#connected(service, method)
     const call = client.makeBidiStreamRequest(
       definition.path,
@@ -127,7 +146,7 @@ export class KeeperClient {
       definition.responseDeserialize,
       this.#metadata(endpoint, requestId),
     )
-    return readable<Request, Response>(call, call, (error) => this.#failed(endpoint, error))
+    return readable(call, call, (error) => this.#failed(endpoint, error))
   }
 
   /** The next call begins with another keeper: one that hangs or is cut off still has its connection. */

@@ -1,4 +1,4 @@
-import type { ClientOptions, KeeperClient, ServiceName, StreamCall } from './client.js'
+import type { ClientOptions, KeeperClient } from './client.js'
 
 /** The client's interface for commands. */
 export type Client = Pick<KeeperClient, 'call' | 'watch' | 'stream' | 'hasAnother'>
@@ -14,21 +14,14 @@ export class LateClient implements Client {
     this.#options = options
   }
 
-  async call<Response>(service: ServiceName, method: string, request: object, waitMs?: number): Promise<Response> {
-    return (await this.#loaded()).call<Response>(service, method, request, waitMs)
-  }
+  readonly call: Client['call'] = async (service, method, request, waitMs) =>
+    (await this.#loaded()).call(service, method, request, waitMs)
 
-  async watch<Response>(service: ServiceName, method: string, request: object): Promise<StreamCall<never, Response>> {
-    return (await this.#loaded()).watch<Response>(service, method, request)
-  }
+  readonly watch: Client['watch'] = async (service, method, request) =>
+    (await this.#loaded()).watch(service, method, request)
 
-  async stream<Request extends object, Response>(
-    service: ServiceName,
-    method: string,
-    requestId?: string,
-  ): Promise<StreamCall<Request, Response>> {
-    return (await this.#loaded()).stream<Request, Response>(service, method, requestId)
-  }
+  readonly stream: Client['stream'] = async (service, method, requestId) =>
+    (await this.#loaded()).stream(service, method, requestId)
 
   async hasAnother(): Promise<boolean> {
     return (await this.#loaded()).hasAnother()

@@ -1,4 +1,4 @@
-import type { FilesRequest, LiveFile__Output } from '@keeper/proto'
+import type { FilesRequest } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { plainName } from '../../model/sources.js'
 import type { Context } from './context.js'
@@ -20,7 +20,7 @@ export function fetchFiles(context: Context, names: readonly string[], source = 
 
 async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => void): Promise<LiveText[]> {
   const { client, namespace, signal } = context
-  const stream = await client.watch<LiveFile__Output>('changes', 'Files', { namespace, ...wanted })
+  const stream = await client.watch('changes', 'Files', { namespace, ...wanted })
   reached()
   signal.addEventListener('abort', () => stream.cancel())
   const files: LiveText[] = []

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { PlacementsResponse__Output, PlacementView__Output } from '@keeper/proto'
+import type { PlacementView__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import type { Context } from './context.js'
@@ -14,7 +14,7 @@ export async function placementsOf(
   let after = ''
   try {
     do {
-      const page = await client.call<PlacementsResponse__Output>('deploy', 'Placements', {
+      const page = await client.call('deploy', 'Placements', {
         namespace,
         target,
         withUsage,

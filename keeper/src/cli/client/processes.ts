@@ -1,10 +1,4 @@
-import type {
-  InstancesResponse__Output,
-  ListProcessesRequest,
-  ProcessesResponse__Output,
-  ProcessList__Output,
-  UsageResponse__Output,
-} from '@keeper/proto'
+import type { ListProcessesRequest, ProcessList__Output } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
 import { joinProcesses } from '../../model/process-list.js'
 import { parseSelector } from '../../model/selector.js'
@@ -16,12 +10,10 @@ type Asked = Pick<ListProcessesRequest, 'orOld' | 'sessionsOnly' | 'withAgentUsa
 /** The keeper's list of processes, in the natural order of their names. */
 export async function listProcesses(context: Context, request: Asked): Promise<ProcessList__Output> {
   const { client, namespace } = context
-  const list = await client
-    .call<ProcessList__Output>('operations', 'List', { ...request, namespace })
-    .catch((thrown: unknown) => {
-      if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
-      return fromOlderKeeper(context, request)
-    })
+  const list = await client.call('operations', 'List', { ...request, namespace }).catch((thrown: unknown) => {
+    if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
+    return fromOlderKeeper(context, request)
+  })
   const { compare } = new Intl.Collator('en', { numeric: true })
   list.processes.sort((a, b) => compare(`${a.role}/${a.name}`, `${b.role}/${b.name}`))
   return list
@@ -33,7 +25,7 @@ async function fromOlderKeeper(context: Context, { target, sessionsOnly }: Asked
   const none = { sessions: [], lives: [], placements: [], usage: [] }
   if (sessionsOnly) {
     const { cluster = '', role = '' } = target === '' ? {} : parseSelector(target).labels
-    const { instances, unreachableMembers } = await client.call<InstancesResponse__Output>('cluster', 'Instances', {
+    const { instances, unreachableMembers } = await client.call('cluster', 'Instances', {
       namespace,
       cluster,
       role,
@@ -41,8 +33,8 @@ async function fromOlderKeeper(context: Context, { target, sessionsOnly }: Asked
     return { processes: joinProcesses({ ...none, sessions: instances }), unreachableMembers, membersWithoutUsage: [] }
   }
   const [lives, usage, placements] = await Promise.all([
-    client.call<ProcessesResponse__Output>('operations', 'Processes', { namespace, target }),
-    client.call<UsageResponse__Output>('telemetry', 'Usage', { namespace, target }),
+    client.call('operations', 'Processes', { namespace, target }),
+    client.call('telemetry', 'Usage', { namespace, target }),
     placementsOf(context, target, true),
   ])
   const processes = joinProcesses({ ...none, lives: lives.processes, usage: usage.processes, placements })

@@ -1,8 +1,8 @@
 /** What the command line does when a keeper goes in the middle of a request: it asks the next one. */
 
 import { randomUUID } from 'node:crypto'
+import type { Exact, MethodOf, RequestOf, ResponseOf, ServiceName } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
-import type { ServiceName } from './client.js'
 import type { Context } from './context.js'
 
 /** Sent with a request; a keeper carries out a request once, however often it comes. */
@@ -76,19 +76,23 @@ const SILENCE_MS = 2_000
  * on after so many milliseconds without an answer. Rejects the errors that another keeper would give, too, and
  * E_CONNECTION when no keeper can be reached at first.
  */
-export async function* following<Response>(
+export async function* following<
+  Service extends ServiceName,
+  Method extends MethodOf<Service, 'serverStream'>,
+  Given extends RequestOf<Service, Method>,
+>(
   { client, output, signal }: Pick<Context, 'client' | 'output' | 'signal'>,
-  service: ServiceName,
-  method: string,
-  request: () => object,
+  service: Service,
+  method: Method,
+  request: () => Exact<Given, RequestOf<Service, Method>>,
   mayWait: (silentMs: number) => boolean = () => true,
-): AsyncGenerator<Response> {
+): AsyncGenerator<ResponseOf<Service, Method>> {
   let isReached = false
   let failingSince: number | undefined
   let isTold = false
   while (!signal.aborted) {
     try {
-      const stream = await client.watch<Response>(service, method, request())
+      const stream = await client.watch<Service, Method, Given>(service, method, request())
       isReached = true
       const stop = () => stream.cancel()
       signal.addEventListener('abort', stop)

@@ -1,6 +1,6 @@
 /** How `keeper restart` waits. */
 
-import type { PlacementView__Output, ProcessHealth__Output, RunsResponse__Output } from '@keeper/proto'
+import type { PlacementView__Output, ProcessHealth__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
@@ -51,7 +51,7 @@ async function exitCodeOfJobs(
 ): Promise<number> {
   if (ended.size === 0) return ExitCode.done
   const request = { namespace, target, limit: limits.jobRunsListedMax }
-  const { runs } = await client.call<RunsResponse__Output>('deploy', 'Runs', request).catch((thrown: unknown) => {
+  const { runs } = await client.call('deploy', 'Runs', request).catch((thrown: unknown) => {
     if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
     return { runs: [] }
   })

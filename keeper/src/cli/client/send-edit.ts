@@ -1,13 +1,13 @@
-import type { EditHeader, EditRequest, PublishResult__Output } from '@keeper/proto'
+import type { EditHeader, Exact, PublishResult__Output, Sendable } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { Context } from './context.js'
 import { newRequestId, untilAnswered } from './repeating.js'
 import { pieces, telling } from './send-tree.js'
 
 /** Sends the new text of one file of a live config, until a keeper has answered. */
-export async function sendEdit(
+export async function sendEdit<Header extends Sendable<EditHeader>>(
   context: Context,
-  header: EditHeader,
+  header: Exact<Header, EditHeader>,
   file: { readonly path: string; readonly bytes: Uint8Array },
 ): Promise<PublishResult__Output> {
   const { output, signal } = context
@@ -18,14 +18,14 @@ export async function sendEdit(
 
 async function sendOnce(
   { client, signal }: Context,
-  header: EditHeader,
+  header: Sendable<EditHeader>,
   file: { readonly path: string; readonly bytes: Uint8Array },
   requestId: string,
   reached: () => void,
 ): Promise<PublishResult__Output> {
   // An older keeper refuses GuardedEdit. In Edit it would ignore the guard.
   const method = header.maxAffected === undefined ? 'Edit' : 'GuardedEdit'
-  const stream = await client.stream<EditRequest, PublishResult__Output>('changes', method, requestId)
+  const stream = await client.stream('changes', method, requestId)
   reached()
   const stop = () => stream.cancel()
   signal.addEventListener('abort', stop)

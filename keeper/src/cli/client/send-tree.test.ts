@@ -35,7 +35,7 @@ async function asked(calls: readonly Call[]) {
     output: createOutput(false, out, out),
     signal: new AbortController().signal,
   }
-  const outcome = await sendTree<string>(context, { service: 'configs', method: 'Apply' }, {}, tree).catch(
+  const outcome = await sendTree(context, (id) => context.client.stream('configs', 'Apply', id), {}, tree).catch(
     (error: KeeperError) => error.code,
   )
   return { outcome, ids, said: said.join('') }

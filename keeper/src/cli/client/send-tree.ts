@@ -1,4 +1,4 @@
-import type { ApplyHeader, ApplyRequest } from '@keeper/proto'
+import type { ApplyHeader, ApplyRequest, Exact, Sendable } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
@@ -7,20 +7,22 @@ import type { StreamCall } from './client.js'
 import type { Context } from './context.js'
 import { newRequestId, untilAnswered } from './repeating.js'
 
+type TreeStream<Answer> = StreamCall<Sendable<ApplyRequest>, Answer>
+
 /**
- * Sends a header and the files of a directory; returns the answers. When the keeper fails during the call, the next
- * keeper that answers gets the same request, under the same id. Every call has ended when this resolves. Rejects as the
- * call does, with E_CONNECTION when no keeper answers.
+ * Sends a header and the files of a directory in the call that `open` begins; returns the answers. When the keeper fails
+ * during the call, the next keeper that answers gets the same request, under the same id. Every call has ended when this
+ * resolves. Rejects as the call does, with E_CONNECTION when no keeper answers.
  */
-export async function sendTree<Answer>(
+export async function sendTree<Answer, Header extends Sendable<ApplyHeader>>(
   { client, output, signal }: Pick<Context, 'client' | 'output' | 'signal'>,
-  to: { readonly service: 'configs' | 'changes'; readonly method: 'Apply' | 'Plan' },
-  header: ApplyHeader,
+  open: (requestId: string) => Promise<TreeStream<Answer>>,
+  header: Exact<Header, ApplyHeader>,
   tree: SourceTree,
 ): Promise<Answer[]> {
   const requestId = newRequestId()
   const send = async (reached: () => void): Promise<Answer[]> => {
-    const stream = await client.stream<ApplyRequest, Answer>(to.service, to.method, requestId)
+    const stream = await open(requestId)
     reached()
     return await answersOf(stream, header, tree, signal)
   }
@@ -34,8 +36,8 @@ export const telling =
     output.error(`${message} (${code}): the next keeper is asked`)
 
 async function answersOf<Answer>(
-  stream: StreamCall<ApplyRequest, Answer>,
-  header: ApplyHeader,
+  stream: TreeStream<Answer>,
+  header: Sendable<ApplyHeader>,
   tree: SourceTree,
   signal: AbortSignal,
 ): Promise<Answer[]> {
@@ -53,11 +55,13 @@ async function answersOf<Answer>(
   }
 }
 
-async function write(stream: StreamCall<ApplyRequest, unknown>, header: ApplyHeader, tree: SourceTree): Promise<void> {
-  const send = windowed(stream)
-  await send({ header }, 0)
-  for (const problem of tree.problems) await send({ problem }, 0)
-  for (const file of tree.files) for (const piece of pieces(file)) await send({ file: piece }, piece.bytes.length)
+async function write(stream: TreeStream<unknown>, header: Sendable<ApplyHeader>, tree: SourceTree): Promise<void> {
+  const pace = windowed()
+  await pace(stream.write({ header }), 0)
+  // Only the compiler sets `missingRef`, so no problem of reading has it.
+  for (const { missingRef: _, ...problem } of tree.problems) await pace(stream.write({ problem }), 0)
+  for (const file of tree.files)
+    for (const piece of pieces(file)) await pace(stream.write({ file: piece }), piece.bytes.length)
   stream.end()
 }
 
@@ -65,10 +69,9 @@ const WINDOW_BYTES = 1024 * 1024
 const MESSAGE_BYTES = 256
 
 /** Waits for a write only when many bytes are in flight, so that small files do not wait for each other. */
-function windowed(stream: StreamCall<ApplyRequest, unknown>): (message: ApplyRequest, bytes: number) => Promise<void> {
+function windowed(): (written: Promise<void>, bytes: number) => Promise<void> {
   let waiting = 0
-  return async (message, bytes) => {
-    const written = stream.write(message)
+  return async (written, bytes) => {
     waiting += bytes + MESSAGE_BYTES
     if (waiting < WINDOW_BYTES) {
       // An error appears in the answers, and in the next awaited write.

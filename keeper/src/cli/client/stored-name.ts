@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import type { ConfigSummary__Output, ListConfigsResponse__Output } from '@keeper/proto'
+import type { ConfigSummary__Output } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { few } from '../../base/few.js'
 import { isOwnFile, plainName, qualifiedName } from '../../model/sources.js'
@@ -50,8 +50,7 @@ function spellingsOf({ name, source }: ConfigSummary__Output): string[] {
 async function readable(context: Context, prefix: string): Promise<ConfigSummary__Output[]> {
   const { client, namespace } = context
   try {
-    return (await client.call<ListConfigsResponse__Output>('configs', 'List', { namespace, prefix, orOld: true }))
-      .configs
+    return (await client.call('configs', 'List', { namespace, prefix, orOld: true })).configs
   } catch (thrown) {
     if (asKeeperError(thrown).code === 'E_PERMISSION') return []
     throw thrown

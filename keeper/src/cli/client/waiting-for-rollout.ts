@@ -1,6 +1,6 @@
 /** `--wait` for a change set that goes by steps. */
 
-import type { PublishResult__Output, RolloutList__Output, RolloutView__Output } from '@keeper/proto'
+import type { PublishResult__Output, RolloutView__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import type { Output } from '../output/output.js'
@@ -43,7 +43,7 @@ export async function waitForRollout(context: Context, changed: Changed, wait: W
   const { output, namespace } = context
   const deadline = wait.isPatient ? Number.POSITIVE_INFINITY : Date.now() + wait.timeoutMs
   const request = () => ({ namespace, target: `r${changed.revision}` })
-  const lists = following<RolloutList__Output>(context, 'rollouts', 'Watch', request, () => Date.now() < deadline)
+  const lists = following(context, 'rollouts', 'Watch', request, () => Date.now() < deadline)
   let before: Views = []
   for await (const { rollouts: views } of lists) {
     const state = views[0]?.state

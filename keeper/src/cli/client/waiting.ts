@@ -1,6 +1,6 @@
 /** Waits until processes are settled after a change, shows the progress, and lists the processes that are not. */
 
-import type { FollowRequest, FollowView__Output, UnsettledProcess__Output } from '@keeper/proto'
+import type { FollowView__Output, UnsettledProcess__Output } from '@keeper/proto'
 import type { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
@@ -150,7 +150,7 @@ function viewsOf(
   deadline: number,
   mayWait: () => boolean = () => Date.now() < deadline,
 ): AsyncGenerator<FollowView__Output> {
-  const request = (): FollowRequest => ({
+  const request = () => ({
     namespace: context.namespace,
     names: [...names],
     revision,

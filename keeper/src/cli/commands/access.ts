@@ -1,6 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { AccessVerdict__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -29,7 +28,7 @@ export function accessCommand(): Command {
     .addHelpText('after', `\nExamples:\n${checkExamples}`)
     .action(
       withContext<object, [string, string, string | undefined]>(async ({ client, output }, [who, action, name]) => {
-        const verdict = await client.call<AccessVerdict__Output>('access', 'Check', { who, action, name })
+        const verdict = await client.call('access', 'Check', { who, action, name })
         if (output.json) output.value(verdict)
         else output.line(`${verdict.allowed ? 'yes' : 'no'} · ${verdict.reason}`)
         return verdict.allowed ? 0 : 1

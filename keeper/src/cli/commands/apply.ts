@@ -1,11 +1,12 @@
 import { stat } from 'node:fs/promises'
 import { createInterface } from 'node:readline/promises'
-import type { ApplyHeader, ApplyResponse__Output, PublishResult__Output } from '@keeper/proto'
+import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { placeOf } from '../../base/host.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type Context, withContext } from '../client/context.js'
+import { exact } from '../client/exact.js'
 import { sendTree } from '../client/send-tree.js'
 import { sourceHeader } from '../client/stored-name.js'
 import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
@@ -81,24 +82,31 @@ async function whatToSend(path: string, options: Options, context: Context): Pro
     () => false,
   )
   if (!isFile)
-    return { header: { ...(await headerOf(context, path, options)), ...common }, tree: await readDirectory(path) }
+    return {
+      header: exact<ApplyHeader>()({ ...(await headerOf(context, path, options)), ...common }),
+      tree: await readDirectory(path),
+    }
   if (options.source !== undefined || options.takeover || options.release.length > 0)
     throw new KeeperError('E_INVALID_ARGUMENT', 'a plan has its --source, --takeover and --release: make it with those')
   const { header, tree } = await readPlanFile(path)
   if (header.namespace !== namespace)
     throw new KeeperError('E_INVALID_ARGUMENT', `the plan is for --namespace ${header.namespace}`)
   // The plan showed the changes of types.
-  return { header: { ...header, author: await authorOf(), ...common, refuseTypeChanges: false }, tree }
+  return {
+    header: exact<ApplyHeader>()({ ...header, author: await authorOf(), ...common, refuseTypeChanges: false }),
+    tree,
+  }
 }
 
-const headerOf = async (context: Context, dir: string, options: Options): Promise<ApplyHeader> => ({
-  ...(await sourceHeader(context, dir, options)),
-  author: await authorOf(dir),
-  takeover: options.takeover ?? false,
-  gitCommit: await commitOf(dir),
-  refuseTypeChanges: !options.acceptTypes,
-  place: placeOf(dir),
-})
+const headerOf = async (context: Context, dir: string, options: Options): Promise<ApplyHeader> =>
+  exact<ApplyHeader>()({
+    ...(await sourceHeader(context, dir, options)),
+    author: await authorOf(dir),
+    takeover: options.takeover ?? false,
+    gitCommit: await commitOf(dir),
+    refuseTypeChanges: !options.acceptTypes,
+    place: placeOf(dir),
+  })
 
 async function publish(
   context: Context,
@@ -113,8 +121,8 @@ async function publish(
 }
 
 async function send(context: Context, header: ApplyHeader, tree: SourceTree): Promise<PublishResult__Output> {
-  const to = { service: 'configs', method: 'Apply' } as const
-  const answers = await sendTree<ApplyResponse__Output>(context, to, header, tree)
+  const open = (requestId: string) => context.client.stream('configs', 'Apply', requestId)
+  const answers = await sendTree(context, open, header, tree)
   const result = answers.findLast((answer) => answer.result)?.result
   if (!result) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a result')
   return result

@@ -1,13 +1,14 @@
 import { randomBytes } from 'node:crypto'
 import type {
   CommandAnswer__Output,
-  CommandsResponse__Output,
   CommandUpdate__Output,
   CommandView__Output,
+  RunCommandRequest,
 } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
+import { exact } from '../client/exact.js'
 import { following } from '../client/repeating.js'
 import { parseDuration } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
@@ -57,7 +58,7 @@ async function run(
     attempt: randomBytes(6).toString('hex'),
   }
   let last: CommandView__Output | undefined
-  for await (const { command, answers } of updates(context, request)) {
+  for await (const { command, answers } of updates(context, exact<RunCommandRequest>()(request))) {
     last = command ?? last
     for (const answer of answers) if (answer.state !== 'running') print(context, answer)
     if (last && last.endedMs === '0') output.progress(progressText(last, answers))
@@ -70,10 +71,10 @@ async function run(
 }
 
 /** Goes on at another keeper when one dies: the id and the attempt make it the same call. */
-async function* updates(context: Context, request: object): AsyncGenerator<CommandUpdate__Output> {
+async function* updates(context: Context, request: RunCommandRequest): AsyncGenerator<CommandUpdate__Output> {
   const told = new Set<string>()
   const mayWait = (silentMs: number) => silentMs < PATIENCE_MS
-  for await (const update of following<CommandUpdate__Output>(context, 'operations', 'Run', () => request, mayWait)) {
+  for await (const update of following(context, 'operations', 'Run', () => request, mayWait)) {
     const isNew = ({ instance, state }: CommandAnswer__Output) => state === 'running' || !told.has(instance)
     const answers = update.answers.filter(isNew)
     for (const { instance, state } of answers) if (state !== 'running') told.add(instance)
@@ -129,11 +130,7 @@ function listCommand(): Command {
     .action(
       withContext<object, [string | undefined]>(async ({ client, output, namespace }, [target = '']) => {
         const request = { namespace, target, limit: 20 }
-        const { commands, served, unreachableMembers } = await client.call<CommandsResponse__Output>(
-          'operations',
-          'Commands',
-          request,
-        )
+        const { commands, served, unreachableMembers } = await client.call('operations', 'Commands', request)
         for (const member of unreachableMembers)
           output.error(`${member} did not answer: the commands of its processes are missing`)
         if (output.json) {
@@ -166,7 +163,7 @@ function cancelCommand(): Command {
     .action(
       withContext<object, [string]>(async ({ client, output, namespace }, [id]) => {
         const request = { namespace, id, author: await authorOf() }
-        const view = await client.call<CommandView__Output>('operations', 'Cancel', request)
+        const view = await client.call('operations', 'Cancel', request)
         if (output.json) output.value(view)
         else output.line(`${view.id} is cancelled · ${view.done} of ${view.targets} were done`)
         return ExitCode.done

@@ -1,4 +1,3 @@
-import type { AutomationView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { withContext } from '../client/context.js'
 import { authorOf } from '../input/author.js'
@@ -30,7 +29,7 @@ const switchCommand = (name: 'pause' | 'resume', description: string, told: read
       withContext<Options, []>(async ({ client, namespace, output }, _args, { reason }) => {
         const author = await authorOf()
         const request = { namespace, paused: name === 'pause', author, reason }
-        const view = await client.call<AutomationView__Output>('operations', 'SetPaused', request)
+        const view = await client.call('operations', 'SetPaused', request)
         if (output.json) output.value(plain(view))
         else for (const line of told) output.line(line)
         return 0

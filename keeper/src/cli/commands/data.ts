@@ -1,4 +1,4 @@
-import type { ChangeDataResponse__Output, DataFoldersResponse__Output, DataFolderView__Output } from '@keeper/proto'
+import type { DataFolderView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
@@ -65,15 +65,17 @@ async function change(
   { reason, to, host = to ?? '', empty = false, yes }: Options,
 ): Promise<number> {
   const request = { namespace, name, action, host, empty, reason, author: await authorOf() }
-  const call = (more: object): Promise<ChangeDataResponse__Output> =>
-    client.call('deploy', 'ChangeData', { ...request, ...more })
-  const planned = await call({ dryRun: true })
+  const planned = await client.call('deploy', 'ChangeData', { ...request, dryRun: true })
   const question =
     action === 'delete'
       ? `Delete the data of ${planned.path} on ${planned.from} for good?`
       : empty && `Start ${planned.path} on ${planned.to} without its data?`
   if (question && !(await confirmed(question, yes))) return ExitCode.failed
-  const { path, from, to: target } = await call({ name: planned.path, host: planned.to || planned.from })
+  const {
+    path,
+    from,
+    to: target,
+  } = await client.call('deploy', 'ChangeData', { ...request, name: planned.path, host: planned.to || planned.from })
   const left =
     from && from !== target ? `; its folder on ${from} stays until keeper data delete ${name} --host ${from}` : ''
   if (output.json) output.value({ path, action, from, to: target })
@@ -92,7 +94,7 @@ async function list({ client, namespace, output }: Context): Promise<number> {
   const all: DataFolderView__Output[] = []
   let after = ''
   do {
-    const page = await client.call<DataFoldersResponse__Output>('deploy', 'DataFolders', { namespace, after })
+    const page = await client.call('deploy', 'DataFolders', { namespace, after })
     all.push(...page.folders)
     after = page.next
   } while (after !== '')

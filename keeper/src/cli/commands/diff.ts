@@ -49,7 +49,7 @@ export function diffCommand(): Command {
 
 async function diffRevisions(context: Context, name: string, from: string, to?: string): Promise<number> {
   const [before, after] = [parseRevision(from), parseRevision(to)]
-  const found = await context.client.call<PlannedConfig__Output>('changes', 'Diff', {
+  const found = await context.client.call('changes', 'Diff', {
     namespace: context.namespace,
     name,
     fromRevision: before.revision ?? 0,
@@ -96,7 +96,7 @@ async function diffAs(
 ): Promise<number> {
   const { client, namespace, output } = context
   const get = (revision: string | undefined) =>
-    client.call<ConfigView__Output>('configs', 'Get', { name, namespace, ...parseAs(as), ...parseRevision(revision) })
+    client.call('configs', 'Get', { name, namespace, ...parseAs(as), ...parseRevision(revision) })
   const [before, after] = await Promise.all([get(from), get(to)])
   const value = (view: ConfigView__Output) => (view.removed ? undefined : JSON.parse(view.valueJson))
   const changes = diffValues(value(before), value(after))

@@ -3,6 +3,7 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { decodeSource } from '../../features/config/compile/text/text.js'
 import { type Context, withContext } from '../client/context.js'
+import { exact } from '../client/exact.js'
 import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
 import { sendEdit } from '../client/send-edit.js'
 import { storedName } from '../client/stored-name.js'
@@ -37,7 +38,7 @@ export function editCommand(): Command {
         const name = await storedName(context, given)
         const file = fileOf(name, options.file, await fetchFiles(context, [name]))
         const { live } = await fetchLive(context, name)
-        const header: EditHeader = {
+        const header = exact<EditHeader>()({
           namespace: context.namespace,
           name,
           baseRevision: live,
@@ -45,7 +46,7 @@ export function editCommand(): Command {
           reason: options.reason,
           spreadMs: parseSpread(options),
           ...(maxAffected !== undefined && { maxAffected }),
-        }
+        })
         const result = await editUntilTaken(context, header, file)
         if (typeof result === 'number') return result
         const code = printPublished(context.output, result)
@@ -150,6 +151,6 @@ function utf8({ path, bytes }: LiveText): string {
 }
 
 async function fetchLive({ client, namespace }: Context, name: string): Promise<{ live: string }> {
-  const planned = await client.call<{ toRevision: string }>('changes', 'Diff', { namespace, name })
+  const planned = await client.call('changes', 'Diff', { namespace, name })
   return { live: planned.toRevision }
 }

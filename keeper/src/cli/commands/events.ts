@@ -1,4 +1,4 @@
-import type { EventBatch__Output, EventView__Output } from '@keeper/proto'
+import type { EventView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
@@ -44,7 +44,7 @@ export function eventsCommand(): Command {
         const { namespace } = context
         const follow = options.follow ?? false
         const request = () => ({ namespace, after, last: after === 0 ? last : 0, follow, orOld: true })
-        for await (const { events, revision, caughtUp, oldSinceMs } of following<EventBatch__Output>(
+        for await (const { events, revision, caughtUp, oldSinceMs } of following(
           context,
           'control',
           'Events',

@@ -26,7 +26,7 @@ export function explainCommand(): Command {
         const [given = '', pointer = ''] = which.split(/#(.*)/s)
         const name = await storedName(context, given)
         const request = { namespace, name, pointer, ...parseAs(options.as) }
-        const found = await client.call<ExplainResponse__Output>('changes', 'Explain', request)
+        const found = await client.call('changes', 'Explain', request)
         if (output.json) output.value(plain(found))
         else print(output, found, name)
         return 0

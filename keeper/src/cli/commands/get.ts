@@ -37,7 +37,7 @@ export function getCommand(): Command {
         const [given = '', inName] = which.split(/#(.*)/s)
         const name = await storedName(context, given)
         const { path = inName } = options
-        const view = await client.call<ConfigView__Output>('configs', 'Get', {
+        const view = await client.call('configs', 'Get', {
           name,
           namespace,
           orOld: true,

@@ -1,10 +1,4 @@
-import type {
-  ChangeSetsResponse__Output,
-  GuardedRollbackRequest,
-  HistoryResponse__Output,
-  PublishResult__Output,
-  RollbackRequest,
-} from '@keeper/proto'
+import type { PublishResult__Output, RollbackRequest } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { few } from '../../base/few.js'
@@ -56,9 +50,15 @@ function historyCommand(): Command {
     )
 }
 
-async function listRevisions(context: Context, request: object & { name: string; diff: boolean }) {
+interface Listing {
+  readonly namespace: string
+  readonly limit: number
+  readonly diff: boolean
+}
+
+async function listRevisions(context: Context, request: Listing & { readonly name: string }): Promise<void> {
   const { client, output } = context
-  const { entries } = await client.call<HistoryResponse__Output>('configs', 'History', request)
+  const { entries } = await client.call('configs', 'History', request)
   const used = await RevisionUsage.of(context, request.name)
   if (output.json) {
     for (const entry of entries) {
@@ -84,8 +84,8 @@ async function listRevisions(context: Context, request: object & { name: string;
   for (const line of used.linesBelow(request.name, revisions)) output.line(line)
 }
 
-async function listChangeSets({ client, output }: Context, request: object & { diff: boolean }): Promise<void> {
-  const { sets } = await client.call<ChangeSetsResponse__Output>('control', 'ChangeSets', request)
+async function listChangeSets({ client, output }: Context, request: Listing): Promise<void> {
+  const { sets } = await client.call('control', 'ChangeSets', request)
   if (output.json) {
     for (const set of sets) output.value(plain(set))
     return
@@ -155,10 +155,9 @@ async function goBack(context: Context, name: string, options: RollbackOptions):
   const { client, namespace } = context
   const target = await revisionMeant(context, name, parseRevision(options.to))
   const by = { author: await authorOf(), reason }
-  const rollback: RollbackRequest = { name, namespace, ...target, ...by, spreadMs: parseSpread(options) }
+  const rollback = { name, namespace, ...target, ...by, spreadMs: parseSpread(options) }
   const maxAffected = maxAffectedOf(options)
-  if (maxAffected !== undefined)
-    return client.call('changes', 'GuardedRollback', { rollback, maxAffected, dryRun } satisfies GuardedRollbackRequest)
+  if (maxAffected !== undefined) return client.call('changes', 'GuardedRollback', { rollback, maxAffected, dryRun })
   return dryRun ? client.call('changes', 'PlanRollback', rollback) : client.call('configs', 'Rollback', rollback)
 }
 
@@ -170,7 +169,7 @@ async function revisionMeant(
 ): Promise<Pick<RollbackRequest, 'toRevision' | 'stepsBack'>> {
   if (stepsBack === 0) return { toRevision }
   const request = { name, namespace, limit: stepsBack + 1 }
-  const { entries } = await client.call<HistoryResponse__Output>('configs', 'History', request)
+  const { entries } = await client.call('configs', 'History', request)
   const found = entries[stepsBack]
   return found ? { toRevision: found.revision } : { stepsBack }
 }
@@ -184,7 +183,7 @@ function releaseCommand(): Command {
       withContext<object, [string]>(async (context, [given]) => {
         const { client, output, namespace } = context
         const name = await storedName(context, given)
-        const { released } = await client.call<{ released: boolean }>('configs', 'Release', {
+        const { released } = await client.call('configs', 'Release', {
           name,
           namespace,
           author: await authorOf(),

@@ -58,7 +58,7 @@ const changeCommand = (action: string, description: string, result: string): Com
         const { client, namespace, output } = context
         const timeoutMs = timeout === undefined ? undefined : parseDuration('--timeout', timeout)
         const request = { namespace, name, action, reason, author: await authorOf() }
-        const { processes } = await client.call<{ processes: number }>('deploy', 'ChangeHost', request)
+        const { processes } = await client.call('deploy', 'ChangeHost', request)
         if (output.json) output.value({ host: name, action, processes })
         else output.line(`${name} ${result}`)
         return wait ? awaitDrain(context, name, timeoutMs) : ExitCode.done
@@ -100,7 +100,7 @@ const brakeText = ({ brake, brakeMs }: HostsResponse__Output): string =>
   `the brake went on ${ago(Number(brakeMs), Date.now())}: ${brake}, so nothing is replaced · keeper control resume`
 
 async function list({ client, namespace, output }: Context): Promise<number> {
-  const answer = await client.call<HostsResponse__Output>('deploy', 'Hosts', { namespace })
+  const answer = await client.call('deploy', 'Hosts', { namespace })
   if (output.json) {
     for (const host of answer.hosts)
       output.value({ ...host, sinceMs: Number(host.sinceMs), drainedMs: Number(host.drainedMs) })
@@ -123,7 +123,7 @@ async function list({ client, namespace, output }: Context): Promise<number> {
 
 /** For `keeper status`: a line for each drained host. Empty where the keeper does not say. */
 export async function drainedHosts({ client, namespace }: Pick<Context, 'client' | 'namespace'>): Promise<string[]> {
-  const answer = await client.call<HostsResponse__Output>('deploy', 'Hosts', { namespace }).catch(() => undefined)
+  const answer = await client.call('deploy', 'Hosts', { namespace }).catch(() => undefined)
   return (answer?.hosts ?? [])
     .filter(({ drainedBy }) => drainedBy)
     .map((host) => `host ${host.name}: ${drainedText(host)} · keeper host resume ${host.name}`)

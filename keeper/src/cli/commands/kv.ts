@@ -1,17 +1,11 @@
 import { createReadStream } from 'node:fs'
 import { addAbortSignal } from 'node:stream'
-import {
-  type KeyValue__Output,
-  type KvTxnResponse__Output,
-  type KvWatchResponse__Output,
-  type RangeRequest,
-  type RangeResponse__Output,
-  rangePages,
-} from '@keeper/proto'
+import { type KeyValue__Output, type RangeRequest, rangePages } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { withContext } from '../client/context.js'
+import { exact } from '../client/exact.js'
 import { following } from '../client/repeating.js'
 import type { Output } from '../output/output.js'
 
@@ -51,7 +45,7 @@ function putCommand(): Command {
         async ({ client, output, signal }, [key, given], { fromFile }) => {
           const value = await valueToPut(given, fromFile, signal)
           const txn = { success: [{ put: { key: Buffer.from(key), value } }] }
-          const { revision } = await client.call<KvTxnResponse__Output>('kv', 'Txn', { txn })
+          const { revision } = await client.call('kv', 'Txn', { txn })
           if (output.json) output.value({ key, revision: Number(revision) })
           else output.line(`r${revision}`)
           return 0
@@ -104,8 +98,8 @@ function getCommand(): Command {
           revision: count('--revision', options.revision),
           keysOnly: options.keysOnly ?? false,
         }
-        const ask = (page: RangeRequest) => client.call<RangeResponse__Output>('kv', 'Range', page)
-        for await (const { kvs } of rangePages(request, ask)) {
+        const ask = (page: RangeRequest) => client.call('kv', 'Range', page)
+        for await (const { kvs } of rangePages(exact<RangeRequest>()(request), ask)) {
           if (!options.prefix && kvs.length === 0) throw new KeeperError('E_NOT_FOUND', `no key ${key}`)
           for (const kv of kvs) printKey(output, kv, options.prefix === true, options.keysOnly === true)
         }
@@ -126,7 +120,7 @@ function deleteCommand(): Command {
       withContext<RangeOptions, [string]>(async ({ client, output }, [key], options) => {
         const request = { txn: { success: [{ delete: range(key, options.prefix) }] } }
         const wait = options.prefix ? largeDeleteMs : undefined
-        const { txn, revision } = await client.call<KvTxnResponse__Output>('kv', 'Txn', request, wait)
+        const { txn, revision } = await client.call('kv', 'Txn', request, wait)
         const deleted = Number(txn?.results[0]?.delete?.deleted ?? 0)
         if (output.json) output.value({ deleted, revision: Number(revision) })
         else output.line(`${deleted} deleted`)
@@ -153,7 +147,7 @@ function watchCommand(): Command {
         let epoch = count('--epoch', options.epoch)
         const printed = new Printed()
         const request = () => ({ ...range(key, options.prefix), startRevision, storeEpoch: epoch })
-        const responses = following<KvWatchResponse__Output>(context, 'kv', 'Watch', request)
+        const responses = following(context, 'kv', 'Watch', request)
         for await (const { events, created, storeEpoch, revision } of responses) {
           if (created) {
             epoch = Number(storeEpoch)

@@ -1,6 +1,6 @@
 import { Command } from 'commander'
 import { type Context, withContext } from '../client/context.js'
-import { ask, say } from './member.js'
+import { say } from './member.js'
 
 /** `keeper leader transfer`. */
 export function leaderCommand(): Command {
@@ -11,7 +11,7 @@ export function leaderCommand(): Command {
     .action(
       withContext<object, [string | undefined]>(async (context, [name]) => {
         const to = name ?? (await nextLeader(context))
-        const { members, memberId } = await ask(context, 'TransferLeadership', { to })
+        const { members, memberId } = await context.client.call('members', 'TransferLeadership', { to })
         const leader = members.find((member) => member.id === memberId)?.name ?? memberId
         return say(context.output, members, memberId, `${leader} leads`)
       }),
@@ -24,7 +24,7 @@ export function leaderCommand(): Command {
 
 /** The voter that is most up to date. A repeated request names the same one. Empty: the leader decides. */
 async function nextLeader(context: Context): Promise<string> {
-  const { members } = await ask(context, 'List', {})
+  const { members } = await context.client.call('members', 'List', {})
   const voters = members.filter(({ role, active }) => role === 'follower' && active)
   return voters.sort((a, b) => Number(b.match) - Number(a.match))[0]?.name ?? ''
 }

@@ -27,14 +27,14 @@ export function ledgerCommand(): Command {
         const { client, output, namespace } = context
         const request = { name: name ?? '', namespace }
         if (!options.follow) {
-          const view = await client.call<LedgerView__Output>('configs', 'Ledger', { ...request, orOld: true })
+          const view = await client.call('configs', 'Ledger', { ...request, orOld: true })
           markOld(output, view.oldSinceMs)
           printLedger(output, view)
           if (name && !output.json) for (const line of await withoutRows(context, name, view)) output.line(line)
           return 0
         }
         let printed = ''
-        for await (const view of following<LedgerView__Output>(context, 'configs', 'WatchLedger', () => request)) {
+        for await (const view of following(context, 'configs', 'WatchLedger', () => request)) {
           const text = JSON.stringify(view)
           if (text !== printed) printLedger(output, view)
           printed = text

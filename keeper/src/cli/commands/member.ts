@@ -1,4 +1,4 @@
-import type { MemberStatus__Output, MembersResponse__Output } from '@keeper/proto'
+import type { MemberStatus__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
@@ -26,7 +26,7 @@ function listCommand(): Command {
     .addHelpText('after', '\nExamples:\n  keeper member list\n  keeper member list --output json')
     .action(
       withContext<object, []>(async (context) => {
-        const { members, clusterId, oldSinceMs } = await ask(context, 'List', { orOld: true })
+        const { members, clusterId, oldSinceMs } = await context.client.call('members', 'List', { orOld: true })
         markOld(context.output, oldSinceMs)
         if (context.output.json) for (const member of members) context.output.value(plain({ ...member, clusterId }))
         else printMembers(context.output, members)
@@ -49,7 +49,7 @@ function addCommand(): Command {
       withContext<{ learner?: boolean; wait?: boolean }, [string]>(async (context, [text], options) => {
         const { name, peer } = parseMember(text)
         const learner = options.learner ?? false
-        const answer = await ask(context, 'Add', { name, peer, learner })
+        const answer = await context.client.call('members', 'Add', { name, peer, learner })
         const [any] = answer.members.filter((member) => member.name !== name).map((member) => member.peer)
         const next = `start it: keeper serve --name ${name} --listen-peer ${peer} --join ${any ?? 'HOST:PORT'}`
         if (options.wait) context.output.error(next)
@@ -67,7 +67,7 @@ function promoteCommand(): Command {
     .addHelpText('after', '\nExamples:\n  keeper member promote n5')
     .action(
       withContext<object, [string]>(async (context, [name]) => {
-        const { members, memberId } = await ask(context, 'Promote', { name })
+        const { members, memberId } = await context.client.call('members', 'Promote', { name })
         return say(context.output, members, memberId, `${name} votes`)
       }),
     )
@@ -84,15 +84,11 @@ function removeCommand(): Command {
     )
     .action(
       withContext<{ force?: boolean }, [string]>(async (context, [name], { force = false }) => {
-        const { members, memberId } = await ask(context, 'Remove', { name, force })
+        const { members, memberId } = await context.client.call('members', 'Remove', { name, force })
         return say(context.output, members, memberId, `${name} removed; its data folder is of no use any more`)
       }),
     )
 }
-
-/** Calls a keeper, with time for a change of leadership. */
-export const ask = (context: Context, method: string, request: object): Promise<MembersResponse__Output> =>
-  context.client.call<MembersResponse__Output>('members', method, request)
 
 /** Says what was done, or gives the member concerned as JSON. */
 export function say(output: Output, members: readonly MemberStatus__Output[], id: string, text: string): number {
@@ -103,7 +99,7 @@ export function say(output: Output, members: readonly MemberStatus__Output[], id
 
 async function untilThere(context: Context, name: string, learner: boolean): Promise<readonly MemberStatus__Output[]> {
   for (;;) {
-    const { members } = await ask(context, 'List', {})
+    const { members } = await context.client.call('members', 'List', {})
     const found = members.find((member) => member.name === name)
     if (!found) throw new KeeperError('E_NOT_FOUND', `${name} was removed meanwhile`)
     const there = learner

@@ -1,9 +1,4 @@
-import type {
-  PendingResponse__Output,
-  PendingSet__Output,
-  PublishResult__Output,
-  RolloutList__Output,
-} from '@keeper/proto'
+import type { PendingSet__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
@@ -29,7 +24,7 @@ function pendingCommand(): Command {
     )
     .action(
       withContext<object, [string | undefined]>(async ({ client, output, namespace }, [id = '']) => {
-        const { sets } = await client.call<PendingResponse__Output>('control', 'Pending', { namespace, id })
+        const { sets } = await client.call('control', 'Pending', { namespace, id })
         if (output.json) for (const set of sets) output.value(plain(set))
         else if (id === '') printAll(output, sets)
         else for (const set of sets) printOne(output, set)
@@ -89,11 +84,7 @@ function approveCommand(): Command {
     .action(
       withContext<WaitOptions & { reason: string }, [string]>(async (context, [id], options) => {
         const wait = parseWait(options, context.output)
-        const result = await context.client.call<PublishResult__Output>(
-          'control',
-          'Approve',
-          await verdict(context, id, options.reason),
-        )
+        const result = await context.client.call('control', 'Approve', await verdict(context, id, options.reason))
         if (!result.changed) return approvedRollout(context, id, wait)
         const code = printPublished(context.output, result)
         if (!context.output.json)
@@ -107,7 +98,7 @@ function approveCommand(): Command {
 /** The approval of a rollout publishes nothing: it begins the last step. */
 async function approvedRollout(context: Context, target: string, wait: Wait | undefined): Promise<number> {
   const { client, output, namespace } = context
-  const { rollouts } = await client.call<RolloutList__Output>('rollouts', 'List', { namespace, target })
+  const { rollouts } = await client.call('rollouts', 'List', { namespace, target })
   const revision = rollouts[0]?.revision ?? '0'
   if (!output.json) output.line(`approved: r${revision} goes to all now; \`keeper undo r${revision}\` takes it back`)
   if (wait) return waitForRollout(context, { names: rollouts.flatMap(({ names }) => names), revision }, wait)
@@ -123,11 +114,7 @@ function rejectCommand(): Command {
     .addHelpText('after', '\nExample:\n  keeper reject 4f2a --reason "not before the weekend"')
     .action(
       withContext<{ reason: string }, [string]>(async (context, [id], { reason }) => {
-        const set = await context.client.call<PendingSet__Output>(
-          'control',
-          'Reject',
-          await verdict(context, id, reason),
-        )
+        const set = await context.client.call('control', 'Reject', await verdict(context, id, reason))
         if (context.output.json) context.output.value(plain(set))
         else context.output.line(`${titleOf(set)} is rejected; nothing was changed`)
         return 0

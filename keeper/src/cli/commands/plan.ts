@@ -1,10 +1,11 @@
 import { resolve } from 'node:path'
-import type { ApplyHeader, PlanPiece__Output } from '@keeper/proto'
+import type { ApplyHeader, Exact, PlanPiece__Output, Sendable } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, errorKinds, isErrorCode, KeeperError } from '../../base/errors.js'
 import { placeOf } from '../../base/host.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import { type Context, withContext } from '../client/context.js'
+import { exact } from '../client/exact.js'
 import { sendTree } from '../client/send-tree.js'
 import { sourceHeader } from '../client/stored-name.js'
 import { writePlanFile } from '../files/plan-file.js'
@@ -55,20 +56,25 @@ export function planCommand(): Command {
     )
 }
 
-const headerOf = async (dir: string, options: Options, context: Context): Promise<ApplyHeader> => ({
-  ...(await sourceHeader(context, dir, options)),
-  author: await authorOf(dir),
-  namespace: context.namespace,
-  takeover: options.takeover ?? false,
-  gitCommit: await commitOf(dir),
-  ...(options.maxAffected !== undefined && { maxAffected: parseShare('--max-affected', options.maxAffected) }),
-  place: placeOf(dir),
-})
+const headerOf = async (dir: string, options: Options, context: Context): Promise<ApplyHeader> =>
+  exact<ApplyHeader>()({
+    ...(await sourceHeader(context, dir, options)),
+    author: await authorOf(dir),
+    namespace: context.namespace,
+    takeover: options.takeover ?? false,
+    gitCommit: await commitOf(dir),
+    ...(options.maxAffected !== undefined && { maxAffected: parseShare('--max-affected', options.maxAffected) }),
+    place: placeOf(dir),
+  })
 
 /** Asks a keeper what a directory would do. */
-export async function fetchPlan(context: Context, header: ApplyHeader, tree: SourceTree): Promise<Plan> {
-  const to = { service: 'changes', method: 'Plan' } as const
-  const pieces = await sendTree<PlanPiece__Output>(context, to, header, tree)
+export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
+  context: Context,
+  header: Exact<Header, ApplyHeader>,
+  tree: SourceTree,
+): Promise<Plan> {
+  const open = (requestId: string) => context.client.stream('changes', 'Plan', requestId)
+  const pieces = await sendTree<PlanPiece__Output, Header>(context, open, header, tree)
   const summary = pieces.findLast((piece) => piece.summary)?.summary
   if (!summary) throw new KeeperError('E_CONNECTION', 'the keeper ended the call without a plan')
   return { summary, configs: pieces.flatMap(({ config }) => config ?? []) }
@@ -95,7 +101,7 @@ async function keep(
   { summary, configs }: Plan,
 ): Promise<void> {
   const planned = configs.map(({ name, fromRevision, digest }) => ({ name, fromRevision, digest }))
-  const full = { ...header, asPlanned: true, planned, clusterId: summary.clusterId }
+  const full = exact<ApplyHeader>()({ ...header, asPlanned: true, planned, clusterId: summary.clusterId })
   await writePlanFile(out, { header: full, tree, directory: resolve(dir), madeAt: new Date().toISOString() })
   if (!output.json) output.line(`kept in ${out}: keeper apply ${out}`)
 }

@@ -1,4 +1,3 @@
-import type { ProcessesResponse__Output, SetStoppedResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
@@ -27,7 +26,7 @@ async function setStopped(context: Context, target: string, stopped: boolean, op
   const { client, namespace, output } = context
   const request = { namespace, target, stopped, reason: options.reason, atOnce: options.now === true }
   const ask = (dryRun: boolean, author: string) =>
-    client.call<SetStoppedResponse__Output>('operations', 'SetStopped', { ...request, author, dryRun })
+    client.call('operations', 'SetStopped', { ...request, author, dryRun })
   const author = await authorOf()
   const { processes } = await ask(true, author)
   if (
@@ -97,7 +96,7 @@ async function restart(context: Context, [target]: [string], options: RestartOpt
   const { client, namespace, output } = context
   const timeoutMs = options.timeout === undefined ? undefined : parseDuration('--timeout', options.timeout)
   const request = { namespace, target, reason: options.reason, author: await authorOf() }
-  const ask = (dryRun: boolean) => client.call<{ processes: string[] }>('deploy', 'Restart', { ...request, dryRun })
+  const ask = (dryRun: boolean) => client.call('deploy', 'Restart', { ...request, dryRun })
   const { length } = (await ask(true)).processes
   if (length > 1 && !(await confirmed(`Restart ${length} processes (${target})?`, options.yes))) return ExitCode.failed
   const { processes } = await ask(false)
@@ -134,7 +133,7 @@ function discoverCommand(): Command {
       withContext<DiscoverOptions, [string]>(async (context, [role], options) => {
         const { client, namespace } = context
         const { key = '', strategy = '', near, except } = options
-        const { processes } = await client.call<ProcessesResponse__Output>('operations', 'Discover', {
+        const { processes } = await client.call('operations', 'Discover', {
           namespace,
           role,
           key,

@@ -62,7 +62,7 @@ async function take(context: Context, target: string, options: Options): Promise
   output.progress(`profiling ${target} for ${seconds} s`)
   const request = { namespace, target, seconds: Number(seconds), beforeRevision, heap, allowLongPause: yes }
   let answer: ProfileResponse__Output | undefined
-  for await (const one of await client.watch<ProfileResponse__Output>('telemetry', 'Profile', request)) answer = one
+  for await (const one of await client.watch('telemetry', 'Profile', request)) answer = one
   const large = answer?.profiles.find(({ longPause }) => longPause)
   if (large && !yes && (await confirmed(`${large.instance}: ${large.error}. Take it?`, false)))
     return await take(context, target, { ...options, yes: true })

@@ -1,4 +1,4 @@
-import type { RolloutList__Output, RolloutView__Output } from '@keeper/proto'
+import type { RolloutView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
@@ -24,7 +24,7 @@ export const rolloutCommand = (): Command =>
     .action(
       withContext<{ all?: boolean }, [string | undefined]>(
         async ({ client, output, namespace }, [target = ''], { all }) => {
-          const { rollouts } = await client.call<RolloutList__Output>('rollouts', 'List', { namespace, target })
+          const { rollouts } = await client.call('rollouts', 'List', { namespace, target })
           if (target !== '' && rollouts.length === 0)
             throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is known: give ${TARGET}`)
           if (!rollouts.some(isUnderWay) && !output.json) output.line('no rollout is under way')
@@ -46,7 +46,7 @@ const switchCommand = (name: 'pause' | 'resume', description: string): Command =
     .action(
       withContext<{ reason: string }, [string]>(async ({ client, output, namespace }, [target], { reason }) => {
         const request = { namespace, target, paused: name === 'pause', author: await authorOf(), reason }
-        const { rollouts } = await client.call<RolloutList__Output>('rollouts', 'Pause', request)
+        const { rollouts } = await client.call('rollouts', 'Pause', request)
         printRollouts(
           output,
           rollouts.filter(({ revision }) => revision === rollouts[0]?.revision),
@@ -60,7 +60,7 @@ export const rolloutsUnderWay = ({
   client,
   namespace,
 }: Pick<Context, 'client' | 'namespace'>): Promise<RolloutView__Output[]> =>
-  client.call<RolloutList__Output>('rollouts', 'List', { namespace }).then(
+  client.call('rollouts', 'List', { namespace }).then(
     ({ rollouts }) => rollouts.filter(isUnderWay),
     () => [],
   )

@@ -1,4 +1,4 @@
-import type { JobRun__Output, RunsResponse__Output } from '@keeper/proto'
+import type { JobRun__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -25,7 +25,7 @@ async function list(
     const expected = `a whole number from 1 to ${limits.jobRunsListedMax}`
     throw new KeeperError('E_INVALID_ARGUMENT', `--limit: expected ${expected}, got "${options.limit}"`)
   }
-  const { runs, more } = await client.call<RunsResponse__Output>('deploy', 'Runs', { namespace, target, limit })
+  const { runs, more } = await client.call('deploy', 'Runs', { namespace, target, limit })
   if (output.json) {
     for (const run of runs)
       output.value({

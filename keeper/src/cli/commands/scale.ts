@@ -1,4 +1,3 @@
-import type { EditHeader } from '@keeper/proto'
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -49,7 +48,7 @@ async function scale(context: Context, [role, given]: [string, string], options:
     return wait ? waitForProcesses(context, { names: [name], revision: 0, isTold: true }, wait) : ExitCode.done
   }
   const reason = options.reason ?? `scale to ${count}`
-  const header: EditHeader = { namespace, name, baseRevision: file.revision, author: await authorOf(), reason }
+  const header = { namespace, name, baseRevision: file.revision, author: await authorOf(), reason }
   const result = await sendEdit(
     context,
     { ...header, spreadMs: parseSpread(options) },

@@ -1,9 +1,3 @@
-import type {
-  ListSecretsResponse__Output,
-  PutSecretResponse__Output,
-  RemoveSecretResponse__Output,
-  ResealResponse__Output,
-} from '@keeper/proto'
 import { Command } from 'commander'
 import { type Context, withContext } from '../client/context.js'
 import { authorOf } from '../input/author.js'
@@ -79,7 +73,7 @@ async function put(
   const bytes = await readSecret(options.fromFile, `${name}: `)
   const value = options.keepNewline ? bytes : withoutNewline(name, bytes, output)
   const request = { namespace, name, value, author: await authorOf(), reason: options.reason, mustExist }
-  const done = await client.call<PutSecretResponse__Output>('secrets', 'Put', request)
+  const done = await client.call('secrets', 'Put', request)
   if (output.json) output.value({ name, ...(plain(done) as object) })
   else {
     const uses = done.usedBy.length > 0 ? `used by ${done.usedBy.join(', ')}` : 'no config uses it yet'
@@ -89,7 +83,7 @@ async function put(
 }
 
 async function reseal({ client, output, namespace }: Context): Promise<number> {
-  const done = await client.call<ResealResponse__Output>('secrets', 'Reseal', { namespace })
+  const done = await client.call('secrets', 'Reseal', { namespace })
   if (output.json) output.value(plain(done))
   else output.line(`${done.resealed} sealed with the newest key, ${done.already} were already`)
   return 0
@@ -101,7 +95,7 @@ function listCommand(): Command {
     .addHelpText('after', '\nExamples:\n  keeper secret list\n  keeper secret list --output json')
     .action(
       withContext<object, []>(async ({ client, output, namespace }) => {
-        const { secrets } = await client.call<ListSecretsResponse__Output>('secrets', 'List', { namespace })
+        const { secrets } = await client.call('secrets', 'List', { namespace })
         if (output.json) for (const secret of secrets) output.value(plain(secret))
         else {
           const rows = secrets.map((secret) => [
@@ -122,7 +116,7 @@ function removeCommand(): Command {
     .addHelpText('after', '\nExample:\n  keeper secret rm redis/password')
     .action(
       withContext<object, [string]>(async ({ client, output, namespace }, [name]) => {
-        const { revision } = await client.call<RemoveSecretResponse__Output>('secrets', 'Remove', { namespace, name })
+        const { revision } = await client.call('secrets', 'Remove', { namespace, name })
         if (output.json) output.value({ name, revision: Number(revision) })
         else output.line(`r${revision} ${name}  removed`)
         return 0

@@ -96,7 +96,7 @@ function restoreCommand(): Command {
 
 async function save({ client, output, signal }: Context, file: string): Promise<number> {
   if (await isThere(file)) throw new KeeperError('E_DATA_EXISTS', `${file} is there already`)
-  const call = await client.watch<SnapshotPiece__Output>('snapshots', 'Save', {})
+  const call = await client.watch('snapshots', 'Save', {})
   const cancel = () => call.cancel()
   signal.addEventListener('abort', cancel)
   const partial = `${file}.tmp`

@@ -1,10 +1,4 @@
-import type {
-  AutomationView__Output,
-  ListConfigsResponse__Output,
-  ProblemList__Output,
-  StatusResponse__Output,
-  UsageResponse__Output,
-} from '@keeper/proto'
+import type { StatusResponse__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
@@ -43,12 +37,10 @@ export function statusCommand(): Command {
 /** Prints the keeper's own state also when it cannot list the configs, and then throws that error. */
 async function showStatus(context: Context, { all = false, check = false }: StatusOptions): Promise<number> {
   const { client, output, namespace } = context
-  const status = await client.call<StatusResponse__Output>('cluster', 'Status', { namespace })
+  const status = await client.call('cluster', 'Status', { namespace })
   const hasLeader = status.noLeaderSinceMs === '0'
   const [listed, activity, problems] = await Promise.all([
-    client
-      .call<ListConfigsResponse__Output>('configs', 'List', { namespace, orOld: true })
-      .catch((thrown: unknown) => asKeeperError(thrown)),
+    client.call('configs', 'List', { namespace, orOld: true }).catch((thrown: unknown) => asKeeperError(thrown)),
     hasLeader ? readActivity(context) : noActivity,
     readProblems(context, status),
   ])
@@ -73,7 +65,7 @@ const deployKinds: readonly ProblemKind[] = ['brake', 'not-running', 'crashing',
 /** Without the keeper's list, what its status says of itself, and that the rest is not known. */
 async function readProblems({ client, namespace }: Context, status: StatusResponse__Output): Promise<WordedProblem[]> {
   try {
-    const { problems } = await client.call<ProblemList__Output>('problems', 'List', { namespace })
+    const { problems } = await client.call('problems', 'List', { namespace })
     return problems.map((view) => {
       const { title, detail, advice, command } = view
       const where = command[0] === 'keeper' && namespace !== DEFAULT_NAMESPACE ? ['--namespace', namespace] : []
@@ -93,8 +85,8 @@ async function readProblems({ client, namespace }: Context, status: StatusRespon
 async function readActivity(context: Context): Promise<Activity> {
   const { client, namespace } = context
   const [control, usage, drained, rollouts] = await Promise.all([
-    client.call<AutomationView__Output>('operations', 'Automation', { namespace }).catch(() => undefined),
-    client.call<UsageResponse__Output>('telemetry', 'Usage', { namespace }).catch(() => undefined),
+    client.call('operations', 'Automation', { namespace }).catch(() => undefined),
+    client.call('telemetry', 'Usage', { namespace }).catch(() => undefined),
     drainedHosts(context),
     rolloutsUnderWay(context),
   ])

@@ -1,4 +1,3 @@
-import type { ListTokensResponse__Output, TokenView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { newToken } from '../../features/access/init-file.js'
@@ -49,7 +48,7 @@ async function create({ client, output }: Context, [name]: [string], { ttl }: { 
     throw new KeeperError('E_INVALID_ARGUMENT', '--ttl: every token has an end; expected a time such as 30d')
   const token = newToken()
   const request = { name: bare(name), hash: tokenHash(token), ttlMs, author: await authorOf() }
-  const view = await client.call<TokenView__Output>('access', 'CreateToken', request)
+  const view = await client.call('access', 'CreateToken', request)
   if (output.json) output.value(plain({ ...view, token }))
   else output.line(token)
   if (output.terminal) output.error(`token:${view.name} is valid until ${timeOf(view.endsMs)}. It is not shown again.`)
@@ -57,7 +56,7 @@ async function create({ client, output }: Context, [name]: [string], { ttl }: { 
 }
 
 async function list({ client, output }: Context): Promise<number> {
-  const { tokens } = await client.call<ListTokensResponse__Output>('access', 'ListTokens', {})
+  const { tokens } = await client.call('access', 'ListTokens', {})
   const rows = tokens.map((one) => [one.name, one.state, timeOf(one.endsMs), timeOf(one.createdMs), one.author])
   if (output.json) output.value(plain({ tokens }))
   else output.line(table(['NAME', 'STATE', 'ENDS', 'CREATED', 'BY'], rows, 'no tokens'))
@@ -65,7 +64,7 @@ async function list({ client, output }: Context): Promise<number> {
 }
 
 async function revoke({ client, output }: Context, [name]: [string]): Promise<number> {
-  const view = await client.call<TokenView__Output>('access', 'RevokeToken', {
+  const view = await client.call('access', 'RevokeToken', {
     name: bare(name),
     author: await authorOf(),
   })

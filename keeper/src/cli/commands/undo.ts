@@ -1,10 +1,4 @@
-import type {
-  FindChangeSetRequest,
-  FoundChangeSet__Output,
-  GuardedUndoRequest,
-  PublishResult__Output,
-  UndoRequest,
-} from '@keeper/proto'
+import type { FindChangeSetRequest, FoundChangeSet__Output, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
@@ -84,7 +78,7 @@ async function found(
   request: FindChangeSetRequest,
 ): Promise<Partial<FoundChangeSet__Output>> {
   try {
-    return await client.call<FoundChangeSet__Output>('changes', 'FindChangeSet', request)
+    return await client.call('changes', 'FindChangeSet', request)
   } catch (error) {
     if (error instanceof KeeperError && error.code === 'E_UNSUPPORTED') return {}
     throw error
@@ -98,8 +92,8 @@ async function takeBack(
   options: Options,
 ): Promise<PublishResult__Output> {
   const { reason, dryRun = false } = options
-  const undo: UndoRequest = { namespace, changeSet, author: await authorOf(), reason, spreadMs: parseSpread(options) }
+  const undo = { namespace, changeSet, author: await authorOf(), reason, spreadMs: parseSpread(options) }
   const maxAffected = maxAffectedOf(options)
   if (maxAffected === undefined) return client.call('changes', dryRun ? 'PlanUndo' : 'Undo', undo)
-  return client.call('changes', 'GuardedUndo', { undo, maxAffected, dryRun } satisfies GuardedUndoRequest)
+  return client.call('changes', 'GuardedUndo', { undo, maxAffected, dryRun })
 }

@@ -1,11 +1,7 @@
-import type {
-  ConfigView__Output,
-  GetConfigRequest,
-  HistoryResponse__Output,
-  ListConfigsResponse__Output,
-} from '@keeper/proto'
+import type { ConfigView__Output, GetConfigRequest } from '@keeper/proto'
 import { Command } from 'commander'
 import { type Context, withContext } from '../client/context.js'
+import { exact } from '../client/exact.js'
 import { following } from '../client/repeating.js'
 import { storedName } from '../client/stored-name.js'
 import { parseAs } from '../input/arguments.js'
@@ -23,7 +19,7 @@ export function watchCommand(): Command {
     .action(
       withContext<{ as?: string }, [string]>(async (context, [given], options) => {
         const name = await storedName(context, given)
-        const request = { name, namespace: context.namespace, ...parseAs(options.as) }
+        const request = exact<Request>()({ name, namespace: context.namespace, ...parseAs(options.as) })
         await sayWhenAbsent(context, name)
         for await (const view of views(context, request)) {
           const revision = Number(view.revision)
@@ -46,7 +42,7 @@ async function* views(context: Context, request: Request): AsyncGenerator<Config
     isFirstOfStream = true
     return request
   }
-  for await (const view of following<ConfigView__Output>(context, 'configs', 'Watch', streamRequest)) {
+  for await (const view of following(context, 'configs', 'Watch', streamRequest)) {
     const missed = last && isFirstOfStream ? await viewsBetween(context, request, last, view) : []
     isFirstOfStream = false
     for (const next of [...missed, view]) {
@@ -68,13 +64,12 @@ async function viewsBetween(
   view: ConfigView__Output,
 ): Promise<ConfigView__Output[]> {
   const { name, namespace } = request
-  const { entries } = await client.call<HistoryResponse__Output>('configs', 'History', { name, namespace })
+  const { entries } = await client.call('configs', 'History', { name, namespace })
   const between = entries
     .map(({ revision }) => Number(revision))
     .filter((revision) => revision > Number(last.revision) && revision < Number(view.revision))
   const found: ConfigView__Output[] = []
-  for (const revision of between.reverse())
-    found.push(await client.call<ConfigView__Output>('configs', 'Get', { ...request, revision }))
+  for (const revision of between.reverse()) found.push(await client.call('configs', 'Get', { ...request, revision }))
   return found
 }
 
@@ -84,7 +79,7 @@ const NAMES_SHOWN = 5
 /** Says that the config does not exist: its name may be misspelt, or it may be published later. */
 async function sayWhenAbsent({ client, output, namespace }: Context, name: string): Promise<void> {
   const prefix = name.slice(0, name.indexOf('/') + 1)
-  const { configs } = await client.call<ListConfigsResponse__Output>('configs', 'List', { namespace, prefix })
+  const { configs } = await client.call('configs', 'List', { namespace, prefix })
   const live = configs.filter(({ removed }) => !removed).map((config) => config.name)
   if (live.includes(name)) return
   const more = live.length > NAMES_SHOWN ? ` and ${live.length - NAMES_SHOWN} more` : ''

@@ -1,6 +1,6 @@
 /** `keeper import zookeeper --tree`: copies nodes into the tree that keepers serve to ZooKeeper's clients. */
 
-import type { ImportedNode, ImportNodesResponse__Output, PrepareImportResponse__Output } from '@keeper/proto'
+import type { ImportedNode } from '@keeper/proto'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { isKnownIdentity } from '../../features/zookeeper/credentials.js'
@@ -9,6 +9,7 @@ import { JuteReader, Op } from '../../features/zookeeper/wire.js'
 import { folderOf } from '../../store/tree/tree.js'
 import { type Acl, Code } from '../../store/tree/types.js'
 import type { Context } from '../client/context.js'
+import { exact } from '../client/exact.js'
 import { type Place, parsePlace } from './place.js'
 import { NodeError, ZooKeeperReader } from './zookeeper-client.js'
 import { text, unwatched } from './zookeeper-wire.js'
@@ -55,22 +56,22 @@ export async function importTree(context: Context, from: string, options: TreeIm
 async function write(context: Context, source: Source, copied: readonly Copied[], replace: boolean): Promise<bigint> {
   const { client, output, signal } = context
   const { root } = source
-  const call = <Response>(method: string, request: object): Promise<Response> => {
+  const unlessStopped = (): Context['client'] => {
     if (signal.aborted)
       throw new KeeperError('E_STOPPED', 'stopped; the tree holds a part: import again with --replace')
-    return client.call<Response>('zookeeper', method, { root, ...request })
+    return client
   }
-  while (!(await call<PrepareImportResponse__Output>('PrepareImport', { replace })).ready)
+  while (!(await unlessStopped().call('zookeeper', 'PrepareImport', { root, replace })).ready)
     output.progress(`deleting ${root} in Keeper`)
   let written = 0
   for (const nodes of batchesOf(copied)) {
-    await call('Import', { nodes })
+    await unlessStopped().call('zookeeper', 'Import', { root, nodes })
     written += nodes.length
     output.progress(`${written} of ${copied.length} nodes written`)
   }
   // Last of all, because running clients of the old ensemble are let in from here on.
   const zxid = (Math.floor(source.zxid / ZXIDS_PER_EPOCH) + EPOCHS_AHEAD) * ZXIDS_PER_EPOCH
-  return BigInt((await call<ImportNodesResponse__Output>('Import', { zxid })).zxid)
+  return BigInt((await unlessStopped().call('zookeeper', 'Import', { root, zxid })).zxid)
 }
 
 function* batchesOf(copied: readonly Copied[]): Generator<ImportedNode[]> {
@@ -162,7 +163,7 @@ class Source {
     this.#count(path, bytes)
     const content = data ? { data } : { nullData: true }
     const node = { path, acl, czxid, mzxid, pzxid, ctime, mtime, version, aversion, creates, ...content }
-    return [{ node, bytes, hasChildren: children > 0 }]
+    return [{ node: exact<ImportedNode>()(node), bytes, hasChildren: children > 0 }]
   }
 
   #count(path: string, bytes: number): void {

@@ -36,7 +36,7 @@ export class RevisionUsage {
   /** Empty where the keeper is too old to know. Warns of members that did not answer. */
   static async of({ client, namespace, output }: Context, name: string): Promise<RevisionUsage> {
     try {
-      const answer = await client.call<RevisionsResponse__Output>('telemetry', 'Revisions', { name, namespace })
+      const answer = await client.call('telemetry', 'Revisions', { name, namespace })
       for (const member of answer.unreachableMembers)
         output.error(`${member} did not answer: what its processes used is unknown`)
       return new RevisionUsage(answer)

@@ -1,4 +1,4 @@
-import { type EventBatch__Output, type EventsRequest, services } from '@keeper/proto'
+import type { Exact, MethodOf, RequestOf, ResponseOf, ServiceName } from '@keeper/proto'
 import type { LocalCaller, LocalCalls } from '../../session/grpc/local-calls.js'
 import type { TimelineEvent } from './types.js'
 
@@ -15,15 +15,27 @@ export class Client {
   }
 
   /** The first answer. Rejects with the handler's KeeperError. */
-  call<Response>(service: keyof typeof services, method: string, request: object = {}): Promise<Response> {
-    return this.#calls.unary(this.#caller, services[service], method, { ...request, namespace: this.namespace })
+  call<
+    Service extends ServiceName,
+    Method extends MethodOf<Service, 'unary' | 'serverStream'>,
+    Given extends RequestOf<Service, Method>,
+  >(
+    service: Service,
+    method: Method,
+    request: Exact<Given, RequestOf<Service, Method>>,
+  ): Promise<ResponseOf<Service, Method>> {
+    // The encoder drops `namespace` from a request that has no such field.
+    return this.#calls.call<Service, Method, Given>(this.#caller, service, method, {
+      ...request,
+      namespace: this.namespace,
+    })
   }
 
   /** Lines of the timeline, newest first. */
-  async events(range: Pick<EventsRequest, 'after' | 'last'>): Promise<TimelineEvent[]> {
+  async events(after = 0, last = 0): Promise<TimelineEvent[]> {
     const all: TimelineEvent[] = []
-    const request = { ...range, namespace: this.namespace, orOld: true }
-    await this.#calls.stream<EventBatch__Output>(this.#caller, services.control, 'Events', request, ({ events }) => {
+    const request = { after, last, namespace: this.namespace, orOld: true }
+    await this.#calls.stream(this.#caller, 'control', 'Events', request, ({ events }) => {
       for (const event of events) all.push(withNumbers(event))
     })
     return all.reverse()

@@ -29,6 +29,7 @@ import { readFacts } from './facts.js'
 import { type LiveView, liveViews, type Overview, overviewOf, summaryOf } from './live-views.js'
 import type { Query } from './query.js'
 import { Readings } from './readings.js'
+import { routeParameters } from './types.js'
 
 const prefix = '/v1/console/'
 const noStore = { 'cache-control': 'no-store' }
@@ -39,10 +40,12 @@ const endpoints = new Map<string, LiveView<object> | Detail<object> | Action>([
   ...Object.entries(actions).map(([name, action]) => [`actions/${name}`, action] as const),
 ])
 
+const parameters = new Map<string, readonly string[]>(Object.entries(routeParameters))
+
 interface Exchange extends LocalCaller {
   readonly request: IncomingMessage
   readonly namespace: string
-  readonly query: Query
+  readonly query: Query & { readonly wait?: string }
 }
 
 const jsonOf = (data: object): Buffer => Buffer.from(`${JSON.stringify(data)}\n`)
@@ -97,7 +100,8 @@ export class DataRoute implements Route {
 
   async #answer(request: IncomingMessage, caller: LocalCaller): Promise<Answer> {
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://keeper')
-    const endpoint = endpoints.get(pathname.slice(prefix.length))
+    const name = pathname.slice(prefix.length)
+    const endpoint = endpoints.get(name)
     if (!endpoint)
       throw new KeeperError(
         'E_NOT_FOUND',
@@ -105,11 +109,7 @@ export class DataRoute implements Route {
       )
     const methods = 'run' in endpoint ? ['POST'] : ['GET', 'HEAD']
     if (!methods.includes(request.method ?? '')) return methodNotAllowed(methods.join(', '))
-    checkParameters(searchParams, [
-      'namespace',
-      ...('run' in endpoint ? [] : endpoint.parameters),
-      ...('of' in endpoint ? ['wait'] : []),
-    ])
+    checkParameters(searchParams, ['namespace', ...(parameters.get(name) ?? []), ...('of' in endpoint ? ['wait'] : [])])
     const query = Object.fromEntries([...searchParams].filter(([, value]) => value !== ''))
     const exchange = { ...caller, request, query, namespace: query.namespace ?? DEFAULT_NAMESPACE }
     if ('run' in endpoint) return this.#act(endpoint, exchange)

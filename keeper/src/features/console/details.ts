@@ -1,16 +1,5 @@
 /** The routes that a page asks once, and again only after a change that concerns them. */
 
-import type {
-  ExplainResponse__Output,
-  HistoryResponse__Output,
-  KeptProfileResponse__Output,
-  KeptProfilesResponse__Output,
-  ListConfigsResponse__Output,
-  PendingResponse__Output,
-  PlannedConfig__Output,
-  PublishResult__Output,
-  SeriesResponse__Output,
-} from '@keeper/proto'
 import { pprofOf } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -22,36 +11,36 @@ import { changesOfRole } from './changes.js'
 import { type Client, withNumbers } from './client.js'
 import type { Overview } from './live-views.js'
 import { oneOf, type Query, required, searchFor, wholeNumber } from './query.js'
-import type { Change, Details, TimelineEvent } from './types.js'
+import type { Change, Details, RouteName, TimelineEvent } from './types.js'
 
-export interface Question {
+export interface Question<Route extends RouteName> {
   readonly client: Client
-  readonly query: Query
+  readonly query: Query<Route>
   readonly overview: () => Promise<Overview>
 }
 
-export interface Detail<Data> {
-  readonly parameters: readonly string[]
-  readonly read: (question: Question) => Promise<Data>
+export interface Detail<Data, Route extends RouteName = RouteName> {
+  readonly read: (question: Question<Route>) => Promise<Data>
 }
 
-export const details: { readonly [Name in keyof Details]: Detail<Details[Name]> } & { readonly pprof: Detail<Buffer> } =
-  {
-    configs: { parameters: ['q'], read: configs },
-    value: { parameters: ['name', 'as'], read: value },
-    history: { parameters: ['name'], read: history },
-    diff: { parameters: ['name', 'from', 'to'], read: diff },
-    preview: { parameters: ['action', 'target'], read: preview },
-    events: { parameters: ['kind', 'q', 'process', 'after', 'until'], read: events },
-    series: { parameters: ['name'], read: series },
-    profiles: { parameters: ['target'], read: profiles },
-    profile: { parameters: ['id', 'before'], read: profile },
-    pprof: { parameters: ['id'], read: async (question) => pprofOf(addProfiles([(await profile(question)).profile])) },
-  }
+export const details: { readonly [Name in keyof Details]: Detail<Details[Name], Name> } & {
+  readonly pprof: Detail<Buffer, 'pprof'>
+} = {
+  configs: { read: configs },
+  value: { read: value },
+  history: { read: history },
+  diff: { read: diff },
+  preview: { read: preview },
+  events: { read: events },
+  series: { read: series },
+  profiles: { read: profiles },
+  profile: { read: profile },
+  pprof: { read: async (question) => pprofOf(addProfiles([(await profile(question)).profile])) },
+}
 
-async function configs({ client, query }: Question): Promise<Details['configs']> {
+async function configs({ client, query }: Question<'configs'>): Promise<Details['configs']> {
   const isFound = searchFor(query.q)
-  const listed = await client.call<ListConfigsResponse__Output>('configs', 'List', { orOld: true })
+  const listed = await client.call('configs', 'List', { orOld: true })
   const found = listed.configs.filter(({ name }) => isFound(name))
   return {
     total: found.length,
@@ -61,10 +50,10 @@ async function configs({ client, query }: Question): Promise<Details['configs']>
   }
 }
 
-async function value({ client, query }: Question): Promise<Details['value']> {
+async function value({ client, query }: Question<'value'>): Promise<Details['value']> {
   const { as = '' } = query
   const viewer = as.includes('=') ? { asLabels: parseLabels('as', as) } : { asInstance: as }
-  const { revision, values } = await client.call<ExplainResponse__Output>('changes', 'Explain', {
+  const { revision, values } = await client.call('changes', 'Explain', {
     name: required(query, 'name'),
     ...viewer,
   })
@@ -80,21 +69,21 @@ async function value({ client, query }: Question): Promise<Details['value']> {
   }
 }
 
-async function history({ client, query }: Question): Promise<Details['history']> {
-  const { entries } = await client.call<HistoryResponse__Output>('configs', 'History', {
+async function history({ client, query }: Question<'history'>): Promise<Details['history']> {
+  const { entries } = await client.call('configs', 'History', {
     name: required(query, 'name'),
   })
   return { entries: entries.map(withNumbers) }
 }
 
 /** Without `to`, the newest revision; without `from`, the one before `to`. */
-async function diff(question: Question): Promise<Details['diff']> {
+async function diff(question: Question<'diff'>): Promise<Details['diff']> {
   const { client, query } = question
   const revisions = (await history(question)).entries.map(({ revision }) => revision)
   const toRevision = wholeNumber(query, 'to') || (revisions[0] ?? 0)
   const fromRevision = wholeNumber(query, 'from') || (revisions.find((revision) => revision < toRevision) ?? 0)
   if (fromRevision === 0) return { fromRevision, outcomes: [] }
-  const { outcomes } = await client.call<PlannedConfig__Output>('changes', 'Diff', {
+  const { outcomes } = await client.call('changes', 'Diff', {
     name: query.name,
     fromRevision,
     toRevision,
@@ -107,7 +96,7 @@ async function diff(question: Question): Promise<Details['diff']> {
   }
 }
 
-async function preview(question: Question): Promise<Details['preview']> {
+async function preview(question: Question<'preview'>): Promise<Details['preview']> {
   const deltas = await deltasOf(question)
   return {
     total: deltas.length,
@@ -115,16 +104,16 @@ async function preview(question: Question): Promise<Details['preview']> {
   }
 }
 
-async function deltasOf({ client, query, overview }: Question): Promise<Details['preview']['deltas']> {
+async function deltasOf({ client, query, overview }: Question<'preview'>): Promise<Details['preview']['deltas']> {
   const target = required(query, 'target')
   if (oneOf(query, 'action', ['undo', 'approve']) !== 'approve')
-    return (await client.call<PublishResult__Output>('changes', 'PlanUndo', { changeSet: target })).deltas
+    return (await client.call('changes', 'PlanUndo', { changeSet: target })).deltas
   const rollout = (await overview()).facts.rollouts.find(({ revision }) => `r${revision}` === target)
   if (rollout) return rollout.names.map((name) => ({ name, kind: 'changed', paths: [] }))
-  return (await client.call<PendingResponse__Output>('control', 'Pending', { id: target })).sets[0]?.deltas ?? []
+  return (await client.call('control', 'Pending', { id: target })).sets[0]?.deltas ?? []
 }
 
-async function events(question: Question): Promise<Details['events']> {
+async function events(question: Question<'events'>): Promise<Details['events']> {
   const { client, query } = question
   const kind = oneOf(query, 'kind', timelineKinds)
   const after = wholeNumber(query, 'after')
@@ -137,8 +126,8 @@ async function events(question: Question): Promise<Details['events']> {
     concerns(event) &&
     isFound([event.text, event.author, event.reason, ...event.names].join(' '))
   const size = limits.consoleEventsPerPage
-  let found = (await client.events({ after, last: size * 2 })).filter(isWanted)
-  if (after === 0 && found.length <= size) found = (await client.events({})).filter(isWanted)
+  let found = (await client.events(after, size * 2)).filter(isWanted)
+  if (after === 0 && found.length <= size) found = (await client.events()).filter(isWanted)
   // A page ends with a whole revision, because the next page begins before that revision.
   const end = found[size - 1]?.revision ?? 0
   const page = found.filter(({ revision }) => revision >= end)
@@ -149,7 +138,7 @@ async function events(question: Question): Promise<Details['events']> {
 async function processFilter({
   query: { process: path },
   overview,
-}: Question): Promise<(event: TimelineEvent) => boolean> {
+}: Question<'events'>): Promise<(event: TimelineEvent) => boolean> {
   if (path === undefined) return () => true
   const process = (await overview()).processes.find(({ row }) => row.path === path)
   const own = [path, path.split('/').at(-1)]
@@ -157,12 +146,12 @@ async function processFilter({
   return ({ kind, names }) => names.some((name) => (kind === 'published' ? configs : own).includes(name))
 }
 
-const changesOfProcess = async ({ overview }: Question, path: string): Promise<Change[]> =>
+const changesOfProcess = async ({ overview }: Pick<Question<RouteName>, 'overview'>, path: string): Promise<Change[]> =>
   changesOfRole((await overview()).facts, path.split('/', 2).join('/'))
 
-async function series(question: Question): Promise<Details['series']> {
+async function series(question: Question<'series'>): Promise<Details['series']> {
   const instance = required(question.query, 'name')
-  const { points, metric } = await question.client.call<SeriesResponse__Output>('telemetry', 'Series', { instance })
+  const { points, metric } = await question.client.call('telemetry', 'Series', { instance })
   return {
     points: points.map((point) => ({
       wallMs: Number(point.wallMs),
@@ -177,15 +166,15 @@ async function series(question: Question): Promise<Details['series']> {
   }
 }
 
-async function profiles({ client, query: { target = '' } }: Question): Promise<Details['profiles']> {
-  const kept = await client.call<KeptProfilesResponse__Output>('telemetry', 'KeptProfiles', { target })
+async function profiles({ client, query: { target = '' } }: Question<'profiles'>): Promise<Details['profiles']> {
+  const kept = await client.call('telemetry', 'KeptProfiles', { target })
   return { profiles: kept.profiles.map(withNumbers), offBy: kept.offBy, unreachable: kept.unreachableMembers }
 }
 
-async function profile(question: Question): Promise<Details['profile']> {
+async function profile(question: Question<'profile'>): Promise<Details['profile']> {
   const { client, query } = question
   const id = required(query, 'id')
-  const kept = await client.call<KeptProfileResponse__Output>('telemetry', 'KeptProfile', {
+  const kept = await client.call('telemetry', 'KeptProfile', {
     id,
     beforeRevision: wholeNumber(query, 'before'),
   })

@@ -1,18 +1,11 @@
 import type {
   AutomationView__Output,
-  ChangeSetsResponse__Output,
   ChangeSetView__Output,
   HostsResponse__Output,
   LedgerRow__Output,
-  LedgerView__Output,
   MemberStatus__Output,
-  MembersResponse__Output,
-  PendingResponse__Output,
   PendingSet__Output,
-  ProblemList__Output,
   ProcessEntry__Output,
-  ProcessList__Output,
-  RolloutList__Output,
   StatusResponse__Output,
 } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
@@ -46,31 +39,29 @@ export interface Facts {
 
 /** Reads as much as can be read: the page matters most when a part of the cluster is down. */
 export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
-  const status = await client.call<StatusResponse__Output>('cluster', 'Status')
+  const status = await client.call('cluster', 'Status', {})
   const unread: string[] = []
   const failed = (thrown: unknown): undefined => {
     const { code, message } = asKeeperError(thrown)
     // The caller may not see it, or the cluster is too old to have it.
     if (code !== 'E_PERMISSION' && code !== 'E_UNSUPPORTED') unread.push(message)
   }
-  const ask = async <Response>(
-    isPossible: boolean,
-    ...call: Parameters<Client['call']>
-  ): Promise<Response | undefined> => (isPossible ? client.call<Response>(...call).catch(failed) : undefined)
+  const ask = async <Answer>(isPossible: boolean, call: () => Promise<Answer>): Promise<Answer | undefined> =>
+    isPossible ? call().catch(failed) : undefined
   const hasLeader = status.noLeaderSinceMs === '0'
   // Roles and samples exist only in the default namespace.
   const hasRoles = client.namespace === DEFAULT_NAMESPACE
   const [members, list, ledger, events, automation, pending, changeSets, rollouts, fleet, listed] = await Promise.all([
-    ask<MembersResponse__Output>(true, 'members', 'List', { orOld: true }),
-    ask<ProcessList__Output>(true, 'operations', 'List', { orOld: true }),
-    ask<LedgerView__Output>(true, 'configs', 'Ledger', { orOld: true }),
-    client.events({ last: limits.consoleRecentEvents }).catch(failed),
-    ask<AutomationView__Output>(hasLeader && hasRoles, 'operations', 'Automation'),
-    ask<PendingResponse__Output>(hasLeader, 'control', 'Pending'),
-    ask<ChangeSetsResponse__Output>(hasLeader, 'control', 'ChangeSets', { limit: limits.consoleRecentChanges }),
-    ask<RolloutList__Output>(hasLeader && hasRoles, 'rollouts', 'List'),
-    ask<HostsResponse__Output>(hasLeader && hasRoles, 'deploy', 'Hosts'),
-    ask<ProblemList__Output>(true, 'problems', 'List'),
+    ask(true, () => client.call('members', 'List', { orOld: true })),
+    ask(true, () => client.call('operations', 'List', { orOld: true })),
+    ask(true, () => client.call('configs', 'Ledger', { orOld: true })),
+    client.events(0, limits.consoleRecentEvents).catch(failed),
+    ask(hasLeader && hasRoles, () => client.call('operations', 'Automation', {})),
+    ask(hasLeader, () => client.call('control', 'Pending', {})),
+    ask(hasLeader, () => client.call('control', 'ChangeSets', { limit: limits.consoleRecentChanges })),
+    ask(hasLeader && hasRoles, () => client.call('rollouts', 'List', {})),
+    ask(hasLeader && hasRoles, () => client.call('deploy', 'Hosts', {})),
+    ask(true, () => client.call('problems', 'List', {})),
   ])
   const incomplete = unread.slice(0, 1).map((reason) => problemOf('unread', status.memberName, { reason }))
   return {

@@ -16,6 +16,7 @@ import type {
   Problem,
   ProcessRow,
   Rollout,
+  RouteName,
   Standstill,
   Summary,
 } from './types.js'
@@ -61,20 +62,19 @@ export const summaryOf = ({ facts, problems }: Overview, principal: string, hasA
   lastChange: Number(facts.changeSets[0]?.revision ?? 0),
 })
 
-export interface LiveView<Data> {
-  readonly parameters: readonly string[]
+export interface LiveView<Data, Route extends RouteName = RouteName> {
   /** Throws E_INVALID_ARGUMENT. */
-  readonly of: (overview: Overview, query: Query) => Data
+  readonly of: (overview: Overview, query: Query<Route>) => Data
 }
 
-export const liveViews: { readonly [Name in keyof LiveViews]: LiveView<LiveViews[Name]> } = {
-  summary: { parameters: [], of: () => ({}) },
-  now: { parameters: [], of: now },
-  processes: { parameters: ['role', 'zone', 'health', 'q', 'sort', 'page'], of: processList },
-  process: { parameters: ['name'], of: oneProcess },
-  config: { parameters: ['name'], of: oneConfig },
-  rollouts: { parameters: [], of: rollouts },
-  names: { parameters: ['q'], of: names },
+export const liveViews: { readonly [Name in keyof LiveViews]: LiveView<LiveViews[Name], Name> } = {
+  summary: { of: () => ({}) },
+  now: { of: now },
+  processes: { of: processList },
+  process: { of: oneProcess },
+  config: { of: oneConfig },
+  rollouts: { of: rollouts },
+  names: { of: names },
 }
 
 function now({ facts, rows, problems }: Overview): LiveViews['now'] {
@@ -148,7 +148,7 @@ const textOf = ({ path, host, version, condition, member, labels }: ProcessRow):
     ' ',
   )
 
-function processList({ facts, rows }: Overview, query: Query): LiveViews['processes'] {
+function processList({ facts, rows }: Overview, query: Query<'processes'>): LiveViews['processes'] {
   const { role, zone = '*', q } = query
   const health = oneOf(query, 'health', healths)
   const isFound = searchFor(q)
@@ -186,7 +186,7 @@ function mapOf(rows: readonly ProcessRow[]): Pick<LiveViews['processes'], 'zones
   return { zones, map }
 }
 
-function oneProcess({ facts, processes }: Overview, query: Query): LiveViews['process'] {
+function oneProcess({ facts, processes }: Overview, query: Query<'process'>): LiveViews['process'] {
   const name = required(query, 'name')
   const matches = processes.filter(({ row }) => row.path === name || row.instance === name)
   const only = matches.length === 1 ? matches[0] : undefined
@@ -228,7 +228,7 @@ const unfinishedOf = ({ ledger }: Facts): ConfigProgress[] =>
     .map(([name, rows]) => progressOf(name, rows))
 
 /** Without a name: a config with a problem, or else the one that changed last. */
-function oneConfig({ facts, problems }: Overview, query: Query): LiveViews['config'] {
+function oneConfig({ facts, problems }: Overview, query: Query<'config'>): LiveViews['config'] {
   const name = query.name ?? problems.find(({ config }) => config)?.subject ?? facts.changeSets[0]?.names.at(-1) ?? ''
   const rows = facts.ledger.filter((row) => row.name === name)
   const exceptions = rows
@@ -265,7 +265,7 @@ function rollouts({ facts }: Overview): LiveViews['rollouts'] {
   }
 }
 
-function names({ facts, rows }: Overview, { q }: Query): LiveViews['names'] {
+function names({ facts, rows }: Overview, { q }: Query<'names'>): LiveViews['names'] {
   const configs = new Set([...facts.ledger.map(({ name }) => name), ...facts.changeSets.flatMap((set) => set.names)])
   const shortest = (all: readonly string[]): string[] =>
     all

@@ -1,24 +1,31 @@
 /** Parameters of the console's routes. Each reader throws E_INVALID_ARGUMENT. */
 
 import { invalid } from '../../http/query.js'
+import type { ParameterOf, RouteName } from './types.js'
 
 /** Has no empty values. */
-export type Query = Readonly<Record<string, string>>
+export type Query<Route extends RouteName = RouteName> = Values<ParameterOf<Route>>
 
-export function required(query: Query, name: string): string {
+type Values<Name extends string> = Readonly<Partial<Record<Name, string>>>
+
+export function required<Name extends string>(query: Values<Name>, name: NoInfer<Name>): string {
   const value = query[name]
   if (value === undefined) throw invalid(`the parameter "${name}" is missing`)
   return value
 }
 
 /** `12` or `r12`; 0 when it is absent. */
-export function wholeNumber(query: Query, name: string): number {
+export function wholeNumber<Name extends string>(query: Values<Name>, name: NoInfer<Name>): number {
   const text = query[name] ?? '0'
   if (!/^r?\d{1,15}$/.test(text)) throw invalid(`${name}: expected a whole number, got "${text}"`)
   return Number(text.replace('r', ''))
 }
 
-export function oneOf(query: Query, name: string, choices: readonly string[]): string | undefined {
+export function oneOf<Name extends string>(
+  query: Values<Name>,
+  name: NoInfer<Name>,
+  choices: readonly string[],
+): string | undefined {
   const value = query[name]
   if (value !== undefined && !choices.includes(value))
     throw invalid(`${name}: expected one of ${choices.join(', ')}, got "${value}"`)

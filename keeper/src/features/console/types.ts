@@ -280,6 +280,30 @@ export interface Details {
   }
 }
 
+/** The parameters that each route takes. A keeper refuses any other. */
+export const routeParameters = {
+  summary: [],
+  now: [],
+  processes: ['role', 'zone', 'health', 'q', 'sort', 'page'],
+  process: ['name'],
+  config: ['name'],
+  rollouts: [],
+  names: ['q'],
+  configs: ['q'],
+  value: ['name', 'as'],
+  history: ['name'],
+  diff: ['name', 'from', 'to'],
+  preview: ['action', 'target'],
+  events: ['kind', 'q', 'process', 'after', 'until'],
+  series: ['name'],
+  profiles: ['target'],
+  profile: ['id', 'before'],
+  pprof: ['id'],
+} as const satisfies Record<keyof LiveViews | keyof Details | 'pprof', readonly string[]>
+
+export type RouteName = keyof typeof routeParameters
+export type ParameterOf<Route extends RouteName> = (typeof routeParameters)[Route][number]
+
 export type ActionName = 'undo' | 'approve' | 'restart' | 'drain' | 'stop' | 'profile' | 'profiling-off'
 
 export interface ActionRequest {

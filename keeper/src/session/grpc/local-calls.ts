@@ -1,4 +1,5 @@
 import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
+import { type Exact, type MethodOf, type RequestOf, type ResponseOf, type ServiceName, services } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import type { Rights } from '../rights.js'
 import { type Caller, type Calls, callerOf } from './calls.js'
@@ -24,27 +25,39 @@ export class LocalCalls {
     this.#served.set(service, { calls, handlers })
   }
 
-  async unary<Response>(
+  /** The first answer. */
+  async call<
+    Service extends ServiceName,
+    Method extends MethodOf<Service, 'unary' | 'serverStream'>,
+    Given extends RequestOf<Service, Method>,
+  >(
     by: LocalCaller,
-    service: ServiceDefinition,
-    method: string,
-    request: object,
-  ): Promise<Response> {
-    const answers: Response[] = []
-    await this.stream<Response>(by, service, method, request, (answer) => answers.push(answer))
-    return answers[0] as Response
+    service: Service,
+    method: Method,
+    request: Exact<Given, RequestOf<Service, Method>>,
+  ): Promise<ResponseOf<Service, Method>> {
+    const answers: ResponseOf<Service, Method>[] = []
+    await this.stream<Service, Method, Given>(by, service, method, request, (answer) => answers.push(answer))
+    const [first] = answers
+    if (first === undefined)
+      throw by.signal.reason ?? new KeeperError('E_INTERNAL', `${method} ended without an answer`)
+    return first
   }
 
   /** Hands each answer to `take`. Resolves when the stream ends. */
-  async stream<Response>(
+  async stream<
+    Service extends ServiceName,
+    Method extends MethodOf<Service, 'unary' | 'serverStream'>,
+    Given extends RequestOf<Service, Method>,
+  >(
     by: LocalCaller,
-    service: ServiceDefinition,
-    method: string,
-    request: object,
-    take: (answer: Response) => void,
+    service: Service,
+    method: Method,
+    request: Exact<Given, RequestOf<Service, Method>>,
+    take: (answer: ResponseOf<Service, Method>) => void,
   ): Promise<void> {
-    const served = this.#served.get(service)
-    const codec: MethodDefinition<object, unknown> | undefined = service[method]
+    const served = this.#served.get(services[service])
+    const codec: MethodDefinition<object, unknown> | undefined = services[service][method]
     const run = served?.calls.methodOf(served.handlers[method] ?? {})
     if (!run || !codec) throw new KeeperError('E_UNSUPPORTED', `this keeper does not serve ${method}`)
     by.signal.throwIfAborted()
@@ -52,7 +65,8 @@ export class LocalCalls {
     const abort = (): void => done.abort(by.signal.reason)
     by.signal.addEventListener('abort', abort)
     const send = (answer: unknown): boolean => {
-      if (!done.signal.aborted) take(codec.responseDeserialize(codec.responseSerialize(answer)) as Response)
+      if (!done.signal.aborted)
+        take(codec.responseDeserialize(codec.responseSerialize(answer)) as ResponseOf<Service, Method>)
       return !done.signal.aborted
     }
     try {

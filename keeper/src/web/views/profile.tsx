@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { Details } from '../../features/console/types.js'
 import { hrefOf, setQuery, type ViewProps } from '../address.js'
-import { type ApiError, act, asApiError, send, urlOf, useDetail } from '../api.js'
+import { type ApiError, act, asApiError, getPprof, useDetail } from '../api.js'
 import { type Call, calleesOf, callTreeOf, type FunctionTime, matches } from '../call-tree.js'
 import { ActionButton, keeperCommand } from '../parts/commands.js'
 import { FlameGraph, nameOf } from '../parts/flame-graph.js'
@@ -52,7 +52,7 @@ async function takeProfile(target: string): Promise<void> {
 
 /** A plain link would carry no token. */
 async function download(id: string): Promise<void> {
-  const href = URL.createObjectURL(await (await send(urlOf('pprof', { id }))).blob())
+  const href = URL.createObjectURL(await getPprof(id))
   Object.assign(document.createElement('a'), { href, download: `${id}.pb.gz` }).click()
   URL.revokeObjectURL(href)
 }

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Details } from '../../features/console/types.js'
-import { hrefOf, hrefWith, type Query, searchOf, setQuery, type ViewProps } from '../address.js'
-import { type Loaded, useDetail } from '../api.js'
+import { hrefOf, hrefWith, searchOf, setQuery, type ViewProps } from '../address.js'
+import { type Exact, type Loaded, type QueryOf, useDetail } from '../api.js'
 import { EventLog } from '../parts/event-log.js'
 import { errorLine, searchField } from '../parts/inline.js'
 import { t } from '../words.js'
@@ -10,7 +10,11 @@ import { t } from '../words.js'
 type Lines = Details['events']
 
 /** The newest lines that pass a filter: a page that is read once, and the lines after it. At most two pages. */
-export function useEvents(filter: Query, lastEvent: number): Loaded<Lines> {
+export function useEvents<Given extends QueryOf<'events'>>(
+  given: Exact<Given, QueryOf<'events'>>,
+  lastEvent: number,
+): Loaded<Lines> {
+  const filter: QueryOf<'events'> = given
   const first = useDetail('events', filter)
   const [after] = useState(lastEvent)
   const later = useDetail('events', { ...filter, after }, filter.until ? 0 : lastEvent).data

@@ -1,4 +1,4 @@
-import type { ProblemList__Output, ProblemView__Output } from '@keeper/proto'
+import type { ProblemView__Output } from '@keeper/proto'
 import { limits } from '../../../../keeper/src/base/limits.js'
 import { decodeRecord } from '../../../../keeper/src/model/records.js'
 import type { Fleet } from '../fleet.js'
@@ -60,7 +60,7 @@ export class ProblemChecker {
   async #expect(withinMs: number, holds: (all: readonly Named[]) => boolean, truth: string): Promise<void> {
     const fleet = this.#fleet
     for (const end = fleet.keepers.time.now + withinMs; ; await fleet.pass(1_000)) {
-      const [list] = await fleet.awaited(fleet.operator.call<ProblemList__Output>('problems', 'List', {}))
+      const [list] = await fleet.awaited(fleet.operator.call('problems', 'List', {}))
       const all = list?.problems.filter((problem) => !this.#isTrue(problem)) ?? []
       if (holds(all)) return
       if (fleet.keepers.time.now >= end) fleet.fail('problems', `${truth}, and the list is [${textOf(all)}]`)

@@ -1,6 +1,6 @@
 /** What the scripted scenarios share. */
 
-import type { ApplyHeader, PublishResult__Output, services } from '@keeper/proto'
+import type { ApplyHeader, MethodOf, PublishResult__Output, RequestOf, ResponseOf, ServiceName } from '@keeper/proto'
 import { Archivist, restore } from '../../archivist.js'
 import { Fleet } from '../fleet.js'
 import { MEMBERS } from '../keeper.js'
@@ -15,7 +15,11 @@ export class Scene extends Fleet {
     return this.awaited(this.operator.apply(files, header))
   }
 
-  ask(service: keyof typeof services, method: string, request: object): Promise<unknown[]> {
+  ask<Service extends ServiceName, Method extends MethodOf<Service>>(
+    service: Service,
+    method: Method,
+    request: RequestOf<Service, Method>,
+  ): Promise<ResponseOf<Service, Method>[]> {
     return this.awaited(this.operator.call(service, method, request))
   }
 

@@ -1,4 +1,3 @@
-import type { services } from '@keeper/proto'
 import { type AccessLine, tokenHash } from '../../../../keeper/src/model/records/access.js'
 import { AGENT_ROLE } from '../../../../keeper/src/model/records/deploy.js'
 import { decodeRecord } from '../../../../keeper/src/model/records.js'
@@ -29,16 +28,16 @@ const principals: Readonly<Record<string, Omit<AccessLine, 'who'>>> = {
 }
 
 const author = FORBIDDEN
-const forbiddenCalls: readonly (readonly [service: keyof typeof services, method: string, request: object])[] = [
-  ['operations', 'SetStopped', { target: 'chat/register', stopped: true, author }],
-  ['operations', 'SetPaused', { paused: true, author }],
-  ['operations', 'Run', { id: FORBIDDEN, target: 'push/room', name: 'note', author }],
-  ['deploy', 'Restart', { target: 'push/room', author }],
-  ['deploy', 'ChangeHost', { name: 'h1', action: 'drain', author }],
-  ['configs', 'Rollback', { name: 'push/common', stepsBack: 1, author }],
-  ['kv', 'Txn', { txn: { success: [{ put: { key: Buffer.from(FORBIDDEN) } }] } }],
-  ['secrets', 'Put', { name: FORBIDDEN, value: Buffer.from('x'), author }],
-  ['access', 'CreateToken', { name: FORBIDDEN, hash: tokenHash(FORBIDDEN), author }],
+const forbiddenCalls: readonly ((guest: Operator) => Promise<unknown>)[] = [
+  (guest) => guest.call('operations', 'SetStopped', { target: 'chat/register', stopped: true, author }),
+  (guest) => guest.call('operations', 'SetPaused', { paused: true, author }),
+  (guest) => guest.call('operations', 'Run', { id: FORBIDDEN, target: 'push/room', name: 'note', author }),
+  (guest) => guest.call('deploy', 'Restart', { target: 'push/room', author }),
+  (guest) => guest.call('deploy', 'ChangeHost', { name: 'h1', action: 'drain', author }),
+  (guest) => guest.call('configs', 'Rollback', { name: 'push/common', stepsBack: 1, author }),
+  (guest) => guest.call('kv', 'Txn', { txn: { success: [{ put: { key: Buffer.from(FORBIDDEN) } }] } }),
+  (guest) => guest.call('secrets', 'Put', { name: FORBIDDEN, value: Buffer.from('x'), author }),
+  (guest) => guest.call('access', 'CreateToken', { name: FORBIDDEN, hash: tokenHash(FORBIDDEN), author }),
 ]
 
 const has = (bytes: Uint8Array, text: string): boolean =>
@@ -58,7 +57,10 @@ export class Access implements Users {
     this.#stage = stage
     this.#computer = new Computer(fleet, 'guests')
     this.acts = {
-      'a guest calls': () => this.#expectRefusal(this.#stranger().call(...pick(random, forbiddenCalls))),
+      'a guest calls': () => {
+        const guest = this.#stranger()
+        return this.#expectRefusal(pick(random, forbiddenCalls)(guest))
+      },
       'a guest publishes': () =>
         this.#expectRefusal(this.#stranger().apply({ [`${FORBIDDEN}/a.json`]: '{}' }, { source: FORBIDDEN })),
       'a guest reads the config of the rooms': () =>

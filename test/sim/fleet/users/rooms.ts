@@ -1,4 +1,3 @@
-import type { CommandUpdate__Output } from '@keeper/proto'
 import { pick } from '../../swarm.js'
 import { AgentHost, type Invocation } from '../agent-host.js'
 import { AwayChecker } from '../checkers/away.js'
@@ -187,9 +186,7 @@ export class Rooms implements Users {
       argsJson: JSON.stringify(id),
       timeoutMs: COMMAND_MS,
     }
-    const updates = await unlessRefused(
-      this.#stage.fleet.operator.call<CommandUpdate__Output>('operations', 'Run', request),
-    )
+    const updates = await unlessRefused(this.#stage.fleet.operator.call('operations', 'Run', request))
     const answers = updates?.flatMap((update) => update.answers) ?? []
     this.#commands.answered(id, answers)
     return answers.map(({ state }) => state)

@@ -1,0 +1,21 @@
+/** Requests that must not compile. The page does not import them: `npm run types` fails when a marked line has no error. */
+
+import { act, getView, useDetail } from './api.js'
+
+const bad = { form: 1 }
+
+export function useMisspelled(): unknown {
+  const { data } = useDetail('diff', { name: 'a', from: 1 })
+  // @ts-expect-error a parameter
+  useDetail('diff', { name: 'a', form: 1 })
+  // @ts-expect-error a parameter of a spread
+  useDetail('diff', { name: 'a', ...bad })
+  // @ts-expect-error a parameter of a route that takes none
+  void getView('now', { q: 'a' })
+  // @ts-expect-error a route
+  useDetail('dif', {})
+  // @ts-expect-error a field of an action
+  void act('undo', { target: 'a', reason: 'b', ...bad })
+  // @ts-expect-error a field of the answer
+  return [data?.outcomes, data?.outcome]
+}
