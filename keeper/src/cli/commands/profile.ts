@@ -25,6 +25,8 @@ interface Options {
   before?: string
   out?: string
   heap?: boolean
+  goroutine?: boolean
+  mutex?: boolean
   yes?: boolean
 }
 
@@ -36,11 +38,19 @@ export function profileCommand(): Command {
     .option('--seconds <number>', 'how long to look', '10')
     .option('--before <rev>', 'compare with profiles that keepers took before this revision, e.g. r43')
     .addOption(new Option('--heap', 'which functions allocate memory that stays in use').conflicts('before'))
+    .addOption(new Option('--goroutine', 'Go: where its goroutines are').conflicts(['before', 'heap']))
+    .addOption(
+      new Option('--mutex', 'Go: which functions make others wait for a mutex').conflicts([
+        'before',
+        'heap',
+        'goroutine',
+      ]),
+    )
     .option('--yes', 'take a heap profile even if it pauses a process for more than 100 ms')
     .option('-o, --out <file>', 'write pprof, or a flame graph where the name ends in .html')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper profile push/room\n  keeper profile push/room --before r43     what got dearer since\n  keeper profile push/room --heap           what leaks\n  keeper profile room-7 --seconds 30 -o room.html\n  keeper profile push/room -o room.pb.gz && go tool pprof -top room.pb.gz\n  keeper profile off --reason "load test"\n  keeper profile on',
+      '\nExamples:\n  keeper profile push/room\n  keeper profile push/room --before r43     what got dearer since\n  keeper profile push/room --heap           what leaks\n  keeper profile room-7 --goroutine         where a Go process hangs\n  keeper profile room-7 --seconds 30 -o room.html\n  keeper profile push/room -o room.pb.gz && go tool pprof -top room.pb.gz\n  keeper profile off --reason "load test"\n  keeper profile on',
     )
     .action(withContext<Options, [string]>(run))
     .addCommand(switchCommand('off', 'forbid profiles everywhere, until `keeper profile on`'))
@@ -59,8 +69,14 @@ async function take(context: Context, target: string, options: Options): Promise
   const { revision: beforeRevision = 0 } = parseRevision(before)
   if (before !== undefined && beforeRevision === 0)
     throw new KeeperError('E_INVALID_ARGUMENT', `--before: expected a revision such as r43, got "${before}"`)
-  output.progress(`profiling ${target} for ${seconds} s`)
-  const request = { namespace, target, seconds: Number(seconds), beforeRevision, heap, allowLongPause: yes }
+  output.progress(options.goroutine ? `profiling ${target}` : `profiling ${target} for ${seconds} s`)
+  const kind = options.goroutine
+    ? 'PROFILE_KIND_GOROUTINE'
+    : options.mutex
+      ? 'PROFILE_KIND_MUTEX'
+      : 'PROFILE_KIND_UNSPECIFIED'
+  const wanted = { heap, allowLongPause: yes, withPprof: options.out !== undefined, kind } as const
+  const request = { namespace, target, seconds: Number(seconds), beforeRevision, ...wanted }
   let answer: ProfileResponse__Output | undefined
   for await (const one of await client.watch('telemetry', 'Profile', request)) answer = one
   const large = answer?.profiles.find(({ longPause }) => longPause)
@@ -86,9 +102,13 @@ async function run(context: Context, [target]: [string], options: Options): Prom
   if (before !== undefined && past.length === 0)
     output.error(`no profile from before ${revision} is kept: keepers profile a process of each role every 5 minutes`)
   if (past.length > 0) printChange(context, { target, before: revision }, all, addProfiles(past))
+  else if (all.kind) printWaiting(context, target, profiles.length, all)
   else if (all.heap) printHeap(context, target, profiles.length, all)
   else print(context, target, profiles.length, all)
-  if (out !== undefined) await write(context, out, /\.html?$/i.test(out) ? flameGraph(all, target) : pprofOf(all))
+  if (out === undefined) return ExitCode.done
+  // The file of a single process keeps its lines, labels and further sample types.
+  const original = profiles.length === 1 ? answer.profiles.find(({ pprof }) => pprof.length > 0)?.pprof : undefined
+  await write(context, out, /\.html?$/i.test(out) ? flameGraph(all, target) : (original ?? pprofOf(all)))
   return ExitCode.done
 }
 
@@ -141,6 +161,27 @@ function printHeap({ output }: Context, target: string, processes: number, all: 
   output.line(`${target}  ${countWords(processes)}, ${size(bytes)} allocated and still in use · ${pauseWords(all)}`)
   const rows = functions.map((one) => [size(one.self), size(one.total), one.name, placeOf(one)])
   output.line(table(['SELF', 'WITH CALLS', 'FUNCTION', 'WHERE'], rows, 'the heap did not grow'))
+}
+
+/** Every waiting goroutine stands in Go's runtime, so each stack counts for its innermost function outside of it. */
+function printWaiting({ output }: Context, target: string, processes: number, all: AddedProfile): void {
+  const isOutside = (frame: number): boolean => !/^(?:runtime[./]|sync\.|internal\/)/.test(all.frames[frame]?.[0] ?? '')
+  const stacks = all.stacks.map(
+    ([stack, value]) => [stack.slice(Math.max(0, stack.findIndex(isOutside))), value] as const,
+  )
+  const functions = functionsOf({ ...all, stacks }).slice(0, 20)
+  const sum = stacks.reduce((total, [, value]) => total + value, 0)
+  const isMutex = all.kind === 'mutex'
+  if (output.json) {
+    output.value({ target, processes, [isMutex ? 'waitedUs' : 'goroutines']: sum, functions })
+    return
+  }
+  const amount = (value: number): string => (isMutex ? `${(value / 1_000).toFixed(1)} ms` : String(value))
+  output.line(
+    `${target}  ${countWords(processes)}, ${amount(sum)} ${isMutex ? 'of waiting for mutexes' : 'goroutines'}`,
+  )
+  const rows = functions.map((one) => [amount(one.self), amount(one.total), one.name, placeOf(one)])
+  output.line(table(['SELF', 'WITH CALLS', 'FUNCTION', 'WHERE'], rows, 'no goroutine waited'))
 }
 
 /** What got dearer comes first. */

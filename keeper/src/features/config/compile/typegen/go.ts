@@ -27,8 +27,7 @@ export function goOf(output: CompileOutput, tree: SourceTree, packageName: strin
   const configs = readConfigs(output, tree).map(({ name, schema, values }) => {
     const typeName = nameFor(pascal(name))
     const declared = goDeclarations(schema ?? schemaOfValues(values), typeName, nameFor)
-    // A file without handles keeps its released form, which `--check` compares.
-    return { name, typeName, declared: sdkModule === undefined ? declared : withRootAsStruct(declared) }
+    return { name, typeName, declared: withRootAsStruct(declared) }
   })
   // Handles are named after all types, so that the types have the same names with and without them.
   const types = configs.flatMap(({ declared }) => declared.map(({ name }) => name))
