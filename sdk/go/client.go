@@ -1,0 +1,358 @@
+// Package keeper lets a Go service take part in a Keeper cluster: typed configs, start, drain and stop,
+// slots, locks, discovery, commands, events, keys, metrics and profiles. docs/go.md is the manual.
+//
+// Everything is safe for concurrent use. Callbacks run in goroutines of their own. One that panics, blocks
+// or ignores its context neither stops heartbeats nor ends the program.
+package keeper
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"maps"
+	"os"
+	"os/signal"
+	"runtime"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/lastgood"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/profile"
+	"example.com/keeper/internal/session"
+	"example.com/keeper/internal/settings"
+	"example.com/keeper/internal/work"
+)
+
+const version = "0.8.0"
+
+// Client is a process that has joined. A program has one, and shares it.
+type Client struct {
+	settings *settings.Settings
+	log      *slog.Logger
+	session  *session.Session
+	store    *lastgood.Store
+	// ctx ends when the client closes or is fenced.
+	ctx    context.Context
+	cancel context.CancelCauseFunc
+	group  work.Group // the SDK's goroutines
+	closed sync.Once
+
+	configs   configs
+	life      life
+	locks     locks
+	discovery discovery
+	commands  commands
+	handlers  handlers
+	telemetry telemetry
+	profiler  profile.Profiler
+}
+
+// Join connects to the keepers. It returns when one has accepted the process. If none answers and an earlier run
+// has left last good values, it returns a client that works with those and keeps connecting.
+//
+// ctx bounds only the joining. The caller must call [Client.Close].
+func Join(ctx context.Context, with ...Option) (*Client, error) {
+	var given options
+	for _, option := range with {
+		option(&given)
+	}
+	resolved, err := settings.Resolve(given.Given)
+	if err != nil {
+		return nil, err
+	}
+	k := newClient(resolved)
+	if err := k.join(ctx); err != nil {
+		_ = k.Close()
+		return nil, err
+	}
+	return k, nil
+}
+
+func newClient(resolved *settings.Settings) *Client {
+	k := &Client{settings: resolved, log: resolved.Log, store: lastgood.Open(resolved)}
+	k.ctx, k.cancel = context.WithCancelCause(context.Background())
+	options := session.Options{Settings: resolved, SDK: "keeper-go " + version + " " + runtime.Version()}
+	k.store.Read(func(state *lastgood.State) {
+		options.ClusterID, options.LastEndpoint, k.life.policy = state.ClusterID, state.Endpoint, state.Policy
+	})
+	k.session = session.New(options, &link{k: k})
+	k.profiler = profile.Profiler{Session: k.session, Group: &k.group, Allowed: resolved.Profiles}
+	k.configs.init(k)
+	k.life.k, k.locks.k, k.discovery.k, k.commands.k, k.handlers.k, k.telemetry.k = k, k, k, k, k, k
+	return k
+}
+
+func (k *Client) join(ctx context.Context) error {
+	defer k.session.Waiting()()
+	k.session.Start()
+	var expired <-chan time.Time
+	if k.settings.JoinTimeout >= 0 {
+		expired = time.After(k.settings.JoinTimeout)
+	}
+	for isLate := false; ; {
+		status, changed := k.session.Status()
+		switch {
+		case status.Ended != nil:
+			return status.Ended
+		case status.Live:
+			return nil
+		case status.Refusal != nil:
+			return status.Refusal
+		case k.store.Found && (isLate || status.Unreachable):
+			k.log.Warn("starting with the last good values, without a keeper")
+			k.life.startAlone()
+			(&link{k: k}).Unreachable()
+			return nil
+		case isLate:
+			return k.notJoined(status.Err)
+		}
+		select {
+		case <-changed:
+		case <-expired:
+			isLate = true
+		case <-ctx.Done():
+			status, _ = k.session.Status()
+			return fault.Ended(ctx, "%v", k.notJoined(status.Err))
+		}
+	}
+}
+
+func (k *Client) notJoined(last error) error {
+	cause := &Error{Code: fault.Connection, Message: "no answer"}
+	errors.As(last, &cause)
+	code := fault.Connection
+	if cause.Code == fault.TLS || cause.Code == fault.Unsupported {
+		code = cause.Code
+	}
+	return fault.Wrap(last, code, "no keeper at %s accepted this process: %s", strings.Join(k.settings.Endpoints, ","), cause.Message)
+}
+
+// Main joins, calls service, closes the client, and ends the program.
+//
+// SIGTERM and SIGINT cancel the context of service, which makes [Client.Run] drain. A second signal ends the program at once.
+// The exit code is 0 if service returns nil, or the context's error after a signal. It is 2 for a wrong option or variable,
+// and 1 for any other error.
+//
+// A fenced process stays until a signal comes. A supervisor would restart it, and it would then fence the newer process.
+func Main(service func(ctx context.Context, k *Client) error, with ...Option) {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, stop)
+	os.Exit(serve(ctx, service, with))
+}
+
+func serve(ctx context.Context, service func(context.Context, *Client) error, with []Option) (exitCode int) {
+	given := options{settings.Given{Log: slog.Default()}}
+	for _, option := range with {
+		option(&given)
+	}
+	log, failure := given.Log, 1
+	k, err := Join(ctx, with...)
+	if err == nil {
+		log, err = k.log, <-work.Start(func() error { return service(ctx, k) })
+		if k.Status().State == Fenced && errors.Is(err, ErrFenced) {
+			<-ctx.Done()
+		}
+		_ = k.Close()
+	} else if errors.Is(err, ErrInvalidArgument) {
+		failure = 2
+	}
+	if err == nil || ctx.Err() != nil && errors.Is(err, context.Canceled) {
+		return 0
+	}
+	if log == nil {
+		log = slog.Default()
+	}
+	logFailure(log, "the service failed", err)
+	return failure
+}
+
+// logFailure logs an error of user code, with the stack of a panic.
+func logFailure(log *slog.Logger, message string, err error, attributes ...any) {
+	attributes = append(attributes, "error", fault.ReasonOf(err))
+	if panicked, ok := err.(*work.Panic); ok {
+		attributes = append(attributes, "stack", panicked.Stack)
+	}
+	log.Error(message, attributes...)
+}
+
+// Close leaves the cluster. It drains and stops a running [Client.Run] within the role's time limits. It then cancels
+// commands and holders of locks, and waits up to 3 s for each of them and for event handlers. Configs keep their last values.
+//
+// No goroutine of the SDK is left when Close returns. It may be called more than once, and its error is always nil.
+func (k *Client) Close() error {
+	k.closed.Do(func() {
+		k.commands.admit(false)
+		k.life.end(nil)
+		k.life.runs.Wait(context.Background())
+		k.commands.cancelAll(ErrClosed)
+		k.handlers.stop()
+		settle(&k.commands.running, &k.handlers.running)
+		k.locks.endAll("the client is closing", ErrClosed)
+		// A leave would free the lock of a holder that still works. Without it the lock lasts until the TTL is over.
+		k.session.Close(ErrClosed, settle(&k.locks.working))
+		k.cancel(ErrClosed)
+		settle(&k.configs.busy)
+		k.group.Wait(context.Background())
+		k.store.Close()
+		k.settings.Release()
+	})
+	return nil
+}
+
+// settle waits a while for user code, and reports whether it has ended.
+func settle(groups ...*work.Group) (ended bool) {
+	ctx, cancel := context.WithTimeout(context.Background(), limits.CloseWait)
+	defer cancel()
+	ended = true
+	for _, group := range groups {
+		ended = group.Wait(ctx) && ended
+	}
+	return ended
+}
+
+// Self is the identity of a process.
+type Self struct {
+	// Name is the instance's name.
+	Name string
+	// Role is cluster/role.
+	Role              string
+	Labels, Addresses map[string]string
+}
+
+// Self returns the identity with which the process joined.
+func (k *Client) Self() Self {
+	id := k.settings.Identity
+	return Self{Name: id.Instance, Role: id.Cluster + "/" + id.Role, Labels: maps.Clone(id.Labels), Addresses: maps.Clone(id.Addresses)}
+}
+
+// ConnState is the state of the connection to the keepers.
+type ConnState string
+
+const (
+	// Live means that a keeper serves the process.
+	Live ConnState = "live"
+	// Away means that the client is connecting. Configs and lists of instances keep their values.
+	Away ConnState = "away"
+	// Fenced means that a newer process has the name. It is final.
+	Fenced ConnState = "fenced"
+	// Closed means that the process has left.
+	Closed ConnState = "closed"
+)
+
+// String returns the state's name.
+func (s ConnState) String() string { return string(s) }
+
+// Status describes the connection to the keepers.
+type Status struct {
+	State ConnState
+	// Keeper and Endpoint are the name and the address of the keeper. They are set while the state is Live.
+	Keeper, Endpoint string
+	// Err says why the state is not Live, if that is known.
+	Err error
+}
+
+// Status returns the state of the connection.
+func (k *Client) Status() Status {
+	switch status, _ := k.session.Status(); {
+	case errors.Is(status.Ended, ErrFenced):
+		return Status{State: Fenced, Err: status.Ended}
+	case status.Ended != nil:
+		return Status{State: Closed, Err: status.Ended}
+	case status.Live:
+		return Status{State: Live, Keeper: status.Member, Endpoint: status.Endpoint}
+	default:
+		return Status{State: Away, Err: status.Err}
+	}
+}
+
+// StatusChanged returns a channel that closes when the status may have changed. Take it before you read [Client.Status].
+func (k *Client) StatusChanged() <-chan struct{} {
+	_, changed := k.session.Status()
+	return changed
+}
+
+// link hands the events of the session to the parts of the client.
+type link struct {
+	k      *Client
+	stream *session.Stream
+}
+
+func (l *link) Hello(hello *pb.Hello) { l.k.configs.hello(hello) }
+
+func (l *link) Welcome(stream *session.Stream, welcome *pb.Welcome) {
+	k := l.k
+	l.stream = stream
+	if !welcome.Resumed {
+		k.locks.endAll("its session has ended", nil)
+	}
+	status, _ := k.session.Status()
+	k.store.Change(limits.SaveDelay, func(state *lastgood.State) {
+		state.ClusterID, state.Endpoint = welcome.ClusterId, status.Endpoint
+	})
+	k.life.welcome(stream, welcome.Resumed)
+	k.configs.welcome(stream, welcome)
+	k.commands.attach(stream)
+	k.discovery.attach(stream)
+	k.group.Go(func() { k.telemetry.sample(stream) })
+}
+
+func (l *link) Frame(frame *pb.ServerFrame) error {
+	k := l.k
+	switch kind := frame.Kind.(type) {
+	case *pb.ServerFrame_Push:
+		return k.configs.push(kind.Push)
+	case *pb.ServerFrame_Chunk:
+		return k.configs.chunk(kind.Chunk)
+	case *pb.ServerFrame_Subscribed:
+		k.configs.subscribed(kind.Subscribed)
+	case *pb.ServerFrame_Assignment:
+		k.life.assign(kind.Assignment)
+	case *pb.ServerFrame_Presence:
+		k.discovery.presence(kind.Presence)
+	case *pb.ServerFrame_Commands:
+		for _, command := range kind.Commands.Commands {
+			if command.Kind == profile.Kind || k.profiler.Has(command.Id) {
+				k.profiler.Serve(l.stream.Context(), command)
+			} else {
+				k.commands.arrive(command)
+			}
+		}
+	}
+	return nil
+}
+
+func (l *link) Confirmed(lease session.Lease) {
+	l.k.life.confirmed()
+	l.k.locks.confirmed(lease)
+}
+
+func (l *link) Lost() {
+	l.k.configs.lost()
+	l.k.commands.attach(nil)
+	l.k.discovery.attach(nil)
+}
+
+func (l *link) Unreachable() {
+	l.k.configs.unreachable()
+	l.k.discovery.unreachable()
+}
+
+func (l *link) Fenced(err error) {
+	k := l.k
+	k.log.Error("a newer process has this name; this one stops for good", "error", err)
+	k.store.Freeze()
+	k.locks.endAll("a newer process has this name", err)
+	k.life.end(err)
+	k.commands.admit(false)
+	k.commands.cancelAll(err)
+	k.cancel(err)
+	k.group.Go(func() {
+		k.life.runs.Wait(context.Background())
+		k.discovery.empty()
+	})
+}

@@ -1,0 +1,195 @@
+package keeper
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/session"
+)
+
+// changeSet is a push whose values are swapped in. It is acked when its callbacks have ended.
+type changeSet struct {
+	stream               *session.Stream // nil for the first call of OnValue, which answers no push
+	storeEpoch, revision uint64
+	values               map[*entry]uint64 // the count of swaps at which each config got its value
+	named                []*entry          // to be named in the ack in any case
+	waiting              int               // listeners
+	failure              string
+	slow                 *time.Timer
+}
+
+// split returns the configs that still have the set's values, and those that a later set has replaced.
+func (set *changeSet) split() (kept, replaced []*entry) {
+	for e, swaps := range set.values {
+		if e.swaps == swaps {
+			kept = append(kept, e)
+		} else {
+			replaced = append(replaced, e)
+		}
+	}
+	return kept, replaced
+}
+
+// done notes that one listener has ended, with a failure or "".
+func (c *configs) done(set *changeSet, failure string) {
+	set.failure = cmp.Or(set.failure, failure)
+	if set.waiting--; set.waiting > 0 {
+		return
+	}
+	if set.slow != nil {
+		set.slow.Stop()
+	}
+	kept, replaced := set.split()
+	if len(kept) == 0 || set.stream == nil && set.failure == "" {
+		return
+	}
+	state, named := ackApplied, slices.Concat(set.named, replaced)
+	if set.failure != "" {
+		state = ackFailed
+	}
+	for _, e := range kept {
+		if e.state != ackRejected {
+			e.report(state, set.failure)
+		}
+		if state == ackFailed && e.before != nil {
+			c.save(e, e.before)
+		}
+		// A new stream knows nothing of the push.
+		if (e.state != ackApplied || c.stream != set.stream) && !slices.Contains(named, e) {
+			named = append(named, e)
+		}
+	}
+	c.ack(set.storeEpoch, set.revision, state, set.failure, named)
+}
+
+// listener is one callback.
+type listener struct {
+	watchers []*watcher
+	call     func(ctx context.Context, next, previous Snapshot, changed []string) error
+	seen     Snapshot // what its newest run got
+	removed  bool
+
+	cancel  context.CancelCauseFunc // of its run; nil if there is none
+	changed []*watcher              // in that run
+	running []*changeSet            // wait for that run
+	queued  []*changeSet            // wait for the next one
+}
+
+var errSuperseded = errors.New("a newer value has arrived")
+
+// news returns the watchers whose values the listener has not seen.
+func (l *listener) news(now Snapshot) (changed []*watcher) {
+	for _, w := range l.watchers {
+		if seen := l.seen.values[w]; !w.closed && (seen == nil || seen.version != now.of(w).version) {
+			changed = append(changed, w)
+		}
+	}
+	return changed
+}
+
+func (c *configs) listen(watchers []*watcher, initial bool, call func(context.Context, Snapshot, Snapshot, []string) error) func() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	l := &listener{watchers: watchers, call: call, seen: c.snapshot()}
+	c.listeners = append(c.listeners, l)
+	if initial && !watchers[0].closed {
+		e := c.entries[watchers[0].name]
+		first := &changeSet{storeEpoch: e.held.StoreEpoch, revision: e.held.Revision, values: map[*entry]uint64{e: e.swaps}, waiting: 1}
+		l.seen, l.queued = Snapshot{}, []*changeSet{first}
+		c.run(l)
+	}
+	return func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		l.removed, c.listeners = true, without(c.listeners, l)
+	}
+}
+
+// notify has the listeners of a swapped set run.
+func (c *configs) notify(set *changeSet) {
+	set.waiting = 1
+	for _, l := range c.listeners {
+		if !slices.ContainsFunc(l.watchers, func(w *watcher) bool { _, has := set.values[c.entries[w.name]]; return has }) {
+			continue
+		}
+		set.waiting++
+		news := l.news(c.snapshot())
+		if l.cancel != nil && len(news) == 0 {
+			l.running = append(dropReplaced(l.running), set)
+			continue
+		}
+		if l.queued = append(dropReplaced(l.queued), set); l.cancel == nil {
+			c.run(l)
+		} else if !slices.ContainsFunc(l.changed, func(w *watcher) bool { return !slices.Contains(news, w) }) {
+			l.cancel(errSuperseded)
+		}
+	}
+	if set.waiting > 1 {
+		set.slow = time.AfterFunc(limits.ReceivedAfter, func() {
+			c.mu.Lock()
+			defer c.mu.Unlock()
+			if set.waiting > 0 && c.stream == set.stream {
+				c.ack(set.storeEpoch, set.revision, ackReceived, "", nil)
+			}
+		})
+	}
+	c.done(set, "")
+}
+
+// dropReplaced forgets the sets that get no ack, so that they do not pile up behind a stuck callback.
+func dropReplaced(sets []*changeSet) []*changeSet {
+	return slices.DeleteFunc(sets, func(set *changeSet) bool {
+		kept, _ := set.split()
+		if len(kept) == 0 && set.slow != nil {
+			set.slow.Stop()
+		}
+		return len(kept) == 0
+	})
+}
+
+// run calls an idle listener for its queued sets.
+func (c *configs) run(l *listener) {
+	next, previous := c.snapshot(), l.seen
+	l.changed, l.running, l.queued = l.news(next), l.queued, nil
+	finish := func(failure string) {
+		for _, set := range l.running {
+			c.done(set, failure)
+		}
+		l.running, l.cancel = nil, nil
+	}
+	if len(l.changed) == 0 || l.removed || c.k.ctx.Err() != nil {
+		finish("")
+		return
+	}
+	var names []string
+	secret := false
+	for _, w := range l.changed {
+		names = append(names, w.name)
+	}
+	for _, w := range l.watchers {
+		secret = secret || next.of(w).status.Secret || previous.of(w).status.Secret
+	}
+	ctx, cancel := context.WithCancelCause(c.k.ctx)
+	l.seen, l.cancel = next, cancel
+	given := slices.Clone(names)
+	c.busy.Guard(func() error { return l.call(ctx, next, previous, given) }, func(err error) {
+		failure := ""
+		if err != nil && ctx.Err() == nil {
+			if failure = fault.ReasonOf(err); secret {
+				err = errors.New("the value holds secrets, so only `keeper ledger` shows why")
+			}
+			logFailure(c.k.log, "a callback of a config failed", err, "configs", names)
+		}
+		cancel(nil)
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if finish(failure); len(l.queued) > 0 {
+			c.run(l)
+		}
+	})
+}

@@ -1,0 +1,255 @@
+package keeper
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+	"time"
+
+	"example.com/keeper/internal/decode"
+	"example.com/keeper/internal/delta"
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/lastgood"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/session"
+)
+
+const (
+	ackReceived = pb.AckState_ACK_STATE_RECEIVED
+	ackApplied  = pb.AckState_ACK_STATE_APPLIED
+	ackRejected = pb.AckState_ACK_STATE_REJECTED
+	ackFailed   = pb.AckState_ACK_STATE_FAILED
+)
+
+// change is a new value of a config, or its removal.
+type change struct {
+	entry   *entry
+	value   *lastgood.Value
+	removed bool
+}
+
+func (c *configs) chunk(chunk *pb.PushChunk) error {
+	c.mu.Lock()
+	push, err := c.chunks.Add(chunk)
+	c.mu.Unlock()
+	if push == nil {
+		return err
+	}
+	return c.push(push)
+}
+
+func (c *configs) push(push *pb.Push) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(c.queue) >= limits.PushesQueued+limits.Subscriptions {
+		return fault.New(fault.TooMany, "pushes arrive faster than the validators end")
+	}
+	stream := c.stream
+	c.enqueue(func() {
+		if c.stream == stream {
+			c.apply(stream, push)
+		}
+	})
+	return nil
+}
+
+func (c *configs) apply(stream *session.Stream, push *pb.Push) {
+	changes, stale, err := c.resolve(push)
+	if err != nil {
+		stream.Drop(err)
+		return
+	}
+	defer func() {
+		for _, e := range stale {
+			if len(e.watchers) == 0 && c.entries[e.name] == e {
+				c.unsubscribe(e)
+			}
+		}
+	}()
+	if len(changes) == 0 {
+		state, reason := ackApplied, ""
+		if at := slices.IndexFunc(stale, func(e *entry) bool { return e.state != ackApplied && e.state != 0 }); at >= 0 {
+			state, reason = stale[at].state, stale[at].reason
+		}
+		c.ack(push.StoreEpoch, push.Revision, state, reason, stale)
+		return
+	}
+	changes, added := c.addWithheld(changes)
+	decoded := map[*watcher]any{}
+	for _, one := range changes {
+		err := c.check(one, decoded)
+		// The next hello names the held values, so nothing may be swapped in behind it.
+		if c.stream != stream {
+			return
+		}
+		if err != nil {
+			c.reject(push, changes, one, err)
+			return
+		}
+	}
+	c.swap(&changeSet{stream: stream, storeEpoch: push.StoreEpoch, revision: push.Revision, named: slices.Concat(added, stale)},
+		changes, decoded)
+}
+
+// resolve returns the later changes of a push, and the configs for which it has nothing new.
+func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err error) {
+	for _, sent := range push.Changes {
+		e := c.entries[sent.Name]
+		if e == nil {
+			continue
+		}
+		if len(e.watchers) == 0 {
+			stale = append(stale, e)
+			continue
+		}
+		base := cmp.Or(e.held, e.stored, new(lastgood.Value))
+		whole, err := delta.Resolve(sent, push.Revision, base.Bytes)
+		if err != nil {
+			return nil, nil, err
+		}
+		value := &lastgood.Value{
+			Bytes: whole.Value, Hash: whole.Hash, Secret: whole.Secret,
+			ClusterID: c.clusterID, StoreEpoch: push.StoreEpoch, Revision: whole.Revision,
+		}
+		if value.IsLater(e.held) {
+			changes = append(changes, &change{e, value, whole.Removed})
+		} else {
+			stale = append(stale, e)
+		}
+	}
+	return changes, stale, nil
+}
+
+// addWithheld adds each rejected set that shares a config with the changes. Its other configs must not go on without these.
+func (c *configs) addWithheld(changes []*change) (all []*change, added []*entry) {
+	has := map[*entry]bool{}
+	for _, one := range changes {
+		has[one.entry] = true
+	}
+	c.withheld = slices.DeleteFunc(c.withheld, func(set []*change) bool {
+		if !slices.ContainsFunc(set, func(one *change) bool { return has[one.entry] }) {
+			return false
+		}
+		for _, one := range set {
+			if e := one.entry; !has[e] && len(e.watchers) > 0 {
+				changes, added = append(changes, one), append(added, e)
+			}
+		}
+		return true
+	})
+	return changes, added
+}
+
+// check runs the validators of a change, and notes what each watcher decoded.
+func (c *configs) check(one *change, decoded map[*watcher]any) (err error) {
+	e := one.entry
+	if one.removed {
+		return nil
+	}
+	if delta.Hash(one.value.Bytes) != one.value.Hash {
+		return errors.New("the value does not have its hash")
+	}
+	if known := cmp.Or(e.held, e.stored); known != nil && known.Hash == one.value.Hash {
+		return nil
+	}
+	for _, w := range e.watchers {
+		if decoded[w], err = c.validate(w, one.value); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// rejection is the error for the log and for Watch. User code may quote a secret, so its text is then left out.
+// The keepers get that text, because they know the secrets and mask them.
+func rejection(name string, value *lastgood.Value, err error) error {
+	text := fault.ReasonOf(err)
+	if misfit, ok := err.(*decode.Misfit); ok && value.Secret {
+		text = misfit.Path + ": " + misfit.Problem
+	} else if value.Secret {
+		text = "a validator refuses the value; it holds secrets, so only `keeper ledger " + name + "` shows why"
+	}
+	return fault.Wrap(err, fault.Rejected, "%s: %s", name, text)
+}
+
+func (c *configs) reject(push *pb.Push, changes []*change, culprit *change, cause error) {
+	err := rejection(culprit.entry.name, culprit.value, cause)
+	reason := fault.Reason(culprit.entry.name + ": " + fault.ReasonOf(cause))
+	c.k.log.Error("rejected a change of configs", "revision", push.Revision, "error", err)
+	c.withheld = append(c.withheld, changes)
+	entries := make([]*entry, len(changes))
+	for at, one := range changes {
+		entries[at] = one.entry
+		one.entry.report(ackRejected, reason)
+	}
+	// The ack goes first, because a program whose Watch fails is about to leave.
+	c.ack(push.StoreEpoch, push.Revision, ackRejected, reason, entries)
+	for _, e := range entries {
+		c.takeStored(e)
+		e.fail(err)
+	}
+}
+
+func (c *configs) swap(set *changeSet, changes []*change, decoded map[*watcher]any) {
+	set.values = map[*entry]uint64{}
+	for _, one := range changes {
+		e := one.entry
+		if e.removed = one.removed; one.removed {
+			if e.held == nil && e.stored != nil {
+				e.held, e.fromDisk = e.stored, true
+			}
+		} else {
+			if e.held == nil || e.held.Hash != one.value.Hash {
+				e.version++
+			}
+			if e.saved == nil || e.saved.Hash != one.value.Hash {
+				e.before = e.saved
+			}
+			e.held, e.fromDisk = one.value, false
+			c.save(e, e.held)
+		}
+		for _, w := range e.watchers {
+			if value, has := decoded[w]; has {
+				w.value = value
+			}
+		}
+		e.stored = nil
+		e.swaps++
+		set.values[e] = e.swaps
+		e.report(ackReceived, "")
+	}
+	c.publish(slices.Collect(maps.Keys(set.values))...)
+	c.notify(set)
+}
+
+func (c *configs) save(e *entry, value *lastgood.Value) {
+	e.saved = value
+	c.k.store.Change(limits.SaveDelay, func(state *lastgood.State) { state.Configs[e.name] = value })
+}
+
+// ack answers a push. entries are the configs that it names.
+func (c *configs) ack(storeEpoch, revision uint64, state pb.AckState, reason string, entries []*entry) {
+	ack := &pb.Ack{StoreEpoch: storeEpoch, Revision: revision, State: state, Reason: reason, AtUnixMs: uint64(time.Now().UnixMilli())}
+	for _, e := range entries {
+		ack.Configs = append(ack.Configs, e.describe(cmp.Or(e.held, e.stored)))
+	}
+	fitReasons(ack.Configs)
+	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Acks{Acks: &pb.AckBatch{Acks: []*pb.Ack{ack}}}})
+}
+
+// fitReasons drops the reasons that would make a frame too large. A thousand configs can share one long reason.
+func fitReasons(configs []*pb.HeldConfig) {
+	total := 0
+	for _, held := range configs {
+		if total += len(held.Reason); total > limits.FrameOut/2 {
+			held.Reason = ""
+		}
+	}
+}
+
+// ackValue reports on a config outside a push.
+func (c *configs) ackValue(e *entry) {
+	c.ack(e.held.StoreEpoch, e.held.Revision, e.state, e.reason, []*entry{e})
+}

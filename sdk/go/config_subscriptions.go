@@ -1,0 +1,405 @@
+package keeper
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"example.com/keeper/internal/delta"
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/lastgood"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/session"
+	"example.com/keeper/internal/work"
+)
+
+// configs holds the subscriptions and their values.
+//
+// Whatever runs validators goes through a queue, one job at a time and in order. A job gives up the mutex while they run.
+// Only jobs add watchers, so a value that passed all validators still passes when it is swapped in.
+type configs struct {
+	k       *Client
+	current atomic.Pointer[Snapshot]
+	busy    work.Group // the queue and the callbacks
+
+	mu         sync.Mutex
+	entries    map[string]*entry
+	listeners  []*listener
+	queue      []func()
+	working    bool
+	stream     *session.Stream
+	offline    bool // every endpoint has failed since the last welcome
+	clusterID  string
+	storeEpoch uint64
+	chunks     delta.Chunks
+	withheld   [][]*change // the sets that were rejected on this stream
+	asks       uint64
+	greeted    []string // the subscriptions of the newest hello
+}
+
+// entry is one subscribed config.
+type entry struct {
+	name     string
+	watchers []*watcher
+	held     *lastgood.Value // what the process runs with
+	stored   *lastgood.Value // a last good value that has passed the validators, while nothing is held
+	version  int             // counts the held values with other bytes
+	swaps    uint64          // counts the change sets that named it
+	fromDisk bool
+	removed  bool
+	// saved is the value in the file, and before the one that returns there if the callbacks fail.
+	saved, before *lastgood.Value
+
+	state  pb.AckState
+	reason string
+	at     time.Time
+
+	ask  uint64      // the id of its subscribe on this stream; 0 for the hello
+	told pb.AckState // in the hello
+	// inHello says that the newest hello named it.
+	inHello bool
+}
+
+func (c *configs) init(k *Client) {
+	c.k, c.entries = k, map[string]*entry{}
+	c.current.Store(&Snapshot{map[*watcher]*loaded{}})
+	k.store.Read(func(state *lastgood.State) { c.clusterID = state.ClusterID })
+}
+
+func (c *configs) snapshot() Snapshot { return *c.current.Load() }
+
+// enqueue adds a job, which runs with the mutex held. So does the caller.
+func (c *configs) enqueue(job func()) {
+	if c.queue = append(c.queue, job); c.working {
+		return
+	}
+	c.working = true
+	c.busy.Go(func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		for len(c.queue) > 0 {
+			job := c.queue[0]
+			c.queue[0], c.queue = nil, c.queue[1:]
+			job()
+		}
+		c.queue, c.working = nil, false
+	})
+}
+
+// validate decodes a value for a watcher. It gives up the mutex meanwhile.
+func (c *configs) validate(w *watcher, value *lastgood.Value) (any, error) {
+	c.mu.Unlock()
+	defer c.mu.Lock()
+	var decoded any
+	err := work.Within(c.k.ctx, limits.Validation, func() (err error) {
+		decoded, err = w.decode(value.Bytes)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return decoded, nil
+}
+
+func (c *configs) watch(ctx context.Context, w *watcher) error {
+	defer c.k.session.Waiting()()
+	c.mu.Lock()
+	c.enqueue(func() { c.add(w) })
+	c.mu.Unlock()
+	select {
+	case err := <-w.ready:
+		return err
+	case <-c.k.ctx.Done():
+	case <-ctx.Done():
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	e := c.entries[w.name]
+	if e != nil && ctx.Err() == context.DeadlineExceeded {
+		c.takeStored(e)
+	}
+	if len(w.ready) > 0 {
+		return <-w.ready
+	}
+	c.remove(w)
+	switch {
+	case c.k.ctx.Err() != nil:
+		return context.Cause(c.k.ctx)
+	case e != nil && e.removed && ctx.Err() == context.DeadlineExceeded:
+		return fault.Wrap(ctx.Err(), fault.NotFound, "config %s does not exist: `keeper status` lists those that do", w.name)
+	case c.stream == nil:
+		return fault.Ended(ctx, "no keeper is in reach, and config %s has no last good value", w.name)
+	}
+	return fault.Ended(ctx, "no value of config %s arrived in time", w.name)
+}
+
+// add gives a watcher the value that its config has, or subscribes.
+func (c *configs) add(w *watcher) {
+	for !w.closed {
+		e := c.entries[w.name]
+		isNew := e == nil || len(e.watchers) == 0
+		if isNew {
+			if e == nil && len(c.entries) >= limits.Subscriptions {
+				w.ready <- fault.New(fault.TooMany, "a process watches at most %d configs", limits.Subscriptions)
+				return
+			}
+			e = &entry{name: w.name}
+			c.k.store.Read(func(state *lastgood.State) { e.stored = state.Configs[w.name] })
+			e.saved = e.stored
+		}
+		var err error
+		if value := cmp.Or(e.held, e.stored); value != nil {
+			w.value, err = c.validate(w, value)
+		}
+		switch {
+		case w.closed:
+			return
+		case !isNew && (c.entries[w.name] != e || len(e.watchers) == 0):
+			continue // Its other watchers closed meanwhile.
+		case err != nil && e.held != nil:
+			w.ready <- rejection(w.name, e.held, err)
+			return
+		case err != nil:
+			c.k.log.Warn("the last good value does not pass", "error", rejection(w.name, e.stored, err))
+			e.stored = nil
+		}
+		e.watchers = append(e.watchers, w)
+		if isNew {
+			c.subscribe(e)
+		}
+		if e.held != nil {
+			c.publish(e)
+		} else if c.offline {
+			c.takeStored(e)
+		}
+		return
+	}
+}
+
+func (c *configs) subscribe(e *entry) {
+	c.asks++
+	frame := &pb.Subscribe{Id: c.asks, Names: []string{e.name}}
+	if old := c.entries[e.name]; old != nil && old != e {
+		frame.Cancel = frame.Names
+	}
+	if c.entries[e.name] = e; e.state == pb.AckState_ACK_STATE_UNSPECIFIED && e.stored != nil {
+		e.report(ackApplied, "")
+	}
+	if held := c.named(e); held != nil {
+		frame.Held = []*pb.HeldConfig{held}
+	}
+	e.ask = c.asks
+	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Subscribe{Subscribe: frame}})
+}
+
+func (c *configs) unwatch(w *watcher) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.remove(w)
+}
+
+func (c *configs) remove(w *watcher) {
+	w.closed = true
+	e := c.entries[w.name]
+	if e == nil || !slices.Contains(e.watchers, w) {
+		return
+	}
+	values := maps.Clone(c.snapshot().values)
+	delete(values, w)
+	c.current.Store(&Snapshot{values})
+	if e.watchers = without(e.watchers, w); len(e.watchers) == 0 {
+		c.unsubscribe(e)
+	}
+}
+
+// without returns a copy of items that lacks one, so that a loop over the old slice can go on.
+func without[T comparable](items []T, item T) []T {
+	return slices.DeleteFunc(slices.Clone(items), func(one T) bool { return one == item })
+}
+
+func (c *configs) unsubscribe(e *entry) {
+	delete(c.entries, e.name)
+	c.cancel(e.name)
+}
+
+func (c *configs) cancel(name string) {
+	c.asks++
+	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Subscribe{Subscribe: &pb.Subscribe{Id: c.asks, Cancel: []string{name}}}})
+}
+
+// publish swaps in the held values of entries, all at once.
+func (c *configs) publish(entries ...*entry) {
+	values := maps.Clone(c.snapshot().values)
+	var watchers []*watcher
+	for _, e := range entries {
+		if e.held == nil {
+			continue
+		}
+		status := ConfigStatus{Revision: e.held.Revision, LastGood: e.fromDisk, Removed: e.removed, Secret: e.held.Secret}
+		for _, w := range e.watchers {
+			values[w] = &loaded{w.value, e.version, status}
+		}
+		watchers = append(watchers, e.watchers...)
+	}
+	c.current.Store(&Snapshot{values})
+	for _, w := range watchers {
+		if w.last.Swap(values[w]) == nil {
+			w.ready <- nil
+		}
+	}
+}
+
+// takeStored lets a config without a value run with its last good one.
+func (c *configs) takeStored(e *entry) {
+	if e.held == nil && e.stored != nil {
+		e.held, e.stored, e.fromDisk = e.stored, nil, true
+		c.publish(e)
+	}
+}
+
+// fail ends the waits for the first value of a config. The entry stays, so that the ledger goes on showing why.
+func (e *entry) fail(err error) {
+	if e.held == nil {
+		for _, w := range e.watchers {
+			w.closed = true
+			w.ready <- err
+		}
+		e.watchers = nil
+	}
+}
+
+func (e *entry) report(state pb.AckState, reason string) {
+	e.state, e.reason, e.at = state, reason, time.Now()
+}
+
+// describe names a value of the config, or none, with the last report.
+func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
+	held := &pb.HeldConfig{Name: e.name, State: e.state, Reason: e.reason, AtUnixMs: uint64(max(0, e.at.UnixMilli()))}
+	if value != nil {
+		held.StoreEpoch, held.Revision, held.Hash = value.StoreEpoch, value.Revision, value.Hash
+	}
+	return held
+}
+
+// named returns what a hello or a subscribe says of a config, or nil.
+func (c *configs) named(e *entry) *pb.HeldConfig {
+	value := cmp.Or(e.held, e.stored)
+	if value == nil {
+		return nil
+	}
+	_, isDeployed := c.k.settings.Identity.Labels["deployed"]
+	if value.ClusterID != c.clusterID && !(isDeployed && value.StoreEpoch < c.storeEpoch) {
+		return nil
+	}
+	return e.describe(value)
+}
+
+func (c *configs) hello(hello *pb.Hello) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for name, e := range c.entries {
+		if len(e.watchers) == 0 {
+			delete(c.entries, name)
+			continue
+		}
+		hello.Subscriptions = append(hello.Subscriptions, name)
+		if held := c.named(e); held != nil {
+			hello.Held = append(hello.Held, held)
+		}
+		e.inHello, e.ask, e.told = true, 0, e.state
+	}
+	fitReasons(hello.Held)
+	c.greeted = hello.Subscriptions
+}
+
+func (c *configs) welcome(stream *session.Stream, welcome *pb.Welcome) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.stream, c.offline, c.clusterID, c.storeEpoch = stream, false, welcome.ClusterId, welcome.StoreEpoch
+	for _, name := range c.greeted {
+		if e := c.entries[name]; e == nil || !e.inHello {
+			c.cancel(name) // It was closed since the hello.
+		}
+	}
+	for _, e := range c.entries {
+		if !e.inHello {
+			c.subscribe(e)
+		} else if e.held != nil && e.state != e.told {
+			c.ackValue(e) // Its callbacks ended between hello and welcome.
+		}
+	}
+	c.answer(&pb.SubscribeResult{Refused: welcome.Refused, Absent: welcome.Absent, Current: welcome.Current})
+}
+
+func (c *configs) subscribed(result *pb.SubscribeResult) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	stream := c.stream
+	c.enqueue(func() {
+		if c.stream == stream {
+			c.answer(result)
+		}
+	})
+}
+
+// answer handles the names for which no push follows.
+func (c *configs) answer(result *pb.SubscribeResult) {
+	asked := func(name string) *entry {
+		if e := c.entries[name]; e != nil && e.ask == result.Id {
+			return e
+		}
+		return nil
+	}
+	var current []*entry
+	for _, name := range result.Current {
+		if e := asked(name); e != nil && cmp.Or(e.held, e.stored) != nil {
+			confirmed := *cmp.Or(e.held, e.stored)
+			confirmed.ClusterID = c.clusterID
+			e.held, e.stored, e.fromDisk, e.removed = &confirmed, nil, false, false
+			current = append(current, e)
+		}
+	}
+	for _, name := range result.Absent {
+		if e := asked(name); e != nil {
+			e.removed = true
+			c.takeStored(e)
+			current = append(current, e)
+		}
+	}
+	c.publish(current...)
+	for _, refusal := range result.Refused {
+		e, err := asked(refusal.Name), fault.Of(refusal.Status)
+		if e == nil {
+			continue
+		}
+		if code := fault.Code(err); code == fault.SecretKey || code == fault.SecretUnknown {
+			c.takeStored(e)
+		}
+		if e.fail(err); e.held != nil {
+			c.k.log.Warn("the keepers refuse a config; it keeps its value", "config", e.name, "error", err)
+		} else {
+			c.unsubscribe(e)
+		}
+	}
+}
+
+func (c *configs) lost() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.stream, c.withheld, c.chunks = nil, nil, delta.Chunks{}
+}
+
+func (c *configs) unreachable() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.offline = c.stream == nil; c.offline {
+		for _, e := range c.entries {
+			c.takeStored(e)
+		}
+	}
+}

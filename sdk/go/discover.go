@@ -1,0 +1,306 @@
+package keeper
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/lastgood"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/session"
+	"example.com/keeper/internal/settings"
+)
+
+// DiscoverOption configures [Client.Discover].
+type DiscoverOption func(*Peers)
+
+// WithoutLoad spares the messages about changed loads, for a list that is only asked by key. [Instance.Load] is then stale.
+func WithoutLoad() DiscoverOption { return func(p *Peers) { p.withLoad = false } }
+
+// Discover follows the instances of a role, given as cluster/role. It returns when it has their list.
+// ctx bounds only that wait; without a deadline it lasts 10 s.
+//
+// If no keeper answers, the list is that of an earlier run, or empty. It fills when one does.
+func (k *Client) Discover(ctx context.Context, role string, options ...DiscoverOption) (*Peers, error) {
+	if err := checkRole(role); err != nil {
+		return nil, err
+	}
+	p := &Peers{discovery: &k.discovery, withLoad: true}
+	for _, option := range options {
+		option(p)
+	}
+	if err := k.discovery.follow(role, p); err != nil {
+		return nil, err
+	}
+	ctx, cancel := session.Bounded(ctx, limits.Timeout)
+	defer cancel()
+	defer k.session.Waiting()()
+	select {
+	case <-p.role.known:
+		return p, nil
+	case <-k.ctx.Done():
+		p.Close()
+		return nil, context.Cause(k.ctx)
+	case <-ctx.Done():
+		p.Close()
+		return nil, fault.Ended(ctx, "the instances of %s did not arrive in time", role)
+	}
+}
+
+func checkRole(role string) error {
+	if cluster, name, _ := strings.Cut(role, "/"); !settings.IsName(cluster) || !settings.IsName(name) {
+		return fault.Invalid("role %.300q: expected cluster/role, such as push/room", role)
+	}
+	return nil
+}
+
+// Peers is the live list of a role. Its methods read an immutable snapshot without a lock.
+// The list stays as it is while the keepers are away.
+//
+// Only active instances are picked, and none that is away. If more than half of the active ones are away, all are picked.
+type Peers struct {
+	discovery *discovery
+	role      *followed
+	withLoad  bool
+	closed    sync.Once
+}
+
+func found(instance *Instance) (Instance, error) {
+	if instance == nil {
+		return Instance{}, ErrNoInstance
+	}
+	return *instance, nil
+}
+
+// Pick returns the instance of a key, or [ErrNoInstance]. The same key gives the same instance in every SDK.
+// In a role with slots that is the holder of the key's slot. Pick does not allocate.
+func (p *Peers) Pick(key string) (Instance, error) { return found(p.role.view.Load().pick(key)) }
+
+// PickAny returns the less loaded of two random instances, or [ErrNoInstance].
+func (p *Peers) PickAny() (Instance, error) { return found(p.role.view.Load().pickAny()) }
+
+// PickN returns up to n instances, spread over zones, hosts and ports. Without a key it prefers the less loaded.
+// With a key in a role with slots, it begins with the holder of the key's slot.
+func (p *Peers) PickN(n int, options ...PickOption) []Instance {
+	return p.role.view.Load().pickMany(questionOf(n, options))
+}
+
+// Slots returns how many slots the role has, or 0.
+func (p *Peers) Slots() int { return p.role.view.Load().slots }
+
+// SlotOf returns the slot of a key, held or not. It returns false in a role without slots.
+func (p *Peers) SlotOf(key string) (slot int, ok bool) {
+	slots := p.Slots()
+	return SlotOf(key, slots), slots > 0
+}
+
+// Holder returns the active holder of a slot.
+func (p *Peers) Holder(slot int) (Instance, bool) {
+	holder, err := found(p.role.view.Load().holders[slot])
+	return holder, err == nil
+}
+
+// All returns the instances in every state, by name.
+func (p *Peers) All() []Instance { return slices.Clone(p.role.view.Load().all) }
+
+// Choosable returns the instances that may be picked, by name. A choice of the program's own starts from these.
+func (p *Peers) Choosable() []Instance {
+	choosable := p.role.view.Load().choosable
+	instances := make([]Instance, len(choosable))
+	for at, one := range choosable {
+		instances[at] = *one.Instance
+	}
+	return instances
+}
+
+// Changed returns a channel that closes at the next change. Take it before you read the list, and no change is missed.
+func (p *Peers) Changed() <-chan struct{} { return p.role.view.Load().replaced }
+
+// Close stops following the role.
+func (p *Peers) Close() { p.closed.Do(func() { p.discovery.unfollow(p) }) }
+
+type discovery struct {
+	k *Client
+
+	mu      sync.Mutex
+	stream  *session.Stream
+	offline bool
+	roles   map[string]*followed
+}
+
+// followed is one role, shared by all its Peers.
+type followed struct {
+	name  string
+	view  atomic.Pointer[view]
+	known chan struct{} // closed with the first view
+
+	users, loadUsers int
+	peers            map[uint32]lastgood.Peer // by their numbers on this stream; nil before its first whole list
+	slots            uint32
+	isSaved          bool
+}
+
+func (f *followed) show(list *lastgood.List) {
+	if old := f.view.Swap(newView(f.name, list)); old != nil {
+		close(old.replaced)
+	} else {
+		close(f.known)
+	}
+}
+
+// apply takes a frame, and returns the list if it is whole.
+func (f *followed) apply(presence *pb.Presence) *lastgood.List {
+	const state, load, all, gone = 1, 2, 4, 8
+	if presence.Slots > 0 {
+		f.slots = presence.Slots - 1
+	}
+	if presence.Whole {
+		f.peers = map[uint32]lastgood.Peer{}
+	} else if f.peers == nil {
+		return nil
+	}
+	for _, sent := range presence.Peers {
+		peer, isKnown := f.peers[sent.Number]
+		if sent.Fields&gone != 0 || sent.Fields&all == 0 && !isKnown {
+			delete(f.peers, sent.Number)
+			continue
+		}
+		if sent.Fields&all != 0 {
+			peer.Name, peer.Labels, peer.Addresses = sent.Name, sent.Labels, sent.Addresses
+		}
+		if sent.Fields&(all|state) != 0 {
+			peer.State, peer.Away, peer.Slot, peer.Epoch = int32(sent.State), sent.Away, sent.Slot, sent.Epoch
+		}
+		if sent.Fields&(all|load) != 0 {
+			peer.Load = sent.Load
+		}
+		f.peers[sent.Number] = peer
+	}
+	if presence.More {
+		return nil
+	}
+	return &lastgood.List{Slots: f.slots, Peers: slices.Collect(maps.Values(f.peers))}
+}
+
+func (d *discovery) presence(presence *pb.Presence) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	f := d.roles[presence.Role]
+	if f == nil {
+		return
+	}
+	if list := f.apply(presence); list != nil {
+		f.show(list)
+		delay := limits.SavePeers
+		if !f.isSaved {
+			f.isSaved, delay = len(list.Peers) > 0, limits.SaveDelay
+		}
+		d.k.store.Change(delay, func(state *lastgood.State) { state.Roles[f.name] = list })
+	}
+}
+
+func (d *discovery) follow(role string, p *Peers) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.k.ctx.Err() != nil {
+		return context.Cause(d.k.ctx)
+	}
+	if d.roles == nil {
+		d.roles = map[string]*followed{}
+	}
+	f := d.roles[role]
+	if f == nil {
+		if len(d.roles) >= limits.Roles {
+			return fault.New(fault.TooMany, "a process follows at most %d roles: close the lists that it no longer needs", limits.Roles)
+		}
+		f = &followed{name: role, known: make(chan struct{})}
+		d.roles[role] = f
+	}
+	p.role = f
+	d.count(p, +1)
+	if d.offline {
+		d.showStored(f)
+	}
+	return nil
+}
+
+func (d *discovery) unfollow(p *Peers) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.count(p, -1); p.role.users == 0 {
+		delete(d.roles, p.role.name)
+		d.k.store.Change(limits.SavePeers, func(state *lastgood.State) {
+			// The lists of a closing program are what its next run starts with.
+			if len(state.Roles) > limits.Roles {
+				delete(state.Roles, p.role.name)
+			}
+		})
+	}
+}
+
+// count adds or removes a user of a role, and tells the keeper if that changes what it must send.
+func (d *discovery) count(p *Peers, delta int) {
+	f := p.role
+	wasFollowed, hadLoad := f.users > 0, f.loadUsers > 0
+	if f.users += delta; p.withLoad {
+		f.loadUsers += delta
+	}
+	if wasFollowed != (f.users > 0) || hadLoad != (f.loadUsers > 0) {
+		d.ask(f)
+	}
+}
+
+func (d *discovery) ask(f *followed) {
+	discover := &pb.Discover{Role: f.name, WithLoad: f.loadUsers > 0, Cancel: f.users == 0}
+	d.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Discover{Discover: discover}})
+}
+
+// attach follows all roles on a new stream. A stream of nil says that the old one is lost.
+func (d *discovery) attach(stream *session.Stream) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.stream, d.offline = stream, false
+	for _, f := range d.roles {
+		f.peers = nil
+		d.ask(f)
+	}
+}
+
+func (d *discovery) unreachable() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.offline = d.stream == nil; d.offline {
+		for _, f := range d.roles {
+			d.showStored(f)
+		}
+	}
+}
+
+func (d *discovery) showStored(f *followed) {
+	if f.view.Load() != nil {
+		return
+	}
+	list := new(lastgood.List)
+	d.k.store.Read(func(state *lastgood.State) {
+		if stored := state.Roles[f.name]; stored != nil {
+			list = stored
+		}
+	})
+	f.show(list)
+}
+
+// empty clears the lists of a fenced process, which hears of no change any more.
+func (d *discovery) empty() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, f := range d.roles {
+		if f.view.Load() != nil {
+			f.show(&lastgood.List{Slots: f.slots})
+		}
+	}
+}

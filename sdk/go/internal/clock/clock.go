@@ -1,0 +1,13 @@
+// Package clock reads a monotonic clock that also counts while the machine sleeps.
+//
+// The clock of time.Now counts through SIGSTOP, but stops during a suspend on Linux and macOS.
+// A holder that woke up would then trust a lease that ended long ago.
+package clock
+
+import "time"
+
+// Time is a reading: the time since some moment in the past. It is always above 0.
+type Time = time.Duration
+
+// Millis converts milliseconds of the wire.
+func Millis(ms uint32) time.Duration { return time.Duration(ms) * time.Millisecond }

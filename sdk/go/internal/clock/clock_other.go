@@ -1,0 +1,10 @@
+//go:build !linux && !darwin
+
+package clock
+
+import "time"
+
+var start = time.Now()
+
+// Now reads Go's own monotonic clock.
+func Now() Time { return time.Since(start) + time.Second }

@@ -1,0 +1,152 @@
+// Package decode reads JSON into Go values, and says where a value does not fit.
+package decode
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"example.com/keeper/internal/limits"
+)
+
+// Misfit is the error for JSON that does not fit a type.
+type Misfit struct {
+	// Path is a JSON Pointer, such as /limits/max. It is "/" for the whole value.
+	Path string
+	// Problem never quotes the value, which may be a secret.
+	Problem string
+	// Cause is the error of a type's own UnmarshalJSON or UnmarshalText. It may quote the value.
+	Cause error
+}
+
+func (m *Misfit) Error() string {
+	if m.Cause != nil {
+		return fmt.Sprintf("%s: %v", m.Path, m.Cause)
+	}
+	return m.Path + ": " + m.Problem
+}
+
+func (m *Misfit) Unwrap() error { return m.Cause }
+
+// JSON decodes data. Its error is a *Misfit. It runs the UnmarshalJSON methods of T, which are user code.
+func JSON[T any](data []byte) (*T, error) {
+	value := new(T)
+	err := json.Unmarshal(data, value)
+	if err == nil {
+		return value, nil
+	}
+	if !json.Valid(data) {
+		return nil, &Misfit{Path: "/", Problem: "it is not valid JSON"}
+	}
+	misfit := describe(err)
+	same := misfit.Error()
+	misfit.Path = locate(data, func(part []byte) bool {
+		err := json.Unmarshal(part, new(T))
+		return err != nil && describe(err).Error() == same
+	})
+	return nil, misfit
+}
+
+func describe(err error) *Misfit {
+	var wrong *json.UnmarshalTypeError
+	if !errors.As(err, &wrong) || wrong.Type == nil {
+		return &Misfit{Problem: "its type refuses the value", Cause: err}
+	}
+	got, number, _ := strings.Cut(wrong.Value, " ")
+	if number != "" && wrong.Type.Kind() >= reflect.Int && wrong.Type.Kind() <= reflect.Float64 {
+		return &Misfit{Problem: fmt.Sprintf("the number does not fit %s", wrong.Type.Kind())}
+	}
+	expected := wrong.Type.Kind().String()
+	switch wrong.Type.Kind() {
+	case reflect.Struct, reflect.Map:
+		expected = "object"
+	case reflect.Slice:
+		expected = "array"
+	}
+	return &Misfit{Problem: fmt.Sprintf("expected %s, got %s", expected, got)}
+}
+
+// member is one entry of an object or an array.
+type member struct {
+	name  string
+	key   []byte // `"name":` in an object
+	value json.RawMessage
+}
+
+// locate returns the path of the first value that makes a document fail.
+//
+// encoding/json names neither indices nor keys of maps, and a type's UnmarshalJSON hides all that lies below it.
+// So locate asks the decoder itself. At each level it halves the members until one is left that still fails.
+func locate(node []byte, fails func(document []byte) bool) string {
+	var path strings.Builder
+	var before, after []byte
+	for range limits.PathDepth {
+		members, opening, closing := split(node)
+		failsWith := func(some []member) bool {
+			document := append(slices.Clone(before), opening)
+			for at, one := range some {
+				if at > 0 {
+					document = append(document, ',')
+				}
+				document = append(append(document, one.key...), one.value...)
+			}
+			return fails(append(append(document, closing), after...))
+		}
+		if len(members) == 0 || failsWith(nil) {
+			break
+		}
+		for len(members) > 1 {
+			if half := len(members) / 2; failsWith(members[:half]) {
+				members = members[:half]
+			} else {
+				members = members[half:]
+			}
+		}
+		if !failsWith(members) {
+			break // The members fail only together.
+		}
+		path.WriteString("/" + pointer.Replace(members[0].name))
+		before = append(append(before, opening), members[0].key...)
+		after = append([]byte{closing}, after...)
+		node = members[0].value
+	}
+	if path.Len() == 0 {
+		return "/"
+	}
+	return path.String()
+}
+
+var pointer = strings.NewReplacer("~", "~0", "/", "~1")
+
+// split returns the members of valid JSON with its brackets, or none for a scalar.
+func split(node []byte) (members []member, opening, closing byte) {
+	decoder := json.NewDecoder(bytes.NewReader(node))
+	token, _ := decoder.Token()
+	switch token {
+	case json.Delim('{'):
+		opening, closing = '{', '}'
+	case json.Delim('['):
+		opening, closing = '[', ']'
+	default:
+		return nil, 0, 0
+	}
+	for decoder.More() {
+		one := member{name: strconv.Itoa(len(members))}
+		if opening == '{' {
+			token, _ = decoder.Token()
+			one.name, _ = token.(string)
+			one.key, _ = json.Marshal(one.name)
+			one.key = append(one.key, ':')
+		}
+		if decoder.Decode(&one.value) != nil {
+			return nil, 0, 0
+		}
+		members = append(members, one)
+	}
+	return members, opening, closing
+}

@@ -1,0 +1,275 @@
+// Package lastgood keeps on disk what a process needs to start without keepers.
+//
+// The file is one line, plainHeader or sealedHeader, and a body. A plain body is the SHA-256 of the JSON of State, and that JSON.
+// A sealed body is the nonce and the AES-256-GCM of the JSON. Every later release must read this format.
+package lastgood
+
+import (
+	"bytes"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"time"
+
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/settings"
+)
+
+const (
+	plainHeader  = "keeper-go last-good 1 plain\n"
+	sealedHeader = "keeper-go last-good 1 sealed\n"
+)
+
+// State is the content of the file. The values of its maps are replaced, never changed.
+type State struct {
+	ClusterID string            `json:"clusterId"`
+	Endpoint  string            `json:"endpoint"`
+	Policy    Policy            `json:"policy"`
+	Configs   map[string]*Value `json:"configs"`
+	Roles     map[string]*List  `json:"roles"`
+}
+
+// Policy is what the keepers last said of the role. A time of 0 is not known.
+type Policy struct {
+	HasSlots       bool   `json:"hasSlots"`
+	KeepWhenCutOff bool   `json:"keepWhenCutOff"`
+	StartMs        uint32 `json:"startMs"`
+	DrainMs        uint32 `json:"drainMs"`
+	StopMs         uint32 `json:"stopMs"`
+}
+
+// Value is one value of a config, with its place in the order of values.
+type Value struct {
+	Bytes      []byte `json:"bytes"`
+	Hash       string `json:"hash"`
+	ClusterID  string `json:"clusterId"`
+	StoreEpoch uint64 `json:"storeEpoch"`
+	Revision   uint64 `json:"revision"`
+	Secret     bool   `json:"secret"`
+}
+
+// IsLater reports whether v comes after held, which may be nil.
+func (v *Value) IsLater(held *Value) bool {
+	switch {
+	case held == nil:
+		return true
+	case v.StoreEpoch != held.StoreEpoch:
+		return v.StoreEpoch > held.StoreEpoch
+	case held.ClusterID != "" && v.ClusterID != held.ClusterID:
+		return true
+	}
+	return v.Revision > held.Revision
+}
+
+// List is the instances of a followed role.
+type List struct {
+	Slots uint32 `json:"slots"`
+	Peers []Peer `json:"peers"`
+}
+
+// Peer is one instance, with the numbers of the wire.
+type Peer struct {
+	Name      string            `json:"name"`
+	Labels    map[string]string `json:"labels"`
+	Addresses map[string]string `json:"addresses"`
+	State     int32             `json:"state"`
+	Away      bool              `json:"away"`
+	Load      uint32            `json:"load"`
+	Slot      uint32            `json:"slot"`
+	Epoch     uint64            `json:"epoch"`
+}
+
+// Store holds the State and writes it soon after each change. Without a folder it holds it in memory only.
+type Store struct {
+	// Found says that an earlier run left a readable file.
+	Found bool
+
+	path string
+	seal cipher.AEAD // nil without a key
+	log  *slog.Logger
+
+	writing        sync.Mutex
+	warned, failed bool
+
+	mu     sync.Mutex
+	state  State
+	timer  *time.Timer
+	due    time.Time // zero while the file is current
+	frozen bool
+}
+
+// Open reads the file of a process. It logs and ignores a file that it cannot read.
+func Open(s *settings.Settings) *Store {
+	store := &Store{log: s.Log}
+	if s.StateDir != "" {
+		store.path = filepath.Join(s.StateDir, fileName(s))
+		if block, err := aes.NewCipher(s.LastGoodKey); err == nil {
+			store.seal, _ = cipher.NewGCMWithRandomNonce(block)
+		}
+		err := store.read()
+		if store.Found = err == nil; err != nil && !errors.Is(err, fs.ErrNotExist) {
+			store.state = State{}
+			s.Log.Warn("ignoring the last good values", "file", store.path, "error", err)
+		}
+	}
+	if store.state.Configs == nil {
+		store.state.Configs = map[string]*Value{}
+	}
+	if store.state.Roles == nil {
+		store.state.Roles = map[string]*List{}
+	}
+	return store
+}
+
+// fileName is readable for people. The hash keeps names apart that read alike.
+func fileName(s *settings.Settings) string {
+	namespace, id := s.Namespace, s.Identity
+	if namespace == "" {
+		namespace = "default"
+	}
+	readable := strings.Map(func(r rune) rune {
+		if r == '-' || r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' {
+			return r
+		}
+		return '_'
+	}, id.Cluster+"-"+id.Role+"-"+id.Instance)
+	sum := sha256.Sum256([]byte(strings.Join([]string{namespace, id.Cluster, id.Role, id.Instance}, "/")))
+	return fmt.Sprintf("%.100s-%x.go-state", readable, sum[:8])
+}
+
+func (s *Store) read() error {
+	if info, err := os.Stat(s.path); err == nil && info.Size() > limits.StateFile {
+		return fmt.Errorf("it has more than %d bytes", limits.StateFile)
+	}
+	data, err := os.ReadFile(s.path)
+	if err != nil {
+		return err
+	}
+	if body, sealed := bytes.CutPrefix(data, []byte(sealedHeader)); sealed {
+		if s.seal == nil {
+			return errors.New("it is sealed: set KEEPER_LAST_GOOD_KEY")
+		}
+		if data, err = s.seal.Open(nil, nil, body, []byte(filepath.Base(s.path))); err != nil {
+			return errors.New("it is damaged, or sealed with another key")
+		}
+		return json.Unmarshal(data, &s.state)
+	}
+	body, plain := bytes.CutPrefix(data, []byte(plainHeader))
+	if !plain || len(body) < sha256.Size || sha256.Sum256(body[sha256.Size:]) != [sha256.Size]byte(body) {
+		return errors.New("it is damaged, or of a newer SDK")
+	}
+	return json.Unmarshal(body[sha256.Size:], &s.state)
+}
+
+// Read shows the state to look, which must not keep its maps.
+func (s *Store) Read(look func(*State)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	look(&s.state)
+}
+
+// Change edits the state, and has it written after delay at the latest.
+func (s *Store) Change(delay time.Duration, edit func(*State)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	edit(&s.state)
+	due := time.Now().Add(delay)
+	if s.path == "" || s.frozen || !s.due.IsZero() && s.due.Before(due) {
+		return
+	}
+	if s.due = due; s.timer == nil {
+		s.timer = time.AfterFunc(delay, s.flush)
+	} else {
+		s.timer.Reset(delay)
+	}
+}
+
+// Freeze ends all writing, because the file belongs to a newer process.
+func (s *Store) Freeze() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.frozen = true; s.timer != nil {
+		s.timer.Stop()
+	}
+}
+
+// Close writes what has changed, and ends all writing.
+func (s *Store) Close() {
+	s.flush()
+	s.Freeze()
+}
+
+func (s *Store) flush() {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	s.mu.Lock()
+	state, isDue := s.state, !s.due.IsZero() && !s.frozen
+	state.Configs, state.Roles, s.due = maps.Clone(state.Configs), maps.Clone(state.Roles), time.Time{}
+	s.mu.Unlock()
+	if !isDue {
+		return
+	}
+	err := s.write(s.encode(state))
+	if err != nil && !s.failed {
+		s.log.Warn("cannot save the last good values", "file", s.path, "error", err)
+	}
+	s.failed = err != nil
+}
+
+func (s *Store) encode(state State) []byte {
+	for name, value := range state.Configs {
+		if value == nil || !value.Secret || s.seal != nil {
+			continue
+		}
+		delete(state.Configs, name)
+		if !s.warned {
+			s.warned = true
+			s.log.Warn("a config with secrets is not saved, so this process needs a keeper to start; set KEEPER_LAST_GOOD_KEY",
+				"config", name)
+		}
+	}
+	data, _ := json.Marshal(state) // State has nothing that JSON refuses.
+	if s.seal != nil {
+		return s.seal.Seal([]byte(sealedHeader), nil, data, []byte(filepath.Base(s.path)))
+	}
+	sum := sha256.Sum256(data)
+	return append(append([]byte(plainHeader), sum[:]...), data...)
+}
+
+func (s *Store) write(data []byte) error {
+	folder := filepath.Dir(s.path)
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return err
+	}
+	// One name for the draft, so that crashes do not pile drafts up. O_EXCL follows no link.
+	draft := s.path + ".draft"
+	_ = os.Remove(draft)
+	file, err := os.OpenFile(draft, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = file.Write(data)
+	if err = errors.Join(err, file.Sync(), file.Close()); err != nil {
+		_ = os.Remove(draft)
+		return err
+	}
+	if err := os.Rename(draft, s.path); err != nil {
+		return err
+	}
+	// Not every system can sync a folder. The worst case without it is the file before.
+	if parent, err := os.Open(folder); err == nil {
+		_ = parent.Sync()
+		_ = parent.Close()
+	}
+	return nil
+}

@@ -1,0 +1,119 @@
+// Package limits holds every size, count and time that bounds the SDK.
+package limits
+
+import "time"
+
+// Identity and endpoints.
+const (
+	NameBytes      = 128 // of a cluster, a role or an instance
+	Endpoints      = 64
+	DefaultNames   = 1024 // HOST, HOST-2, HOST-3 …
+	TokenBytes     = 512
+	CredentialFile = 4 << 20 // of a token, a key, a certificate or a bundle of CAs
+	ReasonBytes    = 4096
+	TTLMin         = time.Second
+	TTLMax         = 10 * time.Minute
+)
+
+// The stream.
+const (
+	FrameOut      = 4<<20 - 1024 // the keepers' limit, less room for the envelope
+	FrameIn       = 9 << 20
+	SocketBuffer  = 8 << 10
+	JoinTimeout   = 5 * time.Second
+	LeaveWait     = 2 * time.Second // for the keeper to end the stream
+	DialStagger   = 300 * time.Millisecond
+	WelcomeWait   = 2 * time.Second
+	WelcomeSingle = 5 * time.Second // with one endpoint
+	WelcomeMax    = 20 * time.Second
+	StayAwayMax   = time.Minute
+
+	// The means of the waits between two rounds over the endpoints.
+	ReconnectFirst  = 100 * time.Millisecond
+	ReconnectMax    = 2 * time.Second
+	ReconnectUrgent = 400 * time.Millisecond
+	StreamSteady    = 5 * time.Second // a stream of this age resets the waits
+)
+
+// Heartbeats.
+const (
+	BeatMin          = 100 * time.Millisecond
+	BeatWaiting      = 250 * time.Millisecond // while a caller waits
+	BeatsRemembered  = 256
+	OwnPause         = 50 * time.Millisecond // a later timer means that the process did not run
+	SilenceDoublings = 4
+	SilenceForgotten = time.Minute
+	Leaderless       = 5 * time.Second
+	LeaderlessUrgent = 1250 * time.Millisecond
+)
+
+// Requests and calls.
+const (
+	Timeout       = 10 * time.Second // for a context without a deadline
+	Requests      = 1024
+	RequestBytes  = 8 << 20 // in flight
+	Calls         = 1000
+	RetryFirst    = 25 * time.Millisecond
+	RetryMax      = 400 * time.Millisecond
+	ReceiptMin    = time.Second // for a connected keeper to accept a command
+	WatchChanges  = 10_000      // unread changes at which a watch pauses
+	WatchBytes    = 32 << 20    // the same in bytes
+	LockNameBytes = 512
+	LockRetry     = 100 * time.Millisecond
+	ReleaseWait   = 2 * time.Second // WithLock waits so long for its release to be confirmed
+)
+
+// Configs.
+const (
+	ConfigNameBytes = 1024
+	Subscriptions   = 1024
+	PushBytes       = 64 << 20
+	PushesQueued    = 1024
+	Validation      = 10 * time.Second // to decode and validate one value
+	ReceivedAfter   = 100 * time.Millisecond
+	PathDepth       = 64 // of the path in a decoding error
+	SaveDelay       = 100 * time.Millisecond
+	SavePeers       = 10 * time.Second
+	StateFile       = 512 << 20
+)
+
+// Life.
+const (
+	Start        = time.Minute // these three hold until the keepers name the role's own
+	Drain        = 30 * time.Second
+	Stop         = 15 * time.Second
+	Hidden       = time.Second
+	RestartFirst = time.Second
+	RestartMax   = 30 * time.Second
+	CloseWait    = 3 * time.Second // for commands, event handlers and holders of locks
+	Roles        = 256             // that a process follows
+)
+
+// Commands, strategies and event handlers.
+const (
+	CommandBytes       = 64 << 10 // of arguments, and of a result
+	CommandTimeout     = 30 * time.Second
+	CommandListBytes   = 1 << 20 // of all names, descriptions and schemas
+	CommandsRunning    = 1000
+	CommandsRemembered = 10_000
+	AnswerBytes        = 32 << 20 // of all remembered answers
+	Ask                = 5 * time.Second
+	Strategy           = 2 * time.Second
+	StrategiesRunning  = 256
+	Handlers           = 1024
+	TasksRemembered    = 10_000
+	ServeRetry         = 2 * time.Second
+)
+
+// Telemetry.
+const (
+	SampleEvery    = 10 * time.Second
+	ShareEvery     = time.Second // load and errors
+	Reader         = time.Second // for a metric to give its figure
+	Metrics        = 16
+	Buckets        = 256
+	ProfileSeconds = 60
+	ProfileBytes   = 2 << 20
+	ProfilePart    = 48 << 10
+	MutexFraction  = 10 // one of so many contentions is sampled
+)

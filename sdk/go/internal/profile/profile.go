@@ -1,0 +1,180 @@
+// Package profile answers the keepers' orders for profiles with the runtime's own pprof.
+package profile
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"runtime"
+	"runtime/pprof"
+	"sync"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/session"
+	"example.com/keeper/internal/work"
+)
+
+// Kind is the kind of the command that orders a profile.
+const Kind = "keeper:profile"
+
+// Profiler runs one capture at a time.
+type Profiler struct {
+	Session *session.Session
+	Group   *work.Group
+	Allowed bool
+
+	mu      sync.Mutex
+	orders  map[string]context.CancelFunc
+	running *capture
+}
+
+type capture struct {
+	kind   pb.ProfileKind
+	users  int
+	cancel context.CancelFunc
+	done   chan struct{}
+	data   []byte
+	err    error
+}
+
+// Serve takes a command of Kind. stream is the context of the stream that brought it.
+func (p *Profiler) Serve(stream context.Context, command *pb.Command) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if cancel := p.orders[command.Id]; cancel != nil || command.Cancel {
+		if cancel != nil && command.Cancel {
+			cancel()
+		}
+		return
+	}
+	if p.orders == nil {
+		p.orders = map[string]context.CancelFunc{}
+	}
+	ctx, cancel := context.WithCancel(stream)
+	p.orders[command.Id] = cancel
+	p.Group.Go(func() {
+		p.answer(ctx, command)
+		cancel()
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		delete(p.orders, command.Id)
+	})
+}
+
+// Has reports whether an order of this id is being served.
+func (p *Profiler) Has(id string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.orders[id] != nil
+}
+
+func (p *Profiler) answer(ctx context.Context, command *pb.Command) {
+	send := func(part *pb.ProfilePart) bool {
+		part.Id = command.Id
+		_, err := p.Session.Ask(ctx, &pb.Call{Request: &pb.Call_ProfilePart{ProfilePart: part}})
+		return err == nil
+	}
+	taken, err := p.share(ctx, command.Profile)
+	if err != nil {
+		send(&pb.ProfilePart{Error: proto.String(fault.ReasonOf(err))})
+		return
+	}
+	data := taken.data
+	for ; len(data) > limits.ProfilePart; data = data[limits.ProfilePart:] {
+		if !send(&pb.ProfilePart{Data: data[:limits.ProfilePart]}) {
+			return
+		}
+	}
+	// The runtime takes its profiles while the program runs, so there is no pause to report.
+	send(&pb.ProfilePart{Data: data, Last: true})
+}
+
+// share waits for the running capture, and begins one if there is none. The capture ends when nobody waits for it.
+func (p *Profiler) share(ctx context.Context, order *pb.ProfileOrder) (*capture, error) {
+	if !p.Allowed {
+		return nil, errors.New("this process forbids profiles (keeper.WithoutProfiles or KEEPER_PROFILING=off)")
+	}
+	p.mu.Lock()
+	for p.running != nil && p.running.users == 0 {
+		ending := p.running
+		p.mu.Unlock()
+		<-ending.done
+		p.mu.Lock()
+	}
+	if p.running == nil {
+		p.running = p.begin(order)
+	}
+	c := p.running
+	if c.kind != order.GetKind() {
+		p.mu.Unlock()
+		return nil, errors.New("a profile of another kind is being taken: try again when it has ended")
+	}
+	c.users++
+	p.mu.Unlock()
+	select {
+	case <-c.done:
+		return c, c.err
+	case <-ctx.Done():
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		if c.users--; c.users == 0 {
+			c.cancel()
+		}
+		return nil, ctx.Err()
+	}
+}
+
+func (p *Profiler) begin(order *pb.ProfileOrder) *capture {
+	seconds := min(max(order.GetSeconds(), 1), limits.ProfileSeconds)
+	ctx, cancel := context.WithCancel(context.Background())
+	c := &capture{kind: order.GetKind(), cancel: cancel, done: make(chan struct{})}
+	p.Group.Go(func() {
+		defer cancel()
+		var out bytes.Buffer
+		c.err = take(ctx, c.kind, time.Duration(seconds)*time.Second, &out)
+		if c.data = out.Bytes(); c.err == nil && len(c.data) > limits.ProfileBytes {
+			c.err = fmt.Errorf("the profile has %d bytes; the limit is %d", len(c.data), limits.ProfileBytes)
+		}
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.running = nil
+		close(c.done)
+	})
+	return c
+}
+
+func take(ctx context.Context, kind pb.ProfileKind, length time.Duration, out *bytes.Buffer) error {
+	switch kind {
+	case pb.ProfileKind_PROFILE_KIND_CPU:
+		if err := pprof.StartCPUProfile(out); err != nil {
+			return errors.New("the program is taking a CPU profile of its own: try again when that has ended")
+		}
+		work.Sleep(ctx, length)
+		pprof.StopCPUProfile()
+		return nil
+	case pb.ProfileKind_PROFILE_KIND_HEAP:
+		runtime.GC() // The profile shows the heap at the last collection.
+		return pprof.Lookup("heap").WriteTo(out, 0)
+	case pb.ProfileKind_PROFILE_KIND_GOROUTINE:
+		return pprof.Lookup("goroutine").WriteTo(out, 0)
+	case pb.ProfileKind_PROFILE_KIND_MUTEX:
+		if runtime.SetMutexProfileFraction(-1) == 0 {
+			runtime.SetMutexProfileFraction(limits.MutexFraction)
+			defer func() {
+				// The program may have chosen a fraction of its own meanwhile.
+				if runtime.SetMutexProfileFraction(-1) == limits.MutexFraction {
+					runtime.SetMutexProfileFraction(0)
+				}
+			}()
+		}
+		work.Sleep(ctx, length)
+		return pprof.Lookup("mutex").WriteTo(out, 0)
+	}
+	return errors.New("this SDK does not know that kind of profile")
+}

@@ -1,0 +1,170 @@
+package session
+
+import (
+	"cmp"
+	"time"
+
+	"example.com/keeper/internal/clock"
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+)
+
+// greet says hello on an open stream, and makes it the live one if the keeper welcomes it.
+func (s *Session) greet(st *Stream, limit time.Duration) error {
+	defer st.dropAfter(limit).Stop()
+	s.attempt++
+	known, _ := s.Status()
+	hello := &pb.Hello{
+		Protocol:       protocol,
+		Features:       briefDeltas,
+		Sdk:            s.options.SDK,
+		Identity:       s.options.Identity,
+		SessionId:      s.id,
+		SessionSecret:  s.secret,
+		ClusterId:      known.ClusterID,
+		Namespace:      s.options.Namespace,
+		RequestedTtlMs: uint32(s.options.TTL.Milliseconds()),
+		Attempt:        s.attempt,
+		HadSession:     s.hadSession,
+	}
+	s.handler.Hello(hello)
+	sent := clock.Now()
+	// The receive says why a send failed.
+	_ = st.call.SendMsg(&pb.ClientFrame{Kind: &pb.ClientFrame_Hello{Hello: hello}})
+	frame, err := st.receive()
+	welcome := frame.GetWelcome()
+	switch {
+	case err != nil:
+		return err
+	case frame.GetGoodbye() != nil:
+		return s.goodbye(frame.GetGoodbye())
+	case welcome == nil:
+		return fault.New(fault.Connection, "%s answered a hello with no welcome", st.endpoint)
+	}
+	s.hadSession = true
+	if welcome.Serves&typedCalls == 0 {
+		return s.refuseOld(st, welcome)
+	}
+	s.accept(st, welcome, sent)
+	return nil
+}
+
+func (s *Session) refuseOld(st *Stream, welcome *pb.Welcome) error {
+	s.mu.Lock()
+	s.learn(welcome.Endpoints)
+	s.mu.Unlock()
+	// A leave would free what a resumed session holds, while its work goes on.
+	if !welcome.Resumed {
+		s.id, s.secret = 0, nil
+		_ = st.call.SendMsg(leaveFrame("the keeper is too old for this SDK"))
+		_ = st.call.CloseSend()
+		for err := error(nil); err == nil; {
+			err = st.call.RecvMsg(new(pb.ServerFrame))
+		}
+	}
+	return fault.New(fault.Unsupported, "keeper %s at %s is too old for the Go SDK: upgrade it to %s or newer",
+		welcome.MemberName, st.endpoint, typedSince)
+}
+
+func (s *Session) accept(st *Stream, welcome *pb.Welcome, helloSent clock.Time) {
+	s.id = welcome.SessionId
+	s.mu.Lock()
+	if !welcome.Resumed {
+		s.secret = welcome.SessionSecret
+		s.lease.Session++
+		s.lease.Confirmed = helloSent
+		s.exchange.renumber()
+	}
+	s.lease.TTL = clock.Millis(welcome.TtlMs)
+	s.learned = nil
+	s.learn(welcome.Endpoints)
+	s.status.Endpoint, s.status.Member = st.endpoint, welcome.MemberName
+	s.status.ClusterID, s.status.StoreEpoch = welcome.ClusterId, welcome.StoreEpoch
+	s.mu.Unlock()
+
+	s.handler.Welcome(st, welcome)
+
+	s.mu.Lock()
+	s.live = st
+	s.status.Live, s.status.Unreachable, s.status.Err = true, false, nil
+	s.startPulse(welcome)
+	s.changed.Fire()
+	s.mu.Unlock()
+	s.log.Info("connected to a keeper", "keeper", welcome.MemberName, "endpoint", st.endpoint, "resumed", welcome.Resumed)
+}
+
+// serve reads the live stream until it ends.
+func (s *Session) serve(st *Stream) {
+	written := make(chan struct{})
+	go func() {
+		defer close(written)
+		st.write()
+	}()
+	var err error
+	for err == nil {
+		var frame *pb.ServerFrame
+		if frame, err = st.receive(); err == nil {
+			err = s.take(frame)
+		}
+	}
+	s.broken = st.endpoint
+	s.mu.Lock()
+	s.stopPulse()
+	s.live, s.status.Live, s.status.Err = nil, false, err
+	ended, leaving := s.status.Ended, s.leaving
+	s.changed.Fire()
+	s.mu.Unlock()
+	if leaving {
+		s.end(ended)
+	}
+	st.close()
+	<-written
+	s.handler.Lost()
+	if ended == nil {
+		s.log.Warn("lost the keeper", "endpoint", st.endpoint, "error", err)
+	}
+}
+
+func (s *Session) take(frame *pb.ServerFrame) error {
+	s.heard()
+	switch kind := frame.Kind.(type) {
+	case *pb.ServerFrame_Heartbeat:
+		return s.heartbeatReply(kind.Heartbeat)
+	case *pb.ServerFrame_Replies:
+		return s.replies(kind.Replies.Replies)
+	case *pb.ServerFrame_Results:
+		return s.results(kind.Results.Results)
+	case *pb.ServerFrame_Goodbye:
+		return s.goodbye(kind.Goodbye)
+	case *pb.ServerFrame_Welcome:
+		return fault.New(fault.FrameGarbage, "the keeper sent a second welcome")
+	}
+	return s.handler.Frame(frame)
+}
+
+// goodbye returns why the stream ends.
+func (s *Session) goodbye(goodbye *pb.Goodbye) error {
+	said := goodbye.Status
+	if said.GetCode() == "" {
+		said = &pb.Status{Code: fault.Connection, Message: "the keeper said goodbye"}
+	}
+	err := fault.Of(said)
+	s.stayAway = min(clock.Millis(goodbye.ReconnectAfterMs), limits.StayAwayMax)
+	if said.Code == fault.SessionUnknown || said.Code == fault.Unauthenticated {
+		s.id, s.secret = 0, nil
+	}
+	isFinal := said.Code == fault.Fenced && !said.StreamReplaced
+	if isFinal {
+		s.handler.Fenced(err)
+		s.end(err)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.learn(goodbye.Endpoints)
+	if isFinal {
+		s.status.Ended = cmp.Or(s.status.Ended, err)
+		s.changed.Fire()
+	}
+	return err
+}

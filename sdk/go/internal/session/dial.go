@@ -1,0 +1,286 @@
+package session
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"net/netip"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials"
+	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
+
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/work"
+)
+
+// Stream is one connection with its call of Attach. A nil Stream drops all frames, and so does one that has ended.
+type Stream struct {
+	endpoint string
+	secure   bool
+	ctx      context.Context
+	drop     context.CancelCauseFunc
+	conn     *grpc.ClientConn
+	call     grpc.ClientStream
+
+	mu     sync.Mutex
+	queue  []*pb.ClientFrame
+	queued work.Signal
+}
+
+// Send queues a frame. It never blocks. The caller must not change the frame afterwards.
+func (st *Stream) Send(frame *pb.ClientFrame) {
+	if st == nil || st.ctx.Err() != nil {
+		return
+	}
+	st.mu.Lock()
+	defer st.mu.Unlock()
+	if frame.GetHeartbeat() != nil {
+		// A heartbeat overtakes all but its own kind, so that large requests do not delay it.
+		at := 0
+		for at < len(st.queue) && st.queue[at].GetHeartbeat() != nil {
+			at++
+		}
+		st.queue = append(st.queue, nil)
+		copy(st.queue[at+1:], st.queue[at:])
+		st.queue[at] = frame
+	} else {
+		st.queue = append(st.queue, frame)
+	}
+	st.queued.Fire()
+}
+
+// Drop gives the stream up. The session connects again.
+func (st *Stream) Drop(why error) {
+	if st != nil {
+		st.drop(why)
+	}
+}
+
+// Context ends with the stream.
+func (st *Stream) Context() context.Context { return st.ctx }
+
+// write sends the queue until the stream ends or leave is sent.
+func (st *Stream) write() {
+	for {
+		st.mu.Lock()
+		if len(st.queue) == 0 {
+			queued := st.queued.Next()
+			st.mu.Unlock()
+			select {
+			case <-queued:
+				continue
+			case <-st.ctx.Done():
+				return
+			}
+		}
+		frame := st.queue[0]
+		st.queue[0], st.queue = nil, st.queue[1:]
+		st.mu.Unlock()
+		// The reader learns why a send failed.
+		if st.call.SendMsg(frame) != nil {
+			return
+		}
+		if frame.GetLeave() != nil {
+			_ = st.call.CloseSend()
+			return
+		}
+	}
+}
+
+func (st *Stream) receive() (*pb.ServerFrame, error) {
+	frame := new(pb.ServerFrame)
+	err := st.call.RecvMsg(frame)
+	if st.ctx.Err() != nil {
+		return nil, context.Cause(st.ctx)
+	}
+	if err == nil {
+		return frame, nil
+	}
+	for _, trailer := range st.call.Trailer().Get("keeper-error-bin") {
+		if said := new(pb.Status); proto.Unmarshal([]byte(trailer), said) == nil {
+			return &pb.ServerFrame{Kind: &pb.ServerFrame_Goodbye{Goodbye: &pb.Goodbye{Status: said}}}, nil
+		}
+	}
+	return nil, fault.New(fault.Connection, "the stream to %s ended: %s", st.endpoint, status.Convert(err).Message())
+}
+
+func (st *Stream) close() {
+	st.drop(context.Canceled)
+	if st.conn != nil {
+		_ = st.conn.Close()
+	}
+}
+
+// open connects the stream. It returns when the keeper has answered in HTTP/2, which a hung keeper does not.
+func (s *Session) open(st *Stream) error {
+	host, _, _ := net.SplitHostPort(st.endpoint)
+	socket, err := s.connect(st, host)
+	if err != nil {
+		return err
+	}
+	// gRPC gets this one socket. The session decides when and where to connect again.
+	var taken atomic.Bool
+	defer func() {
+		if !taken.Swap(true) {
+			_ = socket.Close()
+		}
+	}()
+	st.conn, err = grpc.NewClient("passthrough:///keeper",
+		grpc.WithContextDialer(func(context.Context, string) (net.Conn, error) {
+			if taken.Swap(true) {
+				return nil, net.ErrClosed
+			}
+			return socket, nil
+		}),
+		grpc.WithAuthority(st.endpoint),
+		grpc.WithTransportCredentials(established{insecure.NewCredentials(), st.secure}),
+		grpc.WithDisableRetry(),
+		grpc.WithDisableServiceConfig(),
+		grpc.WithIdleTimeout(0),
+		grpc.WithReadBufferSize(limits.SocketBuffer),
+		grpc.WithWriteBufferSize(limits.SocketBuffer),
+		// A fixed window spares the ping with which gRPC would follow each heartbeat's reply.
+		grpc.WithStaticStreamWindowSize(limits.FrameIn),
+		grpc.WithStaticConnWindowSize(limits.FrameIn),
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(limits.FrameIn)))
+	if err != nil {
+		return fault.New(fault.Connection, "%s: %v", st.endpoint, err)
+	}
+	ctx := st.ctx
+	if token := s.options.Credentials.Token(); token != "" && (st.secure || isLoopback(host)) {
+		ctx = metadata.AppendToOutgoingContext(ctx, "authorization", "Bearer "+token)
+	} else if token != "" {
+		s.tokenWarning.Do(func() {
+			s.log.Warn("the token is not sent without TLS; set KEEPER_CACERT or KEEPER_TLS=on", "endpoint", st.endpoint)
+		})
+	}
+	both := &grpc.StreamDesc{ClientStreams: true, ServerStreams: true}
+	if st.call, err = st.conn.NewStream(ctx, both, "/keeper.v1.Sessions/Attach"); err == nil {
+		return nil
+	}
+	message := status.Convert(err).Message()
+	switch {
+	case st.ctx.Err() != nil:
+		return context.Cause(st.ctx)
+	case st.secure:
+		// In TLS 1.3 a client learns only after its handshake that its certificate was refused.
+		return fault.New(fault.TLS, "%s closed the connection after the TLS handshake; check KEEPER_CERT and KEEPER_KEY: %s",
+			st.endpoint, message)
+	}
+	return fault.New(fault.Connection, "%s does not speak plain gRPC; if it has TLS, set KEEPER_CACERT: %s", st.endpoint, message)
+}
+
+func (s *Session) connect(st *Stream, host string) (net.Conn, error) {
+	socket, err := new(net.Dialer).DialContext(st.ctx, "tcp", st.endpoint)
+	if err != nil {
+		return nil, fault.Wrap(err, fault.Connection, "%v", err)
+	}
+	config := s.options.Credentials.TLS(host, !s.isConfigured(st.endpoint))
+	if config == nil {
+		return socket, nil
+	}
+	st.secure = true
+	secured := tls.Client(socket, config)
+	if err := secured.HandshakeContext(st.ctx); err != nil {
+		_ = socket.Close()
+		if st.ctx.Err() != nil {
+			return nil, context.Cause(st.ctx)
+		}
+		return nil, fault.Wrap(err, fault.TLS, "no TLS with %s: %v", st.endpoint, err)
+	}
+	return secured, nil
+}
+
+// established stands for a socket that has done its TLS handshake, if it needs one.
+type established struct {
+	credentials.TransportCredentials
+	secure bool
+}
+
+// Info makes gRPC choose the scheme https.
+func (e established) Info() credentials.ProtocolInfo {
+	if e.secure {
+		return credentials.ProtocolInfo{SecurityProtocol: "tls"}
+	}
+	return e.TransportCredentials.Info()
+}
+
+func isLoopback(host string) bool {
+	address, err := netip.ParseAddr(host)
+	return strings.EqualFold(host, "localhost") || err == nil && address.IsLoopback()
+}
+
+var errOvertaken = errors.New("another keeper answered first")
+
+// race dials the endpoints in order, and returns the first stream that opens with the endpoints not yet tried.
+// While somebody waits, it does not wait for one endpoint to fail before it dials the next.
+func (s *Session) race(endpoints []string, limit time.Duration) (winner *Stream, rest []string) {
+	type outcome struct {
+		stream *Stream
+		err    error
+	}
+	outcomes := make(chan outcome)
+	var streams []*Stream
+	running := 0
+	dialNext := func() {
+		if len(endpoints) == 0 || winner != nil {
+			return
+		}
+		st := &Stream{endpoint: endpoints[0]}
+		st.ctx, st.drop = context.WithCancelCause(s.ctx)
+		endpoints, streams, running = endpoints[1:], append(streams, st), running+1
+		go func() {
+			timer := st.dropAfter(limit)
+			err := s.open(st)
+			timer.Stop()
+			outcomes <- outcome{st, err}
+		}()
+	}
+	stagger := time.NewTicker(limits.DialStagger)
+	defer stagger.Stop()
+	for dialNext(); running > 0; {
+		select {
+		case <-stagger.C:
+			if s.isUrgent() {
+				dialNext()
+			}
+		case one := <-outcomes:
+			running--
+			switch {
+			case winner != nil:
+				one.stream.close()
+			case one.err != nil:
+				one.stream.close()
+				s.failed(one.stream.endpoint, one.err)
+				dialNext()
+			default:
+				winner = one.stream
+				for _, other := range streams {
+					if other != winner {
+						other.drop(errOvertaken)
+					}
+				}
+			}
+		}
+	}
+	return winner, endpoints
+}
+
+var errNoAnswer = errors.New("no answer")
+
+func (st *Stream) dropAfter(limit time.Duration) *time.Timer {
+	return time.AfterFunc(limit, func() {
+		st.drop(fault.Wrap(errNoAnswer, fault.Connection, "%s did not answer within %v", st.endpoint, limit))
+	})
+}

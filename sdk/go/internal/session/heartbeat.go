@@ -1,0 +1,262 @@
+package session
+
+import (
+	"slices"
+	"time"
+
+	"example.com/keeper/internal/clock"
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/work"
+)
+
+// Lease says for how long the keepers vouch for the process.
+type Lease struct {
+	// Session counts the sessions of this process, from 1 on.
+	Session int
+	// Confirmed is when the newest confirmed renewal was sent.
+	Confirmed clock.Time
+	TTL       time.Duration
+}
+
+// Alive is when locks end.
+func (l Lease) Alive() clock.Time { return l.Confirmed + l.TTL*90/100 }
+
+// StopEnds is when the work in a slot must have stopped.
+func (l Lease) StopEnds() clock.Time { return l.Confirmed + l.TTL*95/100 }
+
+// SlotEnds is when a slot ends, in a role with this time to stop.
+func (l Lease) SlotEnds(stop time.Duration, keepWhenCutOff bool) clock.Time {
+	if stop <= l.TTL/4 && !keepWhenCutOff {
+		return min(l.Alive(), l.StopEnds()-stop)
+	}
+	return l.Alive()
+}
+
+// Lease returns the lease as it is now.
+func (s *Session) Lease() Lease {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.lease
+}
+
+type beat struct {
+	sequence uint64
+	sent     clock.Time
+}
+
+// pulse is the state of heartbeats. One timer serves the next heartbeat and the end of the allowed silence.
+type pulse struct {
+	interval, reconnect, silence time.Duration // as the keeper names them
+
+	timer      *time.Timer
+	due        clock.Time // of the timer
+	began      clock.Time // of the stream
+	last       clock.Time // when the last heartbeat was sent
+	unanswered clock.Time // since when the keeper has been silent after a heartbeat; 0 if it has not
+	sequence   uint64
+	beats      []beat // not yet confirmed
+	slowest    time.Duration
+	silences   int
+	lag        time.Duration // of the timer, since the last heartbeat
+
+	holders, waiters int
+	waitingSince     clock.Time
+	hurry            work.Signal
+}
+
+// Holding counts the slots and locks that the process has or wants. They need more heartbeats.
+func (s *Session) Holding(delta int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.pulse.holders += delta
+	s.pulse.hurry.Fire()
+	s.schedule()
+}
+
+// Waiting counts a caller that waits for a keeper, until it calls done.
+func (s *Session) Waiting() (done func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.pulse.waiters++; s.pulse.waiters == 1 {
+		s.pulse.waitingSince = clock.Now()
+		s.pulse.hurry.Fire()
+		s.schedule()
+	}
+	return func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.pulse.waiters--
+	}
+}
+
+// isUrgent reports whether a caller waits, or a hold can still be saved.
+func (s *Session) isUrgent() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.pulse.waiters > 0 || s.pulse.holders > 0 && clock.Now() < s.lease.Alive()
+}
+
+// Beat sends a heartbeat now, so that it shares a packet with another frame.
+func (s *Session) Beat() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.live != nil {
+		s.beat(clock.Now())
+		s.schedule()
+	}
+}
+
+func (s *Session) startPulse(welcome *pb.Welcome) {
+	p := &s.pulse
+	p.interval, p.silence = s.lease.TTL/3, clock.Millis(welcome.SilenceMs)
+	p.adopt(welcome.HeartbeatIntervalMs, welcome.ReconnectDelayMs)
+	p.began, p.unanswered, p.beats = clock.Now(), 0, nil
+	s.exchange.failingSince = 0
+	p.timer = time.AfterFunc(time.Hour, s.tick)
+	s.beat(p.began)
+	s.schedule()
+}
+
+func (s *Session) stopPulse() {
+	s.pulse.timer.Stop()
+}
+
+func (p *pulse) adopt(intervalMs, reconnectMs uint32) {
+	if intervalMs > 0 {
+		p.interval = clock.Millis(intervalMs)
+	}
+	if reconnectMs > 0 {
+		p.reconnect = min(clock.Millis(reconnectMs), limits.StayAwayMax)
+	}
+}
+
+func (s *Session) tick() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.live == nil {
+		return
+	}
+	p, now := &s.pulse, clock.Now()
+	late := now - p.due
+	p.lag = max(p.lag, late)
+	if p.unanswered != 0 && late > limits.OwnPause {
+		// The process did not run, so the answer may lie unread in the socket.
+		p.unanswered = min(now, p.unanswered+late+limits.OwnPause)
+	}
+	if now-p.began > limits.SilenceForgotten {
+		p.silences = 0
+	}
+	if allowed := s.allowedSilence(); p.unanswered != 0 && now-p.unanswered >= allowed {
+		p.silences++
+		s.live.drop(fault.New(fault.Connection, "%s was silent for %v", s.live.endpoint, allowed.Round(time.Millisecond)))
+		return
+	}
+	if now >= s.nextBeat(now) {
+		s.beat(now)
+	}
+	s.schedule()
+}
+
+func (s *Session) beat(now clock.Time) {
+	p := &s.pulse
+	p.sequence++
+	p.beats = append(p.beats[max(0, len(p.beats)+1-limits.BeatsRemembered):], beat{p.sequence, now})
+	if p.last = now; p.unanswered == 0 {
+		p.unanswered = now
+	}
+	heartbeat := &pb.Heartbeat{Sequence: p.sequence, EventLoopLagMs: uint32(p.lag.Milliseconds())}
+	p.lag = 0
+	s.live.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Heartbeat{Heartbeat: heartbeat}})
+}
+
+func (s *Session) schedule() {
+	if s.live == nil {
+		return
+	}
+	p, now := &s.pulse, clock.Now()
+	if p.unanswered != 0 && now-p.due > limits.OwnPause && p.due > p.began {
+		return // The timer is overdue, and tick must see that.
+	}
+	p.due = s.nextBeat(now)
+	if p.unanswered != 0 {
+		p.due = min(p.due, p.unanswered+s.allowedSilence())
+	}
+	p.due = max(p.due, now)
+	p.timer.Reset(p.due - now)
+}
+
+func (s *Session) nextBeat(now clock.Time) clock.Time {
+	p, ttl := &s.pulse, s.lease.TTL
+	interval := p.interval
+	if p.holders > 0 {
+		switch {
+		case now >= s.lease.Alive():
+			interval = limits.BeatMin
+		case now >= s.lease.Confirmed+ttl/2:
+			interval = min(interval, ttl/15)
+		default:
+			interval = min(interval, ttl/6)
+		}
+	}
+	next := p.last + max(interval, limits.BeatMin/2)
+	if p.waiters > 0 && s.hasOthers() {
+		next = min(next, max(p.last, p.waitingSince)+limits.BeatWaiting)
+	}
+	return next
+}
+
+// allowedSilence is how long the keeper may leave a heartbeat unanswered.
+func (s *Session) allowedSilence() time.Duration {
+	p, ttl := &s.pulse, s.lease.TTL
+	allowed := max(ttl/5, 4*p.slowest)
+	switch {
+	case !s.hasOthers():
+		allowed = ttl * 2 / 3
+	case p.waiters > 0 && p.silence > 0:
+		allowed = min(ttl/5, p.silence)
+	}
+	allowed = work.Doubled(allowed, min(p.silences, limits.SilenceDoublings), ttl)
+	if left := s.lease.Alive() - p.unanswered; p.holders > 0 && left > 0 {
+		allowed = min(allowed, max(left/2, ttl/10))
+	}
+	return allowed
+}
+
+// heard notes a frame. Any frame is an answer, but only a heartbeat's reply confirms the lease.
+func (s *Session) heard() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if p := &s.pulse; p.unanswered != 0 {
+		p.slowest = max(p.slowest*7/8, min(clock.Now()-p.unanswered, s.lease.TTL/4))
+		p.unanswered = 0
+	}
+}
+
+func (s *Session) heartbeatReply(reply *pb.HeartbeatReply) error {
+	s.mu.Lock()
+	p := &s.pulse
+	p.adopt(reply.HeartbeatIntervalMs, reply.ReconnectDelayMs)
+	at := slices.IndexFunc(p.beats, func(b beat) bool { return b.sequence == reply.Confirmed })
+	if at >= 0 {
+		s.lease.Confirmed = max(s.lease.Confirmed, p.beats[at].sent)
+		p.beats = slices.Delete(p.beats, 0, at+1)
+	}
+	patience := limits.Leaderless
+	if p.waiters > 0 || p.holders > 0 {
+		patience = limits.LeaderlessUrgent
+	}
+	// Without a leader anywhere, the process must not hop from keeper to keeper at each heartbeat.
+	leaderless := min(clock.Millis(reply.LeaderlessMs), clock.Now()-p.began+limits.LeaderlessUrgent/2)
+	moves, lease := leaderless >= patience && s.hasOthers(), s.lease
+	s.schedule()
+	s.mu.Unlock()
+	if at >= 0 {
+		s.handler.Confirmed(lease)
+	}
+	if moves {
+		return fault.New(fault.Connection, "the keeper has known no leader for %v", clock.Millis(reply.LeaderlessMs))
+	}
+	return nil
+}

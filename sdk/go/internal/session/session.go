@@ -1,0 +1,294 @@
+// Package session keeps one process attached to the keepers: streams, heartbeats, the lease, requests and calls.
+//
+// One goroutine connects and reads. It calls the Handler, and never while it holds the session's mutex.
+// So a Handler may use the session under a mutex of its own.
+package session
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/semaphore"
+
+	"example.com/keeper/internal/clock"
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/settings"
+	"example.com/keeper/internal/work"
+)
+
+const (
+	protocol    = 1
+	briefDeltas = 1 | 2 // of Hello.features
+	typedCalls  = 8     // of Welcome.serves
+	typedSince  = "0.8.0"
+)
+
+// Handler is the rest of the SDK. Its methods must not block.
+type Handler interface {
+	// Hello adds the configs.
+	Hello(*pb.Hello)
+	// Welcome restates everything on a new stream. Calls and requests follow when it returns.
+	Welcome(*Stream, *pb.Welcome)
+	// Frame takes each frame that is not the session's own. An error drops the stream.
+	Frame(*pb.ServerFrame) error
+	// Confirmed says that the lease was renewed.
+	Confirmed(Lease)
+	// Lost says that the welcomed stream ended.
+	Lost()
+	// Unreachable says that every endpoint has failed once more.
+	Unreachable()
+	// Fenced says that a newer process has the name. Nothing follows.
+	Fenced(error)
+}
+
+// Options say who attaches, and where.
+type Options struct {
+	*settings.Settings
+	SDK string
+	// ClusterID and LastEndpoint come from the last good values.
+	ClusterID, LastEndpoint string
+}
+
+// Status is the state of the connection.
+type Status struct {
+	Live bool
+	// Of the last welcome.
+	Endpoint, Member, ClusterID string
+	StoreEpoch                  uint64
+	// Err is the last failure while the session is not live.
+	Err error
+	// Ended is set when the session is fenced or has left.
+	Ended error
+	// Refusal is set when a keeper refused a process that has never joined, for a reason that does not pass.
+	Refusal error
+	// Unreachable says that every endpoint has failed since the last welcome.
+	Unreachable bool
+}
+
+// Session is the process's attachment to the keepers.
+type Session struct {
+	options      Options
+	log          *slog.Logger
+	handler      Handler
+	ctx          context.Context
+	end          context.CancelCauseFunc
+	done         chan struct{}
+	inFlight     *semaphore.Weighted
+	tokenWarning sync.Once
+
+	// Only the connecting goroutine uses these.
+	id, attempt uint64
+	secret      []byte
+	hadSession  bool
+	stayAway    time.Duration
+	broken      string           // the endpoint whose stream ended last
+	failures    map[string]error // of this round
+	timedOut    bool             // an endpoint of this round did not answer
+
+	mu       sync.Mutex
+	status   Status
+	changed  work.Signal
+	live     *Stream
+	leaving  bool
+	learned  []string
+	lease    Lease
+	pulse    pulse
+	exchange exchange
+}
+
+// New returns a session that does nothing until Start.
+func New(options Options, handler Handler) *Session {
+	s := &Session{options: options, log: options.Log, handler: handler, done: make(chan struct{})}
+	s.ctx, s.end = context.WithCancelCause(context.Background())
+	s.inFlight = semaphore.NewWeighted(limits.RequestBytes)
+	s.status.ClusterID, s.status.Endpoint = options.ClusterID, options.LastEndpoint
+	s.pulse.reconnect = limits.ReconnectFirst
+	s.exchange.requests, s.exchange.calls = map[uint64]chan *pb.Reply{}, map[uint64]*openCall{}
+	return s
+}
+
+// Start begins to connect.
+func (s *Session) Start() { go s.run() }
+
+// Status returns the state, and a channel that closes when it changes.
+func (s *Session) Status() (Status, <-chan struct{}) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.status, s.changed.Next()
+}
+
+// Close ends the session with why. With leave it tells the keeper, which then frees the slot and the locks at once.
+func (s *Session) Close(why error, leave bool) {
+	s.mu.Lock()
+	st := s.live
+	s.leaving, s.status.Ended = true, cmp.Or(s.status.Ended, why)
+	s.changed.Fire()
+	s.mu.Unlock()
+	if st != nil && leave {
+		st.Send(leaveFrame("the program left"))
+		work.Sleep(st.ctx, limits.LeaveWait)
+	}
+	s.end(why)
+	<-s.done
+}
+
+func leaveFrame(reason string) *pb.ClientFrame {
+	return &pb.ClientFrame{Kind: &pb.ClientFrame_Leave{Leave: &pb.Leave{Reason: reason}}}
+}
+
+func (s *Session) run() {
+	defer close(s.done)
+	rounds, silentRounds := 0, 0
+	for s.ctx.Err() == nil {
+		lasted, welcomed := s.round(silentRounds)
+		switch {
+		case welcomed && lasted >= limits.StreamSteady:
+			rounds, silentRounds = 0, 0
+		case s.timedOut && !welcomed:
+			rounds, silentRounds = rounds+1, silentRounds+1
+		default:
+			rounds++
+		}
+		if !welcomed && s.ctx.Err() == nil {
+			s.unreachable()
+		}
+		s.pause(rounds)
+	}
+}
+
+// pause waits before the next round. A caller that begins to wait shortens a long wait.
+func (s *Session) pause(rounds int) {
+	if stayAway := s.stayAway; stayAway > 0 {
+		s.stayAway = 0
+		work.Sleep(s.ctx, stayAway)
+		return
+	}
+	s.mu.Lock()
+	first, hurry := s.pulse.reconnect, s.pulse.hurry.Next()
+	s.mu.Unlock()
+	wait := func(limit time.Duration) time.Duration {
+		return work.Jitter(work.Doubled(first, rounds, max(first, limit)))
+	}
+	if !s.isUrgent() {
+		select {
+		case <-time.After(wait(limits.ReconnectMax)):
+			return
+		case <-hurry:
+		case <-s.ctx.Done():
+		}
+	}
+	work.Sleep(s.ctx, wait(limits.ReconnectUrgent))
+}
+
+// round tries each endpoint once, until one welcomes the process. It then returns when that stream has ended.
+func (s *Session) round(silentRounds int) (lasted time.Duration, welcomed bool) {
+	endpoints := s.ordered()
+	s.failures, s.timedOut = map[string]error{}, false
+	limit := limits.WelcomeWait
+	if len(endpoints) == 1 {
+		limit = limits.WelcomeSingle
+	}
+	limit = work.Doubled(limit, silentRounds, limits.WelcomeMax)
+	for len(endpoints) > 0 && s.ctx.Err() == nil {
+		var st *Stream
+		if st, endpoints = s.race(endpoints, limit); st == nil {
+			break
+		}
+		err := s.greet(st, limit)
+		if err == nil {
+			began := clock.Now()
+			s.serve(st)
+			return clock.Now() - began, true
+		}
+		st.close()
+		s.failed(st.endpoint, err)
+		// A keeper that refuses may name others.
+		for _, endpoint := range s.ordered() {
+			if s.failures[endpoint] == nil && !slices.Contains(endpoints, endpoint) {
+				endpoints = append(endpoints, endpoint)
+			}
+		}
+	}
+	return 0, false
+}
+
+// ordered returns all endpoints in random order: the last good one first, unless it just broke.
+func (s *Session) ordered() []string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	all := slices.Concat(s.options.Endpoints, s.learned)
+	rand.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	rank := map[string]int{s.status.Endpoint: -1}
+	rank[s.broken] = 1
+	slices.SortStableFunc(all, func(a, b string) int { return rank[a] - rank[b] })
+	return all
+}
+
+func (s *Session) isConfigured(endpoint string) bool {
+	return slices.Contains(s.options.Endpoints, endpoint)
+}
+
+// learn adds endpoints that a keeper named. The caller holds the mutex.
+func (s *Session) learn(endpoints []string) {
+	for _, endpoint := range endpoints {
+		isNew := !s.isConfigured(endpoint) && !slices.Contains(s.learned, endpoint)
+		if isNew && len(s.learned) < limits.Endpoints && settings.IsEndpoint(endpoint) {
+			s.learned = append(s.learned, endpoint)
+		}
+	}
+}
+
+func (s *Session) hasOthers() bool { return len(s.options.Endpoints)+len(s.learned) > 1 }
+
+// failed notes why an endpoint gave no welcome.
+func (s *Session) failed(endpoint string, err error) {
+	s.failures[endpoint] = err
+	s.timedOut = s.timedOut || errors.Is(err, errNoAnswer)
+	if s.ctx.Err() != nil {
+		return
+	}
+	s.log.Debug("no session with a keeper", "endpoint", endpoint, "error", err)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	// What a keeper said tells more than that another one is down.
+	told := func(err error) bool { return err != nil && fault.Code(err) != fault.Connection }
+	if told(err) || !told(s.status.Err) || len(s.failures) == 1 {
+		s.status.Err = err
+	}
+	switch fault.Code(err) {
+	case fault.BadName, fault.InvalidArgument, fault.Permission, fault.Unauthenticated:
+		if s.lease.Session == 0 {
+			s.status.Refusal = err
+			s.changed.Fire()
+		}
+	}
+}
+
+func (s *Session) unreachable() {
+	allTooOld := true
+	for _, err := range s.failures {
+		allTooOld = allTooOld && fault.Code(err) == fault.Unsupported
+	}
+	s.handler.Unreachable()
+	s.mu.Lock()
+	was := s.status
+	if allTooOld && s.lease.Session == 0 {
+		s.status.Refusal = s.status.Err
+	}
+	s.status.Unreachable = true
+	if !was.Unreachable || allTooOld {
+		s.changed.Fire()
+	}
+	s.mu.Unlock()
+	if !was.Unreachable {
+		s.log.Warn("no keeper accepts this process", "error", was.Err)
+	}
+}

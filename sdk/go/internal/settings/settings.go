@@ -1,0 +1,273 @@
+// Package settings merges a program's options with the KEEPER_* variables, and checks the result.
+package settings
+
+import (
+	"cmp"
+	"crypto/rand"
+	"encoding/base64"
+	"log/slog"
+	"maps"
+	"math"
+	"net"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+)
+
+// Given holds the options of a program. A zero value leaves the choice to the variable.
+type Given struct {
+	Cluster, Role, Instance, Version, Namespace string
+	Labels, Addresses                           map[string]string
+	Endpoints                                   []string
+	TTL, JoinTimeout                            time.Duration
+	TLS                                         bool
+	CAFile, CertFile, KeyFile, ServerName       string
+	Token, TokenFile, StateDir                  string
+	LastGoodKey                                 []byte
+	NoState, NoProfiles, NoEnvironment          bool
+	Log                                         *slog.Logger
+}
+
+// Settings are what a client runs with.
+type Settings struct {
+	Identity    *pb.ProcessIdentity
+	Namespace   string
+	Endpoints   []string
+	TTL         time.Duration
+	JoinTimeout time.Duration // negative: no limit
+	Credentials *Credentials
+	StateDir    string // empty: keep nothing
+	LastGoodKey []byte
+	Profiles    bool
+	Log         *slog.Logger
+	// Release frees a default name for another process.
+	Release func()
+}
+
+type environment func(name string) string
+
+// Resolve returns the settings, or an E_INVALID_ARGUMENT that names the option or variable to correct.
+func Resolve(given Given) (*Settings, error) {
+	env := environment(func(name string) string {
+		if given.NoEnvironment && strings.HasPrefix(name, "KEEPER_") {
+			return ""
+		}
+		return strings.TrimSpace(os.Getenv(name))
+	})
+	s := &Settings{
+		Namespace: cmp.Or(given.Namespace, env("KEEPER_NAMESPACE")),
+		Log:       cmp.Or(given.Log, slog.Default()),
+		Release:   func() {},
+	}
+	for _, step := range []func(Given, environment) error{s.identity, s.endpoints, s.times, s.credentials, s.state} {
+		if err := step(given, env); err != nil {
+			return nil, err
+		}
+	}
+	profiles, err := env.flag("KEEPER_PROFILING", true)
+	if err != nil {
+		return nil, err
+	}
+	s.Profiles = profiles && !given.NoProfiles
+	if s.Identity.Instance == "" {
+		s.Identity.Instance, s.Release = defaultName(s.Namespace, s.Identity)
+	}
+	return s, nil
+}
+
+func (s *Settings) identity(given Given, env environment) (err error) {
+	host, _ := os.Hostname()
+	id := &pb.ProcessIdentity{
+		Cluster:     cmp.Or(given.Cluster, env("KEEPER_CLUSTER")),
+		Role:        cmp.Or(given.Role, env("KEEPER_ROLE")),
+		Instance:    cmp.Or(given.Instance, env("KEEPER_INSTANCE")),
+		Version:     cmp.Or(given.Version, env("KEEPER_VERSION")),
+		Incarnation: rand.Text(),
+		Host:        cmp.Or(strings.ToValidUTF8(host, "?"), "localhost"),
+		Pid:         uint32(os.Getpid()),
+	}
+	s.Identity = id
+	for _, part := range [][2]string{{"Cluster", id.Cluster}, {"Role", id.Role}, {"Instance", cmp.Or(id.Instance, "default")}} {
+		kind, name := strings.ToLower(part[0]), part[1]
+		if name == "" {
+			return fault.Invalid("the %s is missing: set KEEPER_%s, or pass keeper.With%s", kind, strings.ToUpper(kind), part[0])
+		}
+		if !IsName(name) {
+			return fault.Invalid("%s %q: expected 1 to %d bytes without / and control characters", kind, name, limits.NameBytes)
+		}
+	}
+	if !utf8.ValidString(id.Version) || !utf8.ValidString(s.Namespace) {
+		return fault.Invalid("the version or the namespace is not valid UTF-8")
+	}
+	if id.Labels, err = env.pairs("KEEPER_LABELS", given.Labels); err != nil {
+		return err
+	}
+	id.Addresses, err = env.pairs("KEEPER_ADDRESSES", given.Addresses)
+	return err
+}
+
+// IsText reports whether text has 1 to limit bytes of UTF-8, without control characters.
+func IsText(text string, limit int) bool {
+	return text != "" && len(text) <= limit && utf8.ValidString(text) && !strings.ContainsFunc(text, unicode.IsControl)
+}
+
+// IsName reports whether name may be a cluster, a role or an instance.
+func IsName(name string) bool { return IsText(name, limits.NameBytes) && !strings.Contains(name, "/") }
+
+// pairs reads name=value,name=value. Under an agent the program adds to the variable, and otherwise replaces it.
+func (env environment) pairs(variable string, given map[string]string) (map[string]string, error) {
+	pairs := map[string]string{}
+	if given == nil || env("KEEPER_PROCESS") != "" {
+		for _, part := range list(env(variable)) {
+			name, value, found := strings.Cut(part, "=")
+			if name = strings.TrimSpace(name); !found || name == "" {
+				return nil, fault.Invalid("%s: expected name=value, got %q", variable, part)
+			}
+			pairs[name] = strings.TrimSpace(value)
+		}
+	}
+	maps.Copy(pairs, given)
+	for name, value := range pairs {
+		if !utf8.ValidString(name) || !utf8.ValidString(value) {
+			return nil, fault.Invalid("the label or address %q is not valid UTF-8", name)
+		}
+	}
+	return pairs, nil
+}
+
+func list(text string) (parts []string) {
+	for part := range strings.SplitSeq(text, ",") {
+		if part = strings.TrimSpace(part); part != "" {
+			parts = append(parts, part)
+		}
+	}
+	return parts
+}
+
+func (env environment) flag(variable string, unset bool) (bool, error) {
+	switch strings.ToLower(env(variable)) {
+	case "":
+		return unset, nil
+	case "on", "true", "yes", "1":
+		return true, nil
+	case "off", "false", "no", "0":
+		return false, nil
+	}
+	return false, fault.Invalid("%s is %q: expected on or off", variable, env(variable))
+}
+
+func (s *Settings) endpoints(given Given, env environment) error {
+	all := list(cmp.Or(strings.Join(given.Endpoints, ","), env("KEEPER_ENDPOINTS"), "127.0.0.1:7400"))
+	if len(all) == 0 || len(all) > limits.Endpoints {
+		return fault.Invalid("%d endpoints: expected 1 to %d", len(all), limits.Endpoints)
+	}
+	for _, endpoint := range all {
+		if !IsEndpoint(endpoint) {
+			return fault.Invalid("endpoint %q: expected host:port or [v6]:port, without a scheme, and commas between them", endpoint)
+		}
+		if !slices.Contains(s.Endpoints, endpoint) {
+			s.Endpoints = append(s.Endpoints, endpoint)
+		}
+	}
+	return nil
+}
+
+// IsEndpoint reports whether text is host:port.
+func IsEndpoint(text string) bool {
+	host, port, err := net.SplitHostPort(text)
+	number, _ := strconv.ParseUint(port, 10, 32)
+	return err == nil && IsText(host, 255) && !strings.ContainsAny(host, "/ ") && number >= 1 && number <= math.MaxUint16
+}
+
+func (s *Settings) times(given Given, env environment) error {
+	ttl, err := env.millis("KEEPER_TTL_MS", given.TTL)
+	if err != nil {
+		return err
+	}
+	if ttl < 0 && given.TTL < 0 {
+		return fault.Invalid("the TTL is %v: expected %v to %v", ttl, limits.TTLMin, limits.TTLMax)
+	}
+	// Keepers raise or lower a TTL to what they grant.
+	if s.TTL = min(ttl, limits.TTLMax); ttl < 0 {
+		s.TTL = limits.TTLMax
+	}
+	timeout, err := env.millis("KEEPER_JOIN_TIMEOUT_MS", given.JoinTimeout)
+	s.JoinTimeout = cmp.Or(timeout, limits.JoinTimeout)
+	return err
+}
+
+// millis returns the given time, or else the variable's. A negative time stands for no limit.
+func (env environment) millis(variable string, given time.Duration) (time.Duration, error) {
+	if given != 0 || env(variable) == "" {
+		return given, nil
+	}
+	ms, err := strconv.ParseFloat(env(variable), 64)
+	if err != nil || !(ms >= 0) {
+		return 0, fault.Invalid("%s is %q: expected a number of milliseconds", variable, env(variable))
+	}
+	if ms > math.MaxInt32 {
+		return -1, nil
+	}
+	return time.Duration(ms * float64(time.Millisecond)), nil
+}
+
+func (s *Settings) state(given Given, env environment) error {
+	if given.NoState {
+		return nil
+	}
+	if s.StateDir = cmp.Or(given.StateDir, env("KEEPER_STATE_DIR")); s.StateDir == "" {
+		systemd, _, _ := strings.Cut(env("STATE_DIRECTORY"), ":")
+		base := cmp.Or(systemd, env("XDG_STATE_HOME"))
+		if home, err := os.UserHomeDir(); base == "" && err == nil {
+			base = filepath.Join(home, ".local", "state")
+		}
+		if base == "" {
+			s.Log.Warn("no folder for the last good values, so this process needs a keeper to start; set KEEPER_STATE_DIR")
+			return nil
+		}
+		s.StateDir = filepath.Join(base, "keeper")
+	}
+	if absolute, err := filepath.Abs(s.StateDir); err == nil {
+		s.StateDir = absolute
+	}
+	return s.key(given.LastGoodKey, env)
+}
+
+func (s *Settings) key(given []byte, env environment) error {
+	const keyBytes = 32
+	if s.LastGoodKey = given; given != nil {
+		if len(given) != keyBytes {
+			return fault.Invalid("the key of the last good values has %d bytes: expected %d", len(given), keyBytes)
+		}
+		return nil
+	}
+	source, text := "KEEPER_LAST_GOOD_KEY", env("KEEPER_LAST_GOOD_KEY")
+	if path := env("KEEPER_LAST_GOOD_KEY_FILE"); text == "" && path != "" {
+		if info, err := os.Stat(path); err == nil && info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows" {
+			return fault.Invalid("others can read the key file %s: run chmod 600 on it", path)
+		}
+		content, err := readText(path)
+		if err != nil {
+			return fault.Invalid("KEEPER_LAST_GOOD_KEY_FILE: %v", err)
+		}
+		source, text = path, content
+	} else if text == "" {
+		return nil
+	}
+	key, err := base64.RawStdEncoding.DecodeString(strings.TrimRight(text, "="))
+	if err != nil || len(key) != keyBytes {
+		return fault.Invalid("%s: expected %d bytes in base64, as from `openssl rand -base64 32`", source, keyBytes)
+	}
+	s.LastGoodKey = key
+	return nil
+}

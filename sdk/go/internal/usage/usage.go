@@ -1,0 +1,86 @@
+// Package usage measures what the process uses.
+package usage
+
+import (
+	"math"
+	"os"
+	"runtime/metrics"
+	"strconv"
+	"strings"
+	"time"
+
+	"example.com/keeper/internal/pb"
+)
+
+// Meter gives samples. Each covers the time since the one before.
+type Meter struct {
+	at     time.Time
+	cpu    time.Duration
+	counts [2][]uint64
+}
+
+// Sample reads the process. The first one of a Meter only sets the baseline.
+func (m *Meter) Sample() *pb.Sample {
+	read := []metrics.Sample{
+		{Name: "/sched/latencies:seconds"},
+		{Name: "/sched/pauses/total/gc:seconds"},
+		{Name: "/memory/classes/total:bytes"},
+		{Name: "/memory/classes/heap/released:bytes"},
+		{Name: "/cpu/classes/total:cpu-seconds"},
+		{Name: "/cpu/classes/idle:cpu-seconds"},
+	}
+	metrics.Read(read)
+	// The runtime updates its CPU figures only at a collection, and knows no memory outside Go. So the system's come first.
+	now, cpu := time.Now(), processCPU()
+	if cpu == 0 {
+		cpu = time.Duration((read[4].Value.Float64() - read[5].Value.Float64()) * float64(time.Second))
+	}
+	sample := &pb.Sample{RssBytes: resident()}
+	if sample.RssBytes == 0 {
+		sample.RssBytes = read[2].Value.Uint64() - read[3].Value.Uint64()
+	}
+	if elapsed := now.Sub(m.at); elapsed > 0 {
+		sample.Cpu = uint32(math.Round(1000 * max(0, cpu-m.cpu).Seconds() / elapsed.Seconds()))
+	}
+	m.at, m.cpu = now, cpu
+
+	lag, longest := delays(read[0].Value.Float64Histogram(), &m.counts[0])
+	_, pause := delays(read[1].Value.Float64Histogram(), &m.counts[1])
+	sample.LagUs, sample.StallUs = Micros(lag), max(1, Micros(max(longest, pause)))
+	return sample
+}
+
+// Micros converts seconds for the wire.
+func Micros(seconds float64) uint32 { return uint32(min(max(seconds, 0)*1e6, math.MaxUint32)) }
+
+// delays returns the p99 and the greatest of what a histogram has gained since the counts before.
+func delays(histogram *metrics.Float64Histogram, before *[]uint64) (p99, longest float64) {
+	if *before == nil {
+		*before = make([]uint64, len(histogram.Counts))
+	}
+	var total, seen uint64
+	for at, count := range histogram.Counts {
+		total += count - (*before)[at]
+	}
+	for at, count := range histogram.Counts {
+		if gained := count - (*before)[at]; gained > 0 {
+			if longest = max(0, histogram.Buckets[at]); seen*100 < total*99 {
+				p99 = longest
+			}
+			seen += gained
+		}
+	}
+	copy(*before, histogram.Counts)
+	return p99, longest
+}
+
+// resident returns the resident memory, or 0 without /proc.
+func resident() uint64 {
+	data, _ := os.ReadFile("/proc/self/statm")
+	fields := strings.Fields(string(data))
+	if len(fields) < 2 {
+		return 0
+	}
+	pages, _ := strconv.ParseUint(fields[1], 10, 64)
+	return pages * uint64(os.Getpagesize())
+}

@@ -1,0 +1,235 @@
+package keeper
+
+import (
+	"cmp"
+	"sync"
+	"time"
+
+	"example.com/keeper/internal/clock"
+	"example.com/keeper/internal/lastgood"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/session"
+	"example.com/keeper/internal/work"
+)
+
+// life holds what the keepers want of the process, and what it reports. The caller of Run takes the steps: see run.go.
+type life struct {
+	k    *Client
+	runs work.Group
+
+	mu         sync.Mutex
+	changed    work.Signal
+	stream     *session.Stream
+	assignment *pb.Assignment
+	policy     lastgood.Policy
+	alone      bool // it started without a keeper
+	holding    bool
+	closing    bool
+	fenced     error
+
+	running, needsSlot bool
+	quitting           bool         // the context of Run has ended
+	current            *Run         // from its start until the process stands by
+	stuck              <-chan error // the result of a function that outlasted its time limits
+
+	state        pb.LifeState
+	reason       string
+	lost         uint64 // the greatest epoch that is over for this process
+	load, errors uint32
+	commands     []*pb.CommandInfo
+	commandsTold bool
+}
+
+// goal is what the process should do now.
+type goal struct {
+	run     bool
+	atOnce  bool // it stops without a drain
+	hasSlot bool
+	slot    Slot
+}
+
+func (l *life) goal() goal {
+	a, r := l.assignment, l.current
+	if r != nil && r.slot.hold != nil && r.slot.Err() != nil {
+		l.lost = max(l.lost, r.slot.Epoch)
+		return goal{atOnce: true}
+	}
+	switch {
+	case a.GetStopped():
+		return goal{atOnce: a.AtOnce}
+	case l.isEnding():
+		return goal{}
+	case a == nil:
+		return goal{run: l.alone && !l.needsSlot && !l.policy.HasSlots}
+	case !a.HasSlots && !l.needsSlot:
+		return goal{run: true}
+	case a.Epoch <= l.lost:
+		return goal{}
+	case !l.isRunning(a.Epoch) && !a.KeepWhenCutOff && clock.Now() >= l.slotEnds(l.k.session.Lease()):
+		return goal{}
+	}
+	return goal{run: true, hasSlot: true, slot: Slot{Number: int(a.Slot), Of: int(a.Slots), Epoch: a.Epoch}}
+}
+
+func (l *life) isEnding() bool { return l.quitting || l.closing || l.fenced != nil }
+
+func (l *life) isRunning(epoch uint64) bool { return l.current != nil && l.current.slot.Epoch == epoch }
+
+func (l *life) timeLimits() (start, drain, stop time.Duration) {
+	p := l.policy
+	return cmp.Or(clock.Millis(p.StartMs), limits.Start), cmp.Or(clock.Millis(p.DrainMs), limits.Drain),
+		cmp.Or(clock.Millis(p.StopMs), limits.Stop)
+}
+
+func (l *life) slotEnds(lease session.Lease) clock.Time {
+	_, _, stop := l.timeLimits()
+	return lease.SlotEnds(stop, l.policy.KeepWhenCutOff)
+}
+
+// enter reports a new state.
+func (l *life) enter(state pb.LifeState, reason string) {
+	l.state, l.reason = state, reason
+	l.refuseSlot()
+	l.report()
+}
+
+func (l *life) report() {
+	report := &pb.Life{
+		State: l.state, Epoch: l.lost, Reason: l.reason, NeedsSlot: l.needsSlot,
+		Load: l.load, Errors: l.errors, SameCommands: l.commandsTold,
+	}
+	if l.current != nil {
+		report.Epoch = l.current.slot.Epoch
+	}
+	if !l.commandsTold {
+		report.Commands, l.commandsTold = l.commands, true
+	}
+	l.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Life{Life: report}})
+}
+
+// refuseSlot gives up an assigned slot that the process will not start, and reports whether there was one.
+func (l *life) refuseSlot() bool {
+	a := l.assignment
+	if a.GetEpoch() <= l.lost || l.isRunning(a.Epoch) || l.running && !a.Stopped && !l.isEnding() {
+		return false
+	}
+	l.lost = a.Epoch
+	return true
+}
+
+// update passes a change of the lease, the policy or the goal on.
+func (l *life) update() {
+	if r := l.current; r != nil && r.slot.hold != nil {
+		lease := l.k.session.Lease()
+		r.slot.hold.extend(l.slotEnds(lease), l.policy.KeepWhenCutOff)
+		r.stopHold.extend(lease.StopEnds(), l.policy.KeepWhenCutOff)
+	}
+	if holding := l.running && (l.needsSlot || l.policy.HasSlots); holding && !l.holding {
+		l.holding = true
+		l.k.session.Holding(+1)
+	} else if !holding && l.holding {
+		l.holding = false
+		l.k.session.Holding(-1)
+	}
+	l.changed.Fire()
+}
+
+// loseSlot ends the held slot, if there is one.
+func (l *life) loseSlot(why string, cause error, stopToo bool) {
+	if r := l.current; r != nil && r.slot.hold != nil {
+		l.lost = max(l.lost, r.slot.Epoch)
+		if r.slot.hold.end(why, cause); stopToo {
+			r.stopHold.end(why, cause)
+		}
+	}
+}
+
+func (l *life) welcome(stream *session.Stream, resumed bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !resumed && !l.policy.KeepWhenCutOff {
+		l.lost = max(l.lost, l.assignment.GetEpoch())
+		l.loseSlot("its session has ended", nil, true)
+	}
+	l.stream, l.commandsTold = stream, false
+	l.report()
+	l.update()
+}
+
+func (l *life) assign(a *pb.Assignment) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	policy := lastgood.Policy{
+		HasSlots: a.HasSlots, KeepWhenCutOff: a.KeepWhenCutOff, StartMs: a.StartMs, DrainMs: a.DrainMs, StopMs: a.StopMs,
+	}
+	if policy != l.policy {
+		// A process that forgot its role's slots would start alone, so this is written at once.
+		l.k.store.Change(0, func(state *lastgood.State) { state.Policy = policy })
+	}
+	wasUnwarned := l.assignment == nil || l.policy.HasSlots
+	l.assignment, l.policy = a, policy
+	if wasUnwarned {
+		l.explainStandby()
+	}
+	if !l.isRunning(a.Epoch) {
+		l.loseSlot("the keepers took it back", nil, !a.KeepWhenCutOff)
+	}
+	if l.refuseSlot() {
+		l.report()
+	}
+	l.update()
+}
+
+// explainStandby logs the cases in which a process waits for a slot that nobody is going to give.
+func (l *life) explainStandby() {
+	switch {
+	case !l.running:
+	case l.assignment == nil && l.alone && (l.needsSlot || l.policy.HasSlots):
+		l.k.log.Warn("standing by: this process needs a slot, and no keeper is in reach")
+	case l.assignment != nil && l.needsSlot && !l.policy.HasSlots:
+		l.k.log.Warn("standing by: RunSlot needs `slots` in the role's file", "file", "_keeper/roles/"+l.k.Self().Role+".yaml")
+	}
+}
+
+func (l *life) confirmed() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.update()
+}
+
+func (l *life) startAlone() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.alone = true
+}
+
+// end makes Run return: with the error of a fenced process, or with nil for Close.
+func (l *life) end(fenced error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if fenced != nil {
+		l.fenced = fenced
+		l.loseSlot("a newer process has this name", fenced, false)
+	} else {
+		l.closing = true
+	}
+	l.changed.Fire()
+}
+
+func (l *life) setCommands(commands []*pb.CommandInfo) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.commands, l.commandsTold = commands, false
+	l.report()
+}
+
+// setShare reports a new load or share of errors. field points into l.
+func (l *life) setShare(field *uint32, steps uint32) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if *field != steps {
+		*field = steps
+		l.report()
+	}
+}

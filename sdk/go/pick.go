@@ -1,0 +1,268 @@
+package keeper
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strings"
+
+	"example.com/keeper/internal/hash"
+	"example.com/keeper/internal/lastgood"
+	"example.com/keeper/internal/pb"
+)
+
+// State is what a process does for its role.
+type State string
+
+// The states of a process. Only active ones are picked.
+const (
+	Joined   State = "joined"
+	Standby  State = "standby"
+	Starting State = "starting"
+	Active   State = "active"
+	Draining State = "draining"
+	Stopping State = "stopping"
+)
+
+// String returns the state's name.
+func (s State) String() string { return string(s) }
+
+func stateOf(state pb.LifeState) State {
+	if states := [...]State{Joined, Standby, Starting, Active, Draining, Stopping}; state >= 0 && int(state) < len(states) {
+		return states[state]
+	}
+	return Joined
+}
+
+// Instance is a process of a role, as others see it. Treat its maps as read-only.
+type Instance struct {
+	Name string
+	// Role is cluster/role.
+	Role  string
+	State State
+	// Away says that its connection has closed, or that it is unhealthy.
+	Away              bool
+	Labels, Addresses map[string]string
+	// Load runs from 0 to 1, in steps of 0.05.
+	Load float64
+	// Slot is the token of its slot. Its Epoch is 0 if it has none.
+	Slot Token
+}
+
+// has reports whether the instance has all the labels.
+func (i *Instance) has(labels map[string]string) bool {
+	cluster, role, _ := strings.Cut(i.Role, "/")
+	for name, wanted := range labels {
+		value, found := i.Labels[name]
+		switch name {
+		case "instance":
+			value, found = i.Name, true
+		case "cluster":
+			value, found = cluster, true
+		case "role":
+			if value, found = i.Role, true; wanted == role {
+				continue
+			}
+		}
+		if !found || value != wanted {
+			return false
+		}
+	}
+	return true
+}
+
+// SlotOf returns the slot of a key, from 0 to slots-1. All SDKs compute the same. It returns 0 if slots is below 1.
+func SlotOf(key string, slots int) int {
+	return hash.Slot(key, uint32(min(max(int64(slots), 0), math.MaxUint32)))
+}
+
+// Question is what a caller asks of a choice among instances.
+type Question struct {
+	// Key counts if HasKey is set. The empty key is a key.
+	Key    string
+	HasKey bool
+	// Count is how many instances the caller wants; 0 means all.
+	Count int
+	// Instances with the labels Near come first. Those with the labels Except are left out.
+	Near, Except map[string]string
+}
+
+// PickOption adds to a [Question].
+type PickOption func(*Question)
+
+// ByKey makes the same key give the same instances.
+func ByKey(key string) PickOption { return func(q *Question) { q.Key, q.HasKey = key, true } }
+
+// Near prefers the instances that have all these labels. The names instance, role and cluster count as labels.
+func Near(labels map[string]string) PickOption { return func(q *Question) { q.Near = labels } }
+
+// Except leaves out the instances that have all these labels. Without a label it leaves out none.
+func Except(labels map[string]string) PickOption { return func(q *Question) { q.Except = labels } }
+
+func questionOf(count int, options []PickOption) Question {
+	q := Question{Count: count}
+	for _, option := range options {
+		option(&q)
+	}
+	return q
+}
+
+// view is a role at one moment. It never changes.
+type view struct {
+	all       []Instance // by name
+	choosable []candidate
+	holders   map[int]*Instance
+	slots     int
+	replaced  chan struct{}
+}
+
+type candidate struct {
+	*Instance
+	hash uint32
+}
+
+func (c candidate) score(key uint32) uint32 { return hash.Mix(key ^ c.hash) }
+
+func newView(role string, list *lastgood.List) *view {
+	v := &view{all: make([]Instance, len(list.Peers)), slots: int(list.Slots), replaced: make(chan struct{})}
+	active, present := 0, 0
+	for at, peer := range list.Peers {
+		one := Instance{
+			Name: peer.Name, Role: role, State: stateOf(pb.LifeState(peer.State)), Away: peer.Away,
+			Labels: peer.Labels, Addresses: peer.Addresses, Load: float64(max(peer.Load, 1)-1) / loadSteps,
+		}
+		if peer.Epoch != 0 {
+			one.Slot = Token{int(peer.Slot), peer.Epoch}
+		}
+		if v.all[at] = one; one.State == Active {
+			if active++; !one.Away {
+				present++
+			}
+		}
+	}
+	slices.SortFunc(v.all, func(a, b Instance) int { return hash.Compare(a.Name, b.Name) })
+	// When most instances seem to be away, the fault is more likely the keepers' than theirs.
+	takesAway := 2*present < active
+	v.holders = map[int]*Instance{}
+	for at := range v.all {
+		one := &v.all[at]
+		if one.State != Active || one.Away && !takesAway {
+			continue
+		}
+		v.choosable = append(v.choosable, candidate{one, hash.Text(one.Name)})
+		if other := v.holders[one.Slot.Number]; one.Slot.Epoch != 0 && (other == nil || one.Slot.Epoch > other.Slot.Epoch) {
+			v.holders[one.Slot.Number] = one
+		}
+	}
+	return v
+}
+
+func (v *view) pick(key string) (best *Instance) {
+	if v.slots > 0 {
+		return v.holders[SlotOf(key, v.slots)]
+	}
+	hashed, highest := hash.Text(key), uint32(0)
+	for _, one := range v.choosable {
+		if score := one.score(hashed); best == nil || score > highest {
+			best, highest = one.Instance, score
+		}
+	}
+	return best
+}
+
+func (v *view) pickAny() *Instance {
+	n := len(v.choosable)
+	if n == 0 {
+		return nil
+	}
+	first, second := v.choosable[rand.IntN(n)], v.choosable[rand.IntN(n)]
+	if second.Load < first.Load {
+		return second.Instance
+	}
+	return first.Instance
+}
+
+func (v *view) pickMany(q Question) []Instance {
+	isWanted := func(one *Instance) bool { return len(q.Except) == 0 || !one.has(q.Except) }
+	s := scatter{count: q.Count, shared: map[place]int{}}
+	var holder *Instance
+	if q.HasKey && v.slots > 0 && q.Count > 0 {
+		if holder = v.pick(q.Key); holder == nil && q.Count == 1 {
+			return nil
+		} else if holder != nil && isWanted(holder) {
+			s.over([]*Instance{holder})
+		}
+	}
+	ranked, hashed := slices.Clone(v.choosable), hash.Text(q.Key)
+	slices.SortStableFunc(ranked, func(a, b candidate) int {
+		if q.HasKey {
+			return cmp.Compare(b.score(hashed), a.score(hashed))
+		}
+		return cmp.Compare(a.Load, b.Load)
+	})
+	var near, far []*Instance
+	for _, one := range ranked {
+		switch {
+		case one.Instance == holder || !isWanted(one.Instance):
+		case one.has(q.Near):
+			near = append(near, one.Instance)
+		default:
+			far = append(far, one.Instance)
+		}
+	}
+	s.over(near)
+	s.over(far)
+	return s.chosen
+}
+
+// place is something that instances may share: a zone, a host or a port.
+type place struct{ kind, name string }
+
+func placesOf(one *Instance) (places []place) {
+	if zone, has := one.Labels["zone"]; has {
+		places = append(places, place{"zone", zone})
+	}
+	if len(one.Addresses) > 0 {
+		address := one.Addresses[slices.MinFunc(slices.Collect(maps.Keys(one.Addresses)), hash.Compare)]
+		if at := strings.LastIndexByte(address, ':'); at >= 0 {
+			places = append(places, place{"host", address[:at]}, place{"port", address[at+1:]})
+		}
+	}
+	return places
+}
+
+// scatter chooses instances that share as little as they can.
+type scatter struct {
+	count  int
+	chosen []Instance
+	shared map[place]int
+}
+
+func (s *scatter) over(ranked []*Instance) {
+	if len(s.chosen) >= s.count {
+		return
+	}
+	places := make([][]place, len(ranked))
+	for at, one := range ranked {
+		places[at] = placesOf(one)
+	}
+	for len(ranked) > 0 && len(s.chosen) < s.count {
+		best, least := 0, math.MaxInt
+		for at := 0; at < len(ranked) && least > 0; at++ {
+			shares := 0
+			for _, one := range places[at] {
+				shares += s.shared[one]
+			}
+			if shares < least {
+				best, least = at, shares
+			}
+		}
+		s.chosen = append(s.chosen, *ranked[best])
+		for _, one := range places[best] {
+			s.shared[one]++
+		}
+		ranked, places = slices.Delete(ranked, best, best+1), slices.Delete(places, best, best+1)
+	}
+}

@@ -1,0 +1,393 @@
+package keeper
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/work"
+)
+
+// Run takes part in the process's role. It calls fn whenever the process shall be active, and again after each stop:
+//
+//	starting  until fn calls [Run.Ready]
+//	active    until the channel of Ready closes
+//	draining  until fn returns
+//	stopping  once the context of fn has ended, until fn returns
+//
+// The context of fn ends when a slot is lost, when a time limit of the role passes, when the process is stopped at once or
+// while it starts, and after fn has returned. [context.Cause] says which. A new call waits until the last one has returned.
+//
+// If fn fails unasked, Run reports why, and calls it again after 1 s, 2 s, up to 30 s. If it returns nil unasked, its work
+// is done, and Run returns nil.
+//
+// Cancelling ctx begins the drain, and so does [Client.Close]. Run then returns nil, or the error of that drain, or
+// [ErrTimeout] if fn outlasts its time limits. A fenced process gets [ErrFenced]. A client has one Run at a time.
+func (k *Client) Run(ctx context.Context, fn func(ctx context.Context, run *Run) error) error {
+	return k.life.run(ctx, false, fn)
+}
+
+// RunSlot is [Client.Run] for work that needs a slot of the role. It never calls fn without one, and so never without keepers.
+// The slot is given back when fn has returned. When the number of slots changes, fn drains and is called with a new slot.
+func (k *Client) RunSlot(ctx context.Context, fn func(ctx context.Context, run *Run, slot Slot) error) error {
+	return k.life.run(ctx, true, func(ctx context.Context, run *Run) error { return fn(ctx, run, run.slot) })
+}
+
+// Slot returns the slot that the process holds now, from the start of a run to its end.
+func (k *Client) Slot() (Slot, bool) {
+	l := &k.life
+	l.mu.Lock()
+	r := l.current
+	l.mu.Unlock()
+	if r == nil || r.slot.Err() != nil {
+		return Slot{}, false
+	}
+	return r.slot, true
+}
+
+// Run is one call of the function of [Client.Run].
+type Run struct {
+	ctx, stopCtx       context.Context
+	cancel, cancelStop context.CancelCauseFunc
+	slot               Slot
+	stopHold           *hold // the time to stop in a slot
+
+	ready, drain chan struct{}
+	markReady    func()
+	beginDrain   func()
+	progress     progress
+
+	returned <-chan error // nil once the function has returned
+	err      error
+}
+
+// Ready makes the process active, so that others pick it. The channel closes when it is time to drain, or when the context
+// of the function has ended. Before a drain, others have stopped picking the process.
+func (r *Run) Ready() <-chan struct{} {
+	r.markReady()
+	return r.drain
+}
+
+// Progress begins the time limit of the start, the drain or the stop anew, each time that share grows within that step.
+// A share below 0 or above 1 counts as 0 or 1.
+func (r *Run) Progress(share float64) { r.progress.advance(share) }
+
+// StopContext returns a context for cleaning up after the function's own has ended. It ends when the time to stop is over.
+// In a slot that is before a successor can start, so all work must then end at once.
+func (r *Run) StopContext() context.Context {
+	if r.stopHold != nil {
+		return heldContext{r.stopCtx, r.stopHold}
+	}
+	return r.stopCtx
+}
+
+// progress tells a time limit when a share has grown.
+type progress struct {
+	mu    sync.Mutex
+	share float64
+	grown work.Signal
+}
+
+func (p *progress) advance(share float64) (grew bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if share = min(share, 1); share > p.share {
+		p.share = share
+		p.grown.Fire()
+		return true
+	}
+	return false
+}
+
+func (p *progress) next() <-chan struct{} {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.grown.Next()
+}
+
+func (p *progress) reset() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.share = 0
+}
+
+// run is the loop of Run. It holds the mutex except while it waits.
+func (l *life) run(ctx context.Context, needsSlot bool, fn func(context.Context, *Run) error) error {
+	if err := l.begin(needsSlot); err != nil {
+		return err
+	}
+	defer l.runs.Add(-1)
+	l.k.commands.admit(true)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	isOver := false
+	defer context.AfterFunc(ctx, func() {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.quitting = !isOver
+		l.changed.Fire()
+	})()
+	defer func() {
+		// A process that stood by would be given slots.
+		isOver, l.running, l.needsSlot, l.quitting = true, false, false, false
+		l.enter(pb.LifeState_LIFE_STATE_JOINED, "")
+		l.update()
+	}()
+	l.quitting = ctx.Err() != nil
+
+	var retry <-chan time.Time
+	for failures := 0; !l.isEnding(); {
+		g := l.goal()
+		if !g.run || retry != nil || l.stuck != nil {
+			retry = l.standBy(g, retry)
+			continue
+		}
+		began := time.Now()
+		asked, err := l.runOnce(ctx, g, fn)
+		if l.fenced == nil && (l.isEnding() || !asked && err == nil) {
+			return err
+		}
+		if asked || time.Since(began) > limits.RestartMax+limits.Start {
+			failures = 0
+		}
+		reason := ""
+		if !asked && err != nil {
+			reason, retry = fault.ReasonOf(err), time.After(work.Doubled(limits.RestartFirst, failures, limits.RestartMax))
+			failures++
+		} else if l.stuck != nil {
+			reason = "its last run has not returned"
+		}
+		l.enter(pb.LifeState_LIFE_STATE_STANDBY, reason)
+	}
+	return l.fenced
+}
+
+func (l *life) begin(needsSlot bool) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	switch {
+	case l.fenced != nil:
+		return l.fenced
+	case l.closing:
+		return ErrClosed
+	case l.running:
+		return fault.Invalid("a client has one Run or RunSlot at a time")
+	}
+	l.running, l.needsSlot = true, needsSlot
+	l.runs.Add(+1)
+	l.enter(pb.LifeState_LIFE_STATE_STANDBY, "")
+	l.explainStandby()
+	l.update()
+	return nil
+}
+
+// standBy waits for a change. It returns retry, or nil when that has fired.
+func (l *life) standBy(g goal, retry <-chan time.Time) <-chan time.Time {
+	changed, stuck := l.changed.Next(), l.stuck
+	if stuck != nil && g.hasSlot && retry == nil {
+		// It cannot start, so it must not keep the slot. The wait bounds how often the keepers offer it again.
+		l.lost = g.slot.Epoch
+		l.mu.Unlock()
+		select {
+		case <-stuck:
+			stuck = nil
+		case <-time.After(limits.RestartFirst):
+		}
+		l.mu.Lock()
+		l.stuck = stuck
+		l.report()
+		return nil
+	}
+	l.mu.Unlock()
+	select {
+	case <-changed:
+	case <-retry:
+		retry = nil
+	case <-stuck:
+		stuck = nil
+	}
+	l.mu.Lock()
+	l.stuck = stuck
+	return retry
+}
+
+var errStopped = fmt.Errorf("the process was stopped: %w", context.Canceled)
+
+// runOnce takes one call of fn through its steps. asked says that the keepers or the program ended it.
+func (l *life) runOnce(ctx context.Context, g goal, fn func(context.Context, *Run) error) (asked bool, err error) {
+	r := l.start(ctx, g, fn)
+	isUnwanted := func(g goal) bool { return !g.run || g.slot.Epoch != r.slot.Epoch }
+	startLimit, _, _ := l.timeLimits()
+	var late error
+	switch l.step(r, r.ready, startLimit, isUnwanted) {
+	case reached:
+		l.enter(pb.LifeState_LIFE_STATE_ACTIVE, "")
+		if asked = l.step(r, nil, 0, isUnwanted) == interrupted; asked {
+			late = l.drain(r)
+		}
+	case interrupted:
+		asked = true
+	case expired:
+		late = noProgress(startLimit)
+	}
+	asked = asked || late == nil && r.slot.hold != nil && r.slot.Err() != nil
+	if late != nil {
+		r.cancel(late)
+	}
+	ended := context.Cause(r.ctx)
+	if r.returned != nil {
+		r.cancel(errStopped)
+		ended = context.Cause(r.ctx)
+		late = errors.Join(late, l.stop(r))
+	}
+	l.finish(r)
+
+	// A function that passes on the end of its context has not failed.
+	if err = r.err; ended != nil && (errors.Is(err, context.Canceled) || errors.Is(err, ended)) {
+		err = nil
+	}
+	if late != nil {
+		err = late
+	}
+	if err != nil {
+		logFailure(l.k.log, "the run failed", err)
+	}
+	return asked, err
+}
+
+func noProgress(limit time.Duration) error {
+	return fault.New(fault.Timeout, "no progress for %d ms", limit.Milliseconds())
+}
+
+func (l *life) start(ctx context.Context, g goal, fn func(context.Context, *Run) error) *Run {
+	r := &Run{slot: g.slot, ready: make(chan struct{}), drain: make(chan struct{})}
+	r.ctx, r.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
+	r.stopCtx, r.cancelStop = context.WithCancelCause(context.WithoutCancel(ctx))
+	r.markReady, r.beginDrain = sync.OnceFunc(func() { close(r.ready) }), sync.OnceFunc(func() { close(r.drain) })
+	cancel := r.cancel
+	r.cancel = func(cause error) {
+		cancel(cause)
+		r.beginDrain()
+	}
+	inner := r.ctx
+	if g.hasSlot {
+		what := fmt.Sprint("slot ", g.slot.Number)
+		r.slot.hold = newHold(what, fault.SlotLost, g.slot.Token(), r.cancel)
+		r.stopHold = newHold(what, fault.SlotLost, g.slot.Token(), r.cancelStop)
+		inner = heldContext{inner, r.slot.hold}
+	}
+	l.current = r
+	l.update()
+	l.enter(pb.LifeState_LIFE_STATE_STARTING, "")
+	r.returned = work.Start(func() error { return fn(inner, r) })
+	return r
+}
+
+// drain hides the process from others, and lets the function drain. It returns an error if the time limit passes.
+func (l *life) drain(r *Run) error {
+	isCutShort := func(g goal) bool { return g.atOnce }
+	if isCutShort(l.goal()) {
+		return nil
+	}
+	l.enter(pb.LifeState_LIFE_STATE_DRAINING, "")
+	if l.stream != nil && l.stream.Context().Err() == nil {
+		hidden, cancel := context.WithTimeout(l.stream.Context(), limits.Hidden)
+		defer cancel()
+		l.k.group.Go(func() {
+			defer cancel()
+			// Without an answer the drain begins all the same.
+			_, _ = l.k.session.Ask(hidden, &pb.Call{Request: &pb.Call_LifeHidden{LifeHidden: &pb.LifeHidden{}}})
+		})
+		if l.step(r, hidden.Done(), 0, isCutShort) != reached {
+			return nil
+		}
+	}
+	r.progress.reset()
+	r.beginDrain()
+	if _, limit, _ := l.timeLimits(); l.step(r, nil, limit, isCutShort) == expired {
+		return noProgress(limit)
+	}
+	return nil
+}
+
+// stop waits for a function whose context has ended. It returns an error if the time limit passes.
+func (l *life) stop(r *Run) error {
+	r.progress.reset()
+	l.enter(pb.LifeState_LIFE_STATE_STOPPING, "")
+	_, _, limit := l.timeLimits()
+	var late error
+	switch l.step(r, r.stopCtx.Done(), limit, nil) {
+	case returned:
+		return nil
+	case expired:
+		late = noProgress(limit)
+		r.cancelStop(late)
+	}
+	// The function may still work, so the slot goes to nobody else for one more TTL.
+	if r.slot.hold != nil {
+		grace, cancel := context.WithTimeout(context.Background(), l.k.session.Lease().TTL)
+		defer cancel()
+		l.step(r, grace.Done(), 0, nil)
+	}
+	if r.returned != nil && late == nil {
+		return fault.New(fault.Timeout, "the function has not returned since its slot was lost")
+	}
+	return late
+}
+
+// finish ends all that a run had. The next report gives its slot back.
+func (l *life) finish(r *Run) {
+	r.cancel(context.Canceled)
+	r.cancelStop(context.Canceled)
+	l.loseSlot("its run has ended", nil, true)
+	l.current, l.stuck = nil, r.returned
+}
+
+type outcome int
+
+const (
+	reached     outcome = iota // the end of the step
+	returned                   // the function has returned
+	interrupted                // the goal has changed
+	expired                    // the time limit has passed
+)
+
+// step waits until end closes, or something else ends the step. A limit of 0 is none, and so is an interrupts of nil.
+func (l *life) step(r *Run, end <-chan struct{}, limit time.Duration, interrupts func(goal) bool) outcome {
+	var timeout <-chan time.Time
+	var slotEnded <-chan struct{}
+	if limit > 0 {
+		timeout = time.After(limit)
+	}
+	if r.slot.hold != nil && interrupts != nil {
+		slotEnded = r.slot.hold.ended
+	}
+	for grown := r.progress.next(); interrupts == nil || !interrupts(l.goal()); {
+		changed, result := l.changed.Next(), outcome(-1)
+		l.mu.Unlock()
+		select {
+		case <-end:
+			result = reached
+		case r.err = <-r.returned:
+			r.returned, result = nil, returned
+		case <-timeout:
+			result = expired
+		case <-grown:
+			if grown = r.progress.next(); limit > 0 {
+				timeout = time.After(limit)
+			}
+		case <-changed:
+		case <-slotEnded:
+		}
+		l.mu.Lock()
+		if result >= 0 {
+			return result
+		}
+	}
+	return interrupted
+}

@@ -1,0 +1,253 @@
+package keeper
+
+import (
+	"cmp"
+	"errors"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+	"example.com/keeper/internal/session"
+	"example.com/keeper/internal/usage"
+	"example.com/keeper/internal/work"
+)
+
+// The steps in which the wire has the shares from 0 to 1.
+const (
+	loadSteps  = 20
+	errorSteps = 10_000
+)
+
+// ReportLoad has read called once a second for how full the process is, from 0 to 1. [Peers.PickAny] prefers the less loaded.
+// A later call replaces read, and nil ends the reports.
+func (k *Client) ReportLoad(read func() float64) { k.telemetry.follow(0, "load", read) }
+
+// ReportErrors has read called once a second for the share of the process's work that fails, from 0 to 1.
+// Rollouts and `keeper status` use it. A later call replaces read, and nil ends the reports.
+func (k *Client) ReportErrors(read func() float64) { k.telemetry.follow(1, "errors", read) }
+
+// Gauge adds a metric to the samples, which go to the keepers every 10 s. A process has up to 16 metrics.
+// A reader that panics, takes more than 1 s or gives no finite number is left out of that sample. The error is also logged.
+func (k *Client) Gauge(name string, read func() float64) (remove func(), err error) {
+	return k.registered(k.telemetry.add(name, func() *pb.MetricReading { return gauge(read()) }))
+}
+
+// Counter is [Client.Gauge] for a total that only grows. The keepers show its growth a second.
+func (k *Client) Counter(name string, read func() float64) (remove func(), err error) {
+	var before float64
+	var then time.Time
+	return k.registered(k.telemetry.add(name, func() *pb.MetricReading {
+		total, now := read(), time.Now()
+		if !isFinite(total) {
+			return nil
+		}
+		rate, isFirst := growth(before, total)/now.Sub(then).Seconds(), then.IsZero()
+		if before, then = total, now; isFirst || !isFinite(rate) {
+			return nil
+		}
+		return &pb.MetricReading{Kind: &pb.MetricReading_Rate{Rate: rate}}
+	}))
+}
+
+// Bucket is a bucket of a histogram, as Prometheus has it.
+type Bucket struct {
+	// UpperBound is +Inf for the bucket that counts all observations.
+	UpperBound float64
+	// Count is the number of observations up to UpperBound since the program began.
+	Count uint64
+}
+
+// Histogram is [Client.Gauge] for up to 256 cumulative buckets. The keepers show the p99 of what each sample adds.
+func (k *Client) Histogram(name string, read func() []Bucket) (remove func(), err error) {
+	var before []Bucket
+	return k.registered(k.telemetry.add(name, func() *pb.MetricReading {
+		buckets := slices.Clone(read())
+		if len(buckets) == 0 || len(buckets) > limits.Buckets {
+			return nil
+		}
+		slices.SortFunc(buckets, func(a, b Bucket) int { return cmp.Compare(a.UpperBound, b.UpperBound) })
+		earlier := before
+		if before = buckets; !slices.EqualFunc(earlier, buckets, func(a, b Bucket) bool { return a.UpperBound == b.UpperBound }) {
+			return nil
+		}
+		return &pb.MetricReading{Kind: &pb.MetricReading_Histogram{Histogram: gained(earlier, buckets)}}
+	}))
+}
+
+// gained returns what each bucket alone has gained. A histogram that went back counts from 0.
+func gained(earlier, buckets []Bucket) *pb.Histogram {
+	last := len(buckets) - 1
+	if buckets[last].Count < earlier[last].Count {
+		earlier = make([]Bucket, len(buckets))
+	}
+	histogram, below := new(pb.Histogram), 0.0
+	for at, bucket := range buckets {
+		upTo := max(below, float64(bucket.Count)-float64(earlier[at].Count))
+		histogram.Buckets = append(histogram.Buckets, &pb.HistogramBucket{UpperBound: bucket.UpperBound, Count: upTo - below})
+		below = upTo
+	}
+	if !math.IsInf(buckets[last].UpperBound, +1) {
+		histogram.Buckets = append(histogram.Buckets, &pb.HistogramBucket{UpperBound: math.Inf(+1)})
+	}
+	return histogram
+}
+
+func growth(before, total float64) float64 {
+	if total < before {
+		return total
+	}
+	return total - before
+}
+
+func isFinite(value float64) bool { return !math.IsNaN(value) && !math.IsInf(value, 0) }
+
+func gauge(value float64) *pb.MetricReading {
+	if !isFinite(value) {
+		return nil
+	}
+	return &pb.MetricReading{Kind: &pb.MetricReading_Value{Value: value}}
+}
+
+type telemetry struct {
+	k *Client
+
+	mu        sync.Mutex
+	metrics   []*metric
+	shares    [2]*metric           // load and errors
+	last      [2]*pb.MetricReading // of those
+	following bool
+	changed   work.Signal
+}
+
+// metric is a reader of the program. A reader that has not returned is not called again.
+type metric struct {
+	name           string
+	read           func() *pb.MetricReading
+	busy, isLogged atomic.Bool
+}
+
+func (t *telemetry) read(m *metric) *pb.MetricReading {
+	if m == nil || m.busy.Swap(true) {
+		return nil
+	}
+	var reading *pb.MetricReading
+	err := work.Within(t.k.ctx, limits.Reader, func() error {
+		defer m.busy.Store(false)
+		reading = m.read()
+		return nil
+	})
+	if err != nil {
+		if !errors.Is(err, ErrClosed) && !m.isLogged.Swap(true) {
+			logFailure(t.k.log, "a metric cannot be read", err, "metric", m.name)
+		}
+		return nil
+	}
+	if reading != nil {
+		reading.Name = m.name
+	}
+	return reading
+}
+
+func (t *telemetry) add(name string, read func() *pb.MetricReading) (remove func(), err error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	switch {
+	case !isWord(name) || name[0] < 'A':
+		return nil, fault.Invalid("metric %.200q: expected a letter or _, then up to 127 letters, digits and characters of _.:-", name)
+	case name == "load" || name == "errors":
+		return nil, fault.Invalid("the metrics load and errors come from ReportLoad and ReportErrors")
+	case slices.ContainsFunc(t.metrics, func(m *metric) bool { return m.name == name }):
+		return nil, fault.Invalid("metric %s exists already", name)
+	case len(t.metrics) >= limits.Metrics:
+		return nil, fault.New(fault.TooMany, "metric %s: a process has at most %d", name, limits.Metrics)
+	}
+	m := &metric{name: name, read: read}
+	t.metrics = append(t.metrics, m)
+	return func() {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.metrics = without(t.metrics, m)
+	}, nil
+}
+
+func (t *telemetry) follow(at int, name string, read func() float64) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.shares[at] = nil; read != nil {
+		t.shares[at] = &metric{name: name, read: func() *pb.MetricReading { return gauge(min(max(read(), 0), 1)) }}
+	}
+	t.changed.Fire()
+	if !t.following {
+		t.following = true
+		t.k.group.Go(t.followShares)
+	}
+}
+
+func (t *telemetry) followShares() {
+	ticker := time.NewTicker(limits.ShareEvery)
+	defer ticker.Stop()
+	steps := func(reading *pb.MetricReading, steps float64) uint32 {
+		if reading == nil {
+			return 0
+		}
+		return 1 + uint32(math.Round(reading.GetValue()*steps))
+	}
+	for l := &t.k.life; t.k.ctx.Err() == nil; {
+		t.mu.Lock()
+		shares, changed := t.shares, t.changed.Next()
+		t.mu.Unlock()
+		load, failing := t.read(shares[0]), t.read(shares[1])
+		t.mu.Lock()
+		t.last = [...]*pb.MetricReading{load, failing}
+		t.mu.Unlock()
+		l.setShare(&l.load, steps(load, loadSteps))
+		l.setShare(&l.errors, steps(failing, errorSteps))
+		select {
+		case <-ticker.C:
+		case <-changed:
+		case <-t.k.ctx.Done():
+		}
+	}
+}
+
+// sample sends samples until the stream ends.
+func (t *telemetry) sample(stream *session.Stream) {
+	var meter usage.Meter
+	meter.Sample()
+	// A random first wait spreads the samples of processes that connect together.
+	for wait := limits.Reader + rand.N(limits.SampleEvery-limits.Reader); ; wait = limits.SampleEvery {
+		due := time.Now().Add(wait)
+		if !work.Sleep(stream.Context(), wait) {
+			return
+		}
+		late := time.Since(due)
+		readings := t.readAll()
+		sample := meter.Sample()
+		sample.Readings, sample.StallUs = readings, max(sample.StallUs, usage.Micros(late.Seconds()))
+		stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Telemetry{Telemetry: &pb.TelemetryBatch{List: []*pb.Sample{sample}}}})
+		t.k.session.Beat()
+	}
+}
+
+func (t *telemetry) readAll() []*pb.MetricReading {
+	t.mu.Lock()
+	metrics, shares := t.metrics, t.last
+	t.mu.Unlock()
+	readings := make([]*pb.MetricReading, len(metrics))
+	var readers sync.WaitGroup
+	for at, m := range metrics {
+		readers.Add(1)
+		go func() {
+			defer readers.Done()
+			readings[at] = t.read(m)
+		}()
+	}
+	readers.Wait()
+	return without(append(readings, shares[:]...), nil)
+}
