@@ -152,12 +152,13 @@ export async function until<T>(
   what: string,
   condition: () => Promise<T | undefined | false> | T | undefined | false,
   timeoutMs = 10_000,
+  pauseMs = 5,
 ): Promise<T> {
   const deadline = performance.now() + timeoutMs
   for (;;) {
     const value = await condition()
     if (value !== undefined && value !== false) return value
     if (performance.now() > deadline) throw new Error(`timed out waiting for ${what}`)
-    await new Promise((resolve) => setTimeout(resolve, 5))
+    await new Promise((resolve) => setTimeout(resolve, pauseMs))
   }
 }

@@ -1,0 +1,149 @@
+/** Cases that need keepers of a special kind: with TLS and an access file, of old releases, with a clock that jumps. */
+
+import { mkdir, mkdtemp, writeFile } from 'node:fs/promises'
+import { hostname } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, test } from 'vitest'
+import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
+import { noCertificates, TestAuthority } from '../harness/certificates.js'
+import { keeperCommand } from '../harness/command-line.js'
+import { KeeperProcess } from '../harness/keeper-process.js'
+import { buildRelease, isInClone, releases } from '../harness/older-keeper.js'
+import { writeTree } from '../harness/tree.js'
+import { casesOn, casesOnOneKeeper, eventually, folder, play } from './cases.js'
+import { sdks } from './sdks.js'
+
+const concurrent = { concurrent: true }
+
+describe('joining', concurrent, () => {
+  const { each, pairs } = casesOnOneKeeper()
+
+  each('one endpoint that answers is enough', async ({ scene, sdk, expect }) => {
+    const [silent, good] = await Promise.all([scene.link(), scene.link()])
+    silent.cut()
+    const endpoints = [await freeAddress(), silent.env.KEEPER_ENDPOINTS, good.env.KEEPER_ENDPOINTS].join(' , ')
+    const room = await scene.join(sdk, 'room/a', { KEEPER_ENDPOINTS: endpoints, KEEPER_VERSION: '1.8.2' })
+    const { instances } = await scene.client.call('cluster', 'Instances', { cluster: scene.cluster })
+    expect(instances).toMatchObject([
+      { identity: { instance: 'a', pid: room.pid, host: hostname(), version: '1.8.2' } },
+    ])
+  })
+
+  each('a process that cannot join says why', async ({ scene, sdk, expect }) => {
+    const refused = (env, code, words) =>
+      expect(scene.join(sdk, 'room/a', env)).rejects.toMatchObject({ code, message: expect.stringContaining(words) })
+    await refused({ KEEPER_ENDPOINTS: await freeAddress(), KEEPER_JOIN_TIMEOUT_MS: '300' }, 'E_CONNECTION', 'no keeper')
+    await refused({ KEEPER_ROLE: '' }, 'E_INVALID_ARGUMENT', 'KEEPER_ROLE')
+    await refused({ KEEPER_ENDPOINTS: 'http://keeper' }, 'E_INVALID_ARGUMENT', 'host:port')
+    await refused({ KEEPER_LABELS: `zone=${'x'.repeat(300)}` }, 'E_BAD_NAME', 'zone')
+  })
+
+  pairs('processes without a name get different ones', async ({ scene, sdk, other, expect }) => {
+    const both = [await scene.join(sdk, 'room/'), await scene.join(other, 'room/')]
+    expect(both.map(({ lines }) => lines[0].self.name)).toEqual([hostname(), `${hostname()}-2`])
+  })
+})
+
+describe.skipIf(noCertificates())('with TLS and an access file', concurrent, () => {
+  let client
+  let keeper
+  let token
+  let trust
+  beforeAll(async () => {
+    const authority = new TestAuthority(folder(), 'own')
+    client = authority.sign('room')
+    const { cert, key } = authority.sign('keeper', 'keeper.example')
+    const dataDir = join(folder(), 'closed')
+    const tls = ['--cert-file', cert, '--key-file', key, '--trusted-ca-file', authority.ca, '--client-cert-auth']
+    keeper = await KeeperProcess.start({ dataDir, extra: ['--closed', ...tls] })
+    trust = { KEEPER_CACERT: authority.ca, KEEPER_TLS_SERVER_NAME: 'keeper.example' }
+    const run = async (args, env = {}) => {
+      const { code, stdout, stderr } = await keeperCommand(args, {
+        KEEPER_ENDPOINTS: keeper.endpoint,
+        ...trust,
+        ...env,
+      })
+      if (code !== 0) throw new Error(stderr)
+      return stdout.trim()
+    }
+    const admin = { KEEPER_TOKEN: await run(['access', 'init', '--data-dir', dataDir]) }
+    token = await run(['token', 'create', 'room'], admin)
+    const lines = [
+      { who: 'token:admin', may: ['all'] },
+      ...['token:room', 'cert:room'].map((who) => ({ who, may: ['join'], as: 'push/room' })),
+    ]
+    await run(['token', 'create', 'admin'], admin)
+    await run(
+      ['apply', await writeTree(join(folder(), 'access'), { '_keeper/access.yaml': JSON.stringify(lines) })],
+      admin,
+    )
+  })
+  afterAll(() => keeper.kill('SIGKILL'))
+  const { each } = casesOn(() => keeper.endpoint)
+  const joinAs = ({ scene, sdk }, name, env) =>
+    scene.join(sdk, `room/${sdk.name}-${name}`, { KEEPER_CLUSTER: 'push', ...trust, ...env })
+
+  each('a certificate, a token or its file lets a process join, and no more', async (given) => {
+    const file = join(folder(), `${given.sdk.name}.token`)
+    await writeFile(file, `${token}\n`)
+    await joinAs(given, 'cert', { KEEPER_CERT: client.cert, KEEPER_KEY: client.key })
+    await joinAs(given, 'file', { KEEPER_TOKEN_FILE: file })
+    const room = await joinAs(given, 'token', { KEEPER_TOKEN: token })
+    await given.expect(room.ask('put', { key: 'k', value: 'v' })).rejects.toMatchObject({ code: 'E_PERMISSION' })
+  })
+
+  each('a wrong proof, role or keeper is refused with its code', async (given) => {
+    const refused = (env, code) =>
+      given.expect(joinAs(given, 'wrong', { KEEPER_TOKEN: token, ...env })).rejects.toMatchObject({ code })
+    const untrusted = { KEEPER_JOIN_TIMEOUT_MS: '3000' }
+    await Promise.all([
+      refused({ KEEPER_TOKEN: 'kpr_wrong' }, 'E_UNAUTHENTICATED'),
+      refused({ KEEPER_ROLE: 'gate' }, 'E_PERMISSION'),
+      refused({ ...untrusted, KEEPER_CACERT: new TestAuthority(folder(), `strangers-${given.sdk.name}`).ca }, 'E_TLS'),
+      refused({ ...untrusted, KEEPER_TLS_SERVER_NAME: 'other.example' }, 'E_TLS'),
+    ])
+  })
+})
+
+for (const release of [releases[0], releases.at(-1)])
+  describe.runIf(isInClone(release))(`with a keeper of ${release.version}`, concurrent, () => {
+    let keeper
+    beforeAll(async () => {
+      const home = join(folder(), release.version)
+      await mkdir(home)
+      const { program } = await buildRelease(release, home)
+      keeper = await KeeperProcess.start({ dataDir: join(home, 'data'), program })
+    })
+    afterAll(() => keeper.kill('SIGKILL'))
+    const { each } = casesOn(() => keeper.endpoint)
+
+    // An SDK that speaks the JSON form too may use it.
+    each('a lock works, or the keeper is named as too old', async ({ scene, sdk, expect }) => {
+      const lock = async () => {
+        const room = await scene.join(sdk, 'room/a')
+        await room.ask('lock', { name: scene.name('lock') })
+        return room.callbacks
+      }
+      const outcome = await lock().catch((error) => error)
+      if (outcome instanceof Error || release.isConfigOnly)
+        expect(outcome).toMatchObject({ code: 'E_UNSUPPORTED', message: expect.stringMatching(/old.*upgrade/is) })
+      else expect(outcome).toEqual(['lock'])
+    })
+  })
+
+for (const sdk of sdks)
+  test.concurrent(`${sdk.name}: a schedule fires with its time`, async (context) => {
+    const nodeFlags = ['--require', join(import.meta.dirname, '../harness/jumping-clock.cjs')]
+    const keeper = await KeeperProcess.start({ dataDir: await mkdtemp(join(folder(), 'clock-')), nodeFlags })
+    context.onTestFinished(() => keeper.kill('SIGKILL'))
+    await play(context, [keeper.endpoint], [sdk], async ({ scene, sdk, expect }) => {
+      const center = await scene.handle(sdk, 'center/c', { cron: ' 30  * * * *', timeZone: 'Asia/Kolkata' })
+      // Its clock jumps an hour ahead. The pause makes the keeper look at the schedules.
+      keeper.signal('SIGUSR2')
+      for (const paused of [true, false]) await scene.client.call('operations', 'SetPaused', { paused })
+      const { firing } = await center.next('firing')
+      expect(firing.id).toEqual(expect.any(String))
+      expect(firing.atMs % 3_600_000, 'that zone is 5:30 ahead').toBe(0)
+      expect(Math.abs(firing.atMs - Date.now())).toBeLessThan(3_600_000 + eventually.timeout)
+    })
+  })

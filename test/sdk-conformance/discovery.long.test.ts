@@ -1,0 +1,113 @@
+import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
+import { casesOnOneKeeper, eventually } from './cases.js'
+
+const { each, pairs } = casesOnOneKeeper()
+
+const keys = [
+  '',
+  ...['user-', 'caf\u00e9', 'cafe\u0301', '用户', '😀'].flatMap((prefix) =>
+    Array.from({ length: 200 }, (_, at) => `${prefix}${at}`),
+  ),
+]
+
+/** The names that the keepers choose, as for programs without an SDK. */
+const chosenByKeepers = async (scene, question) =>
+  (await scene.client.call('operations', 'Discover', question)).processes.map(({ name }) => name)
+
+pairs('a list follows the instances of a role', async ({ scene, sdk, other, expect }) => {
+  const env = { KEEPER_LABELS: 'zone=bj, track = a=b,', KEEPER_ADDRESSES: 'tcp=10.0.0.7:443' }
+  const [gate, room] = await Promise.all([scene.join(sdk, 'gate/g'), scene.join(other, 'room/房间', env)])
+  const role = scene.name('room')
+  const self = { name: '房间', role, labels: { zone: 'bj', track: 'a=b' }, addresses: { tcp: '10.0.0.7:443' } }
+  expect(room.lines[0].self).toMatchObject(self)
+  const list = () => gate.ask('list', { role })
+  expect(await list()).toMatchObject([{ ...self, state: 'joined' }])
+  await room.ask('run')
+  await room.ask('shares', { load: 0.52, errors: 0 })
+  await expect.poll(list, eventually).toMatchObject([{ ...self, state: 'active', load: 0.5 }])
+  expect(await gate.ask('pick', { role, keys: [null] })).toEqual(['房间'])
+  await room.kill('SIGTERM')
+  await expect.poll(list, eventually).toEqual([])
+  await expect(gate.ask('list', { role: 'room' })).rejects.toMatchObject({ code: 'E_BAD_NAME' })
+})
+
+each('a process picks as the keepers do, and by the half-away rule', async ({ scene, sdk, expect }) => {
+  const role = scene.name('room')
+  const names = ['😀', '～', 'café']
+  const [gate, ...rooms] = await Promise.all([
+    scene.join(sdk, 'gate/g'),
+    ...names.map((name, at) => {
+      const env = {
+        KEEPER_LABELS: `zone=z${at % 2}`,
+        KEEPER_ADDRESSES: `tcp=h${at}:1,admin=h${at >> 1}:${at}`,
+      }
+      return scene.run(sdk, `room/${name}`, { env })
+    }),
+  ])
+  const picked = async () => [...new Set(await gate.ask('pick', { role, keys }))].sort()
+  await expect.poll(picked, eventually).toEqual(names.toSorted())
+  for (const key of keys.filter((_, at) => at % 100 === 1))
+    for (const question of [{ count: 3 }, { count: 2, near: { zone: 'z1' } }, { count: 1, except: { zone: 'z1' } }])
+      expect(await gate.ask('pickMany', { role, key, ...question })).toEqual(
+        await chosenByKeepers(scene, { role, key, ...question }),
+      )
+
+  await rooms[0].kill()
+  await expect.poll(picked, eventually).toEqual(['café', '～'])
+  await rooms[1].kill()
+  await expect.poll(picked, eventually).toEqual(names.toSorted())
+})
+
+pairs('both pick the same instances and slots', async ({ scene, sdk, other, expect }) => {
+  await scene.setRole('register', { slots: 3 })
+  const both = await Promise.all([scene.run(sdk, 'room/😀'), scene.run(other, 'room/～')])
+  const registers = await Promise.all([scene.run(sdk, 'register/a'), scene.run(other, 'register/b')])
+  const holders = [null, null, null]
+  for (const [at, register] of registers.entries()) holders[(await register.next('start')).slot.number] = 'ab'[at]
+  const answers = []
+  for (const driver of both) {
+    const ask = (op, role) => driver.ask(op, { role: scene.name(role), keys })
+    await expect.poll(async () => new Set(await ask('pick', 'room')).size, eventually).toBe(2)
+    const slots = await ask('slotOf', 'register')
+    expect(new Set(slots).size).toBe(3)
+    await expect.poll(() => ask('pick', 'register'), eventually).toEqual(slots.map((slot) => holders[slot]))
+    answers.push({ slots, picks: await ask('pick', 'room') })
+  }
+  expect(answers[0]).toEqual(answers[1])
+})
+
+each(
+  'a list catches up after a lost stream, and outlasts a restart without keepers',
+  async ({ scene, sdk, expect }) => {
+    const link = await scene.link()
+    const role = scene.name('room')
+    const [gate, a] = await Promise.all([scene.join(sdk, 'gate/g', link.env), scene.run(sdk, 'room/a')])
+    const names = async (driver) => (await driver.ask('list', { role })).map(({ name }) => name)
+    expect(await names(gate)).toEqual(['a'])
+    link.cut()
+    link.reset()
+    await Promise.all([a.kill('SIGTERM'), scene.run(sdk, 'room/b')])
+    expect(await names(gate)).toEqual(['a'])
+    link.heal()
+    await expect.poll(() => names(gate), eventually).toEqual(['b'])
+    await gate.kill('SIGTERM')
+    const again = await scene.join(sdk, 'gate/g', { KEEPER_ENDPOINTS: await freeAddress() })
+    expect(await again.ask('pick', { role, keys: ['user'] })).toEqual(['b'])
+  },
+)
+
+pairs('a named strategy chooses for others', async ({ scene, sdk, other, expect }) => {
+  const [asker, server] = await Promise.all([
+    scene.run(sdk, 'room/a', { env: { KEEPER_LABELS: 'carrier=unicom' } }),
+    scene.run(other, 'room/b', { env: { KEEPER_LABELS: 'carrier=移动' } }),
+  ])
+  const question = { role: scene.name('room'), strategy: scene.cluster, count: 2 }
+  const choose = (key) => asker.ask('pickMany', { ...question, key })
+  await expect(choose('unicom')).rejects.toMatchObject({ code: 'E_NOT_FOUND' })
+  await server.ask('strategy', { name: question.strategy })
+  await expect.poll(() => choose('移动'), eventually).toEqual(['b'])
+  for (const key of ['panic', 'stranger'])
+    await expect(choose(key)).rejects.toMatchObject({ code: 'E_STRATEGY', message: expect.stringContaining(key) })
+  expect(await choose('nobody')).toEqual([])
+  expect(await chosenByKeepers(scene, { ...question, key: 'unicom' })).toEqual(['a'])
+})
