@@ -1,9 +1,10 @@
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { hasGo } from '../../test/harness/go.js'
 import { logIn } from './src/demo/phone.js'
 import { dial } from './src/shared/channel.js'
 
@@ -12,8 +13,10 @@ const bin = join(import.meta.dirname, '../../keeper/bin/keeper.js')
 const node = (...args) => promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname })
 const timeout = 200_000
 
-test('the types of the configs are current', () =>
-  node(bin, 'types', 'config', '--out', 'src/keeper-configs.d.ts', '--check'))
+test('the types of the configs are current', async () => {
+  await node(bin, 'types', 'config', '--out', 'src/keeper-configs.d.ts', '--check')
+  await node(bin, 'types', 'config', '--lang', 'go', '--sdk', '--out', 'go/configs/configs.go', '--check')
+})
 
 test('an unknown scene starts nothing and lists the scenes', async () => {
   await expect(node(main, 'kill')).rejects.toMatchObject({
@@ -23,7 +26,7 @@ test('an unknown scene starts nothing and lists the scenes', async () => {
   })
 })
 
-describe.skipIf(spawnSync('redis-server', ['--version']).error)('the push cluster', { timeout }, () => {
+describe.skipIf(spawnSync('redis-server', ['--version']).error || !hasGo)('the push cluster', { timeout }, () => {
   let child
   let closed
   let output = ''
@@ -54,7 +57,7 @@ describe.skipIf(spawnSync('redis-server', ['--version']).error)('the push cluste
   }
 
   beforeAll(() => {
-    child = spawn(process.execPath, [main, '--phones', '200', '--rate', '50'])
+    child = spawn(process.execPath, [main, '--phones', '200', '--rate', '50', '--go'])
     closed = once(child, 'close')
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (output += text))
   })
@@ -71,12 +74,26 @@ describe.skipIf(spawnSync('redis-server', ['--version']).error)('the push cluste
     expect(Object.values((await get('center', '/status')).phones).reduce((a, b) => a + b)).toBe(200)
   })
 
+  async function goRooms() {
+    const rooms = (await keeper('ps', 'push/room', '--output', 'json')).stdout
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line))
+    return rooms.filter(({ name, pid }) => readlinkSync(`/proc/${pid}/exe`).endsWith(name)).map(({ name }) => name)
+  }
+
+  test('two of the rooms are Go programs', async () => {
+    expect(await goRooms()).toEqual(['room-0', 'room-3'])
+  })
+
   test.each([
     ['zone-limit', /in sh to guest: full/],
     ['refused-config', /room-0 refused/],
     ['bad-rollout', /went back.*errors/],
     ['kill-register', /sessions from 4 of 4 rooms/],
     ['new-version', /4 rooms ran push-1\.1/],
+    // The new version has swapped the kinds, so the first room is a Node program.
+    ['refused-config', /room-0 refused/],
     ['kill-leader', /all 200 phones got the broadcast/],
     // A second turn may begin during the scene.
     ['profiling', /a profile of [12] of 4 rooms/],
@@ -87,6 +104,10 @@ describe.skipIf(spawnSync('redis-server', ['--version']).error)('the push cluste
     expect(text).toContain(`\nok ${scene}:`)
     expect(text).toMatch(/^[1-9]\d* unicasts acknowledged.* 0 lost/m)
     expect(text).toMatch(outcome)
+  })
+
+  test('the other two rooms are Go programs after the new version', async () => {
+    expect(await goRooms()).toEqual(['room-1', 'room-2'])
   })
 
   test('a dispatcher names near rooms first, at the port of the network, and the other zone on retry', async () => {

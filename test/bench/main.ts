@@ -7,6 +7,7 @@ import { consoleBench } from './console.js'
 import { controlBench } from './control.js'
 import { editBench } from './edit.js'
 import { failoverBench } from './failover.js'
+import { goBench } from './go.js'
 import { largeBench } from './large.js'
 import { pausesBench } from './pauses.js'
 import { planBench } from './plan.js'
@@ -40,6 +41,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   failover: failoverBench,
   control: controlBench,
   telemetry: telemetryBench,
+  go: goBench,
   profile: profileTool,
   against: againstBench,
   writes: writesBench,
@@ -69,6 +71,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   pauses     how long other clients wait while one deletes, reads or compacts many keys
   slow       one subscriber that reads nothing
   telemetry  what samples and profiles cost a process
+  go         CPU and memory of the Go SDK at rest
   profile    what takes the time in .cpuprofile files
   against    any of these in this tree and in an earlier commit, as ratios
 

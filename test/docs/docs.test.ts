@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { hasGo } from '../harness/go.js'
 import { isCommand, readBlocks, type Step, stepsOf, testedBy } from './blocks.js'
 import { contains, matches } from './compare.js'
 import { Follower } from './follower.js'
@@ -58,7 +59,8 @@ describe.each(pages)('%s', (page) => {
   })
 
   if (steps.length === 0) return
-  test('does what it says', { timeout: 120_000 }, async () => {
+  const needsGo = steps.some((step) => step.kind === 'file' && step.path.endsWith('.go'))
+  test.skipIf(needsGo && !hasGo)('does what it says', { timeout: 120_000 }, async () => {
     const follower = await Follower.begin()
     try {
       for (const step of steps) await follower.follow(step)

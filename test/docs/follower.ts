@@ -157,6 +157,7 @@ export class Follower {
       PATH: `${join(this.folder, '.bin')}:${join(root, 'node_modules/.bin')}:${process.env.PATH ?? ''}`,
       KEEPER_ENDPOINTS: await this.#asHere('127.0.0.1:7400'),
       KEEPER_STATE_DIR: join(this.folder, '.state'),
+      KEEPER_SRC: root,
       NO_COLOR: '1',
     }
   }

@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process'
-import { existsSync } from 'node:fs'
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
@@ -13,10 +12,10 @@ import { readConfigs } from '../../keeper/src/features/config/compile/typegen/ty
 import { hasGo } from '../harness/go.js'
 
 const run = promisify(execFile)
-const sdkGoMod = join(import.meta.dirname, '../../sdk/go/go.mod')
+const sdk = join(import.meta.dirname, '../../sdk/go')
 
-test.skipIf(!existsSync(sdkGoMod))('handles import the module that sdk/go declares', async () => {
-  expect(/^module (\S+)/m.exec(await readFile(sdkGoMod, 'utf8'))?.[1]).toBe(goSdkModule)
+test('handles import the module that sdk/go declares', async () => {
+  expect(/^module (\S+)/m.exec(await readFile(join(sdk, 'go.mod'), 'utf8'))?.[1]).toBe(goSdkModule)
 })
 
 const timed = {
@@ -43,14 +42,6 @@ const source = tree({
   '_shared/db.yaml': 'addr: db:6379',
 })
 
-/** The part of the SDK that generated code uses, and a way to decode with a handle's name and type. */
-const standIn = `package keeper
-
-type Handle[T any] struct{ Name string }
-
-func Config[T any](name string) Handle[T] { return Handle[T]{name} }
-`
-
 const main = `package main
 
 import (
@@ -64,10 +55,10 @@ import (
 
 var pushed map[string]json.RawMessage
 
-func show[T any](handle keeper.Handle[T]) (value T) {
-	err := json.Unmarshal(pushed[handle.Name], &value)
+func show[T any](handle keeper.ConfigHandle[T]) (value T) {
+	err := json.Unmarshal(pushed[handle.Name()], &value)
 	text, _ := json.Marshal(value)
-	fmt.Println(handle.Name, string(text), err)
+	fmt.Println(handle.Name(), string(text), err)
 	return value
 }
 
@@ -92,9 +83,8 @@ test.skipIf(!hasGo)(
     onTestFinished(() => rm(folder, { recursive: true, force: true }))
     const compiled = compileTree(source)
     const files = {
-      'go.mod': `module example.com/push\n\ngo 1.18\n\nrequire ${goSdkModule} v0.0.0\n\nreplace ${goSdkModule} => ./sdk\n`,
-      'sdk/go.mod': `module ${goSdkModule}\n\ngo 1.18\n`,
-      'sdk/keeper.go': standIn,
+      'go.mod': `module example.com/push\n\ngo 1.24.0\n\nrequire ${goSdkModule} v0.0.0\n\nreplace ${goSdkModule} => ${sdk}\n`,
+      'go.sum': await readFile(join(sdk, 'go.sum'), 'utf8'),
       'configs/configs.go': goOf(compiled, source, 'configs', goSdkModule).text,
       'main.go': main.replace('example.com/keeper', goSdkModule),
     }
@@ -104,7 +94,7 @@ test.skipIf(!hasGo)(
     }
     const options = {
       cwd: folder,
-      env: { ...process.env, CGO_ENABLED: '0', GOFLAGS: '-mod=mod', GOTOOLCHAIN: 'local' },
+      env: { ...process.env, GOFLAGS: '-mod=mod', GOTOOLCHAIN: 'local' },
     }
     expect((await run('gofmt', ['-d', 'configs'], options)).stdout).toBe('')
     await run('go', ['vet', './...'], options)

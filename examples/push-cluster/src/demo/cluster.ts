@@ -1,9 +1,10 @@
-import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
+import { type ChildProcess, execFile, type SpawnOptions, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import * as fs from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { build } from 'esbuild'
 
 const example = join(import.meta.dirname, '../..')
@@ -14,6 +15,15 @@ const zones = { bj: ['n1', 'n2', 'host-bj'], sh: ['n3', 'host-sh'] }
 
 /** Silence after which the keepers count a process as lost. */
 const TTL_MS = 6_000
+
+/** With Go, each zone has a room of each kind. A new version swaps the kinds, so both get to be the first step of a rollout. */
+const goRooms = [
+  ['room-0', 'room-3'],
+  ['room-1', 'room-2'],
+]
+
+/** Runs the Go program if the artefact has one with the name of this room. */
+const EITHER_ROOM = `[sh, -c, 'test -e "$KEEPER_INSTANCE" && exec "./$KEEPER_INSTANCE"; exec node room.mjs']`
 
 interface Member {
   readonly name: string
@@ -43,12 +53,25 @@ export class Cluster {
   readonly #servers = new Map<string, ChildProcess>()
   readonly #commands = new Set<ChildProcess>()
 
+  readonly #withGo: boolean
+  #releases = 0
+
+  constructor(withGo: boolean) {
+    this.#withGo = withGo
+  }
+
   get endpoints(): string[] {
     return this.members.map(({ client }) => client)
   }
 
   async start(): Promise<void> {
     fs.cpSync(join(example, 'config'), this.path('config'), { recursive: true })
+    const role = this.path('config/_keeper/roles/push/room.yaml')
+    if (this.#withGo)
+      fs.writeFileSync(
+        role,
+        fs.readFileSync(role, 'utf8').replace('[node, room.mjs]', () => EITHER_ROOM),
+      )
     fs.mkdirSync(this.path('redis'))
     await this.release('push-1.0')
     this.members = await newMembers()
@@ -82,6 +105,9 @@ export class Cluster {
       // ioredis is CommonJS, and requires Node's modules.
       banner: { js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url)" },
     })
+    if (!this.#withGo) return
+    for (const room of goRooms[this.#releases++ % goRooms.length] ?? [])
+      await promisify(execFile)('go', ['build', '-o', join(outdir, room), './room'], { cwd: join(example, 'go') })
   }
 
   path(file: string): string {

@@ -12,12 +12,13 @@ const playable = new Map(Object.entries({ ...scenes, ...measurements }))
 const menuLine = ([name, { title }]: [string, { title: string }]): string => `  ${name.padEnd(16)}${title}`
 const menu = [...[...playable].map(menuLine), menuLine(['all', { title: 'the first eight' }])].join('\n')
 
-const usage = `Usage: npm run push-cluster -- [--phones 2000] [--rate 200] [--keep] [SCENE...]
+const usage = `Usage: npm run push-cluster -- [--phones 2000] [--rate 200] [--go] [--keep] [SCENE...]
 
 Starts a push cluster on this machine. With scenes, it plays them and ends. Without, it reads their names from its input.
 
   --phones N      simulated phones, 100 to 5000
   --rate N        unicasts a second, 1 to 5000
+  --go            two of the four rooms are Go programs; needs Go 1.24 or newer
   --keep          leaves the folder with the logs behind
 
 Scenes:
@@ -26,7 +27,8 @@ ${menu}
 Examples:
   npm run push-cluster
   npm run push-cluster -- kill-register
-  npm run push-cluster -- --phones 200 all`
+  npm run push-cluster -- --phones 200 all
+  npm run push-cluster -- --go new-version`
 
 function scenesOf(names: readonly string[]): [string, Scene][] {
   return names.flatMap((name): [string, Scene][] => {
@@ -47,30 +49,32 @@ function quit(code: number, message: string): never {
   process.exit(code)
 }
 
-function readOptions(): { phones: number; rate: number; keep: boolean; wanted: [string, Scene][] } {
+function readOptions(): { phones: number; rate: number; go: boolean; keep: boolean; wanted: [string, Scene][] } {
   try {
     const { values, positionals } = parseArgs({
       allowPositionals: true,
       options: {
         phones: { type: 'string', default: '2000' },
         rate: { type: 'string', default: '200' },
+        go: { type: 'boolean', default: false },
         keep: { type: 'boolean', default: false },
         help: { type: 'boolean', short: 'h' },
       },
     })
     if (values.help) quit(0, usage)
     const [phones, rate] = [numberOf('phones', values.phones, 100, 5_000), numberOf('rate', values.rate, 1, 5_000)]
-    return { phones, rate, keep: values.keep, wanted: scenesOf(positionals) }
+    return { phones, rate, go: values.go, keep: values.keep, wanted: scenesOf(positionals) }
   } catch (error) {
     quit(2, (error as Error).message)
   }
 }
 
-const { phones, rate, keep, wanted } = readOptions()
+const { phones, rate, go, keep, wanted } = readOptions()
 if (process.platform !== 'linux') quit(1, 'the push cluster needs Linux, because the agents do')
 if (spawnSync('redis-server', ['--version']).error) quit(1, 'redis-server is missing: apt-get install redis-server')
+if (go && spawnSync('go', ['version']).error) quit(1, '--go needs the command go on the PATH')
 
-const cluster = new Cluster()
+const cluster = new Cluster(go)
 const world = new World()
 process.on('exit', () => cluster.stop(keep))
 // Ctrl-C is the usual end without scenes. With scenes, it must not look like their success.

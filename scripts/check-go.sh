@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# Checks every Go module of the repository: gofmt, generated code, go vet, staticcheck, and the tests with the race detector.
+# It needs Go 1.26, protoc and a C compiler, and ends with `N passed, N failed`.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+unformatted=$(git ls-files -z '*.go' | xargs -0 gofmt -l)
+if [ -n "$unformatted" ]; then
+  printf 'run gofmt -w on:\n%s\n' "$unformatted" >&2
+  exit 1
+fi
+sdk/go/generate.sh --check
+
+staticcheck=$(go -C test/go tool -n staticcheck)
+# test/go only pins tools.
+for file in $(git ls-files '*go.mod' ':!test/go'); do
+  echo "go vet, staticcheck: $(dirname "$file")"
+  (cd "$(dirname "$file")" && go vet ./... && "$staticcheck" ./...)
+done
+
+CGO_ENABLED=1 go -C sdk/go test -race -count=1 -v ./... | awk '
+  { lines = lines $0 "\n" }
+  /^--- PASS/ { passed++ }
+  /^--- (FAIL|SKIP)/ { failed++ }
+  /^ok/ { print; lines = "" }
+  /^FAIL\t/ { printf "%s", lines; lines = "" }
+  END { printf "%d passed, %d failed\n", passed, failed; exit failed > 0 }'

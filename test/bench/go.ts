@@ -1,0 +1,64 @@
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { go } from '../harness/go.js'
+import { KeeperProcess, residentBytes, withFolder } from '../harness/keeper-process.js'
+import { pause, positive, progress } from './report.js'
+
+const help = `npm run bench -- go [--seconds 180]
+
+CPU and memory of a Go service at rest, beside an empty Go program. The service has a config and a list of peers, reports its load,
+and is active. Go collects garbage every two minutes, so a shorter time shows too little.`
+
+const sdk = join(import.meta.dirname, '../../sdk/go')
+
+/** The scheduler counts nanoseconds. /proc/PID/stat counts ticks of 10 ms, which miss most of the short wake-ups. */
+async function cpuSeconds(pid: number): Promise<number> {
+  let nanoseconds = 0
+  for (const thread of await readdir(`/proc/${pid}/task`))
+    nanoseconds += Number.parseInt(await readFile(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10)
+  return nanoseconds / 1e9
+}
+
+async function measure(child: ChildProcess, seconds: number): Promise<{ share: number; bytes: number }> {
+  const { pid = 0, stdout } = child
+  if (stdout) await once(stdout, 'data', { signal: AbortSignal.timeout(30_000) })
+  const before = await cpuSeconds(pid)
+  await pause(seconds * 1_000)
+  return { share: ((await cpuSeconds(pid)) - before) / seconds, bytes: await residentBytes(pid) }
+}
+
+/** The bench of the Go SDK at rest. */
+export async function goBench(argv: readonly string[]): Promise<void> {
+  const options = { seconds: { type: 'string', default: '180' }, help: { type: 'boolean', short: 'h' } } as const
+  const { values } = parseArgs({ args: [...argv], options })
+  if (values.help) return console.log(help)
+  const seconds = positive('seconds', values.seconds)
+  await withFolder(async (folder) => {
+    await go(['build', '-o', folder, './internal/bench/...'], sdk)
+    await mkdir(join(folder, 'config/push'), { recursive: true })
+    await writeFile(join(folder, 'config/push/room.yaml'), 'maxConnections: 1000\n')
+    const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir: join(folder, 'config') })
+    const env = {
+      KEEPER_ENDPOINTS: keeper.endpoint,
+      KEEPER_CLUSTER: 'push',
+      KEEPER_ROLE: 'room',
+      KEEPER_STATE_DIR: folder,
+    }
+    const start = (name: string): ChildProcess =>
+      spawn(join(folder, name), { env, stdio: ['ignore', 'pipe', 'inherit'] })
+    const children = [start('empty'), start('rest')] as const
+    try {
+      progress(`two programs rest for ${seconds} s`)
+      const [empty, rest] = await Promise.all([measure(children[0], seconds), measure(children[1], seconds)])
+      const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
+      console.log(`at rest: ${(100 * rest.share).toFixed(3)} % of a core, and ${megabytes(rest.bytes)} resident`)
+      console.log(`that is ${megabytes(rest.bytes - empty.bytes)} above an empty Go program`)
+    } finally {
+      for (const child of children) child.kill('SIGKILL')
+      await keeper.stop()
+    }
+  })
+}
