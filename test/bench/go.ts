@@ -58,7 +58,7 @@ export async function goBench(argv: readonly string[]): Promise<void> {
       console.log(`that is ${megabytes(rest.bytes - empty.bytes)} above an empty Go program`)
     } finally {
       for (const child of children) child.kill('SIGKILL')
-      await keeper.stop()
+      await keeper.kill('SIGTERM')
     }
   })
 }

@@ -35,7 +35,8 @@ describe.each([...pages, 'ARCHITECTURE.md', ...inside])('%s', (page) => {
   })
 
   test('links to existing files only', () => {
-    const links = [...text.matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, link = '']) => link)
+    const prose = text.replace(/^```.*?^```/gms, '')
+    const links = [...prose.matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, link = '']) => link)
     expect(links.filter((link) => !/^https?:/.test(link) && !existsSync(join(root, folder, link)))).toEqual([])
   })
 })

@@ -9,6 +9,7 @@ import { typesOf } from '../../features/config/compile/typegen/typescript.js'
 import type { CompileOutput, SourceTree } from '../../features/config/compile/types.js'
 import { withContext } from '../client/context.js'
 import { compileDirectory, printFound } from '../files/compiled.js'
+import { counted } from '../output/plan-view.js'
 
 interface Options {
   out: string
@@ -70,7 +71,7 @@ Missing folders of --out are created.`,
         if (options.check) await refuseStale(out, types)
         else await writeModule(out, types)
         if (output.json) output.value({ out, configs: compiled.configs.length })
-        else output.line(`${out}: ${compiled.configs.length} configs`)
+        else output.line(`${out}: ${counted(compiled.configs.length, 'config')}`)
         return ExitCode.done
       }),
     )
