@@ -79,7 +79,9 @@ describe.skipIf(spawnSync('redis-server', ['--version']).error || !hasGo)('the p
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line))
-    return rooms.filter(({ name, pid }) => readlinkSync(`/proc/${pid}/exe`).endsWith(name)).map(({ name }) => name)
+    return rooms
+      .filter(({ instance, pid }) => readlinkSync(`/proc/${pid}/exe`).endsWith(instance))
+      .map((room) => room.instance)
   }
 
   test('two of the rooms are Go programs', async () => {
