@@ -1,28 +1,54 @@
-/** Faults of keepers. Each SDK has a cluster of three, whose cases run one after the other. */
+/** Faults of keepers. All SDKs are at work on one cluster of three when a fault comes. */
 
-import { join } from 'node:path'
-import { afterAll, beforeAll, describe, test } from 'vitest'
+import { afterAll, beforeAll, test } from 'vitest'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
+import { until } from '../harness/keeper-process.js'
 import { Links } from '../harness/links.js'
-import { eventually, folder, pairsOfSdks, play } from './cases.js'
+import { eventually, folder, pairsOfSdks, play } from './declare.js'
 import { shortTtl } from './scene.js'
 
+const links = new Links()
+let keepers
+
+beforeAll(async () => {
+  keepers = await KeeperCluster.begin(folder(), 3, [], { links })
+})
+afterAll(async () => {
+  await keepers.end()
+  links.end()
+})
+
+/** Gives a step that waits for all SDKs, and then runs `action` once. */
+function together(action) {
+  let arrived = 0
+  let done
+  return async () => {
+    arrived++
+    await until('the other SDKs', () => arrived === pairsOfSdks.length, 2 * eventually.timeout)
+    done ??= action()
+    await done
+  }
+}
+
+const playAll = (context, endpoints, body) =>
+  Promise.all(pairsOfSdks.map((pair) => play(context, endpoints, pair, body)))
+
 /** Each makes the keeper `name` fail, and gives how to mend it. */
-const kill = async ({ keepers }, name) => {
+const kill = async (name) => {
   await keepers.kill(name, 'SIGKILL')
   return () => keepers.start(name)
 }
-const pause = ({ keepers }, name) => {
+const pause = (name) => {
   keepers.process(name).signal('SIGSTOP')
   return () => keepers.process(name).signal('SIGCONT')
 }
-const cutOff = ({ keepers, links }, name) => {
+const cutOff = (name) => {
   links.shapeAround(name, keepers.names, { stalled: true })
   return () => links.heal()
 }
 
 /** A process at one keeper has work of every kind in flight when that keeper fails. */
-async function goesOn({ scene, sdk, other, expect }, endpoint, fail) {
+async function goesOn({ scene, sdk, other, expect }, { endpoint, ready, fail }) {
   const [key, role] = [scene.name('counter'), scene.name('register')]
   await scene.setRole('register', { slots: 1 })
   await scene.publish({ register: { n: 1 } })
@@ -39,6 +65,7 @@ async function goesOn({ scene, sdk, other, expect }, endpoint, fail) {
   standby.ask('lock', { name: key })
 
   const put = () => holder.ask('put', { key, value: 'v', timeoutMs: eventually.timeout })
+  await ready()
   const puts = Array.from({ length: 50 }, put)
   await puts[0]
   puts.push(...Array.from({ length: 50 }, put))
@@ -60,52 +87,43 @@ async function goesOn({ scene, sdk, other, expect }, endpoint, fail) {
   await expect.poll(() => holder.ask('list', { role }), eventually).toMatchObject([{ name: 'a' }])
 }
 
-for (const parties of pairsOfSdks)
-  describe(parties[0].name, { concurrent: true }, () => {
-    const site = { links: new Links() }
-    beforeAll(async () => {
-      site.keepers = await KeeperCluster.begin(join(folder(), parties[0].name), 3, [], { links: site.links })
-    })
-    afterAll(async () => {
-      await site.keepers.end()
-      site.links.end()
-    })
+test.for([
+  ['the leader, is killed', 'leader', kill],
+  ['the leader, is paused', 'leader', pause],
+  ['the leader, is cut off from the others', 'leader', cutOff],
+  ['a follower, is killed', 'follower', kill],
+])('a process goes on when its keeper, %s', async ([, which, fault], context) => {
+  const victim = await keepers[which]()
+  const { endpoint } = keepers.process(victim)
+  const steps = {
+    endpoint,
+    ready: together(() => {}),
+    fail: together(async () => context.onTestFinished(await fault(victim))),
+  }
+  const others = keepers.endpoints.filter((one) => one !== endpoint)
+  await playAll(context, others, (given) => goesOn(given, steps))
+})
 
-    for (const [name, which, fault] of [
-      ['its keeper, the leader, is killed', 'leader', kill],
-      ['its keeper, the leader, is paused', 'leader', pause],
-      ['its keeper, the leader, is cut off from the others', 'leader', cutOff],
-      ['its keeper, a follower, is killed', 'follower', kill],
-    ])
-      test(`a process goes on when ${name}`, { concurrent: false }, async (context) => {
-        const { keepers } = site
-        const victim = await keepers[which]()
-        const { endpoint } = keepers.process(victim)
-        const endpoints = keepers.endpoints.filter((one) => one !== endpoint)
-        const fail = async () => context.onTestFinished(await fault(site, victim))
-        await play(context, endpoints, parties, (given) => goesOn(given, endpoint, fail))
-      })
+test('with all keepers down, configs stay and the slot ends', async (context) => {
+  const killAll = together(() => keepers.end())
+  const startAll = together(() => Promise.all(keepers.names.map((name) => keepers.start(name))))
+  await playAll(context, keepers.endpoints, async ({ scene, sdk, expect }) => {
+    const name = scene.name('register')
+    await scene.setRole('register', { slots: 1 })
+    const revision = await scene.publish({ register: { n: 1 } })
+    const first = await scene.run(sdk, 'register/a', { env: shortTtl })
+    await first.ask('watch', { name })
+    await killAll()
+    await first.next('stop')
+    expect(await first.ask('read', { name })).toMatchObject({ value: { n: 1 } })
+    await first.kill()
 
-    test('with all keepers down, configs stay and the slot ends', { concurrent: false }, async (context) => {
-      const { keepers } = site
-      await play(context, keepers.endpoints, parties, async ({ scene, sdk, expect }) => {
-        const name = scene.name('register')
-        await scene.setRole('register', { slots: 1 })
-        const revision = await scene.publish({ register: { n: 1 } })
-        const first = await scene.run(sdk, 'register/a', { env: shortTtl })
-        await first.ask('watch', { name })
-        await keepers.end()
-        await first.next('stop')
-        expect(await first.ask('read', { name })).toMatchObject({ value: { n: 1 } })
-        await first.kill()
-
-        const second = await scene.join(sdk, 'register/a')
-        expect(await second.ask('watch', { name })).toMatchObject({ value: { n: 1 }, revision, from: 'last-good' })
-        await second.ask('run')
-        await Promise.all(keepers.names.map((one) => keepers.start(one)))
-        expect((await second.next('start')).slot.epoch).toBeGreaterThan((await first.next('start')).slot.epoch)
-        expect(await second.ask('read', { name })).toMatchObject({ revision, from: 'live' })
-        await scene.ledger('register', 'applied', revision)
-      })
-    })
+    const second = await scene.join(sdk, 'register/a')
+    expect(await second.ask('watch', { name })).toMatchObject({ value: { n: 1 }, revision, from: 'last-good' })
+    await second.ask('run')
+    await startAll()
+    expect((await second.next('start')).slot.epoch).toBeGreaterThan((await first.next('start')).slot.epoch)
+    expect(await second.ask('read', { name })).toMatchObject({ revision, from: 'live' })
+    await scene.ledger('register', 'applied', revision)
   })
+})

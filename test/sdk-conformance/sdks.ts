@@ -2,6 +2,7 @@
 
 import { join } from 'node:path'
 import { build } from 'esbuild'
+import { go, hasGo } from '../harness/go.js'
 
 export interface Sdk {
   readonly name: string
@@ -21,4 +22,5 @@ async function bundle(entry: string, outfile: string): Promise<readonly string[]
 
 export const sdks: readonly Sdk[] = [
   { name: 'node', isThere: true, build: (folder) => bundle(here('node/driver.mjs'), join(folder, 'node.mjs')) },
+  { name: 'go', isThere: hasGo, build: async () => [await go(['tool', '-n', 'driver'], here('go'))] },
 ]

@@ -1,14 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
-import { keeperCommand } from '../harness/command-line.js'
-import { casesOnOneKeeper, eventually, folder } from './cases.js'
-
-const { each } = casesOnOneKeeper(async () => {
-  await keeperCommand(['secret', 'keygen', join(folder(), 'secret.key')])
-  return ['--secret-key-file', join(folder(), 'secret.key')]
-})
+import { freeAddress } from '../../../keeper/src/transport/testing/free-address.js'
+import { each, eventually } from '../declare.js'
 
 /** Publishes the configs, and starts a process that has applied them. */
 async function watching(scene, sdk, configs, env = {}) {

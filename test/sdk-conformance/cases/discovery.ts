@@ -1,7 +1,5 @@
-import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
-import { casesOnOneKeeper, eventually } from './cases.js'
-
-const { each, pairs } = casesOnOneKeeper()
+import { freeAddress } from '../../../keeper/src/transport/testing/free-address.js'
+import { each, eventually, pairs } from '../declare.js'
 
 const keys = [
   '',

@@ -1,11 +1,9 @@
 /** Key/value requests, watches and telemetry. */
 
 import { writeFile } from 'node:fs/promises'
-import { go, hasGo } from '../harness/go.js'
-import { casesOnOneKeeper, eventually } from './cases.js'
-import { shortTtl } from './scene.js'
-
-const { each, pairs } = casesOnOneKeeper()
+import { go, hasGo } from '../../harness/go.js'
+import { each, eventually, pairs } from '../declare.js'
+import { shortTtl } from '../scene.js'
 
 each('samples bring usage and metrics', async ({ scene, sdk, expect }) => {
   const room = await scene.run(sdk, 'room/a', { env: shortTtl })

@@ -1,7 +1,5 @@
-import { casesOnOneKeeper, eventually } from './cases.js'
-import { shortTtl, ttlMs } from './scene.js'
-
-const { each, pairs } = casesOnOneKeeper()
+import { each, eventually, pairs } from '../declare.js'
+import { shortTtl, ttlMs } from '../scene.js'
 
 pairs('a process is found after its start, and hidden before its drain', async ({ scene, sdk, other, expect }) => {
   const [room, gate] = await Promise.all([scene.join(sdk, 'room/a'), scene.join(other, 'gate/g')])

@@ -1,9 +1,7 @@
-import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
-import { casesOnOneKeeper, eventually } from './cases.js'
-import { heldUntil } from './driver.js'
-import { shortTtl, ttlMs } from './scene.js'
-
-const { each, pairs } = casesOnOneKeeper()
+import { freeAddress } from '../../../keeper/src/transport/testing/free-address.js'
+import { each, eventually, pairs } from '../declare.js'
+import { heldUntil } from '../driver.js'
+import { shortTtl, ttlMs } from '../scene.js'
 
 /** A role with one slot, its holder behind a link, and a standby. */
 async function holderAndStandby({ scene, sdk, other }, role = {}, env = shortTtl) {
@@ -29,7 +27,7 @@ pairs('a slot moves when its holder has stopped, and again when the next one lea
   holder.block('stop')
   await scene.setStopped('register/a', true)
   const stop = await holder.next('stop')
-  await scene.reaches('register/a', 'stopping')
+  await standby.ask('put', { key: scene.name('k'), value: 'a round trip' })
   expect(standby.callbacks).toEqual([])
   await stop.end()
   const second = await standby.next('start')

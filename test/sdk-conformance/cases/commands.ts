@@ -1,6 +1,4 @@
-import { casesOnOneKeeper, eventually } from './cases.js'
-
-const { each, pairs } = casesOnOneKeeper()
+import { each, eventually, pairs } from '../declare.js'
 
 const serving = async (scene, sdk, env = {}) =>
   (await scene.run(sdk, 'room/a', { env, serves: ['work'] })).block('command')

@@ -1,11 +1,9 @@
-/** Declares cases for each SDK and each pair of SDKs, and the keeper that the cases of a file share. */
+/** Declares cases for each SDK, alone or in pairs. */
 
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, type ExpectStatic, type TestContext, test, vi } from 'vitest'
-import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
-import { KeeperProcess } from '../harness/keeper-process.js'
+import { beforeAll, type ExpectStatic, type TestContext, test, vi } from 'vitest'
 import { isPosix } from '../harness/system.js'
 import { patienceMs } from './driver.js'
 import { type BuiltSdk, Scene } from './scene.js'
@@ -84,13 +82,7 @@ export function casesOn(endpoint: () => string): Cases {
   }
 }
 
-/** Cases on one keeper. It advertises a closed port, so that a process cannot go around a link that a case has cut. */
-export function casesOnOneKeeper(flagsOf: () => Promise<readonly string[]> = async () => []): Cases {
-  let keeper: KeeperProcess
-  beforeAll(async () => {
-    const extra = ['--advertise-client', await freeAddress(), ...(await flagsOf())]
-    keeper = await KeeperProcess.start({ dataDir: join(root, 'data'), extra })
-  })
-  afterAll(() => keeper.kill('SIGKILL'))
-  return casesOn(() => keeper.endpoint)
-}
+/** The keeper of the files in `cases/`. */
+export const shared = { endpoint: '' }
+
+export const { each, pairs }: Cases = casesOn(() => shared.endpoint)
