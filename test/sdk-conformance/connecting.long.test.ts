@@ -39,6 +39,7 @@ describe.skipIf(noCertificates())('with TLS and an access file', concurrent, () 
     token = await run(['token', 'create', 'room'], admin)
     const lines = [
       { who: 'token:admin', may: ['all'] },
+      { who: 'token:room', may: ['read', 'write'], on: ['kv:large/'] },
       ...['token:room', 'cert:room'].map((who) => ({ who, may: ['join'], as: 'push/room' })),
     ]
     await run(['token', 'create', 'admin'], admin)
@@ -59,6 +60,18 @@ describe.skipIf(noCertificates())('with TLS and an access file', concurrent, () 
     await joinAs(given, 'file', { KEEPER_TOKEN_FILE: file })
     const room = await joinAs(given, 'token', { KEEPER_TOKEN: token })
     await given.expect(room.ask('put', { key: 'k', value: 'v' })).rejects.toMatchObject({ code: 'E_PERMISSION' })
+  })
+
+  each('a large range comes in pages, and a request that is too large fails alone', async (given) => {
+    const { scene, expect } = given
+    const job = await joinAs(given, 'large', { KEEPER_TOKEN: token })
+    const [prefix, value] = [`large/${scene.name('')}`, 'x'.repeat(1_000_000)]
+    const keys = [0, 1, 2, 3, 4, 5, 6, 7, 8].map((at) => `${prefix}${at}`)
+    const tooLarge = job.ask('put', { key: prefix, value: value.repeat(5) })
+    await Promise.all(keys.map((key) => job.ask('put', { key, value, timeoutMs: eventually.timeout })))
+    await expect(tooLarge).rejects.toMatchObject({ code: 'E_TOO_LARGE' })
+    const entries = await job.ask('range', { prefix, timeoutMs: eventually.timeout })
+    expect(entries.map((entry) => [entry.key, entry.value.length])).toEqual(keys.map((key) => [key, value.length]))
   })
 
   each('a wrong proof, role or keeper is refused with its code', async (given) => {

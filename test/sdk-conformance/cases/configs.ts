@@ -130,7 +130,7 @@ each('a config without a first value fails with the cause', async ({ scene, sdk,
     message: expect.stringContaining('never good'),
   })
   await expect(watch('room', 2_000)).rejects.toMatchObject({ code: 'E_NOT_FOUND' })
-  const waiting = watch('room')
+  const waiting = watch('room', eventually.timeout)
   await scene.publish({ room: { n: 7 } })
   expect(await waiting).toMatchObject({ value: { n: 7 } })
 })

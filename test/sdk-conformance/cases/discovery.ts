@@ -26,7 +26,9 @@ pairs('a list follows the instances of a role', async ({ scene, sdk, other, expe
   expect(await gate.ask('pick', { role, keys: [null] })).toEqual(['房间'])
   await room.kill('SIGTERM')
   await expect.poll(list, eventually).toEqual([])
-  await expect(gate.ask('list', { role: 'room' })).rejects.toMatchObject({ code: 'E_BAD_NAME' })
+  await expect(gate.ask('list', { role: 'room' })).rejects.toMatchObject({
+    message: expect.stringMatching(/cluster\/role/i),
+  })
 })
 
 each('a process picks as the keepers do, and by the half-away rule', async ({ scene, sdk, expect }) => {

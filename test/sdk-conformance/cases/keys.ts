@@ -76,17 +76,6 @@ each('keys end with their lease', async ({ scene, sdk, expect }) => {
   await expect(job.ask('renew', { lease })).rejects.toMatchObject({ code: 'E_LEASE_NOT_FOUND' })
 })
 
-each('a large range comes in pages, and a request that is too large fails alone', async ({ scene, sdk, expect }) => {
-  const job = await scene.join(sdk, 'job/a')
-  const [prefix, value] = [scene.name(''), 'x'.repeat(1_000_000)]
-  const keys = [0, 1, 2, 3, 4, 5, 6, 7, 8].map((at) => `${prefix}${at}`)
-  const tooLarge = job.ask('put', { key: prefix, value: value.repeat(5) })
-  await Promise.all(keys.map((key) => job.ask('put', { key, value })))
-  await expect(tooLarge).rejects.toMatchObject({ code: 'E_TOO_LARGE' })
-  const entries = await job.ask('range', { prefix })
-  expect(entries.map((entry) => [entry.key, entry.value.length])).toEqual(keys.map((key) => [key, value.length]))
-})
-
 /** A process whose put has happened, and whose answer waits in the link. */
 async function withLostAnswer(scene, sdk, env) {
   const link = await scene.link()

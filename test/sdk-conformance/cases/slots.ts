@@ -7,8 +7,10 @@ import { shortTtl, ttlMs } from '../scene.js'
 async function holderAndStandby({ scene, sdk, other }, role = {}, env = shortTtl) {
   await scene.setRole('register', { slots: 1, ...role })
   const link = await scene.link()
+  const standby = await scene.join(other, 'register/b')
   const holder = await scene.run(sdk, 'register/a', { env: { ...link.env, ...env } })
-  const standby = await scene.run(other, 'register/b', { state: 'standby' })
+  await standby.ask('run')
+  await scene.reaches('register/b', 'standby')
   return { link, holder, standby, start: await holder.next('start') }
 }
 
@@ -208,7 +210,9 @@ pairs('a lock moves when it is released, also between callers of one process', a
   expect(waiter.callbacks).toEqual(['lock'])
   await second.end()
   const third = await waiter.next('lock')
-  await waiter.ask('leave')
+  waiter.ask('leave')
+  await third.cancelled()
+  await third.end()
   holder.ask('lock', { name })
   const epochs = [lock, second, third, await holder.next('lock')].map(({ epoch }) => epoch)
   expect(epochs).toEqual([...new Set(epochs)].sort((a, b) => a - b))
