@@ -22,12 +22,18 @@ async function cpuSeconds(pid: number): Promise<number> {
   return nanoseconds / 1e9
 }
 
-async function measure(child: ChildProcess, seconds: number): Promise<{ share: number; bytes: number }> {
+async function measure(
+  child: ChildProcess,
+  seconds: number,
+): Promise<{ share: number; bytes: number; ownBytes: number }> {
   const { pid = 0, stdout } = child
   if (stdout) await once(stdout, 'data', { signal: AbortSignal.timeout(30_000) })
   const before = await cpuSeconds(pid)
   await pause(seconds * 1_000)
-  return { share: ((await cpuSeconds(pid)) - before) / seconds, bytes: await residentBytes(pid) }
+  const share = ((await cpuSeconds(pid)) - before) / seconds
+  // The rest is code, which processes of one program share.
+  const ownBytes = 1_024 * Number(/RssAnon:\s+(\d+)/.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1])
+  return { share, bytes: await residentBytes(pid), ownBytes }
 }
 
 /** The bench of the Go SDK at rest. */
@@ -38,6 +44,9 @@ export async function goBench(argv: readonly string[]): Promise<void> {
   const seconds = positive('seconds', values.seconds)
   await withFolder(async (folder) => {
     await go(['build', '-o', folder, './internal/bench/...'], sdk)
+    await go(['build', '-tags', 'grpcnotrace', '-o', join(folder, 'small'), './internal/bench/rest'], sdk, {
+      CGO_ENABLED: '0',
+    })
     await mkdir(join(folder, 'config/push'), { recursive: true })
     await writeFile(join(folder, 'config/push/room.yaml'), 'maxConnections: 1000\n')
     const keeper = await KeeperProcess.start({ dataDir: join(folder, 'data'), configDir: join(folder, 'config') })
@@ -49,13 +58,17 @@ export async function goBench(argv: readonly string[]): Promise<void> {
     }
     const start = (name: string): ChildProcess =>
       spawn(join(folder, name), { env, stdio: ['ignore', 'pipe', 'inherit'] })
-    const children = [start('empty'), start('rest')] as const
+    const children = ['empty', 'rest', 'small'].map(start)
     try {
-      progress(`two programs rest for ${seconds} s`)
-      const [empty, rest] = await Promise.all([measure(children[0], seconds), measure(children[1], seconds)])
-      const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
-      console.log(`at rest: ${(100 * rest.share).toFixed(3)} % of a core, and ${megabytes(rest.bytes)} resident`)
-      console.log(`that is ${megabytes(rest.bytes - empty.bytes)} above an empty Go program`)
+      progress(`three programs rest for ${seconds} s`)
+      const [empty, ...services] = await Promise.all(children.map((child) => measure(child, seconds)))
+      for (const [at, { share, bytes, ownBytes }] of services.entries()) {
+        const above = (own: number, other = 0): string => `${((own - other) / 1e6).toFixed(1)} MB`
+        console.log(
+          `${at === 0 ? 'go build' : 'CGO_ENABLED=0 go build -tags grpcnotrace'}: ${(100 * share).toFixed(3)} % of a core; above an ` +
+            `empty program ${above(bytes, empty?.bytes)} resident, of which ${above(ownBytes, empty?.ownBytes)} are its own`,
+        )
+      }
     } finally {
       for (const child of children) child.kill('SIGKILL')
       await keeper.kill('SIGTERM')

@@ -12,8 +12,12 @@ export const hasGo: boolean = spawnSync('go', ['version']).status === 0
 export const hasGoTools: boolean = spawnSync('go', ['list', '-m'], { cwd: goModule }).status === 0
 
 /** Runs Go and gives its output. */
-export async function go(args: readonly string[], cwd: string = goModule): Promise<string> {
-  return (await promisify(execFile)('go', args, { cwd })).stdout.trim()
+export async function go(
+  args: readonly string[],
+  cwd: string = goModule,
+  env: NodeJS.ProcessEnv = {},
+): Promise<string> {
+  return (await promisify(execFile)('go', args, { cwd, env: { ...process.env, ...env } })).stdout.trim()
 }
 
 /** The path of a tool's program. */

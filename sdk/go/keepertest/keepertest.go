@@ -113,7 +113,7 @@ func (k *Keeper) Apply(files map[string]string) error {
 			return err
 		}
 	}
-	_, err := k.Run("apply", k.path("config"), "--wait", "100%")
+	_, err := k.Run("apply", k.path("config"), "--wait", "100%", "--accept-types")
 	return err
 }
 

@@ -48,6 +48,10 @@ func TestKeeper(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "not enough memory") || config.Load().Max != 2 {
 		t.Errorf("after a refused change max is %d: %v", config.Load().Max, err)
 	}
+	err = keepers.Apply(map[string]string{"push/room.yaml": "max: lots"})
+	if err == nil || !strings.Contains(err.Error(), "/max: expected int") {
+		t.Errorf("a value of another type: %v", err)
+	}
 	if text, _ := os.ReadFile(filepath.Join(linked, "room.yaml")); string(text) != original {
 		t.Errorf("Apply changed the test's own directory: %s", text)
 	}

@@ -18,7 +18,7 @@ var Center = keeper.Config[PushCenter]("push/center")
 // PushCenter is config "push/center".
 type PushCenter struct {
 	// The largest message. Unit: bytes.
-	TextBytesMax int64 `json:"textBytesMax"`
+	TextBytesMax int64 `json:"textBytesMax" keeper:"required"`
 }
 
 // Common is the handle of config "push/common".
@@ -27,9 +27,9 @@ var Common = keeper.Config[PushCommon]("push/common")
 // PushCommon is config "push/common".
 type PushCommon struct {
 	// How long a service waits for another.
-	CallTimeoutMs time.Duration `json:"callTimeoutMs"`
+	CallTimeoutMs time.Duration `json:"callTimeoutMs" keeper:"required"`
 	// Unanswered calls on one connection. More are refused.
-	OpenCallsMax int64 `json:"openCallsMax"`
+	OpenCallsMax int64 `json:"openCallsMax" keeper:"required"`
 }
 
 func (v PushCommon) MarshalJSON() ([]byte, error) {
@@ -62,7 +62,7 @@ var Coordinator = keeper.Config[PushCoordinator]("push/coordinator")
 // PushCoordinator is config "push/coordinator".
 type PushCoordinator struct {
 	// The role that gets the upstream data of each topic.
-	Topics map[string]string `json:"topics"`
+	Topics map[string]string `json:"topics" keeper:"required"`
 }
 
 // Dispatcher is the handle of config "push/dispatcher".
@@ -71,11 +71,11 @@ var Dispatcher = keeper.Config[PushDispatcher]("push/dispatcher")
 // PushDispatcher is config "push/dispatcher".
 type PushDispatcher struct {
 	// How many addresses a phone gets.
-	Addresses int64 `json:"addresses"`
+	Addresses int64 `json:"addresses" keeper:"required"`
 	// The port of the rooms for each network.
-	Networks map[string]string `json:"networks"`
+	Networks map[string]string `json:"networks" keeper:"required"`
 	// The nearest zone of each region.
-	Regions map[string]string `json:"regions"`
+	Regions map[string]string `json:"regions" keeper:"required"`
 }
 
 // Register is the handle of config "push/register".
@@ -84,7 +84,7 @@ var Register = keeper.Config[PushRegister]("push/register")
 // PushRegister is config "push/register".
 type PushRegister struct {
 	// How many rooms send their sessions to a new holder at a time.
-	RoomsAtOnce int64 `json:"roomsAtOnce"`
+	RoomsAtOnce int64 `json:"roomsAtOnce" keeper:"required"`
 }
 
 // Room is the handle of config "push/room".
@@ -93,19 +93,19 @@ var Room = keeper.Config[PushRoom]("push/room")
 // PushRoom is config "push/room".
 type PushRoom struct {
 	// How many phones of a room get a broadcast each second.
-	BroadcastsPerSecond int64 `json:"broadcastsPerSecond"`
+	BroadcastsPerSecond int64 `json:"broadcastsPerSecond" keeper:"required"`
 	// A phone that is silent for so long is disconnected.
-	IdleMs time.Duration `json:"idleMs"`
+	IdleMs time.Duration `json:"idleMs" keeper:"required"`
 	// A room with so many phones admits only the whitelist.
-	MaxConnections int64 `json:"maxConnections"`
+	MaxConnections int64 `json:"maxConnections" keeper:"required"`
 	// The pace of a drain.
-	MovesPerSecond int64 `json:"movesPerSecond"`
+	MovesPerSecond int64 `json:"movesPerSecond" keeper:"required"`
 	// How often unacknowledged messages are sent again.
-	ResendMs time.Duration `json:"resendMs"`
+	ResendMs time.Duration `json:"resendMs" keeper:"required"`
 	// The largest data that a phone may send. Unit: bytes.
-	UpstreamBytesMax int64 `json:"upstreamBytesMax"`
+	UpstreamBytesMax int64 `json:"upstreamBytesMax" keeper:"required"`
 	// Users that a full room admits.
-	Whitelist []string `json:"whitelist"`
+	Whitelist []string `json:"whitelist" keeper:"required"`
 }
 
 func (v PushRoom) MarshalJSON() ([]byte, error) {
@@ -143,11 +143,11 @@ var Saver = keeper.Config[PushSaver]("push/saver")
 // PushSaver is config "push/saver".
 type PushSaver struct {
 	// How long the user stays cut off.
-	CutOffMs time.Duration `json:"cutOffMs"`
+	CutOffMs time.Duration `json:"cutOffMs" keeper:"required"`
 	// Resends without any acknowledgement before a user is cut off.
-	ResendsMax int64 `json:"resendsMax"`
+	ResendsMax int64 `json:"resendsMax" keeper:"required"`
 	// Unacknowledged messages of one user. More are refused.
-	UnreadMax int64 `json:"unreadMax"`
+	UnreadMax int64 `json:"unreadMax" keeper:"required"`
 }
 
 func (v PushSaver) MarshalJSON() ([]byte, error) {

@@ -21,7 +21,7 @@ async function served(status, body) {
 test('a profile in pprof is read with functions, places and times', async () => {
   const frames = [
     ['main', 'main.go', 3],
-    ['encode', 'main.go', 9],
+    ['(anonymous)', 'main.go', 9],
   ]
   const one = { frames, stacks: [[[1, 0], 700_000]], samples: 1, durationMs: 2_000, pauseMs: 0 }
   const pprof = pprofOf(addProfiles([one]))

@@ -138,6 +138,15 @@ describe('an attachment under a change of leadership', () => {
     expect(delayed.got('goodbye')[0]?.status?.detailsJson).toBe('{"by":"attachment"}')
   })
 
+  test('that a newer one overtakes in the log does not fence its process for good', async () => {
+    const { hub } = makeHubAndLog()
+    const { credentials } = await TestClient.join(hub, 'room-1', { attempt: 1 })
+    const [older] = await Promise.all(
+      [2, 3].map((attempt) => TestClient.join(hub, 'room-1', { ...credentials, attempt })),
+    )
+    expect(older.got('goodbye')[0]?.status).toMatchObject({ code: 'E_FENCED', streamReplaced: true })
+  })
+
   test('of a process whose session ended does not fence the process that came meanwhile', async () => {
     const { hub } = makeHubAndLog()
     const newer = await TestClient.join(hub, 'room-1')

@@ -12,7 +12,7 @@ import { SessionCalls } from '../stream/calls.js'
 import { ClientStream, type ClientStreamHost } from '../stream/client-stream.js'
 import { Requests } from '../stream/requests.js'
 import type { Session } from '../stream/session.js'
-import type { Opened } from '../stream/session-records.js'
+import { newerStream, type Opened } from '../stream/session-records.js'
 import type { Connection, InstanceEntry, LedgerEntry } from '../types.js'
 import type { SessionHubOptions } from '../wire/options.js'
 import { Admission } from './admission.js'
@@ -202,8 +202,7 @@ export class SessionHub {
     const { log, clock, features } = this.#parts
     const record = log.session(session.namespace, session.id)
     if (!record) throw new KeeperError('E_SESSION_UNKNOWN', 'the session ended while it was opened')
-    if (record.attachment !== session.attachment)
-      throw new KeeperError('E_FENCED', 'a newer stream of this session took over')
+    if (record.attachment !== session.attachment) throw newerStream()
     this.#table.forget(session.id)
     const welcome = features.opened(session, hello)
     this.#watch.meet(session.namespace)

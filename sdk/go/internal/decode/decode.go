@@ -38,6 +38,9 @@ func JSON[T any](data []byte) (*T, error) {
 	value := new(T)
 	err := json.Unmarshal(data, value)
 	if err == nil {
+		if err := checkRequired(reflect.TypeFor[T](), data); err != nil {
+			return nil, err
+		}
 		return value, nil
 	}
 	if !json.Valid(data) {

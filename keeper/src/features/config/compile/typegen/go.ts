@@ -34,7 +34,13 @@ export function goOf(output: CompileOutput, tree: SourceTree, packageName: strin
   const handles = goHandles(sdkModule === undefined ? [] : configs, types, nameFor)
   const sections = configs.map(({ name, typeName, declared }): Section => {
     const comment = `// ${typeName} is config ${JSON.stringify(name)}.`
-    return { name, text: paragraphs([handles.get(name), `${comment}\n${paragraphs(declared.map(declaration))}`]) }
+    return {
+      name,
+      text: paragraphs([
+        handles.get(name),
+        `${comment}\n${paragraphs(declared.map((one) => declaration(one, sdkModule !== undefined)))}`,
+      ]),
+    }
   })
   const body = paragraphs(sections.map(({ text }) => text))
   const support = supportFor(body)
@@ -50,13 +56,13 @@ const paragraphs = (parts: readonly (string | undefined)[]): string => parts.fil
 const namesIn = (text: string): string[] =>
   [...text.matchAll(/^\/\/ \S+ is config ("(?:[^"\\]|\\.)*")\.$/gm)].map(([, name = '""']) => JSON.parse(name))
 
-function declaration({ name, shape, isAlias }: GoDeclaration): string {
+function declaration({ name, shape, isAlias }: GoDeclaration, isForSdk: boolean): string {
   if ('kind' in shape && isAlias) return `type ${name} = ${realType(shape)}`
   if ('kind' in shape) return [`type ${name} ${realType(shape)}`, ...namedMethods(name, shape)].join('\n\n')
   const fields = shape.filter(({ key }) => canBeTagged(key))
   const left = shape.filter(({ key }) => !canBeTagged(key))
   const lines = [
-    ...aligned(fields),
+    ...aligned(fields, realType, isForSdk),
     ...left.map(({ key }) => `\t// ${JSON.stringify(key)} is left out: no tag can name it.`),
   ]
   const type = lines.length === 0 ? `type ${name} struct{}` : `type ${name} struct {\n${lines.join('\n')}\n}`
@@ -64,7 +70,7 @@ function declaration({ name, shape, isAlias }: GoDeclaration): string {
 }
 
 /** Fields as gofmt aligns them: in columns, which a comment ends. */
-function aligned(fields: readonly GoField[], typeOf = realType): string[] {
+function aligned(fields: readonly GoField[], typeOf = realType, isForSdk = false): string[] {
   const runs: GoField[][] = []
   for (const field of fields) {
     if (field.comment || runs.length === 0) runs.push([])
@@ -78,14 +84,17 @@ function aligned(fields: readonly GoField[], typeOf = realType): string[] {
       ...(comment ? [`\t// ${comment}`] : []),
       ...run.map((field) => {
         const type = typeOf(field.type).padEnd(typeWidth)
-        return `\t${field.name}${' '.repeat(nameWidth - [...field.name].length)} ${type} ${tag(field)}`
+        return `\t${field.name}${' '.repeat(nameWidth - [...field.name].length)} ${type} ${tag(field, isForSdk)}`
       }),
     ]
   })
 }
 
-const tag = ({ key, isOptional }: GoField): string =>
-  `\`json:"${key}${isOptional ? ',omitempty' : key === '-' ? ',' : ''}"\``
+/** The SDK rejects a value that lacks a required member. */
+function tag({ key, isOptional }: GoField, isForSdk: boolean): string {
+  const json = `json:"${key}${isOptional ? ',omitempty' : key === '-' ? ',' : ''}"`
+  return `\`${json}${isForSdk && !isOptional ? ' keeper:"required"' : ''}\``
+}
 
 /** What encoding/json takes as a name in a tag. */
 const canBeTagged = (key: string): boolean => /^[\p{L}\p{Nd}!#$%&()*+\-./:;<=>?@[\]^_{|}~ ]+$/u.test(key)
