@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"math"
 	"strings"
@@ -58,7 +59,7 @@ func Schema(schemaJSON string) HandleOption { return func(h *commandHandler) { h
 //
 // A command that has succeeded never runs again in this process: a repeat of its id gets the same answer. An error or a panic
 // of fn is a failed answer. An error that wraps [ErrRejected] is a refusal, and so are arguments that do not fit Args.
-// The context of fn ends when the sender cancels, after the sender's timeout without [Progress], and when the client closes.
+// The context of fn ends when the keepers cancel the command, after the sender's timeout without [Progress], and when the client closes.
 //
 // The error, for a wrong name or a second handler of it, is also logged.
 func (h CommandHandle[Args, Result]) Handle(
@@ -179,14 +180,14 @@ type Answer[Result any] struct {
 	Result   Result
 	// Reason says why the state is not Done.
 	Reason string
-	// Err is nil if the state is Done and the result fits its type.
+	// Err is nil if the state is Done and the result fits its type. It is [ErrRejected] for Refused, and [ErrUncertain] for Unknown.
 	Err error
 }
 
 // Send has the target's processes run the command, and returns when all have answered. No process gives no answers.
 //
-// When ctx ends, a command that was not sent never runs, and one that was sent is cancelled. With the context of an event
-// handler, Send fails with [ErrFenced] if the event has gone to another process.
+// When ctx ends, a command that was not sent never runs, and one that a keeper has accepted goes on. With the context
+// of an event handler, Send fails with [ErrFenced] if the event has gone to another process.
 func (h CommandHandle[Args, Result]) Send(
 	ctx context.Context, k *Client, target Target, args Args, options ...SendOption,
 ) ([]Answer[Result], error) {
@@ -223,7 +224,9 @@ func answerOf[Result any](sent *pb.InstanceAnswer) Answer[Result] {
 		}
 		return answer
 	case pb.AnswerState_ANSWER_STATE_FAILED:
-		answer.State, code = Failed, fault.Rejected
+		answer.State = Failed
+		answer.Err = fmt.Errorf("%s: failed: %s", sent.Instance, answer.Reason)
+		return answer
 	case pb.AnswerState_ANSWER_STATE_REFUSED:
 		answer.State, code = Refused, fault.Rejected
 	}

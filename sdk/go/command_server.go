@@ -164,7 +164,7 @@ func refusal(format string, args ...any) *pb.CommandAck {
 	return &pb.CommandAck{State: ackRejected, Reason: fault.Reason(fmt.Sprintf(format, args...))}
 }
 
-var errCancelled = fmt.Errorf("the sender cancelled the command: %w", context.Canceled)
+var errCancelled = fmt.Errorf("the keepers cancelled the command: %w", context.Canceled)
 
 func (c *commands) cancel(id string) {
 	key, attempt := splitID(id)

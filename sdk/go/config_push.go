@@ -253,3 +253,29 @@ func fitReasons(configs []*pb.HeldConfig) {
 func (c *configs) ackValue(e *entry) {
 	c.ack(e.held.StoreEpoch, e.held.Revision, e.state, e.reason, []*entry{e})
 }
+
+func (e *entry) report(state pb.AckState, reason string) {
+	e.state, e.reason, e.at = state, reason, time.Now()
+}
+
+// describe names a value of the config, or none, with the last report.
+func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
+	held := &pb.HeldConfig{Name: e.name, State: e.state, Reason: e.reason, AtUnixMs: uint64(max(0, e.at.UnixMilli()))}
+	if value != nil {
+		held.StoreEpoch, held.Revision, held.Hash = value.StoreEpoch, value.Revision, value.Hash
+	}
+	return held
+}
+
+// named returns what a hello or a subscribe says of a config, or nil.
+func (c *configs) named(e *entry) *pb.HeldConfig {
+	value := cmp.Or(e.held, e.stored)
+	if value == nil {
+		return nil
+	}
+	_, isDeployed := c.k.settings.Identity.Labels["deployed"]
+	if value.ClusterID != c.clusterID && !(isDeployed && value.StoreEpoch < c.storeEpoch) {
+		return nil
+	}
+	return e.describe(value)
+}

@@ -54,7 +54,7 @@ func (k *Client) Discover(ctx context.Context, role string, options ...DiscoverO
 
 func checkRole(role string) error {
 	if cluster, name, _ := strings.Cut(role, "/"); !settings.IsName(cluster) || !settings.IsName(name) {
-		return fault.Invalid("role %.300q: expected cluster/role, such as push/room", role)
+		return fault.New(fault.BadName, "role %.300q: expected cluster/role, such as push/room", role)
 	}
 	return nil
 }

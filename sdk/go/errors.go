@@ -16,6 +16,8 @@ import (
 type Error = fault.Error
 
 var (
+	// ErrBadName says that the name of a config or a role has a wrong form.
+	ErrBadName = fault.New(fault.BadName, "bad name")
 	// ErrClosed says that the client is closed.
 	ErrClosed = fault.New(fault.Stopped, "the client is closed")
 	// ErrCompacted says that the keepers no longer have a revision.
