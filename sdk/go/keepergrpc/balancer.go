@@ -96,6 +96,7 @@ func (b *roleBalancer) connect(address string) {
 		}
 		b.publish()
 	}
+	//lint:ignore SA1019 only the form with several addresses is deprecated
 	subConn, err := b.conn.NewSubConn([]resolver.Address{target}, balancer.NewSubConnOptions{StateListener: changed})
 	if err != nil {
 		// The whole connection is closing.

@@ -21,6 +21,8 @@ import (
 const (
 	servers        = 10
 	callsPerSecond = 1000
+	// On a starved machine, calls without a bound would take the CPU from the servers.
+	inFlightMax = 1000
 )
 
 // TestMain makes the test binary a server when the test starts it as one.
@@ -83,22 +85,24 @@ func TestRollingRestartFailsNoCall(t *testing.T) {
 	}
 }
 
-// load calls at a fixed rate, however long the answers take. Every second call has a key.
+// load calls at a fixed rate, without waiting for each answer. Every second call has a key.
 func load(t *testing.T, client health.HealthClient) (stop func()) {
 	var calls sync.WaitGroup
 	ctx, cancel := context.WithCancel(t.Context())
 	began, count := time.Now(), 0
-	done := make(chan struct{})
+	done, inFlight := make(chan struct{}), make(chan struct{}, inFlightMax)
 	go func() {
 		defer close(done)
-		for ; ctx.Err() == nil; count++ {
+		for ; ctx.Err() == nil && !t.Failed(); count++ {
 			time.Sleep(time.Until(began.Add(time.Duration(count) * time.Second / callsPerSecond)))
 			call := t.Context()
 			if count%2 == 0 {
 				call = keepergrpc.Key(call, fmt.Sprint("user-", count))
 			}
+			inFlight <- struct{}{}
 			calls.Add(1)
 			go func() {
+				defer func() { <-inFlight }()
 				defer calls.Done()
 				if _, _, err := ask(call, client); err != nil {
 					t.Error(err)

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { ApplyHeader, ApplyResponse__Output, PublishResult__Output } from '@keeper/proto'
+import type { ApplyHeader, PublishResult__Output } from '@keeper/proto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
 import { KeeperClient, type ServiceName } from '../../cli/client/client.js'
@@ -53,8 +53,9 @@ const call = (token: string, service: ServiceName, method: string, request: obje
   as(token).client.call(service, method, request)
 
 async function apply(token: string, source: string, files: Files, header: ApplyHeader = {}): Promise<string[]> {
-  const to = { service: 'configs', method: 'Apply' } as const
-  const [answer] = await sendTree<ApplyResponse__Output>(as(token), to, { source, ...header }, tree(files))
+  const context = as(token)
+  const open = (id) => context.client.stream('configs', 'Apply', id)
+  const [answer] = await sendTree(context, open, { source, ...header }, tree(files))
   expect(answer?.result?.status).toBeNull()
   return answer?.result?.deltas.map(({ name }) => name) ?? []
 }
