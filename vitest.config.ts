@@ -35,7 +35,11 @@ const long = [
  * Long tests that keep dozens of processes busy. They run last and alone. Linux shares the CPU among sessions, and each deployed
  * program has its own, so another file would starve beside them.
  */
-const alone = ['test/cluster/{agent-files,problems}.long.test.ts', 'examples/{deployment,push-cluster}/*.long.test.ts']
+const alone = [
+  'test/cluster/{agent-files,problems}.long.test.ts',
+  'examples/{deployment,push-cluster}/*.long.test.ts',
+  'test/sdk-conformance/*.long.test.ts',
+]
 
 /** The agent needs Linux, and so do the tests that start one. */
 const linuxOnly = [

@@ -35,7 +35,7 @@ describe.each([...pages, 'ARCHITECTURE.md', ...inside])('%s', (page) => {
   })
 
   test('links to existing files only', () => {
-    const prose = text.replace(/^```.*?^```/gms, '')
+    const prose = text.replace(/^```.*?^```/gms, '').replace(/`[^`\n]*`/g, '')
     const links = [...prose.matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, link = '']) => link)
     expect(links.filter((link) => !/^https?:/.test(link) && !existsSync(join(root, folder, link)))).toEqual([])
   })
