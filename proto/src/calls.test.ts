@@ -95,6 +95,9 @@ test('a program keeps its JSON, by which agents and keepers compare it', () => {
 
 test.each([
   ['lock.release', { epoch: '7' }, 'LockRelease.epoch: expected a number'],
+  ['lock.release', { epoch: -1 }, 'LockRelease.epoch: expected a whole number'],
+  ['command.run', { ...command, to: 'push/room', atOnce: -1 }, 'CommandRun.atOnce: expected a whole number'],
+  ['agent.report', { runs: [{ state: 'running', pid: 1.5 }] }, 'AgentReport.runs.pid: expected a whole number'],
   ['lock.acquire', [], 'LockAcquire: expected an object'],
   ['lock.acquire', { name: {} }, 'LockAcquire.name: expected a string'],
   ['handlers.serve', { events: [null] }, 'HandlersServe.events: expected a list'],

@@ -7,7 +7,7 @@ import type { CallForm, Method } from './calls.js'
 import { kvWatchResponse } from './frames.js'
 import { methods, type Requests, type Responses } from './gen/plain.js'
 import { toSafe } from './numbers.js'
-import { fromPlain, toPlain } from './plain.js'
+import { fromExactPlain, fromPlain, toPlain } from './plain.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: `checked` verifies every value that is read
 type Json = any
@@ -102,13 +102,20 @@ export interface SparseQuestion {
 }
 
 const written = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? '')
-const checked = (type: string, value: unknown): unknown => toPlain(type, fromPlain(type, value))
+const checked = (type: string, value: unknown, write = fromPlain): unknown => toPlain(type, write(type, value))
+
+/**
+ * The calls in which a rounded count would change the meaning: an epoch or `atOnce` of 0 is a different request. In the others,
+ * the releases accepted any number.
+ */
+const exactCalls: ReadonlySet<Method> = new Set(['agent.report', 'command.run', 'discover.ask', 'lock.release'])
 
 export const jsonCalls: CallForm = {
   writeCall: (method, request) => ({ method, body: written(requests[method]?.write(request) ?? request) }),
   readCall<M extends Method>(method: M, { body }: { readonly body: Buffer }) {
     const json = parsed(body.toString()) ?? {}
-    return checked(methods[method][1], requests[method]?.read(json) ?? json) as Requests[M]
+    const write = exactCalls.has(method) ? fromExactPlain : fromPlain
+    return checked(methods[method][1], requests[method]?.read(json) ?? json, write) as Requests[M]
   },
   writeResult(method, response) {
     // An older agent takes a result without a value for a lost report.

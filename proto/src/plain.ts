@@ -30,15 +30,25 @@ export function toPlain(type: string, value: unknown, path: string = type): unkn
   return isWrapper(fields) ? plain.items : plain
 }
 
-/** Throws TypeError with the path of a value of the wrong type. Leaves out fields that the message does not have. */
-export function fromPlain(type: string, value: unknown, path: string = type): unknown {
-  const [fields, words] = [messages[type], enums[type]]
-  if (value === undefined || value === null) return undefined
-  if (words) return Object.keys(words).find((name) => words[name] === value) ?? 0
-  if (!fields) return checkedScalar(type, value, path)
-  if (type === 'Scalar') return { [scalarFields[typeof value] ?? 'text']: checkedScalar(typeof value, value, path) }
-  return convertFields(fields, isWrapper(fields) ? { items: value } : value, path, fromPlain)
+/** `isExact`: a count must be whole and within its type. Otherwise it is rounded, and brought within. */
+function writer(isExact: boolean): (type: string, value: unknown, path?: string) => unknown {
+  return function write(type, value, path = type) {
+    const [fields, words] = [messages[type], enums[type]]
+    if (value === undefined || value === null) return undefined
+    if (words) return Object.keys(words).find((name) => words[name] === value) ?? 0
+    if (type === 'Scalar') return { [scalarFields[typeof value] ?? 'text']: checkedScalar(typeof value, value, path) }
+    if (fields) return convertFields(fields, isWrapper(fields) ? { items: value } : value, path, write)
+    const scalar = checkedScalar(type, value, path)
+    if (isExact && type in greatest && scalar !== value) throw wrong(path, `a whole number from 0 to ${greatest[type]}`)
+    return scalar
+  }
 }
+
+/** Throws TypeError with the path of a value of the wrong type. Leaves out fields that the message does not have. */
+export const fromPlain = writer(false)
+
+/** As `fromPlain`, and also throws for a count that is fractional, negative or too large. */
+export const fromExactPlain = writer(true)
 
 function checkedScalar(type: string, value: unknown, path: string): unknown {
   const most = greatest[type]
