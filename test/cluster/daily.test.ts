@@ -80,6 +80,23 @@ test('plan shows what changes for whom; what it kept is applied, or refused once
   expect(await run('apply', plan)).toMatchObject({ code: 2, stderr: expect.stringContaining('was changed') })
 })
 
+test('a process whose callback blocks is not said to run the old revision', async () => {
+  const dir = await directory('b', { 'b/room.yaml': 'max: 1\n' })
+  await run('apply', dir)
+  const config = await (await counter.join({ cluster: 'b', instance: 'room-1' })).config('b/room')
+  let unblock = () => {}
+  const blocked = new Promise<void>((resolve) => {
+    unblock = resolve
+  })
+  config.onUpdate(() => blocked)
+  await writeFile(join(dir, 'b/room.yaml'), 'max: 2\n')
+  expect((await run('apply', dir, '--wait', '100%', '--timeout', '3s')).stderr).toMatch(
+    /room-1 {2}b\/room {2}not yet: it has r\d+, and is still applying it · last confirmed r\d+/,
+  )
+  expect((await run('ledger', 'b/room')).stdout).toMatch(/not yet \(received\).*RUNS is the last that it confirmed/s)
+  unblock()
+})
+
 test('apply --wait shows its way on a terminal, and says who is missing and why', async () => {
   const dir = await directory('w', { 'w/room.yaml': 'max: 1\n' })
   await run('apply', dir)

@@ -10,8 +10,8 @@ import { storedName } from '../client/stored-name.js'
 
 import { markOld } from '../output/old.js'
 import { ago, type Output, paint, table } from '../output/output.js'
-import { plain, stateWord } from '../output/plain.js'
-import { fencedIn, ledgerSummary, takenIn } from '../output/published.js'
+import { plain } from '../output/plain.js'
+import { fencedIn, isApplying, ledgerSummary, takenIn } from '../output/published.js'
 import { takenAdvice } from '../output/taken.js'
 
 /** `keeper ledger`: which process runs which revision since when, and the reasons of refusals. */
@@ -71,9 +71,10 @@ async function withoutRows(context: Context, name: string, { rows }: LedgerView_
 }
 
 /** `applied`, `applied (away)`, `waiting (in 12 s)`, `not yet (received)`: where a process stands. */
-function standingWords({ standing, taken, state, connected, dueUnixMs }: LedgerRow__Output, now: number): string {
+function standingWords(row: LedgerRow__Output, now: number): string {
+  const { standing, taken, connected, dueUnixMs } = row
   if (standing === 'waiting') return `waiting (in ${Math.max(0, Math.ceil((Number(dueUnixMs) - now) / 1000))} s)`
-  if (standing === 'not yet' && stateWord(state) === 'received') return 'not yet (received)'
+  if (isApplying(row)) return 'not yet (received)'
   const word = (standing === 'applied' && taken) || standing
   return connected || ['away', 'unknown', 'fenced'].includes(standing) ? word : `${word} (away)`
 }
@@ -97,6 +98,10 @@ function printLedger(output: Output, view: LedgerView__Output): void {
   })
   output.line(table(['INSTANCE', 'CONFIG', 'RUNS', 'WANTED', 'STATE', 'SINCE', 'REASON'], rows, 'no process concerned'))
   output.line(paint(output, view.rejected + view.failed + fencedIn(view) > 0 ? 'red' : 'dim', ledgerSummary(view)))
+  if (view.rows.some(isApplying))
+    output.line(
+      'received: the process has the wanted revision, and is still applying it. RUNS is the last that it confirmed.',
+    )
   for (const line of takenAdvice(takenIn(view))) output.line(line)
   for (const member of view.unreachableMembers) output.line(`${member} did not answer: its processes are unknown`)
 }

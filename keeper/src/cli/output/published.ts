@@ -1,9 +1,9 @@
-import type { Diagnostic__Output, LedgerView__Output, PublishResult__Output } from '@keeper/proto'
+import type { Diagnostic__Output, LedgerRow__Output, LedgerView__Output, PublishResult__Output } from '@keeper/proto'
 import { ExitCode, errorKinds, isErrorCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { shownValue } from '../../base/safe-text.js'
 import { type Output, paint } from './output.js'
-import { plain } from './plain.js'
+import { plain, stateWord } from './plain.js'
 import { wayOf } from './rollout-view.js'
 import { takenSummary } from './taken.js'
 
@@ -132,3 +132,7 @@ export const takenIn = ({ rows }: LedgerView__Output): { written: number; signal
 
 export const fencedIn = ({ rows }: LedgerView__Output): number =>
   rows.filter(({ standing }) => standing === 'fenced').length
+
+/** The process has the wanted revision, and its callbacks or its reload have not ended. It may be using either revision. */
+export const isApplying = ({ standing, state }: Pick<LedgerRow__Output, 'standing' | 'state'>): boolean =>
+  standing === 'not yet' && stateWord(state) === 'received'
