@@ -171,7 +171,7 @@ func (f *followed) apply(presence *pb.Presence) *lastgood.List {
 			continue
 		}
 		if sent.Fields&all != 0 {
-			peer.Name, peer.Labels, peer.Addresses = sent.Name, sent.Labels, sent.Addresses
+			peer.Name, peer.Labels, peer.Addresses, peer.FirstAddress = sent.Name, sent.Labels, sent.Addresses, sent.FirstAddress
 		}
 		if sent.Fields&(all|state) != 0 {
 			peer.State, peer.Away, peer.Slot, peer.Epoch = int32(sent.State), sent.Away, sent.Slot, sent.Epoch

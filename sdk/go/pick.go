@@ -2,7 +2,6 @@ package keeper
 
 import (
 	"cmp"
-	"maps"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -49,6 +48,8 @@ type Instance struct {
 	Load float64
 	// Slot is the token of its slot. Its Epoch is 0 if it has none.
 	Slot Token
+
+	firstAddress string // the name of one of several Addresses
 }
 
 // has reports whether the instance has all the labels.
@@ -132,6 +133,7 @@ func newView(role string, list *lastgood.List) *view {
 		one := Instance{
 			Name: peer.Name, Role: role, State: stateOf(pb.LifeState(peer.State)), Away: peer.Away,
 			Labels: peer.Labels, Addresses: peer.Addresses, Load: float64(max(peer.Load, 1)-1) / loadSteps,
+			firstAddress: peer.FirstAddress,
 		}
 		if peer.Epoch != 0 {
 			one.Slot = Token{int(peer.Slot), peer.Epoch}
@@ -224,9 +226,9 @@ func placesOf(one *Instance) (places []place) {
 	if zone, has := one.Labels["zone"]; has {
 		places = append(places, place{"zone", zone})
 	}
-	if len(one.Addresses) > 0 {
-		address := one.Addresses[slices.MinFunc(slices.Collect(maps.Keys(one.Addresses)), hash.Compare)]
-		if at := strings.LastIndexByte(address, ':'); at >= 0 {
+	for name, address := range one.Addresses {
+		counts := len(one.Addresses) == 1 || name == one.firstAddress
+		if at := strings.LastIndexByte(address, ':'); counts && at >= 0 {
 			places = append(places, place{"host", address[:at]}, place{"port", address[at+1:]})
 		}
 	}

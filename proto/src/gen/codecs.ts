@@ -3841,6 +3841,10 @@ function readOperationResult(reader: WireReader, end: number): OperationResult__
 }
 
 function writePeer(writer: WireWriter, message: Peer): void {
+  if (message.firstAddress?.length) {
+    writer.string(message.firstAddress)
+    writer.byte(90)
+  }
   if (message.fields) {
     writer.varint(message.fields >>> 0)
     writer.byte(80)
@@ -3904,6 +3908,7 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
   let slot = 0
   let epoch = '0'
   let fields = 0
+  let firstAddress = ''
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -3917,11 +3922,12 @@ function readPeer(reader: WireReader, end: number): Peer__Output {
       case 64: slot = reader.varint(); break
       case 72: epoch = reader.uint64(); break
       case 80: fields = reader.varint(); break
+      case 90: firstAddress = reader.string(); break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { number, name, labels, addresses, state, away, load, slot, epoch, fields } as Peer__Output
+  return { number, name, labels, addresses, state, away, load, slot, epoch, fields, firstAddress } as Peer__Output
 }
 
 function writePresence(writer: WireWriter, message: Presence): void {

@@ -618,6 +618,10 @@ export const descriptor: object = {
         "fields": {
          "type": "uint32",
          "id": 10
+        },
+        "firstAddress": {
+         "type": "string",
+         "id": 11
         }
        }
       },

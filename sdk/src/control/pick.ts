@@ -108,13 +108,12 @@ function scatter(ranked: readonly Instance[], count: number, chosen: readonly In
 }
 
 /**
- * What it may fail together with: its zone, its host, and the port that a firewall may close. Of several addresses the one
- * with the least name counts, because maps have no order on the wire.
+ * What it may fail together with: its zone, its host, and the port that a firewall may close. Of several addresses the first
+ * counts. The decoder keeps their order, so this SDK does not need `Peer.first_address`, which older keepers do not send.
  */
 function placesOf({ labels, addresses }: Instance): string[] {
   const places = labels.zone === undefined ? [] : [`zone ${labels.zone}`]
-  const [name] = Object.keys(addresses).sort()
-  const address = name === undefined ? undefined : addresses[name]
+  const [address] = Object.values(addresses)
   const at = address?.lastIndexOf(':') ?? -1
   if (address === undefined || at < 0) return places
   return [...places, `host ${address.slice(0, at)}`, `port ${address.slice(at + 1)}`]

@@ -31,6 +31,16 @@ pairs('a list follows the instances of a role', async ({ scene, sdk, other, expe
   })
 })
 
+each('addresses have the same order at each start', async ({ scene, sdk, expect }) => {
+  const names = [...'abcdefghijkl']
+  await scene.run(sdk, 'room/a', { env: { KEEPER_ADDRESSES: names.map((name) => `${name}=h:1`).join() } })
+  const found = async () => {
+    const { processes } = await scene.client.call('operations', 'Discover', { role: scene.name('room'), count: 1 })
+    return Object.keys(processes[0]?.addresses ?? {})
+  }
+  await expect.poll(found, eventually).toEqual(names)
+})
+
 each('a process picks as the keepers do, and by the half-away rule', async ({ scene, sdk, expect }) => {
   const role = scene.name('room')
   const names = ['😀', '～', 'café']

@@ -261,11 +261,14 @@ const stateFields = ({ state, away, slot, epoch }: Presence): PeerView => ({
   epoch,
 })
 
+const firstOfSeveral = ([first = '', second]: readonly string[]): string => (second === undefined ? '' : first)
+
 const wholePeer = ({ number, presence }: Row): PeerView => ({
   number,
   name: presence.name,
   labels: { ...presence.labels },
   addresses: { ...presence.addresses },
+  firstAddress: firstOfSeveral(Object.keys(presence.addresses)),
   ...stateFields(presence),
   load: presence.load,
   fields: Fields.all,

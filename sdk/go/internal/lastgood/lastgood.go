@@ -79,14 +79,15 @@ type List struct {
 
 // Peer is one instance, with the numbers of the wire.
 type Peer struct {
-	Name      string            `json:"name"`
-	Labels    map[string]string `json:"labels"`
-	Addresses map[string]string `json:"addresses"`
-	State     int32             `json:"state"`
-	Away      bool              `json:"away"`
-	Load      uint32            `json:"load"`
-	Slot      uint32            `json:"slot"`
-	Epoch     uint64            `json:"epoch"`
+	Name         string            `json:"name"`
+	Labels       map[string]string `json:"labels"`
+	Addresses    map[string]string `json:"addresses"`
+	FirstAddress string            `json:"firstAddress,omitempty"`
+	State        int32             `json:"state"`
+	Away         bool              `json:"away"`
+	Load         uint32            `json:"load"`
+	Slot         uint32            `json:"slot"`
+	Epoch        uint64            `json:"epoch"`
 }
 
 // Store holds the State and writes it soon after each change. Without a folder it holds it in memory only.

@@ -570,8 +570,9 @@ type Peer struct {
 	Away          bool                   `protobuf:"varint,6,opt,name=away,proto3" json:"away,omitempty"` // its connection closed: nobody picks it
 	Load          uint32                 `protobuf:"varint,7,opt,name=load,proto3" json:"load,omitempty"` // as in Life
 	Slot          uint32                 `protobuf:"varint,8,opt,name=slot,proto3" json:"slot,omitempty"`
-	Epoch         uint64                 `protobuf:"varint,9,opt,name=epoch,proto3" json:"epoch,omitempty"`    // 0: no slot
-	Fields        uint32                 `protobuf:"varint,10,opt,name=fields,proto3" json:"fields,omitempty"` // 1 state, away, slot and epoch · 2 load · 4 all · 8 it is gone
+	Epoch         uint64                 `protobuf:"varint,9,opt,name=epoch,proto3" json:"epoch,omitempty"`                                   // 0: no slot
+	Fields        uint32                 `protobuf:"varint,10,opt,name=fields,proto3" json:"fields,omitempty"`                                // 1 state, away, slot and epoch · 2 load · 4 all · 8 it is gone
+	FirstAddress  string                 `protobuf:"bytes,11,opt,name=first_address,json=firstAddress,proto3" json:"first_address,omitempty"` // with 4, among several addresses: the name of the one that the process gave first
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -676,6 +677,13 @@ func (x *Peer) GetFields() uint32 {
 	return 0
 }
 
+func (x *Peer) GetFirstAddress() string {
+	if x != nil {
+		return x.FirstAddress
+	}
+	return ""
+}
+
 var File_keeper_v1_life_proto protoreflect.FileDescriptor
 
 const file_keeper_v1_life_proto_rawDesc = "" +
@@ -727,7 +735,7 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x05whole\x18\x03 \x01(\bR\x05whole\x12%\n" +
 	"\x05peers\x18\x04 \x03(\v2\x0f.keeper.v1.PeerR\x05peers\x12\x12\n" +
 	"\x04more\x18\a \x01(\bR\x04more\x12\x14\n" +
-	"\x05slots\x18\x06 \x01(\rR\x05slots\"\xb4\x03\n" +
+	"\x05slots\x18\x06 \x01(\rR\x05slots\"\xd9\x03\n" +
 	"\x04Peer\x12\x16\n" +
 	"\x06number\x18\x01 \x01(\rR\x06number\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x123\n" +
@@ -739,7 +747,8 @@ const file_keeper_v1_life_proto_rawDesc = "" +
 	"\x04slot\x18\b \x01(\rR\x04slot\x12\x14\n" +
 	"\x05epoch\x18\t \x01(\x04R\x05epoch\x12\x16\n" +
 	"\x06fields\x18\n" +
-	" \x01(\rR\x06fields\x1a9\n" +
+	" \x01(\rR\x06fields\x12#\n" +
+	"\rfirst_address\x18\v \x01(\tR\ffirstAddress\x1a9\n" +
 	"\vLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +

@@ -153,7 +153,7 @@ func (s *Session) open(st *Stream) error {
 		// A fixed window spares the ping with which gRPC would follow each heartbeat's reply.
 		grpc.WithStaticStreamWindowSize(limits.FrameIn),
 		grpc.WithStaticConnWindowSize(limits.FrameIn),
-		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(limits.FrameIn)))
+		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(limits.FrameIn), grpc.ForceCodec(sortedCodec{})))
 	if err != nil {
 		return fault.New(fault.Connection, "%s: %v", st.endpoint, err)
 	}
@@ -283,4 +283,17 @@ func (st *Stream) dropAfter(limit time.Duration) *time.Timer {
 	return time.AfterFunc(limit, func() {
 		st.drop(fault.Wrap(errNoAnswer, fault.Connection, "%s did not answer within %v", st.endpoint, limit))
 	})
+}
+
+// sortedCodec writes maps in the order of their keys. Choices depend on the first address, so it must not change at a restart.
+type sortedCodec struct{}
+
+func (sortedCodec) Name() string { return "proto" }
+
+func (sortedCodec) Marshal(frame any) ([]byte, error) {
+	return proto.MarshalOptions{Deterministic: true}.Marshal(frame.(proto.Message))
+}
+
+func (sortedCodec) Unmarshal(data []byte, frame any) error {
+	return proto.Unmarshal(data, frame.(proto.Message))
 }

@@ -14,6 +14,7 @@ export interface Peer {
   'slot'?: (number);
   'epoch'?: (number | string | Long);
   'fields'?: (number);
+  'firstAddress'?: (string);
 }
 
 export interface Peer__Output {
@@ -27,4 +28,5 @@ export interface Peer__Output {
   'slot': (number);
   'epoch': (string);
   'fields': (number);
+  'firstAddress': (string);
 }
