@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { version } from '../../sdk/src/version.js'
+import { isShortRun } from '../harness/system.js'
 import { cloneOfThisTree, installMs, quickly, trust } from './packages.js'
 
 let folder: string
@@ -62,6 +63,8 @@ interface Way {
   readonly runner?: string[]
   /** The ways of Keeper 0.2.0 give all four packages. */
   readonly isReleased?: boolean
+  /** A short run leaves it out. */
+  readonly isSlow?: boolean
 }
 
 /** The packed files need no install script, of any package. */
@@ -71,13 +74,14 @@ const ways: Way[] = [
     name: 'npm from a git URL',
     install: () => ['npm', 'install', `git+${pathToFileURL(clone)}`, ...quickly],
     isReleased: true,
+    isSlow: true,
   },
   { name: 'npm from the keeper file', install: () => [...npmInstall, '--omit=optional', keeperFile], isReleased: true },
   { name: 'npm from both files', install: () => [...npmInstall, keeperFile, sdkFile] },
-  { name: 'pnpm', install: () => [...pnpm, 'add', '--ignore-scripts', keeperFile, sdkFile] },
-  { name: 'Yarn 1', install: () => [...yarn1, 'add', '--ignore-scripts', keeperFile, sdkFile] },
+  { name: 'pnpm', install: () => [...pnpm, 'add', '--ignore-scripts', keeperFile, sdkFile], isSlow: true },
+  { name: 'Yarn 1', install: () => [...yarn1, 'add', '--ignore-scripts', keeperFile, sdkFile], isSlow: true },
   { name: 'Yarn 4', install: () => [...yarn4, 'add', keeperFile, sdkFile, 'typescript@5'], runner: yarn4 },
-]
+].filter(({ isSlow }) => !(isSlow && isShortRun))
 
 const program = (instance: string, imports: string) => `${imports}
 async function main() {
