@@ -90,7 +90,7 @@ beforeEach(async () => {
 
 afterEach(async () => {
   for (const run of runs) await run.end('SIGTERM')
-  // The register of a killed run lives on when the next run kills its namesake first.
+  // The processes of a killed run live on until a next run replaces them.
   for (const { child } of runs) if (child.signalCode === 'SIGKILL') killGroup(Number(child.pid))
   await rm(folder, { recursive: true, force: true })
 })
@@ -161,6 +161,7 @@ test('killed with SIGKILL, the keeper comes back with all it had, and its proces
 
   const second = new Run()
   await second.says(new RegExp(`room-1 {6}push/room r${revision} applied`))
+  await second.says(/→ edit/)
   await first.says(/room-1 {6}ended: /)
 })
 

@@ -21,6 +21,8 @@ export async function join(role: string, address: string): Promise<Keeper> {
     // It tells of the connection itself, below.
     logger: silentLogger,
   })
+  // For main.ts, which may have been killed.
+  process.send?.('joined', () => {})
   return keeper
 }
 

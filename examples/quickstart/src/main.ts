@@ -1,6 +1,7 @@
 // `npm start`: an embedded keeper that watches examples/quickstart/config, and four small services beside it. One of them
 // is killed, and another takes over.
 import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Instance, Keeper, type Peers, silentLogger } from '@keeper/sdk'
@@ -35,19 +36,21 @@ await keeper.published()
 
 narrator.ready(` · ${rooms.length + registers.length} processes`)
 output.line(`console http://${keeper.addresses.http}/`)
-for (const instance of rooms) start(instance)
+await Promise.all(rooms.map(start))
 await applied(rooms)
-for (const instance of registers) start(instance)
+await Promise.all(registers.map(start))
 await applied(registers)
 await killRegister()
 output.line(`→ edit ${join(configDir, 'push/room.yaml')}`)
 
-function start(instance: string): void {
+/** Resolves when the process has joined. Until then a process of a killed run may have its name. */
+async function start(instance: string): Promise<void> {
   const script = join(home, `dist/${instance.replace(/-\d+$/, '')}.js`)
   const child = spawn(process.execPath, [script, instance, keeper.addresses.client], {
-    stdio: ['ignore', 'inherit', 'inherit'],
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   })
   children.set(instance, child)
+  await once(child, 'message')
 }
 
 /** Kills the register that works; the other one asks the rooms for their users, and answers in its place. */
