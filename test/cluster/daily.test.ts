@@ -52,7 +52,7 @@ test('plan shows what changes for whom; what it kept is applied, or refused once
   const plan = join(folder, 'p.plan')
   const shown = await run('plan', dir, '--out', plan)
   expect(shown.code).toBe(0)
-  expect(shown.stdout.replaceAll(/r\d+/g, 'rN').split('\n')).toEqual([
+  expect(shown.stdout.replaceAll(/(?<= )r\d+/g, 'rN').split('\n')).toEqual([
     `plan of ${dir} on rN: 1 changed, 1 removed · 2 of 2 processes affected`,
     '~ p/room  rN',
     '    /max 1 → 2',
