@@ -91,9 +91,11 @@ test('a process whose callback blocks is not said to run the old revision', asyn
   config.onUpdate(() => blocked)
   await writeFile(join(dir, 'b/room.yaml'), 'max: 2\n')
   expect((await run('apply', dir, '--wait', '100%', '--timeout', '3s')).stderr).toMatch(
-    /room-1 {2}b\/room {2}not yet: it has r\d+, and is still applying it · last confirmed r\d+/,
+    /room-1 {2}b\/room {2}not yet: it has received a value, and has not confirmed it · last reported r\d+/,
   )
-  expect((await run('ledger', 'b/room')).stdout).toMatch(/not yet \(received\).*RUNS is the last that it confirmed/s)
+  expect((await run('ledger', 'b/room')).stdout).toMatch(
+    /not yet \(received\).*RUNS is the last revision that it reported/s,
+  )
   unblock()
 })
 

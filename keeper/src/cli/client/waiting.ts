@@ -9,7 +9,7 @@ import { roleOfFile } from '../../model/role.js'
 import { parseDuration, parseLabelOption } from '../input/arguments.js'
 import { type Output, paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { isApplying } from '../output/published.js'
+import { isUnconfirmed } from '../output/published.js'
 import { takenAdvice, takenSummary } from '../output/taken.js'
 import type { Context } from './context.js'
 import { following } from './repeating.js'
@@ -253,11 +253,11 @@ function missingLines(output: Output, { settling, unreachableMembers, ...view }:
   const more = missing.length - shown.length
   return [
     ...shown.map((row) => {
-      const reason = isApplying(row) ? `it has r${row.wantedRevision}, and is still applying it` : row.reason
+      const reason = row.reason || (isUnconfirmed(row) ? 'it has received a value, and has not confirmed it' : '')
       const why = row.standing === 'unknown' ? `${row.member} does not say` : reason
       const colour = row.standing === 'rejected' || row.standing === 'failed' ? 'red' : 'yellow'
       const state = paint(output, colour, row.standing)
-      const runs = row.revision === '0' ? '' : ` · ${isApplying(row) ? 'last confirmed' : 'runs'} r${row.revision}`
+      const runs = row.revision === '0' ? '' : ` · ${isUnconfirmed(row) ? 'last reported' : 'runs'} r${row.revision}`
       return `  ${row.instance}  ${row.name}  ${state}${why ? `: ${why}` : ''}${runs}`
     }),
     ...(more > 0 ? [`  and ${more} more: keeper ledger NAME`] : []),

@@ -11,7 +11,7 @@ import { storedName } from '../client/stored-name.js'
 import { markOld } from '../output/old.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
-import { fencedIn, isApplying, ledgerSummary, takenIn } from '../output/published.js'
+import { fencedIn, isUnconfirmed, ledgerSummary, takenIn } from '../output/published.js'
 import { takenAdvice } from '../output/taken.js'
 
 /** `keeper ledger`: which process runs which revision since when, and the reasons of refusals. */
@@ -74,7 +74,7 @@ async function withoutRows(context: Context, name: string, { rows }: LedgerView_
 function standingWords(row: LedgerRow__Output, now: number): string {
   const { standing, taken, connected, dueUnixMs } = row
   if (standing === 'waiting') return `waiting (in ${Math.max(0, Math.ceil((Number(dueUnixMs) - now) / 1000))} s)`
-  if (isApplying(row)) return 'not yet (received)'
+  if (isUnconfirmed(row)) return 'not yet (received)'
   const word = (standing === 'applied' && taken) || standing
   return connected || ['away', 'unknown', 'fenced'].includes(standing) ? word : `${word} (away)`
 }
@@ -98,10 +98,8 @@ function printLedger(output: Output, view: LedgerView__Output): void {
   })
   output.line(table(['INSTANCE', 'CONFIG', 'RUNS', 'WANTED', 'STATE', 'SINCE', 'REASON'], rows, 'no process concerned'))
   output.line(paint(output, view.rejected + view.failed + fencedIn(view) > 0 ? 'red' : 'dim', ledgerSummary(view)))
-  if (view.rows.some(isApplying))
-    output.line(
-      'received: the process has the wanted revision, and is still applying it. RUNS is the last that it confirmed.',
-    )
+  if (view.rows.some(isUnconfirmed))
+    output.line('received: the process has not confirmed its newest value. RUNS is the last revision that it reported.')
   for (const line of takenAdvice(takenIn(view))) output.line(line)
   for (const member of view.unreachableMembers) output.line(`${member} did not answer: its processes are unknown`)
 }

@@ -133,6 +133,6 @@ export const takenIn = ({ rows }: LedgerView__Output): { written: number; signal
 export const fencedIn = ({ rows }: LedgerView__Output): number =>
   rows.filter(({ standing }) => standing === 'fenced').length
 
-/** The process has the wanted revision, and its callbacks or its reload have not ended. It may be using either revision. */
-export const isApplying = ({ standing, state }: Pick<LedgerRow__Output, 'standing' | 'state'>): boolean =>
+/** The process has not confirmed a value that it has, as while a callback blocks. That value need not be the wanted one. */
+export const isUnconfirmed = ({ standing, state }: Pick<LedgerRow__Output, 'standing' | 'state'>): boolean =>
   standing === 'not yet' && stateWord(state) === 'received'
