@@ -6,6 +6,7 @@
 package keeper
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -18,6 +19,7 @@ import (
 	"syscall"
 	"time"
 
+	"example.com/keeper/internal/clock"
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/lastgood"
 	"example.com/keeper/internal/limits"
@@ -92,7 +94,7 @@ func (k *Client) join(ctx context.Context) error {
 	k.session.Start()
 	var expired <-chan time.Time
 	if k.settings.JoinTimeout >= 0 {
-		expired = time.After(k.settings.JoinTimeout)
+		expired = time.After(cmp.Or(k.settings.JoinTimeout, limits.JoinTimeout))
 	}
 	for isLate := false; ; {
 		status, changed := k.session.Status()
@@ -114,7 +116,12 @@ func (k *Client) join(ctx context.Context) error {
 		select {
 		case <-changed:
 		case <-expired:
-			isLate = true
+			status, _ = k.session.Status()
+			left := status.InQueue + limits.JoinTimeout - clock.Now()
+			if isLate = k.settings.JoinTimeout > 0 || k.store.Found || status.InQueue == 0 || left <= 0; !isLate {
+				k.log.Warn("still joining, in the queue of a keeper")
+				expired = time.After(left)
+			}
 		case <-ctx.Done():
 			status, _ = k.session.Status()
 			return fault.Ended(ctx, "%v", k.notJoined(status.Err))

@@ -51,7 +51,8 @@ func WithEndpoints(endpoints ...string) Option {
 func WithTTL(ttl time.Duration) Option { return func(o *options) { o.TTL = ttl } }
 
 // WithJoinTimeout bounds the wait of [Join] for a keeper, in place of KEEPER_JOIN_TIMEOUT_MS.
-// The default is 5 s. With a negative time only the context ends the wait.
+// The default is 5 s, and with it Join does not fail while the process waits in a keeper's queue.
+// With a negative time only the context ends the wait.
 func WithJoinTimeout(timeout time.Duration) Option {
 	return func(o *options) { o.JoinTimeout = timeout }
 }

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os'
 import { Client, type Connection, type Memory } from './core/client.js'
+import { waitPatiently } from './core/patience.js'
 import { Saver } from './core/saver.js'
 import { captureProfile } from './edge/capture-profile.js'
 import { grpcTransport } from './edge/grpc-transport.js'
@@ -13,7 +14,7 @@ import type { KeeperParts } from './keeper.js'
 import { limits } from './limits.js'
 import type { Logger } from './logger.js'
 import { type JoinOptions, type ResolvedOptions, resolveOptions } from './options.js'
-import type { Runtime } from './runtime.js'
+import type { CancelTimer, Runtime } from './runtime.js'
 import { isNamedTwice, shareClient } from './sharing.js'
 import type { CaptureProfile } from './telemetry/profiler.js'
 import type { Usage } from './telemetry/sampler.js'
@@ -93,7 +94,7 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
   }
   try {
     const { signal, joinTimeoutMs: timeoutMs } = options
-    const waiting = joined(client, { timeoutMs, signal, hasJoined: memory.clusterId !== '', runtime })
+    const waiting = joined(client, { timeoutMs, signal, hasJoined: memory.clusterId !== '', runtime, log })
     client.start()
     await waiting
     return { client, runtime, end }
@@ -159,10 +160,11 @@ const hopeless: ReadonlySet<string> = new Set([
 ])
 
 interface JoinedOptions {
-  /** Infinity waits for ever. */
-  readonly timeoutMs: number
+  /** Infinity waits for ever. Undefined: the default, which counts from the last time in a keeper's queue. */
+  readonly timeoutMs: number | undefined
   readonly signal: AbortSignal | undefined
   readonly hasJoined: boolean
+  readonly log: Logger
   readonly runtime: Runtime
 }
 
@@ -170,7 +172,8 @@ interface JoinedOptions {
  * Resolves when `client` may run: welcomed, or away with last good values. Rejects typed when neither came in time, and
  * with the signal's reason. Nothing of the wait is left then.
  */
-function joined(client: Client, { timeoutMs, signal, hasJoined, runtime }: JoinedOptions): Promise<void> {
+function joined(client: Client, options: JoinedOptions): Promise<void> {
+  const { timeoutMs = limits.joinTimeoutMs, signal, hasJoined, runtime } = options
   return new Promise<void>((resolve, reject) => {
     let cancel = () => {}
     const finish = (then: () => void) => {
@@ -195,10 +198,31 @@ function joined(client: Client, { timeoutMs, signal, hasJoined, runtime }: Joine
     signal?.addEventListener('abort', onAbort, { once: true })
     if (signal?.aborted) return onAbort()
     if (timeoutMs > limits.timerMsMax) return
-    cancel = runtime.setTimer(timeoutMs, () =>
-      hasJoined ? goAway() : giveUp(noKeeper(client.connection.error, timeoutMs)),
-    )
+    const fail = (waitedMs: number) => giveUp(noKeeper(client.connection.error, waitedMs))
+    if (hasJoined) cancel = runtime.setTimer(timeoutMs, goAway)
+    else if (options.timeoutMs === undefined) cancel = whenInNoQueue(client, options, fail)
+    else cancel = runtime.setTimer(timeoutMs, () => fail(timeoutMs))
   })
+}
+
+/** Calls `expire` when the process has had no place in a keeper's queue for `joinTimeoutMs`. */
+function whenInNoQueue(
+  { session }: Client,
+  { runtime, log }: JoinedOptions,
+  expire: (waitedMs: number) => void,
+): CancelTimer {
+  const beganAtMs = runtime.monotonicMs()
+  const look = (): void => {
+    const { endpoint, inQueueAtMs } = session
+    const leftMs = inQueueAtMs + limits.joinTimeoutMs - runtime.monotonicMs()
+    const seconds = Math.round((runtime.monotonicMs() - beganAtMs) / 1000)
+    if (leftMs > 0) {
+      log.warn({ endpoint }, `keeper: still joining after ${seconds} s, in the queue of ${endpoint}`)
+      cancel = waitPatiently(runtime, Math.max(leftMs, 1_000), look)
+    } else expire(seconds * 1000)
+  }
+  let cancel = waitPatiently(runtime, limits.joinTimeoutMs, look)
+  return () => cancel()
 }
 
 function noKeeper(cause: KeeperClientError | undefined, timeoutMs: number): KeeperClientError {

@@ -22,6 +22,7 @@ export const limits = {
   saveAfterMs: 100,
   /** Processes of one role on a machine that are given no instance, and so are numbered. */
   ownNamesMax: 10_000,
+  /** By default. Time in a keeper's queue does not count. */
   joinTimeoutMs: 5_000,
   configTimeoutMs: 10_000,
   /** A config that is not there after so long is named in the log, with where to look. */
@@ -35,6 +36,9 @@ export const limits = {
   connectTimeoutMsMax: 20_000,
   /** The first look at an endpoint where there are others: a member that hangs takes the connection and says nothing. */
   connectFirstTimeoutMs: 2_000,
+  /** A connection that no keeper has accepted counts as a place in a queue, from and up to this age. */
+  backlogAfterMs: 1_000,
+  backlogMsMax: 30_000,
   /** While a call waits, the next endpoint is dialled after so long without a connection. */
   dialNextAfterMs: 300,
   /** A silent keeper that was replaced within so long was the only one in trouble: its silence doubles nothing. */
@@ -123,6 +127,7 @@ export const limits = {
   /** Means of the jittered waits; a wait is at most twice its mean. */
   backoffFirstMs: 100,
   backoffMaxMs: 2_000,
+  backoffTtlShare: 1 / 8,
   /** While a call waits: a refused connection costs little, and the call has a deadline. */
   backoffAskingMaxMs: 400,
   backoffServerMaxMs: 60_000,

@@ -66,7 +66,7 @@ export interface JoinOptions {
   readonly lastGoodKey?: string
   /**
    * How long to look for a keeper before starting from last good values, or failing; Infinity looks for ever.
-   * KEEPER_JOIN_TIMEOUT_MS.
+   * KEEPER_JOIN_TIMEOUT_MS. The default is 5 s, and with it joining does not fail while the process waits in a keeper's queue.
    */
   readonly joinTimeoutMs?: number
   /** How long keepers wait for a silent process; they may grant another. KEEPER_TTL_MS. */
@@ -97,7 +97,8 @@ export interface ResolvedOptions {
   readonly lastGoodKey: Uint8Array | undefined
   /** Where the key is, when it is not given itself. */
   readonly lastGoodKeyFile: string | undefined
-  readonly joinTimeoutMs: number
+  /** Undefined: the default. */
+  readonly joinTimeoutMs: number | undefined
   readonly ttlMs: number
   readonly logger: Logger
   readonly signal: AbortSignal | undefined
@@ -254,8 +255,9 @@ function pairs(variable: string, text: string | undefined): Record<string, strin
 }
 
 /** Infinity waits for ever, and so does more than a timer holds. */
-function joinTimeoutMs(value: number | string | undefined): number {
-  const isLong = value !== '' && Number(value) > limits.timerMsMax
+function joinTimeoutMs(value: number | string | undefined): number | undefined {
+  if (value === undefined || value === '') return undefined
+  const isLong = Number(value) > limits.timerMsMax
   return isLong ? Number.POSITIVE_INFINITY : milliseconds('joinTimeoutMs', value, limits.joinTimeoutMs)
 }
 

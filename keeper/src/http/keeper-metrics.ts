@@ -40,6 +40,11 @@ export function readings(member: Member, hub: SessionHub): readonly Reading[] {
       () => hub.stats().sessions,
     ),
     gauge('keeper_streams', 'Attached streams.', () => hub.stats().streams),
+    gauge('keeper_hellos_waiting', 'Processes that wait here to be admitted.', () => hub.stats().hellosWaiting),
+    {
+      ...gauge('keeper_hellos_total', 'Attempts of processes to open or resume a session.', () => hub.stats().hellos),
+      type: 'counter',
+    },
   ]
 }
 

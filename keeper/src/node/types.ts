@@ -94,6 +94,8 @@ export interface Member extends Proposer {
   onLeadership(listener: (leading: boolean, term: number) => void): () => void
   /** Extends leases at the leader; resolves with those it does not know. */
   renewLeases(keyspace: 'user' | 'system', ids: readonly bigint[]): Promise<readonly bigint[]>
+  /** At the leader: no lease of the system keyspace expires in the next `ms`, unless it is `expiryPostponedMsMax` overdue. */
+  postponeSessionExpiry(ms: number): void
   /** Remaining time of a lease at the leader, also of one that was revoked early; undefined if unknown. */
   leaseRemainingMs(keyspace: 'user' | 'system', id: bigint): number | undefined
   /**

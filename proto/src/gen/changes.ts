@@ -174,6 +174,7 @@ import type { Push as _keeper_v1_Push, Push__Output as _keeper_v1_Push__Output }
 import type { PushChunk as _keeper_v1_PushChunk, PushChunk__Output as _keeper_v1_PushChunk__Output } from './keeper/v1/PushChunk.js';
 import type { PutRequest as _keeper_v1_PutRequest, PutRequest__Output as _keeper_v1_PutRequest__Output } from './keeper/v1/PutRequest.js';
 import type { PutResult as _keeper_v1_PutResult, PutResult__Output as _keeper_v1_PutResult__Output } from './keeper/v1/PutResult.js';
+import type { Queued as _keeper_v1_Queued, Queued__Output as _keeper_v1_Queued__Output } from './keeper/v1/Queued.js';
 import type { RangeRequest as _keeper_v1_RangeRequest, RangeRequest__Output as _keeper_v1_RangeRequest__Output } from './keeper/v1/RangeRequest.js';
 import type { RangeResponse as _keeper_v1_RangeResponse, RangeResponse__Output as _keeper_v1_RangeResponse__Output } from './keeper/v1/RangeResponse.js';
 import type { ReleaseRequest as _keeper_v1_ReleaseRequest, ReleaseRequest__Output as _keeper_v1_ReleaseRequest__Output } from './keeper/v1/ReleaseRequest.js';
@@ -410,6 +411,7 @@ export interface ProtoGrpcType {
       PushChunk: MessageTypeDefinition<_keeper_v1_PushChunk, _keeper_v1_PushChunk__Output>
       PutRequest: MessageTypeDefinition<_keeper_v1_PutRequest, _keeper_v1_PutRequest__Output>
       PutResult: MessageTypeDefinition<_keeper_v1_PutResult, _keeper_v1_PutResult__Output>
+      Queued: MessageTypeDefinition<_keeper_v1_Queued, _keeper_v1_Queued__Output>
       RangeRequest: MessageTypeDefinition<_keeper_v1_RangeRequest, _keeper_v1_RangeRequest__Output>
       RangeResponse: MessageTypeDefinition<_keeper_v1_RangeResponse, _keeper_v1_RangeResponse__Output>
       ReleaseRequest: MessageTypeDefinition<_keeper_v1_ReleaseRequest, _keeper_v1_ReleaseRequest__Output>

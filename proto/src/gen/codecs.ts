@@ -1,5 +1,5 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessIdentity, ProcessIdentity__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessIdentity, ProcessIdentity__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
 import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
@@ -4259,6 +4259,32 @@ function readPutResult(reader: WireReader, end: number): PutResult__Output {
   return { prevKv } as PutResult__Output
 }
 
+function writeQueued(writer: WireWriter, message: Queued): void {
+  if (message.nextWithinMs) {
+    writer.varint(message.nextWithinMs >>> 0)
+    writer.byte(16)
+  }
+  if (message.ahead) {
+    writer.varint(message.ahead >>> 0)
+    writer.byte(8)
+  }
+}
+
+function readQueued(reader: WireReader, end: number): Queued__Output {
+  let ahead = 0
+  let nextWithinMs = 0
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: ahead = reader.varint(); break
+      case 16: nextWithinMs = reader.varint(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { ahead, nextWithinMs } as Queued__Output
+}
+
 function writeRangeRequest(writer: WireWriter, message: RangeRequest): void {
   if (message.withoutCount) {
     writer.byte(message.withoutCount ? 1 : 0)
@@ -4817,6 +4843,12 @@ function readSchedule(reader: WireReader, end: number): Schedule__Output {
 }
 
 function writeServerFrame(writer: WireWriter, message: ServerFrame): void {
+  if (message.queued != null) {
+    const before = writer.size
+    writeQueued(writer, message.queued)
+    writer.varint(writer.size - before)
+    writer.byte(98)
+  }
   if (message.results != null) {
     const before = writer.size
     writeResultBatch(writer, message.results)
@@ -4897,6 +4929,7 @@ function readServerFrame(reader: WireReader, end: number): ServerFrame__Output {
   let presence: ServerFrame__Output['presence'] | undefined = undefined
   let assignment: ServerFrame__Output['assignment'] | undefined = undefined
   let results: ServerFrame__Output['results'] | undefined = undefined
+  let queued: ServerFrame__Output['queued'] | undefined = undefined
   let kind: ServerFrame__Output['kind'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
@@ -4912,11 +4945,12 @@ function readServerFrame(reader: WireReader, end: number): ServerFrame__Output {
       case 74: presence = readPresence(reader, reader.inner(end)) as ServerFrame__Output['presence']; kind = 'presence'; break
       case 82: assignment = readAssignment(reader, reader.inner(end)) as ServerFrame__Output['assignment']; kind = 'assignment'; break
       case 90: results = readResultBatch(reader, reader.inner(end)) as ServerFrame__Output['results']; kind = 'results'; break
+      case 98: queued = readQueued(reader, reader.inner(end)) as ServerFrame__Output['queued']; kind = 'queued'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { welcome, push, chunk, replies, heartbeat, goodbye, subscribed, commands, presence, assignment, results, kind } as ServerFrame__Output
+  return { welcome, push, chunk, replies, heartbeat, goodbye, subscribed, commands, presence, assignment, results, queued, kind } as ServerFrame__Output
 }
 
 function writeStatus(writer: WireWriter, message: Status): void {

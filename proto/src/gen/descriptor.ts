@@ -2755,7 +2755,8 @@ export const descriptor: object = {
           "commands",
           "presence",
           "assignment",
-          "results"
+          "results",
+          "queued"
          ]
         }
        },
@@ -2803,6 +2804,10 @@ export const descriptor: object = {
         "results": {
          "type": "ResultBatch",
          "id": 11
+        },
+        "queued": {
+         "type": "Queued",
+         "id": 12
         }
        }
       },
@@ -2939,6 +2944,18 @@ export const descriptor: object = {
         "taken": {
          "type": "string",
          "id": 8
+        }
+       }
+      },
+      "Queued": {
+       "fields": {
+        "ahead": {
+         "type": "uint32",
+         "id": 1
+        },
+        "nextWithinMs": {
+         "type": "uint32",
+         "id": 2
         }
        }
       },

@@ -11,6 +11,7 @@ export const jittered = (meanMs: number, unit: number): number => unit * 2 * mea
 export class Backoff {
   readonly #unit: () => number
   #firstMeanMs: number = limits.backoffFirstMs
+  #ceilingMs: number = limits.backoffMaxMs
   #failures = 0
   #askedMs = 0
 
@@ -21,6 +22,12 @@ export class Backoff {
   /** The mean of the first wait after a lost stream, as the keeper negotiated it; 0 is the default. */
   setFirstMean(meanMs: number): void {
     this.#firstMeanMs = Math.min(meanMs, limits.backoffServerMaxMs) || limits.backoffFirstMs
+  }
+
+  /** Keepers that come back give a session its TTL, so a short TTL shortens the waits. */
+  setTtl(ttlMs: number): void {
+    const { backoffMaxMs, backoffAskingMaxMs, backoffTtlShare } = limits
+    this.#ceilingMs = Math.max(backoffAskingMaxMs, Math.min(backoffMaxMs, ttlMs * backoffTtlShare))
   }
 
   /** The keeper named the wait before the next attempt; 0 leaves it to us. */
@@ -41,7 +48,7 @@ export class Backoff {
     this.#askedMs = 0
     if (askedMs > 0) return askedMs
     if (quick) return jittered(this.#firstMeanMs, this.#unit())
-    const ceilingMs = Math.max(isAsking ? limits.backoffAskingMaxMs : limits.backoffMaxMs, this.#firstMeanMs)
+    const ceilingMs = Math.max(isAsking ? limits.backoffAskingMaxMs : this.#ceilingMs, this.#firstMeanMs)
     const meanMs = Math.min(ceilingMs, this.#firstMeanMs * 2 ** Math.min(this.#failures, 30))
     this.#failures++
     return jittered(meanMs, this.#unit())

@@ -389,5 +389,5 @@ export class Client {
   }
 }
 
-/** Bits in hello: values may come as differences (1), and those in the brief form (2). */
-const FEATURES = 1 | 2
+/** Bits in hello: values may come as differences (1), and those in the brief form (2); `queued` frames are welcome (8). */
+const FEATURES = 1 | 2 | 8

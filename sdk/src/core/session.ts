@@ -2,6 +2,7 @@ import {
   type ClientFrame,
   type Goodbye__Output,
   type HeartbeatReply__Output,
+  type Hello,
   type PushChunk__Output,
   type ServerFrame__Output,
   toBigInt,
@@ -11,13 +12,11 @@ import type { SessionLease } from '../control/hold.js'
 import { errorOfStatus, KeeperClientError, messageOf } from '../errors.js'
 import { limits } from '../limits.js'
 import type { CancelTimer } from '../runtime.js'
-import type { ClientStream } from '../transport.js'
 import { Backoff } from './backoff.js'
-import { Beside } from './beside.js'
 import { ChunkAssembler } from './chunks.js'
+import { Dialer } from './dialer.js'
 import { Heartbeat } from './heartbeat.js'
 import { aliveMs, patienceMs, rhythmMs, Silences, type Standing } from './liveness.js'
-import { waitPatiently } from './patience.js'
 import type { Resumable, SessionDeps } from './session-deps.js'
 
 type Phase = 'idle' | 'waiting' | 'greeting' | 'live' | 'over'
@@ -34,15 +33,12 @@ export class Session implements SessionLease {
   readonly #backoff: Backoff
   readonly #heartbeat: Heartbeat
   readonly #chunks = new ChunkAssembler()
-  readonly #beside: Beside
+  readonly #dialer: Dialer
   #phase: Phase = 'idle'
-  #stream: ClientStream | undefined
   #cancelTimer: CancelTimer = () => {}
-  #endpoint = ''
   #liveSinceMs = 0
-  /** Attempts of this process so far, and those without an answer since a stream was good. */
+  /** Hellos of this process so far. */
   #attempts = 0
-  #unanswered = 0
   readonly #silences = new Silences()
   #id = 0n
   #secret: Uint8Array = new Uint8Array()
@@ -53,7 +49,6 @@ export class Session implements SessionLease {
   #silenceMs = 0
   /** When the newest renewal that a quorum confirmed was asked for. */
   #confirmedAtMs = 0
-  #greetedAtMs = 0
 
   constructor(deps: SessionDeps) {
     this.#deps = deps
@@ -68,10 +63,13 @@ export class Session implements SessionLease {
       rhythmMs: (intervalMs) => rhythmMs(intervalMs, this.#standing),
       patienceMs: (slowestMs) => this.#silencePatienceMs(slowestMs),
     })
-    this.#beside = new Beside({
-      runtime: deps.runtime,
-      next: () => (deps.endpoints.hasUntried ? deps.endpoints.next() : undefined),
-      open: (endpoint) => this.#open(endpoint),
+    this.#dialer = new Dialer({
+      ...deps,
+      hello: () => this.#hello(),
+      onFrame: (frame) => this.#receive(frame),
+      onClosed: (error) => this.#closed(error),
+      onSlow: (error) => deps.onFailed(error),
+      onTimeout: (error) => this.#broke(error),
     })
     if (!deps.resumed) return
     const { session, ttlMs, confirmedAgoMs } = deps.resumed
@@ -79,6 +77,7 @@ export class Session implements SessionLease {
     this.#secret = Buffer.from(session?.secret ?? '', 'base64')
     this.#attempts = (session?.attempts ?? 0) + limits.resumedAttempts
     this.#ttlMs = ttlMs
+    this.#backoff.setTtl(ttlMs)
     this.#confirmedAtMs = deps.runtime.monotonicMs() - confirmedAgoMs
   }
 
@@ -97,7 +96,12 @@ export class Session implements SessionLease {
   }
 
   get endpoint(): string {
-    return this.#endpoint
+    return this.#dialer.endpoint
+  }
+
+  /** The last time at which the process had a place in a keeper's queue. */
+  get inQueueAtMs(): number {
+    return this.#dialer.inQueueAtMs
   }
 
   get ttlMs(): number {
@@ -119,7 +123,7 @@ export class Session implements SessionLease {
 
   /** Sends on the live stream; without one the frame is dropped: hello says all that matters. */
   send(frame: ClientFrame): void {
-    if (this.#phase === 'live') this.#stream?.send(frame)
+    if (this.#phase === 'live') this.#dialer.stream?.send(frame)
   }
 
   /** A call waits for this keeper: asks whether it still lives. */
@@ -135,7 +139,7 @@ export class Session implements SessionLease {
   /** Leaves a keeper that cannot serve, if there is another one to try. */
   move(why: string): void {
     if (this.#phase !== 'live' || this.#deps.endpoints.size < 2) return
-    this.#broke(new KeeperClientError('E_UNAVAILABLE', `${this.#endpoint} ${why}`))
+    this.#broke(new KeeperClientError('E_UNAVAILABLE', `${this.endpoint} ${why}`))
   }
 
   reconnect(why: string): void {
@@ -154,83 +158,31 @@ export class Session implements SessionLease {
       return
     }
     this.#onEnded = onEnded
-    this.#stream?.end()
+    this.#dialer.stream?.end()
     this.#cancelTimer = this.#deps.runtime.setTimer(limits.leaveTimeoutMs, () => this.#ended())
   }
 
   abandon(): void {
     this.#phase = 'over'
     this.#stopTimers()
-    this.#dropStream()
+    this.#dialer.dropStream()
   }
 
   #attempt(): void {
-    const { endpoints, isAsking } = this.#deps
-    const endpoint = endpoints.next()
     this.#phase = 'greeting'
     this.#chunks.clear()
-    this.#greet(endpoint, this.#open(endpoint))
-    if (isAsking()) this.#beside.start(limits.dialNextAfterMs * this.#slowness)
+    this.#dialer.start()
   }
 
-  #greet(endpoint: string, stream: ClientStream): void {
-    this.#endpoint = endpoint
-    this.#stream = stream
-    this.#cancelTimer = waitPatiently(this.#deps.runtime, this.#patienceMs(), () => {
-      this.#unanswered++
-      this.#broke(new KeeperClientError('E_TIMEOUT', `${this.#endpoint} does not answer`))
-    })
-    this.#greetedAtMs = this.#deps.runtime.monotonicMs()
-    stream.send({
-      hello: {
-        ...this.#deps.hello(),
-        sessionId: this.#id.toString(),
-        sessionSecret: this.#secret,
-        clusterId: this.#clusterId,
-        attempt: ++this.#attempts,
-        hadSession: this.#ttlMs > 0,
-      },
-    })
-  }
-
-  /** This endpoint takes the connection: the others that were dialled are dropped. */
-  #reached(stream: ClientStream): void {
-    if (this.#phase !== 'greeting') return
-    const other = this.#beside.take(stream)
-    this.#beside.stop()
-    if (other) this.#turnTo(other)
-  }
-
-  #turnTo({ endpoint, stream }: { endpoint: string; stream: ClientStream }): void {
-    this.#cancelTimer()
-    this.#dropStream()
-    this.#greet(endpoint, stream)
-  }
-
-  /** Short at first where there are others to try. It doubles with each round without an answer, because all may be busy. */
-  #patienceMs(): number {
-    const { connectTimeoutMs, connectFirstTimeoutMs, connectTimeoutMsMax } = limits
-    const firstMs = this.#deps.endpoints.size < 2 ? connectTimeoutMs : connectFirstTimeoutMs
-    return Math.min(connectTimeoutMsMax, firstMs * this.#slowness)
-  }
-
-  /** Doubles with each round without an answer. */
-  get #slowness(): number {
-    return 2 ** Math.min(Math.floor(this.#unanswered / this.#deps.endpoints.size), 8)
-  }
-
-  #open(endpoint: string): ClientStream {
-    const stream: ClientStream = this.#deps.transport.open(endpoint, {
-      onReached: () => this.#reached(stream),
-      onFrame: (frame) => {
-        if (this.#stream === stream) this.#receive(frame)
-      },
-      onClosed: (error) => {
-        if (this.#stream === stream) this.#closed(error)
-        else this.#beside.take(stream)
-      },
-    })
-    return stream
+  #hello(): Hello {
+    return {
+      ...this.#deps.hello(),
+      sessionId: this.#id.toString(),
+      sessionSecret: this.#secret,
+      clusterId: this.#clusterId,
+      attempt: ++this.#attempts,
+      hadSession: this.#ttlMs > 0,
+    }
   }
 
   /** Whatever a frame does wrong costs the stream, never the process. */
@@ -240,7 +192,7 @@ export class Session implements SessionLease {
       this.#handle(frame)
     } catch (cause) {
       const code = cause instanceof KeeperClientError ? cause.code : 'E_FRAME_GARBAGE'
-      this.#broke(new KeeperClientError(code, `${this.#endpoint}: ${messageOf(cause)}`, {}, { cause }))
+      this.#broke(new KeeperClientError(code, `${this.endpoint}: ${messageOf(cause)}`, {}, { cause }))
     }
   }
 
@@ -248,6 +200,7 @@ export class Session implements SessionLease {
     this.#heartbeat.heard()
     if (frame.goodbye) this.#goodbye(frame.goodbye)
     else if (frame.welcome) this.#welcome(frame.welcome)
+    else if (frame.queued && this.#phase === 'greeting') this.#dialer.queued(frame.queued)
     else if (this.#phase !== 'live') throw new KeeperClientError('E_FRAME_ORDER', 'a frame before welcome')
     else if (frame.push) this.#deps.onPush(frame.push, this.#clusterId)
     else if (frame.chunk) this.#chunk(frame.chunk)
@@ -270,23 +223,23 @@ export class Session implements SessionLease {
 
   #welcome(welcome: Welcome__Output): void {
     if (this.#phase !== 'greeting') throw new KeeperClientError('E_FRAME_ORDER', 'a second welcome')
-    this.#cancelTimer()
-    this.#beside.stop()
+    this.#dialer.stop()
     this.#adopt(welcome)
     this.#phase = 'live'
     this.#liveSinceMs = this.#deps.runtime.monotonicMs()
     this.#silences.welcomed(this.#liveSinceMs)
-    this.#deps.endpoints.succeeded(this.#endpoint)
+    this.#deps.endpoints.succeeded(this.endpoint)
     this.#deps.endpoints.learn(welcome.endpoints)
     this.#backoff.setFirstMean(welcome.reconnectDelayMs)
     const ttlMs = Math.min(welcome.ttlMs || 15_000, limits.ttlMsMax)
     this.#ttlMs = ttlMs
+    this.#backoff.setTtl(ttlMs)
     // A new session began with a lease; an earlier one is confirmed by the next heartbeat.
-    if (!welcome.resumed) this.#confirmedAtMs = this.#greetedAtMs
+    if (!welcome.resumed) this.#confirmedAtMs = this.#dialer.greetedAtMs
     const intervalMs = Math.min(welcome.heartbeatIntervalMs || ttlMs / 3, ttlMs)
     this.#silenceMs = welcome.silenceMs || ttlMs - intervalMs
     this.#heartbeat.start(intervalMs, this.#deps.isHolding() ? 0 : intervalMs)
-    this.#deps.onWelcome(welcome, this.#endpoint)
+    this.#deps.onWelcome(welcome, this.endpoint)
   }
 
   get #standing(): Standing {
@@ -307,7 +260,7 @@ export class Session implements SessionLease {
 
   #silent(): void {
     this.#silences.add(this.#deps.runtime.monotonicMs(), this.#deps.isAsking())
-    this.#broke(new KeeperClientError('E_TIMEOUT', `${this.#endpoint} is silent`))
+    this.#broke(new KeeperClientError('E_TIMEOUT', `${this.endpoint} is silent`))
   }
 
   #adopt(welcome: Welcome__Output): void {
@@ -319,18 +272,15 @@ export class Session implements SessionLease {
   #goodbye(goodbye: Goodbye__Output): void {
     const error = goodbye.status
       ? errorOfStatus(goodbye.status)
-      : new KeeperClientError('E_UNAVAILABLE', `${this.#endpoint} said goodbye`)
+      : new KeeperClientError('E_UNAVAILABLE', `${this.endpoint} said goodbye`)
     this.#deps.endpoints.learnMore(goodbye.endpoints)
     this.#backoff.askOnce(goodbye.reconnectAfterMs)
     this.#broke(error)
   }
 
   #closed(error: KeeperClientError | undefined): void {
-    this.#stream = undefined
-    const other = this.#phase === 'greeting' ? this.#beside.take() : undefined
     if (this.#phase === 'over') this.#ended()
-    else if (other) this.#turnTo(other)
-    else this.#broke(error ?? new KeeperClientError('E_UNAVAILABLE', `${this.#endpoint} ended the stream`))
+    else this.#broke(error ?? new KeeperClientError('E_UNAVAILABLE', `${this.endpoint} ended the stream`))
   }
 
   /** The stream is of no more use, for this reason. */
@@ -339,7 +289,7 @@ export class Session implements SessionLease {
     const wasLive = this.#phase === 'live'
     this.#phase = 'waiting'
     this.#stopTimers()
-    this.#dropStream()
+    this.#dialer.dropStream()
     if (error.code === 'E_FENCED' && error.details.by !== 'attachment') {
       this.#phase = 'over'
       this.#deps.onFenced(error)
@@ -356,12 +306,12 @@ export class Session implements SessionLease {
     const { endpoints, runtime } = this.#deps
     const isAsking = this.#deps.isAsking()
     if (!wasLive) return this.#backoff.next(endpoints.hasUntried, isAsking)
-    endpoints.leaving(this.#endpoint)
+    endpoints.leaving(this.endpoint)
     const livedMs = runtime.monotonicMs() - this.#liveSinceMs
     const isStable = livedMs >= limits.stableAfterMs
     if (isStable) {
       this.#backoff.reset()
-      this.#unanswered = 0
+      this.#dialer.forgetTimeouts()
     }
     if (livedMs >= limits.calmAfterMs) this.#silences.forget()
     return this.#backoff.next(endpoints.size > 1 && (isStable || code === 'E_STOPPED'), isAsking)
@@ -374,7 +324,7 @@ export class Session implements SessionLease {
 
   #ended(): void {
     this.#stopTimers()
-    this.#dropStream()
+    this.#dialer.dropStream()
     const onEnded = this.#onEnded
     this.#onEnded = undefined
     onEnded?.()
@@ -383,12 +333,6 @@ export class Session implements SessionLease {
   #stopTimers(): void {
     this.#cancelTimer()
     this.#heartbeat.stop()
-    this.#beside.stop()
-  }
-
-  #dropStream(): void {
-    const stream = this.#stream
-    this.#stream = undefined
-    stream?.cancel()
+    this.#dialer.stop()
   }
 }

@@ -37,6 +37,8 @@ export interface Outcome {
 
 /** Never called from within the constructor or `send`; nothing comes after `onEnded`. */
 export interface CallEvents {
+  /** The TCP connection stands. */
+  onConnected?(): void
   /** The other side speaks HTTP/2. */
   onReached(): void
   /** A view of what came. A MessageFault ends the call. */
@@ -69,7 +71,10 @@ export class GrpcCall {
     this.#session = connect(`${tls ? 'https' : 'http'}://${endpoint}`, {
       settings: { enablePush: false },
       createConnection: ({ hostname, port }) =>
-        openSocket(placeOf(`${hostname}:${port || (tls ? 443 : 80)}`), tls && { ...tls, ALPNProtocols: ['h2'] }),
+        openSocket(placeOf(`${hostname}:${port || (tls ? 443 : 80)}`), tls && { ...tls, ALPNProtocols: ['h2'] }).once(
+          'connect',
+          () => this.#ended || events.onConnected?.(),
+        ),
     })
     this.#stream = this.#session.request({
       ':method': 'POST',

@@ -68,6 +68,7 @@ class GrpcStream implements ClientStream {
     token: string | undefined,
   ) {
     const callEvents: CallEvents = {
+      onConnected: () => events.onConnected?.(),
       onReached: () => events.onReached?.(),
       onMessage: (message) => events.onFrame(frameOf(message)),
       onEnded: (outcome) => events.onClosed(errorOf(outcome)),

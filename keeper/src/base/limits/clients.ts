@@ -27,10 +27,23 @@ export const clientLimits = {
   sessionTtlMsMax: 600_000, // longest that it may ask for
   /** Mean of the first wait after a lost stream. It grows with the streams of a member, because they reconnect together. */
   reconnectDelayMs: 50,
-  hellosPerSecond: 1_500, // processes that one keeper admits a second; others are told when to come back
-  /** Hellos that are admitted at once after a quiet time, and the longest wait of the others. */
-  hellosBurst: 250,
-  helloQueueMs: 400,
+  /** Processes that lose their keeper together spread their return at this rate. */
+  reconnectsPerSecond: 1_500,
+  /** Waiting hellos are admitted together every so often. */
+  admissionTickMs: 25,
+  admissionDelayMs: 50, // delay of a keeper's event loop above which it admits fewer processes at a time
+  admissionBatchMin: 8,
+  admissionBatchMax: 256, // processes that one keeper admits at a time; the others wait in a queue
+  /** After this wait a process hears that the queue moves. An SDK before 0.9.0 is told when to come back instead. */
+  helloQueueMs: 500,
+  comeBackPerSecond: 500,
+  /** Between two `queued` frames to one process, and how long it waits for the next. */
+  queuedEveryMs: 2_000,
+  queuedWithinMs: 5_000,
+  /** While so many sessions return within this time, none expires. */
+  returningCrowdMin: 50,
+  returningCrowdMs: 3_000,
+  expiryPostponedMsMax: 120_000, // time beyond its TTL for which a session stays while a crowd of sessions returns
   renewBatchMs: 100,
   ledgerCoalesceMs: 20,
   /** How long the member that had an ended session may take to write its final state. */

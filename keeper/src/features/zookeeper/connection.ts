@@ -3,6 +3,7 @@
 import type { Socket } from 'node:net'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { AdmissionQueue } from '../../session/hub/admission-queue.js'
 import { permits } from '../../store/tree/acl.js'
 import { type Attached, Code, type NodeEvent, Permission, type RequestOutcome } from '../../store/tree/types.js'
 import { Credentials, type CredentialsOptions } from './credentials.js'
@@ -24,8 +25,7 @@ export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
   readonly bySession: Map<bigint, Connection>
   /** Frames since the start. */
   readonly counts: { received: number; sent: number }
-  /** Resolves when another session may be opened or resumed. Rejects E_TOO_MANY. */
-  admit(): Promise<void>
+  readonly queue: AdmissionQueue
   answerWord(word: string, client: Credentials): string
   /** A connection ends for a reason that the protocol cannot tell its client. */
   report(error: KeeperError, socket: Socket): void
@@ -166,13 +166,28 @@ export class Connection implements Watcher {
     this.close()
   }
 
+  /** Each session costs a write. The protocol cannot tell a client when to come back, so connections queue for long. */
+  #admitted(request: ConnectRequest): ReturnType<typeof grantSession> {
+    return new Promise((resolve, reject) => {
+      this.#host.queue.add({
+        isReturning: request.session !== 0n,
+        patienceMs: 0.8 * limits.zkConnectMs,
+        // A client that has given up may have resumed its session elsewhere.
+        hasGivenUp: () => this.#isClosed || this.socket.readableEnded,
+        enter: () => {
+          const granted = grantSession(this.#host, request)
+          resolve(granted)
+          return granted.then(Boolean, () => false)
+        },
+        sendAway: () => reject(new KeeperError('E_TOO_MANY', 'more clients connect at once than are taken in')),
+      })
+    })
+  }
+
   async #connect(request: ConnectRequest): Promise<void> {
     const host = this.#host
     await this.#client.identify()
-    await host.admit()
-    // A client that has given up may have resumed its session elsewhere.
-    if (this.#isClosed || this.socket.readableEnded) return this.close()
-    const granted = await grantSession(host, request)
+    const granted = await this.#admitted(request)
     if (this.#isClosed) return
     if (!granted) {
       writeConnected(this.#output, request, undefined)

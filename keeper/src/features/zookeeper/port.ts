@@ -9,7 +9,7 @@ import { ownShares } from '../../base/descriptors.js'
 import { type ErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { type Certificates, serverTls } from '../../base/tls.js'
-import { AdmissionRate } from '../../session/hub/admission-rate.js'
+import { AdmissionQueue } from '../../session/hub/admission-queue.js'
 import type { TreeEvent } from '../../store/tree/types.js'
 import type { Platform } from '../feature.js'
 import { Connection, type ConnectionHost } from './connection.js'
@@ -56,7 +56,7 @@ export class ZooKeeperPort {
       renewals: new Renewals(platform),
       bySession: new Map(),
       counts: { received: 0, sent: 0 },
-      admit: admission(platform),
+      queue: new AdmissionQueue(platform.clock, limits),
       answerWord: (word, client) => {
         const context = { ...platform, ...this.#host, port: this.address.port, sockets: [...this.#sockets] }
         return answerWord(word, context, client.may('read', '/'))
@@ -162,14 +162,4 @@ function newServer(tls: Certificates | undefined, accept: (socket: Socket) => vo
   const server = createTlsServer({ ...serverTls(tls), noDelay: true, handshakeTimeout: limits.zkConnectMs }, accept)
   const stop = tls.onRenewed(() => server.setSecureContext(serverTls(tls)))
   return server.on('tlsClientError', (_error, socket) => socket.destroy()).on('close', stop)
-}
-
-/** Each session costs a write. The protocol cannot tell a client when to come back, so connections queue for long. */
-function admission({ clock }: Platform): () => Promise<void> {
-  const { hellosPerSecond: perSecond, hellosBurst: burst, zkConnectMs } = limits
-  const rate = new AdmissionRate({ clock, perSecond, burst, queueMs: 0.8 * zkConnectMs })
-  return () =>
-    new Promise((resolve, reject) => {
-      if (rate.pass(resolve) > 0) reject(new KeeperError('E_TOO_MANY', `over ${perSecond} clients connect a second`))
-    })
 }

@@ -73,6 +73,7 @@ export class Lessor {
   #confirmedAt: MonotonicMs
   /** Start of the round under way. */
   #askedAt: MonotonicMs | undefined
+  #postponedUntil = Number.NEGATIVE_INFINITY
 
   constructor(host: LessorHost, times: LessorTimes) {
     this.#host = host
@@ -127,6 +128,11 @@ export class Lessor {
     await Promise.all([this.#host.confirmLeading(), this.#host.noteRenewed(ids)])
     // only now is everything applied that leaders before this one granted or revoked
     return ids.filter((id) => !this.#renewOne(keyspace, id))
+  }
+
+  /** No lease of the system keyspace expires in the next `ms`, unless it is `expiryPostponedMsMax` overdue. */
+  postpone(ms: number): void {
+    this.#postponedUntil = this.#host.clock.monotonic() + ms
   }
 
   /** A revoked lease is known until it would have run out, because its owner may trust it until then. */
@@ -258,7 +264,9 @@ export class Lessor {
 
   #expire(): void {
     for (const keyspace of keyspaces) {
-      const due = this.#due[keyspace].takeDue(this.#confirmedAt, this.#times.expiriesPerTickMax)
+      const isPostponed = keyspace === 'system' && this.#confirmedAt < this.#postponedUntil
+      const upTo = (this.#confirmedAt - (isPostponed ? limits.expiryPostponedMsMax : 0)) as MonotonicMs
+      const due = this.#due[keyspace].takeDue(upTo, this.#times.expiriesPerTickMax)
       for (const id of due) {
         this.#renewers.forget(keyspace, id)
         this.#graced[keyspace].delete(id)

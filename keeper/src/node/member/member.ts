@@ -117,6 +117,10 @@ class RunningMember implements StartedMember {
     return this.#parts.renewals.renew(keyspace, ids)
   }
 
+  postponeSessionExpiry(ms: number): void {
+    this.#parts.lessor.postpone(ms)
+  }
+
   leaseRemainingMs(keyspace: Keyspace, id: bigint): number | undefined {
     return this.#parts.lessor.remainingMs(keyspace, id)
   }

@@ -5,7 +5,7 @@ import http2, {
   type ServerHttp2Session,
   type ServerHttp2Stream,
 } from 'node:http2'
-import type { AddressInfo } from 'node:net'
+import type { AddressInfo, Server as NetServer } from 'node:net'
 import type { Server } from '@grpc/grpc-js'
 import type { HostPort } from '../../base/address.js'
 import type { CancelTimer, Clock } from '../../base/clock.js'
@@ -17,6 +17,7 @@ import { hasRoom, Shares } from '../../base/shares.js'
 import { type Certificates, serverTls } from '../../base/tls.js'
 import { bearerToken, type Gate, openGate, type Rights } from '../rights.js'
 import type { Connection } from '../types.js'
+import { createAcceptor } from './acceptor.js'
 import { CALL_NUMBER } from './calls.js'
 import { innerServer } from './grpc-js-inner.js'
 import { requireSecure } from './listen-address.js'
@@ -32,6 +33,8 @@ export interface GrpcListenerOptions {
   /** Serves every path but the session stream. */
   readonly server: Server
   readonly accept: (connection: Connection, rights: Rights) => StreamHandler
+  /** More connections wait in the kernel. */
+  readonly onBacklog?: () => void
   /** Default: open to all. */
   readonly access?: Gate | undefined
   readonly clock: Clock
@@ -55,7 +58,7 @@ const ATTACH_PATH = '/keeper.v1.Sessions/Attach'
 export class GrpcListener implements StreamHost {
   readonly #options: GrpcListenerOptions
   readonly #inner: Http2Server
-  readonly #server: Http2Server | Http2SecureServer
+  readonly #server: NetServer
   readonly #connections = new Map<ServerHttp2Session, ConnectionState>()
   /** Connections without a call, the longest idle first. A new one has until the next ping for its first call. */
   readonly #idle = new Set<ServerHttp2Session>()
@@ -75,12 +78,18 @@ export class GrpcListener implements StreamHost {
     requireSecure(options.address, { tls: options.tls !== undefined, insecure: options.insecure })
     this.#options = options
     this.#inner = innerServer(options.server)
-    this.#server = createServer(options.tls)
-    this.#server.setTimeout(0)
-    this.#server.on('session', (session: ServerHttp2Session) => this.#connected(session))
-    this.#server.on('stream', (stream, headers, flags, raw?: unknown) => void this.#stream(stream, headers, flags, raw))
+    const http = createServer(options.tls)
+    http.setTimeout(0)
+    http.on('session', (session: ServerHttp2Session) => this.#connected(session))
+    http.on('stream', (stream, headers, flags, raw?: unknown) => void this.#stream(stream, headers, flags, raw))
+    http.on('sessionError', (error) => options.logger.debug({ err: error }, 'a connection broke'))
+    this.#server = createAcceptor({
+      isSecure: options.tls !== undefined,
+      serve: (socket) => http.emit('connection', socket),
+      onBacklog: () => options.onBacklog?.(),
+    })
     this.#server.maxConnections = ownShares.grpc
-    this.#server.on('sessionError', (error) => options.logger.debug({ err: error }, 'a connection broke'))
+    this.#server.on('close', () => http.emit('close'))
   }
 
   /** Begins to listen; gives the port. Rejects E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
@@ -262,7 +271,6 @@ function createServer(tls: GrpcListenerOptions['tls']): Http2Server | Http2Secur
     // Response headers are a few bytes, while a table would cost each idle connection kilobytes.
     maxDeflateDynamicTableSize: 0,
     maxSessionMemory: 1_000,
-    noDelay: true,
   }
   return tls ? secureServer(tls, options) : http2.createServer(options)
 }

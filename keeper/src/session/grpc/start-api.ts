@@ -15,7 +15,7 @@ import { addReflection } from './reflection.js'
 import type { Service } from './types.js'
 
 export interface ApiOptions {
-  readonly hub: Pick<SessionHub, 'attach' | 'drain'>
+  readonly hub: Pick<SessionHub, 'attach' | 'drain' | 'yieldToBacklog'>
   readonly services: readonly Service[]
   /** Port 0: any free one. */
   readonly address: HostPort
@@ -66,6 +66,7 @@ export async function startApi(options: ApiOptions): Promise<Api> {
     server,
     access: options.access,
     accept: (connection, rights) => hub.attach(connection, rights),
+    onBacklog: () => hub.yieldToBacklog(),
     clock,
     logger,
     ...(options.sessionsMax !== undefined && { sessionsMax: options.sessionsMax }),

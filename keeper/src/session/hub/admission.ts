@@ -10,30 +10,21 @@ import { type ClientStream, garbageNumber } from '../stream/client-stream.js'
 import { Session } from '../stream/session.js'
 import type { Opened, SessionLog } from '../stream/session-records.js'
 import type { SessionLimits } from '../wire/options.js'
-import type { AdmissionRate } from './admission-rate.js'
+import type { AdmissionQueue } from './admission-queue.js'
 import type { SessionFeatures } from './features.js'
-import { type CheckedHello, checkHello, readHeld } from './hello.js'
+import { type CheckedHello, checkHello, readHeld, TAKES_QUEUED } from './hello.js'
 
 export interface AdmissionOptions {
   readonly member: Member
   readonly clock: Pick<Clock, 'monotonic'>
   readonly log: SessionLog
   readonly features: Pick<SessionFeatures, 'mask'>
-  readonly gate: AdmissionRate
+  readonly queue: AdmissionQueue
   readonly limits: SessionLimits
   readonly logger: Logger
   readonly namespaces: (namespace: string) => boolean
   /** The log has the session: welcome its process. Throws when a newer stream took over meanwhile. */
   install(stream: ClientStream, session: Session, hello: CheckedHello, opened: Opened): void
-}
-
-class ComeLater extends KeeperError {
-  readonly awayMs: number
-
-  constructor(awayMs: number) {
-    super('E_UNAVAILABLE', `more processes come at once than are taken in: come back in ${awayMs} ms`)
-    this.awayMs = awayMs
-  }
 }
 
 export class Admission {
@@ -43,28 +34,35 @@ export class Admission {
     this.#options = options
   }
 
-  /** Never rejects: the goodbye tells the client of any failure. */
-  async admit(stream: ClientStream, frame: Hello__Output): Promise<void> {
+  /** Throws if the hello is wrong. A goodbye tells the client of any later failure. */
+  admit(stream: ClientStream, frame: Hello__Output): void {
+    const { queue, limits } = this.#options
+    const hello = this.#check(stream, frame)
+    queue.add({
+      isReturning: hello.resume !== undefined,
+      ...((hello.features & TAKES_QUEUED) === 0n
+        ? { patienceMs: limits.helloQueueMs }
+        : { keep: (ahead) => stream.queued(ahead) }),
+      hasGivenUp: () => stream.ended,
+      enter: () => this.#enter(stream, hello, frame),
+      sendAway(comeBackMs) {
+        const text = `more processes come at once than are taken in: come back in ${comeBackMs} ms`
+        stream.goodbye(new KeeperError('E_UNAVAILABLE', text), comeBackMs)
+      },
+    })
+  }
+
+  async #enter(stream: ClientStream, checked: CheckedHello, frame: Hello__Output): Promise<boolean> {
     try {
-      const checked = this.#check(stream, frame)
-      await this.#admitted()
       await this.#catchUp(checked)
       const hello = this.#masked(checked, frame)
       const opened = await this.#open(stream, hello)
-      if (stream.ended) return
-      this.#options.install(stream, this.#session(stream, hello, opened), hello, opened)
+      if (!stream.ended) this.#options.install(stream, this.#session(stream, hello, opened), hello, opened)
+      return true
     } catch (thrown) {
-      if (thrown instanceof ComeLater) stream.goodbye(thrown, thrown.awayMs)
-      else stream.goodbye(this.#asReason(thrown))
+      stream.goodbye(this.#asReason(thrown))
+      return false
     }
-  }
-
-  /** Resolves when the rate admits this hello. Rejects E_UNAVAILABLE with the time to come back when that is not soon. */
-  #admitted(): Promise<void> {
-    return new Promise((resolve, reject) => {
-      const awayMs = this.#options.gate.pass(resolve)
-      if (awayMs > 0) reject(new ComeLater(awayMs))
-    })
   }
 
   #check(stream: ClientStream, frame: Hello__Output): CheckedHello {

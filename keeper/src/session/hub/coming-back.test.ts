@@ -1,90 +1,67 @@
 import { describe, expect, test } from 'vitest'
 import { KeeperError } from '../../base/errors.js'
-import { ManualClock } from '../testing/manual-clock.js'
 import { room, settled, TestClient } from '../testing/test-client.js'
 import { makeHub, makeHubAndLog } from '../testing/test-hub.js'
-import { AdmissionRate } from './admission-rate.js'
-
-describe('the gate', () => {
-  const made = () => {
-    const clock = new ManualClock()
-    const gate = new AdmissionRate({ clock, perSecond: 1_000, burst: 10, queueMs: 100 })
-    const entered: number[] = []
-    const come = (count: number) => Array.from({ length: count }, (_, at) => gate.pass(() => void entered.push(at)))
-    return { clock, gate, entered, come }
-  }
-
-  test('lets a few in at once and the next ones in their order, at the rate', () => {
-    const { clock, entered, come } = made()
-    expect(new Set(come(60))).toEqual(new Set([0]))
-    expect(entered).toHaveLength(10)
-    for (let ms = 0; ms < 50; ms += 10) clock.advance(10)
-    expect(entered).toEqual(Array.from({ length: 60 }, (_, at) => at))
-  })
-
-  test('lets a crowd that is accepted one by one in as groups', () => {
-    const clock = new ManualClock()
-    const gate = new AdmissionRate({ clock, perSecond: 1_500, burst: 250, queueMs: 400 })
-    const times: number[] = []
-    for (let ms = 0; ms < 2_200; ms += 2) {
-      if (ms < 2_000) gate.pass(() => times.push(clock.monotonic()))
-      clock.advance(2)
-    }
-    expect(times).toHaveLength(1_000)
-    expect(new Set(times).size).toBeLessThan(60)
-  })
-
-  test('tells each of the rest a time of its own, as far apart as the rate', () => {
-    const { come } = made()
-    const waits = come(3_110).slice(110)
-    expect([waits[0], waits.at(-1)]).toEqual([101, 3_100])
-    expect(new Set(waits).size).toBe(3_000)
-  })
-
-  test('so that three thousand who came at once are all in after as long as the rate allows', () => {
-    const { clock, entered, come } = made()
-    let later = come(3_000).filter((wait) => wait > 0)
-    let ms = 0
-    for (; entered.length < 3_000; ms += 10) {
-      clock.advance(10)
-      const now = later.filter((wait) => wait <= ms + 10)
-      later = [
-        ...later.filter((wait) => wait > ms + 10),
-        ...come(now.length).flatMap((w) => (w > 0 ? [ms + 10 + w] : [])),
-      ]
-    }
-    expect(ms).toBeLessThanOrEqual(3_500)
-  })
-})
 
 describe('processes that come back together', () => {
-  test('share entries of the log, and those over the rate are sent away politely with a time each', async () => {
-    const { hub, log, member, clock } = makeHubAndLog({
-      limits: { hellosPerSecond: 1_000, hellosBurst: 50, helloQueueMs: 50 },
-    })
-    log.announce(1, '10.0.0.1:7400')
-    const before = member.store.appliedIndex
+  async function crowd(hello: object) {
+    const fixture = makeHubAndLog({ limits: { admissionBatchMin: 50, admissionBatchMax: 50 } })
+    fixture.log.announce(1, '10.0.0.1:7400')
+    const before = fixture.member.store.appliedIndex
     const clients = Array.from({ length: 200 }, (_, at) => {
-      const client = new TestClient(hub)
-      client.hello({ identity: room(`room-${at}`) })
+      const client = new TestClient(fixture.hub)
+      client.hello({ identity: room(`room-${at}`), ...hello })
       return client
     })
     await settled()
-    const welcomed = () => clients.filter((client) => client.welcome).length
-    expect([welcomed(), member.store.appliedIndex - before]).toEqual([50, 1])
-    for (let turn = 0; turn < 5; turn++) {
-      clock.advance(10)
+    const pass = async (ms: number) => {
+      fixture.clock.advance(ms)
       await settled()
+      return [clients.filter((client) => client.welcome).length, fixture.member.store.appliedIndex - before]
     }
-    expect([welcomed(), member.store.appliedIndex - before]).toEqual([100, 2])
+    return { ...fixture, clients, pass }
+  }
+
+  test('share entries of the log, and hear that the queue moves', async () => {
+    const { clients, hub, pass } = await crowd({ features: 8 })
+    expect(await pass(0)).toEqual([50, 1])
+    expect(await pass(500)).toEqual([100, 2])
+    expect(clients.at(-1)?.got('queued')).toMatchObject([{ ahead: 149, nextWithinMs: 5_000 }])
+    expect(hub.stats()).toMatchObject({ hellos: 200, hellosWaiting: 100 })
+    await pass(25)
+    expect(await pass(25)).toEqual([200, 4])
+  })
+
+  test('with an SDK that knows no queue are sent away politely, with a time each', async () => {
+    const { clients, pass } = await crowd({})
+    expect(await pass(500)).toEqual([100, 2])
     const away = clients.filter((client) => !client.welcome)
+    expect(new Set(away.map((client) => client.frames.map(({ kind }) => kind).join()))).toEqual(new Set(['goodbye']))
     expect(new Set(away.map((client) => client.goodbye))).toEqual(new Set(['E_UNAVAILABLE']))
     expect(away.every((client) => client.connection.error === undefined)).toBe(true)
     expect(new Set(away.map((client) => client.got('goodbye')[0]?.reconnectAfterMs)).size).toBe(100)
   })
 
+  test('and give up cost no write', async () => {
+    const { clients, pass } = await crowd({ features: 8 })
+    for (const client of clients.slice(50)) client.disconnect()
+    expect(await pass(25)).toEqual([50, 1])
+  })
+
+  test('postpone the expiry of sessions, which a few do not', async () => {
+    const { clients, hub, member, pass } = await crowd({ features: 8 })
+    const postponed: number[] = []
+    member.postponeSessionExpiry = (ms) => void postponed.push(ms)
+    for (let ticks = 0; ticks < 3; ticks++) await pass(25)
+    const resume = (at: number) => TestClient.join(hub, `room-${at}`, clients[at]?.credentials)
+    for (let at = 0; at < 49; at++) await resume(at)
+    expect(postponed).toEqual([])
+    await resume(49)
+    expect(postponed).toEqual([3_000])
+  })
+
   test('are told to wait as long as it takes to take them all in', async () => {
-    const { hub } = makeHubAndLog({ limits: { hellosPerSecond: 100 } })
+    const { hub } = makeHubAndLog({ limits: { reconnectsPerSecond: 100 } })
     const first = await TestClient.join(hub, 'room-0')
     for (let at = 1; at < 40; at++) await TestClient.join(hub, `room-${at}`)
     first.say({ heartbeat: { sequence: 1 } })

@@ -76,7 +76,7 @@ export class FrameHandlers {
         sequence: beat.sequence,
         ttlMs: session.ttlMs,
         heartbeatIntervalMs: pace.heartbeatIntervalMs(session.ttlMs),
-        reconnectDelayMs: pace.reconnectDelayMs(),
+        reconnectDelayMs: pace.reconnectDelayMs(session.ttlMs),
         leaderlessMs: this.#leaderlessMs(),
         confirmed: session.confirmedBeat,
       },

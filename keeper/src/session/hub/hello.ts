@@ -14,7 +14,9 @@ export const PROTOCOL = 1
 export const TAKES_DELTAS = 1n
 /** The process takes differences in the brief form: with a check in place of the hashes. */
 export const TAKES_BRIEF = 2n
-export const FEATURES = TAKES_DELTAS | TAKES_BRIEF
+/** The process keeps its place in the queue while it gets `queued` frames. */
+export const TAKES_QUEUED = 8n
+export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED
 /** Only the SDK of Keeper 0.1.0 sets this bit. Its version text does not tell it from 0.2.0. */
 const LISTENS_FOR_BEACONS = 4n
 const SECRET_BYTES = 16

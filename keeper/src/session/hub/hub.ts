@@ -16,7 +16,7 @@ import { newerStream, type Opened } from '../stream/session-records.js'
 import type { Connection, InstanceEntry, LedgerEntry } from '../types.js'
 import type { SessionHubOptions } from '../wire/options.js'
 import { Admission } from './admission.js'
-import { AdmissionRate } from './admission-rate.js'
+import { AdmissionQueue } from './admission-queue.js'
 import { ClusterInstances } from './cluster-instances.js'
 import { FrameHandlers } from './frame-handlers.js'
 import type { CheckedHello } from './hello.js'
@@ -39,6 +39,9 @@ export interface HubStats {
   readonly sessionsEverywhere: number
   /** Frames since the start that came on a stream that was over. */
   readonly lateFrames: number
+  /** Hellos since the start, and those that wait to be admitted. */
+  readonly hellos: number
+  readonly hellosWaiting: number
 }
 
 export class SessionHub {
@@ -46,6 +49,7 @@ export class SessionHub {
   readonly #table: SessionTable
   readonly #watch: LogWatch
   readonly #renewals: Renewals
+  readonly #queue: AdmissionQueue
   readonly #admission: Admission
   readonly #handlers: FrameHandlers
   readonly #requests: Requests
@@ -53,6 +57,7 @@ export class SessionHub {
   readonly #cluster: ClusterInstances
   readonly #streams = new Set<ClientStream>()
   #lateFrames = 0
+  #hellos = 0
   #draining = false
   #reconnectAfterMs = 0
 
@@ -71,13 +76,8 @@ export class SessionHub {
       onUnknown: (id) => this.#leaseUnknown(id),
       mark: (ids) => this.#markBeats(ids),
     })
-    const gate = new AdmissionRate({
-      clock,
-      perSecond: limits.hellosPerSecond,
-      burst: limits.hellosBurst,
-      queueMs: limits.helloQueueMs,
-    })
-    this.#admission = new Admission({ ...parts, gate, install: (...opened) => this.#install(...opened) })
+    this.#queue = new AdmissionQueue(clock, limits)
+    this.#admission = new Admission({ ...parts, queue: this.#queue, install: (...opened) => this.#install(...opened) })
     this.#requests = new Requests({ limits, execute: executeRequests })
     const calls = new SessionCalls((method) => parts.features.callOf(method), logger)
     this.add(calls)
@@ -103,6 +103,8 @@ export class SessionHub {
       sessions: this.#table.size,
       sessionsEverywhere: this.#table.size + this.#parts.remote.size,
       lateFrames: this.#lateFrames,
+      hellos: this.#hellos,
+      hellosWaiting: this.#queue.waiting,
     }
   }
 
@@ -116,6 +118,11 @@ export class SessionHub {
       stream.goodbye(new KeeperError('E_TOO_MANY', `a member serves at most ${this.#parts.limits.sessionsMax} streams`))
     else this.#streams.add(stream)
     return stream
+  }
+
+  /** More connections wait in the kernel. They are accepted before many hellos are admitted. */
+  yieldToBacklog(): void {
+    this.#queue.yieldToBacklog()
   }
 
   /** Which configs the process of a session runs with. */
@@ -177,7 +184,10 @@ export class SessionHub {
       logger,
       endpoints: () => book.others(),
       reconnectAfterMs: (error) => (error.kind.retry ? this.#awayMs(pace.readmissionMs()) : 0),
-      admit: (stream, hello) => void this.#admission.admit(stream, hello),
+      admit: (stream, hello) => {
+        this.#hellos++
+        this.#admission.admit(stream, hello)
+      },
       frame: (session, frame) => this.#handlers.take(session, frame),
       writable: (session) => this.#writable(session),
       closed: (stream) => this.#closed(stream),
@@ -232,7 +242,7 @@ export class SessionHub {
       ttlMs: session.ttlMs,
       heartbeatIntervalMs: pace.heartbeatIntervalMs(session.ttlMs),
       silenceMs: pace.silenceMs(session.ttlMs),
-      reconnectDelayMs: pace.reconnectDelayMs(),
+      reconnectDelayMs: pace.reconnectDelayMs(session.ttlMs),
       resumed: secret === undefined,
       endpoints: book.all(),
     }

@@ -1,5 +1,6 @@
 import { decodeRecord, recordPath } from '../../model/records.js'
 import type { AppliedEntry, Event } from '../../store/types.js'
+import { watchReturns } from '../liveness/returning-crowd.js'
 import type { Parts } from './parts.js'
 import type { SessionTable } from './session-table.js'
 
@@ -8,11 +9,13 @@ export class LogWatch {
   readonly #parts: Parts
   readonly #table: SessionTable
   readonly #namespaces = new Set<string>()
+  readonly #returned: () => void
   readonly #stops: readonly (() => void)[]
 
   constructor(parts: Parts, table: SessionTable) {
     this.#parts = parts
     this.#table = table
+    this.#returned = watchReturns(parts.member, parts.clock, parts.limits)
     this.#stops = [
       parts.member.onApplied((applied) => this.#take(applied)),
       parts.member.onReplaced(() => this.#safely(() => this.#readAll())),
@@ -68,6 +71,7 @@ export class LogWatch {
       return
     }
     const record = decodeRecord('session', event.kv.value)
+    if (record.attachment > 1) this.#returned()
     if (!session) remote.put(namespace, id, record, event.kv.modRevision)
     else if (record.attachment > session.attachment) this.#table.fence(session, record, event.kv.modRevision)
   }

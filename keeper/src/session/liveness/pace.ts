@@ -4,6 +4,8 @@ import type { SessionLimits } from '../wire/options.js'
 
 /** Heartbeats within a TTL: a session survives the loss of all but one of them. */
 const BEATS_PER_TTL = 3
+/** Share of its TTL that a process waits on average before it reconnects. */
+const RECONNECT_SHARE_MAX = 1 / 20
 
 export class Pace {
   readonly #limits: SessionLimits
@@ -22,13 +24,14 @@ export class Pace {
     return Math.min(this.#limits.heartbeatSilenceMs, Math.ceil(ttlMs / 2))
   }
 
-  /** Mean of a random wait: all streams of this member then reach another one no faster than it admits them. */
-  reconnectDelayMs(): number {
-    return Math.round(Math.max(this.#limits.reconnectDelayMs, this.readmissionMs() / 2))
+  /** Mean of a random wait, so that the streams of this member do not reach another one at the same instant. */
+  reconnectDelayMs(ttlMs: number): number {
+    const spreadMs = Math.min(this.readmissionMs() / 2, ttlMs * RECONNECT_SHARE_MAX)
+    return Math.round(Math.max(this.#limits.reconnectDelayMs, spreadMs))
   }
 
-  /** How long another member takes to admit all streams of this one. */
+  /** The time over which all streams of this member return. */
   readmissionMs(): number {
-    return (this.#streams() / this.#limits.hellosPerSecond) * 1000
+    return (this.#streams() / this.#limits.reconnectsPerSecond) * 1000
   }
 }

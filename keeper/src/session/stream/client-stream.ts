@@ -81,6 +81,11 @@ export class ClientStream {
     this.#stopAsking = askWhileOpen(this.rights, 'frame hello', identity, (refusal) => this.goodbye(refusal))
   }
 
+  /** Tells a client that has no welcome yet that the queue moves. */
+  queued(ahead: number): void {
+    if (this.#phase === 'opening') this.control({ queued: { ahead, nextWithinMs: this.#host.limits.queuedWithinMs } })
+  }
+
   /** The log has the session: `greet` sends the welcome, then the frames that came meanwhile are read. */
   open(session: Session, greet: () => void): void {
     this.#phase = 'open'

@@ -237,6 +237,8 @@ export class LogMember implements Member {
     return ids.filter((id) => !this.store.lease('system', id))
   }
 
+  postponeSessionExpiry(_ms: number): void {}
+
   leaseRemainingMs(): number | undefined {
     return undefined
   }

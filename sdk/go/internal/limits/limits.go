@@ -20,12 +20,14 @@ const (
 	FrameOut      = 4<<20 - 1024 // the keepers' limit, less room for the envelope
 	FrameIn       = 9 << 20
 	SocketBuffer  = 8 << 10
-	JoinTimeout   = 5 * time.Second
+	JoinTimeout   = 5 * time.Second // by default; time in a keeper's queue does not count
 	LeaveWait     = 2 * time.Second // for the keeper to end the stream
 	DialStagger   = 300 * time.Millisecond
 	WelcomeWait   = 2 * time.Second
 	WelcomeSingle = 5 * time.Second // with one endpoint
 	WelcomeMax    = 20 * time.Second
+	BacklogAfter  = time.Second      // a connection that no keeper has accepted counts as a place in a queue from this age
+	BacklogMax    = 30 * time.Second // and up to this one
 	StayAwayMax   = time.Minute
 
 	// The means of the waits between two rounds over the endpoints.

@@ -316,6 +316,7 @@ type ServerFrame struct {
 	//	*ServerFrame_Presence
 	//	*ServerFrame_Assignment
 	//	*ServerFrame_Results
+	//	*ServerFrame_Queued
 	Kind          isServerFrame_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -457,6 +458,15 @@ func (x *ServerFrame) GetResults() *ResultBatch {
 	return nil
 }
 
+func (x *ServerFrame) GetQueued() *Queued {
+	if x != nil {
+		if x, ok := x.Kind.(*ServerFrame_Queued); ok {
+			return x.Queued
+		}
+	}
+	return nil
+}
+
 type isServerFrame_Kind interface {
 	isServerFrame_Kind()
 }
@@ -505,6 +515,10 @@ type ServerFrame_Results struct {
 	Results *ResultBatch `protobuf:"bytes,11,opt,name=results,proto3,oneof"`
 }
 
+type ServerFrame_Queued struct {
+	Queued *Queued `protobuf:"bytes,12,opt,name=queued,proto3,oneof"`
+}
+
 func (*ServerFrame_Welcome) isServerFrame_Kind() {}
 
 func (*ServerFrame_Push) isServerFrame_Kind() {}
@@ -527,10 +541,12 @@ func (*ServerFrame_Assignment) isServerFrame_Kind() {}
 
 func (*ServerFrame_Results) isServerFrame_Kind() {}
 
+func (*ServerFrame_Queued) isServerFrame_Kind() {}
+
 type Hello struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Protocol uint32                 `protobuf:"varint,1,opt,name=protocol,proto3" json:"protocol,omitempty"` // 1
-	Features uint64                 `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"` // bits the client knows: 1 takes values as differences, 2 those in the brief form; 4 marks the SDK of 0.1.0
+	Features uint64                 `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"` // bits the client knows: 1 takes values as differences, 2 those in the brief form; 4 marks the SDK of 0.1.0; 8 takes `queued`
 	Sdk      string                 `protobuf:"bytes,3,opt,name=sdk,proto3" json:"sdk,omitempty"`            // e.g. "@keeper/sdk 0.1.0 node 20.20.2"
 	Identity *ProcessIdentity       `protobuf:"bytes,4,opt,name=identity,proto3" json:"identity,omitempty"`
 	// To take up an earlier session again; empty for a new one.
@@ -880,6 +896,59 @@ func (x *HeldConfig) GetTaken() string {
 	return ""
 }
 
+// The hello waits in a queue that moves. Only a client with feature bit 8 gets it, and only before `welcome`.
+type Queued struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Ahead         uint32                 `protobuf:"varint,1,opt,name=ahead,proto3" json:"ahead,omitempty"`                                     // hellos that are admitted before this one
+	NextWithinMs  uint32                 `protobuf:"varint,2,opt,name=next_within_ms,json=nextWithinMs,proto3" json:"next_within_ms,omitempty"` // a keeper that sends no further frame in this time is stuck
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Queued) Reset() {
+	*x = Queued{}
+	mi := &file_keeper_v1_session_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Queued) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Queued) ProtoMessage() {}
+
+func (x *Queued) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_session_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Queued.ProtoReflect.Descriptor instead.
+func (*Queued) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Queued) GetAhead() uint32 {
+	if x != nil {
+		return x.Ahead
+	}
+	return 0
+}
+
+func (x *Queued) GetNextWithinMs() uint32 {
+	if x != nil {
+		return x.NextWithinMs
+	}
+	return 0
+}
+
 type Welcome struct {
 	state               protoimpl.MessageState `protogen:"open.v1"`
 	SessionId           uint64                 `protobuf:"fixed64,1,opt,name=session_id,json=sessionId,proto3" json:"session_id,omitempty"`
@@ -911,7 +980,7 @@ type Welcome struct {
 
 func (x *Welcome) Reset() {
 	*x = Welcome{}
-	mi := &file_keeper_v1_session_proto_msgTypes[5]
+	mi := &file_keeper_v1_session_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -923,7 +992,7 @@ func (x *Welcome) String() string {
 func (*Welcome) ProtoMessage() {}
 
 func (x *Welcome) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[5]
+	mi := &file_keeper_v1_session_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -936,7 +1005,7 @@ func (x *Welcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Welcome.ProtoReflect.Descriptor instead.
 func (*Welcome) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{5}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Welcome) GetSessionId() uint64 {
@@ -1084,7 +1153,7 @@ type Subscribe struct {
 
 func (x *Subscribe) Reset() {
 	*x = Subscribe{}
-	mi := &file_keeper_v1_session_proto_msgTypes[6]
+	mi := &file_keeper_v1_session_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1096,7 +1165,7 @@ func (x *Subscribe) String() string {
 func (*Subscribe) ProtoMessage() {}
 
 func (x *Subscribe) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[6]
+	mi := &file_keeper_v1_session_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1109,7 +1178,7 @@ func (x *Subscribe) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Subscribe.ProtoReflect.Descriptor instead.
 func (*Subscribe) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{6}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Subscribe) GetId() uint64 {
@@ -1153,7 +1222,7 @@ type SubscribeResult struct {
 
 func (x *SubscribeResult) Reset() {
 	*x = SubscribeResult{}
-	mi := &file_keeper_v1_session_proto_msgTypes[7]
+	mi := &file_keeper_v1_session_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1165,7 +1234,7 @@ func (x *SubscribeResult) String() string {
 func (*SubscribeResult) ProtoMessage() {}
 
 func (x *SubscribeResult) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[7]
+	mi := &file_keeper_v1_session_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1178,7 +1247,7 @@ func (x *SubscribeResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribeResult.ProtoReflect.Descriptor instead.
 func (*SubscribeResult) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{7}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *SubscribeResult) GetId() uint64 {
@@ -1226,7 +1295,7 @@ type SubscribeFailure struct {
 
 func (x *SubscribeFailure) Reset() {
 	*x = SubscribeFailure{}
-	mi := &file_keeper_v1_session_proto_msgTypes[8]
+	mi := &file_keeper_v1_session_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1238,7 +1307,7 @@ func (x *SubscribeFailure) String() string {
 func (*SubscribeFailure) ProtoMessage() {}
 
 func (x *SubscribeFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[8]
+	mi := &file_keeper_v1_session_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1251,7 +1320,7 @@ func (x *SubscribeFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SubscribeFailure.ProtoReflect.Descriptor instead.
 func (*SubscribeFailure) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{8}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *SubscribeFailure) GetName() string {
@@ -1280,7 +1349,7 @@ type Push struct {
 
 func (x *Push) Reset() {
 	*x = Push{}
-	mi := &file_keeper_v1_session_proto_msgTypes[9]
+	mi := &file_keeper_v1_session_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1292,7 +1361,7 @@ func (x *Push) String() string {
 func (*Push) ProtoMessage() {}
 
 func (x *Push) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[9]
+	mi := &file_keeper_v1_session_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1305,7 +1374,7 @@ func (x *Push) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Push.ProtoReflect.Descriptor instead.
 func (*Push) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{9}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Push) GetStoreEpoch() uint64 {
@@ -1353,7 +1422,7 @@ type ConfigChange struct {
 
 func (x *ConfigChange) Reset() {
 	*x = ConfigChange{}
-	mi := &file_keeper_v1_session_proto_msgTypes[10]
+	mi := &file_keeper_v1_session_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1365,7 +1434,7 @@ func (x *ConfigChange) String() string {
 func (*ConfigChange) ProtoMessage() {}
 
 func (x *ConfigChange) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[10]
+	mi := &file_keeper_v1_session_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1378,7 +1447,7 @@ func (x *ConfigChange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigChange.ProtoReflect.Descriptor instead.
 func (*ConfigChange) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{10}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ConfigChange) GetName() string {
@@ -1463,7 +1532,7 @@ type PushChunk struct {
 
 func (x *PushChunk) Reset() {
 	*x = PushChunk{}
-	mi := &file_keeper_v1_session_proto_msgTypes[11]
+	mi := &file_keeper_v1_session_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1475,7 +1544,7 @@ func (x *PushChunk) String() string {
 func (*PushChunk) ProtoMessage() {}
 
 func (x *PushChunk) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[11]
+	mi := &file_keeper_v1_session_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1488,7 +1557,7 @@ func (x *PushChunk) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PushChunk.ProtoReflect.Descriptor instead.
 func (*PushChunk) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{11}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *PushChunk) GetTotalBytes() uint64 {
@@ -1521,7 +1590,7 @@ type AckBatch struct {
 
 func (x *AckBatch) Reset() {
 	*x = AckBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[12]
+	mi := &file_keeper_v1_session_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1533,7 +1602,7 @@ func (x *AckBatch) String() string {
 func (*AckBatch) ProtoMessage() {}
 
 func (x *AckBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[12]
+	mi := &file_keeper_v1_session_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1546,7 +1615,7 @@ func (x *AckBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AckBatch.ProtoReflect.Descriptor instead.
 func (*AckBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{12}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *AckBatch) GetAcks() []*Ack {
@@ -1571,7 +1640,7 @@ type Ack struct {
 
 func (x *Ack) Reset() {
 	*x = Ack{}
-	mi := &file_keeper_v1_session_proto_msgTypes[13]
+	mi := &file_keeper_v1_session_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1583,7 +1652,7 @@ func (x *Ack) String() string {
 func (*Ack) ProtoMessage() {}
 
 func (x *Ack) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[13]
+	mi := &file_keeper_v1_session_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1596,7 +1665,7 @@ func (x *Ack) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ack.ProtoReflect.Descriptor instead.
 func (*Ack) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{13}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Ack) GetStoreEpoch() uint64 {
@@ -1651,7 +1720,7 @@ type Heartbeat struct {
 
 func (x *Heartbeat) Reset() {
 	*x = Heartbeat{}
-	mi := &file_keeper_v1_session_proto_msgTypes[14]
+	mi := &file_keeper_v1_session_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1663,7 +1732,7 @@ func (x *Heartbeat) String() string {
 func (*Heartbeat) ProtoMessage() {}
 
 func (x *Heartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[14]
+	mi := &file_keeper_v1_session_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1676,7 +1745,7 @@ func (x *Heartbeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Heartbeat.ProtoReflect.Descriptor instead.
 func (*Heartbeat) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{14}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Heartbeat) GetSequence() uint64 {
@@ -1709,7 +1778,7 @@ type HeartbeatReply struct {
 
 func (x *HeartbeatReply) Reset() {
 	*x = HeartbeatReply{}
-	mi := &file_keeper_v1_session_proto_msgTypes[15]
+	mi := &file_keeper_v1_session_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1721,7 +1790,7 @@ func (x *HeartbeatReply) String() string {
 func (*HeartbeatReply) ProtoMessage() {}
 
 func (x *HeartbeatReply) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[15]
+	mi := &file_keeper_v1_session_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1734,7 +1803,7 @@ func (x *HeartbeatReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HeartbeatReply.ProtoReflect.Descriptor instead.
 func (*HeartbeatReply) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{15}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *HeartbeatReply) GetSequence() uint64 {
@@ -1788,7 +1857,7 @@ type Leave struct {
 
 func (x *Leave) Reset() {
 	*x = Leave{}
-	mi := &file_keeper_v1_session_proto_msgTypes[16]
+	mi := &file_keeper_v1_session_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1800,7 +1869,7 @@ func (x *Leave) String() string {
 func (*Leave) ProtoMessage() {}
 
 func (x *Leave) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[16]
+	mi := &file_keeper_v1_session_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1813,7 +1882,7 @@ func (x *Leave) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leave.ProtoReflect.Descriptor instead.
 func (*Leave) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{16}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Leave) GetReason() string {
@@ -1835,7 +1904,7 @@ type Goodbye struct {
 
 func (x *Goodbye) Reset() {
 	*x = Goodbye{}
-	mi := &file_keeper_v1_session_proto_msgTypes[17]
+	mi := &file_keeper_v1_session_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1847,7 +1916,7 @@ func (x *Goodbye) String() string {
 func (*Goodbye) ProtoMessage() {}
 
 func (x *Goodbye) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[17]
+	mi := &file_keeper_v1_session_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1860,7 +1929,7 @@ func (x *Goodbye) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Goodbye.ProtoReflect.Descriptor instead.
 func (*Goodbye) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{17}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Goodbye) GetStatus() *Status {
@@ -1899,7 +1968,7 @@ type Status struct {
 
 func (x *Status) Reset() {
 	*x = Status{}
-	mi := &file_keeper_v1_session_proto_msgTypes[18]
+	mi := &file_keeper_v1_session_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1911,7 +1980,7 @@ func (x *Status) String() string {
 func (*Status) ProtoMessage() {}
 
 func (x *Status) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[18]
+	mi := &file_keeper_v1_session_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1924,7 +1993,7 @@ func (x *Status) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Status.ProtoReflect.Descriptor instead.
 func (*Status) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{18}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Status) GetCode() string {
@@ -1973,7 +2042,7 @@ type RequestBatch struct {
 
 func (x *RequestBatch) Reset() {
 	*x = RequestBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[19]
+	mi := &file_keeper_v1_session_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1985,7 +2054,7 @@ func (x *RequestBatch) String() string {
 func (*RequestBatch) ProtoMessage() {}
 
 func (x *RequestBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[19]
+	mi := &file_keeper_v1_session_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1998,7 +2067,7 @@ func (x *RequestBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RequestBatch.ProtoReflect.Descriptor instead.
 func (*RequestBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{19}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *RequestBatch) GetRequests() []*Request {
@@ -2033,7 +2102,7 @@ type Request struct {
 
 func (x *Request) Reset() {
 	*x = Request{}
-	mi := &file_keeper_v1_session_proto_msgTypes[20]
+	mi := &file_keeper_v1_session_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2045,7 +2114,7 @@ func (x *Request) String() string {
 func (*Request) ProtoMessage() {}
 
 func (x *Request) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[20]
+	mi := &file_keeper_v1_session_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2058,7 +2127,7 @@ func (x *Request) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Request.ProtoReflect.Descriptor instead.
 func (*Request) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{20}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Request) GetSequence() uint64 {
@@ -2170,7 +2239,7 @@ type ReplyBatch struct {
 
 func (x *ReplyBatch) Reset() {
 	*x = ReplyBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[21]
+	mi := &file_keeper_v1_session_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2182,7 +2251,7 @@ func (x *ReplyBatch) String() string {
 func (*ReplyBatch) ProtoMessage() {}
 
 func (x *ReplyBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[21]
+	mi := &file_keeper_v1_session_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2195,7 +2264,7 @@ func (x *ReplyBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplyBatch.ProtoReflect.Descriptor instead.
 func (*ReplyBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{21}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ReplyBatch) GetReplies() []*Reply {
@@ -2224,7 +2293,7 @@ type Reply struct {
 
 func (x *Reply) Reset() {
 	*x = Reply{}
-	mi := &file_keeper_v1_session_proto_msgTypes[22]
+	mi := &file_keeper_v1_session_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2236,7 +2305,7 @@ func (x *Reply) String() string {
 func (*Reply) ProtoMessage() {}
 
 func (x *Reply) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[22]
+	mi := &file_keeper_v1_session_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2249,7 +2318,7 @@ func (x *Reply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reply.ProtoReflect.Descriptor instead.
 func (*Reply) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{22}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Reply) GetSequence() uint64 {
@@ -2369,7 +2438,7 @@ type CommandBatch struct {
 
 func (x *CommandBatch) Reset() {
 	*x = CommandBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[23]
+	mi := &file_keeper_v1_session_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2381,7 +2450,7 @@ func (x *CommandBatch) String() string {
 func (*CommandBatch) ProtoMessage() {}
 
 func (x *CommandBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[23]
+	mi := &file_keeper_v1_session_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2394,7 +2463,7 @@ func (x *CommandBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommandBatch.ProtoReflect.Descriptor instead.
 func (*CommandBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{23}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *CommandBatch) GetCommands() []*Command {
@@ -2420,7 +2489,7 @@ type Command struct {
 
 func (x *Command) Reset() {
 	*x = Command{}
-	mi := &file_keeper_v1_session_proto_msgTypes[24]
+	mi := &file_keeper_v1_session_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2432,7 +2501,7 @@ func (x *Command) String() string {
 func (*Command) ProtoMessage() {}
 
 func (x *Command) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[24]
+	mi := &file_keeper_v1_session_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2445,7 +2514,7 @@ func (x *Command) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Command.ProtoReflect.Descriptor instead.
 func (*Command) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{24}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Command) GetId() string {
@@ -2506,7 +2575,7 @@ type CommandAckBatch struct {
 
 func (x *CommandAckBatch) Reset() {
 	*x = CommandAckBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[25]
+	mi := &file_keeper_v1_session_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2518,7 +2587,7 @@ func (x *CommandAckBatch) String() string {
 func (*CommandAckBatch) ProtoMessage() {}
 
 func (x *CommandAckBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[25]
+	mi := &file_keeper_v1_session_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2531,7 +2600,7 @@ func (x *CommandAckBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommandAckBatch.ProtoReflect.Descriptor instead.
 func (*CommandAckBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{25}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *CommandAckBatch) GetAcks() []*CommandAck {
@@ -2555,7 +2624,7 @@ type CommandAck struct {
 
 func (x *CommandAck) Reset() {
 	*x = CommandAck{}
-	mi := &file_keeper_v1_session_proto_msgTypes[26]
+	mi := &file_keeper_v1_session_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2567,7 +2636,7 @@ func (x *CommandAck) String() string {
 func (*CommandAck) ProtoMessage() {}
 
 func (x *CommandAck) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[26]
+	mi := &file_keeper_v1_session_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2580,7 +2649,7 @@ func (x *CommandAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CommandAck.ProtoReflect.Descriptor instead.
 func (*CommandAck) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{26}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *CommandAck) GetId() string {
@@ -2628,7 +2697,7 @@ type TelemetryBatch struct {
 
 func (x *TelemetryBatch) Reset() {
 	*x = TelemetryBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[27]
+	mi := &file_keeper_v1_session_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2640,7 +2709,7 @@ func (x *TelemetryBatch) String() string {
 func (*TelemetryBatch) ProtoMessage() {}
 
 func (x *TelemetryBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[27]
+	mi := &file_keeper_v1_session_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2653,7 +2722,7 @@ func (x *TelemetryBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TelemetryBatch.ProtoReflect.Descriptor instead.
 func (*TelemetryBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{27}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *TelemetryBatch) GetSamples() []byte {
@@ -2687,7 +2756,7 @@ type Sample struct {
 
 func (x *Sample) Reset() {
 	*x = Sample{}
-	mi := &file_keeper_v1_session_proto_msgTypes[28]
+	mi := &file_keeper_v1_session_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2699,7 +2768,7 @@ func (x *Sample) String() string {
 func (*Sample) ProtoMessage() {}
 
 func (x *Sample) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[28]
+	mi := &file_keeper_v1_session_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2712,7 +2781,7 @@ func (x *Sample) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Sample.ProtoReflect.Descriptor instead.
 func (*Sample) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{28}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Sample) GetCpu() uint32 {
@@ -2780,7 +2849,7 @@ type MetricReading struct {
 
 func (x *MetricReading) Reset() {
 	*x = MetricReading{}
-	mi := &file_keeper_v1_session_proto_msgTypes[29]
+	mi := &file_keeper_v1_session_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2792,7 +2861,7 @@ func (x *MetricReading) String() string {
 func (*MetricReading) ProtoMessage() {}
 
 func (x *MetricReading) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[29]
+	mi := &file_keeper_v1_session_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2805,7 +2874,7 @@ func (x *MetricReading) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MetricReading.ProtoReflect.Descriptor instead.
 func (*MetricReading) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{29}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *MetricReading) GetName() string {
@@ -2880,7 +2949,7 @@ type Histogram struct {
 
 func (x *Histogram) Reset() {
 	*x = Histogram{}
-	mi := &file_keeper_v1_session_proto_msgTypes[30]
+	mi := &file_keeper_v1_session_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2892,7 +2961,7 @@ func (x *Histogram) String() string {
 func (*Histogram) ProtoMessage() {}
 
 func (x *Histogram) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[30]
+	mi := &file_keeper_v1_session_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2905,7 +2974,7 @@ func (x *Histogram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Histogram.ProtoReflect.Descriptor instead.
 func (*Histogram) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{30}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Histogram) GetBuckets() []*HistogramBucket {
@@ -2925,7 +2994,7 @@ type HistogramBucket struct {
 
 func (x *HistogramBucket) Reset() {
 	*x = HistogramBucket{}
-	mi := &file_keeper_v1_session_proto_msgTypes[31]
+	mi := &file_keeper_v1_session_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2937,7 +3006,7 @@ func (x *HistogramBucket) String() string {
 func (*HistogramBucket) ProtoMessage() {}
 
 func (x *HistogramBucket) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[31]
+	mi := &file_keeper_v1_session_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2950,7 +3019,7 @@ func (x *HistogramBucket) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HistogramBucket.ProtoReflect.Descriptor instead.
 func (*HistogramBucket) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{31}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *HistogramBucket) GetUpperBound() float64 {
@@ -2978,7 +3047,7 @@ type CallBatch struct {
 
 func (x *CallBatch) Reset() {
 	*x = CallBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[32]
+	mi := &file_keeper_v1_session_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2990,7 +3059,7 @@ func (x *CallBatch) String() string {
 func (*CallBatch) ProtoMessage() {}
 
 func (x *CallBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[32]
+	mi := &file_keeper_v1_session_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3003,7 +3072,7 @@ func (x *CallBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallBatch.ProtoReflect.Descriptor instead.
 func (*CallBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{32}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *CallBatch) GetCalls() []*Call {
@@ -3044,7 +3113,7 @@ type Call struct {
 
 func (x *Call) Reset() {
 	*x = Call{}
-	mi := &file_keeper_v1_session_proto_msgTypes[33]
+	mi := &file_keeper_v1_session_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3056,7 +3125,7 @@ func (x *Call) String() string {
 func (*Call) ProtoMessage() {}
 
 func (x *Call) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[33]
+	mi := &file_keeper_v1_session_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3069,7 +3138,7 @@ func (x *Call) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Call.ProtoReflect.Descriptor instead.
 func (*Call) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{33}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Call) GetId() uint64 {
@@ -3345,7 +3414,7 @@ type ResultBatch struct {
 
 func (x *ResultBatch) Reset() {
 	*x = ResultBatch{}
-	mi := &file_keeper_v1_session_proto_msgTypes[34]
+	mi := &file_keeper_v1_session_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3357,7 +3426,7 @@ func (x *ResultBatch) String() string {
 func (*ResultBatch) ProtoMessage() {}
 
 func (x *ResultBatch) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[34]
+	mi := &file_keeper_v1_session_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3370,7 +3439,7 @@ func (x *ResultBatch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResultBatch.ProtoReflect.Descriptor instead.
 func (*ResultBatch) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{34}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ResultBatch) GetResults() []*Result {
@@ -3404,7 +3473,7 @@ type Result struct {
 
 func (x *Result) Reset() {
 	*x = Result{}
-	mi := &file_keeper_v1_session_proto_msgTypes[35]
+	mi := &file_keeper_v1_session_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3416,7 +3485,7 @@ func (x *Result) String() string {
 func (*Result) ProtoMessage() {}
 
 func (x *Result) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_session_proto_msgTypes[35]
+	mi := &file_keeper_v1_session_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3429,7 +3498,7 @@ func (x *Result) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Result.ProtoReflect.Descriptor instead.
 func (*Result) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_session_proto_rawDescGZIP(), []int{35}
+	return file_keeper_v1_session_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Result) GetId() uint64 {
@@ -3594,7 +3663,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x04life\x18\n" +
 	" \x01(\v2\x0f.keeper.v1.LifeH\x00R\x04life\x12,\n" +
 	"\x05calls\x18\v \x01(\v2\x14.keeper.v1.CallBatchH\x00R\x05callsB\x06\n" +
-	"\x04kind\"\xcd\x04\n" +
+	"\x04kind\"\xfa\x04\n" +
 	"\vServerFrame\x12.\n" +
 	"\awelcome\x18\x01 \x01(\v2\x12.keeper.v1.WelcomeH\x00R\awelcome\x12%\n" +
 	"\x04push\x18\x02 \x01(\v2\x0f.keeper.v1.PushH\x00R\x04push\x12,\n" +
@@ -3611,7 +3680,8 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"assignment\x18\n" +
 	" \x01(\v2\x15.keeper.v1.AssignmentH\x00R\n" +
 	"assignment\x122\n" +
-	"\aresults\x18\v \x01(\v2\x16.keeper.v1.ResultBatchH\x00R\aresultsB\x06\n" +
+	"\aresults\x18\v \x01(\v2\x16.keeper.v1.ResultBatchH\x00R\aresults\x12+\n" +
+	"\x06queued\x18\f \x01(\v2\x11.keeper.v1.QueuedH\x00R\x06queuedB\x06\n" +
 	"\x04kind\"\xc2\x03\n" +
 	"\x05Hello\x12\x1a\n" +
 	"\bprotocol\x18\x01 \x01(\rR\bprotocol\x12\x1a\n" +
@@ -3658,7 +3728,10 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x06reason\x18\x06 \x01(\tR\x06reason\x12\x1c\n" +
 	"\n" +
 	"at_unix_ms\x18\a \x01(\x04R\batUnixMs\x12\x14\n" +
-	"\x05taken\x18\b \x01(\tR\x05taken\"\xf9\x04\n" +
+	"\x05taken\x18\b \x01(\tR\x05taken\"D\n" +
+	"\x06Queued\x12\x14\n" +
+	"\x05ahead\x18\x01 \x01(\rR\x05ahead\x12$\n" +
+	"\x0enext_within_ms\x18\x02 \x01(\rR\fnextWithinMs\"\xf9\x04\n" +
 	"\aWelcome\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\x06R\tsessionId\x12%\n" +
@@ -3896,7 +3969,7 @@ func file_keeper_v1_session_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_session_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_keeper_v1_session_proto_msgTypes = make([]protoimpl.MessageInfo, 38)
+var file_keeper_v1_session_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
 var file_keeper_v1_session_proto_goTypes = []any{
 	(AckState)(0),                  // 0: keeper.v1.AckState
 	(*ClientFrame)(nil),            // 1: keeper.v1.ClientFrame
@@ -3904,167 +3977,169 @@ var file_keeper_v1_session_proto_goTypes = []any{
 	(*Hello)(nil),                  // 3: keeper.v1.Hello
 	(*ProcessIdentity)(nil),        // 4: keeper.v1.ProcessIdentity
 	(*HeldConfig)(nil),             // 5: keeper.v1.HeldConfig
-	(*Welcome)(nil),                // 6: keeper.v1.Welcome
-	(*Subscribe)(nil),              // 7: keeper.v1.Subscribe
-	(*SubscribeResult)(nil),        // 8: keeper.v1.SubscribeResult
-	(*SubscribeFailure)(nil),       // 9: keeper.v1.SubscribeFailure
-	(*Push)(nil),                   // 10: keeper.v1.Push
-	(*ConfigChange)(nil),           // 11: keeper.v1.ConfigChange
-	(*PushChunk)(nil),              // 12: keeper.v1.PushChunk
-	(*AckBatch)(nil),               // 13: keeper.v1.AckBatch
-	(*Ack)(nil),                    // 14: keeper.v1.Ack
-	(*Heartbeat)(nil),              // 15: keeper.v1.Heartbeat
-	(*HeartbeatReply)(nil),         // 16: keeper.v1.HeartbeatReply
-	(*Leave)(nil),                  // 17: keeper.v1.Leave
-	(*Goodbye)(nil),                // 18: keeper.v1.Goodbye
-	(*Status)(nil),                 // 19: keeper.v1.Status
-	(*RequestBatch)(nil),           // 20: keeper.v1.RequestBatch
-	(*Request)(nil),                // 21: keeper.v1.Request
-	(*ReplyBatch)(nil),             // 22: keeper.v1.ReplyBatch
-	(*Reply)(nil),                  // 23: keeper.v1.Reply
-	(*CommandBatch)(nil),           // 24: keeper.v1.CommandBatch
-	(*Command)(nil),                // 25: keeper.v1.Command
-	(*CommandAckBatch)(nil),        // 26: keeper.v1.CommandAckBatch
-	(*CommandAck)(nil),             // 27: keeper.v1.CommandAck
-	(*TelemetryBatch)(nil),         // 28: keeper.v1.TelemetryBatch
-	(*Sample)(nil),                 // 29: keeper.v1.Sample
-	(*MetricReading)(nil),          // 30: keeper.v1.MetricReading
-	(*Histogram)(nil),              // 31: keeper.v1.Histogram
-	(*HistogramBucket)(nil),        // 32: keeper.v1.HistogramBucket
-	(*CallBatch)(nil),              // 33: keeper.v1.CallBatch
-	(*Call)(nil),                   // 34: keeper.v1.Call
-	(*ResultBatch)(nil),            // 35: keeper.v1.ResultBatch
-	(*Result)(nil),                 // 36: keeper.v1.Result
-	nil,                            // 37: keeper.v1.ProcessIdentity.LabelsEntry
-	nil,                            // 38: keeper.v1.ProcessIdentity.AddressesEntry
-	(*Discover)(nil),               // 39: keeper.v1.Discover
-	(*Life)(nil),                   // 40: keeper.v1.Life
-	(*Presence)(nil),               // 41: keeper.v1.Presence
-	(*Assignment)(nil),             // 42: keeper.v1.Assignment
-	(*TxnRequest)(nil),             // 43: keeper.v1.TxnRequest
-	(*RangeRequest)(nil),           // 44: keeper.v1.RangeRequest
-	(*LeaseGrantRequest)(nil),      // 45: keeper.v1.LeaseGrantRequest
-	(*LeaseRevokeRequest)(nil),     // 46: keeper.v1.LeaseRevokeRequest
-	(*LeaseKeepAliveRequest)(nil),  // 47: keeper.v1.LeaseKeepAliveRequest
-	(*TxnResponse)(nil),            // 48: keeper.v1.TxnResponse
-	(*RangeResponse)(nil),          // 49: keeper.v1.RangeResponse
-	(*LeaseGrantResponse)(nil),     // 50: keeper.v1.LeaseGrantResponse
-	(*LeaseRevokeResponse)(nil),    // 51: keeper.v1.LeaseRevokeResponse
-	(*LeaseKeepAliveResponse)(nil), // 52: keeper.v1.LeaseKeepAliveResponse
-	(*ProfileOrder)(nil),           // 53: keeper.v1.ProfileOrder
-	(*KvWatchRequest)(nil),         // 54: keeper.v1.KvWatchRequest
-	(*LockAcquire)(nil),            // 55: keeper.v1.LockAcquire
-	(*LockRelease)(nil),            // 56: keeper.v1.LockRelease
-	(*LifeHidden)(nil),             // 57: keeper.v1.LifeHidden
-	(*ProfilePart)(nil),            // 58: keeper.v1.ProfilePart
-	(*StrategyQuestion)(nil),       // 59: keeper.v1.StrategyQuestion
-	(*CommandRun)(nil),             // 60: keeper.v1.CommandRun
-	(*HandlersServe)(nil),          // 61: keeper.v1.HandlersServe
-	(*HandlersDone)(nil),           // 62: keeper.v1.HandlersDone
-	(*StrategyAnswer)(nil),         // 63: keeper.v1.StrategyAnswer
-	(*AgentFollow)(nil),            // 64: keeper.v1.AgentFollow
-	(*AgentReport)(nil),            // 65: keeper.v1.AgentReport
-	(*AgentDrain)(nil),             // 66: keeper.v1.AgentDrain
-	(*AgentLogin)(nil),             // 67: keeper.v1.AgentLogin
-	(*AgentAnswer)(nil),            // 68: keeper.v1.AgentAnswer
-	(*KvWatchResponse)(nil),        // 69: keeper.v1.KvWatchResponse
-	(*LockGrant)(nil),              // 70: keeper.v1.LockGrant
-	(*StrategyChoice)(nil),         // 71: keeper.v1.StrategyChoice
-	(*CommandAnswers)(nil),         // 72: keeper.v1.CommandAnswers
-	(*HandlersWork)(nil),           // 73: keeper.v1.HandlersWork
-	(*AgentMessage)(nil),           // 74: keeper.v1.AgentMessage
-	(*AgentLoginAnswer)(nil),       // 75: keeper.v1.AgentLoginAnswer
+	(*Queued)(nil),                 // 6: keeper.v1.Queued
+	(*Welcome)(nil),                // 7: keeper.v1.Welcome
+	(*Subscribe)(nil),              // 8: keeper.v1.Subscribe
+	(*SubscribeResult)(nil),        // 9: keeper.v1.SubscribeResult
+	(*SubscribeFailure)(nil),       // 10: keeper.v1.SubscribeFailure
+	(*Push)(nil),                   // 11: keeper.v1.Push
+	(*ConfigChange)(nil),           // 12: keeper.v1.ConfigChange
+	(*PushChunk)(nil),              // 13: keeper.v1.PushChunk
+	(*AckBatch)(nil),               // 14: keeper.v1.AckBatch
+	(*Ack)(nil),                    // 15: keeper.v1.Ack
+	(*Heartbeat)(nil),              // 16: keeper.v1.Heartbeat
+	(*HeartbeatReply)(nil),         // 17: keeper.v1.HeartbeatReply
+	(*Leave)(nil),                  // 18: keeper.v1.Leave
+	(*Goodbye)(nil),                // 19: keeper.v1.Goodbye
+	(*Status)(nil),                 // 20: keeper.v1.Status
+	(*RequestBatch)(nil),           // 21: keeper.v1.RequestBatch
+	(*Request)(nil),                // 22: keeper.v1.Request
+	(*ReplyBatch)(nil),             // 23: keeper.v1.ReplyBatch
+	(*Reply)(nil),                  // 24: keeper.v1.Reply
+	(*CommandBatch)(nil),           // 25: keeper.v1.CommandBatch
+	(*Command)(nil),                // 26: keeper.v1.Command
+	(*CommandAckBatch)(nil),        // 27: keeper.v1.CommandAckBatch
+	(*CommandAck)(nil),             // 28: keeper.v1.CommandAck
+	(*TelemetryBatch)(nil),         // 29: keeper.v1.TelemetryBatch
+	(*Sample)(nil),                 // 30: keeper.v1.Sample
+	(*MetricReading)(nil),          // 31: keeper.v1.MetricReading
+	(*Histogram)(nil),              // 32: keeper.v1.Histogram
+	(*HistogramBucket)(nil),        // 33: keeper.v1.HistogramBucket
+	(*CallBatch)(nil),              // 34: keeper.v1.CallBatch
+	(*Call)(nil),                   // 35: keeper.v1.Call
+	(*ResultBatch)(nil),            // 36: keeper.v1.ResultBatch
+	(*Result)(nil),                 // 37: keeper.v1.Result
+	nil,                            // 38: keeper.v1.ProcessIdentity.LabelsEntry
+	nil,                            // 39: keeper.v1.ProcessIdentity.AddressesEntry
+	(*Discover)(nil),               // 40: keeper.v1.Discover
+	(*Life)(nil),                   // 41: keeper.v1.Life
+	(*Presence)(nil),               // 42: keeper.v1.Presence
+	(*Assignment)(nil),             // 43: keeper.v1.Assignment
+	(*TxnRequest)(nil),             // 44: keeper.v1.TxnRequest
+	(*RangeRequest)(nil),           // 45: keeper.v1.RangeRequest
+	(*LeaseGrantRequest)(nil),      // 46: keeper.v1.LeaseGrantRequest
+	(*LeaseRevokeRequest)(nil),     // 47: keeper.v1.LeaseRevokeRequest
+	(*LeaseKeepAliveRequest)(nil),  // 48: keeper.v1.LeaseKeepAliveRequest
+	(*TxnResponse)(nil),            // 49: keeper.v1.TxnResponse
+	(*RangeResponse)(nil),          // 50: keeper.v1.RangeResponse
+	(*LeaseGrantResponse)(nil),     // 51: keeper.v1.LeaseGrantResponse
+	(*LeaseRevokeResponse)(nil),    // 52: keeper.v1.LeaseRevokeResponse
+	(*LeaseKeepAliveResponse)(nil), // 53: keeper.v1.LeaseKeepAliveResponse
+	(*ProfileOrder)(nil),           // 54: keeper.v1.ProfileOrder
+	(*KvWatchRequest)(nil),         // 55: keeper.v1.KvWatchRequest
+	(*LockAcquire)(nil),            // 56: keeper.v1.LockAcquire
+	(*LockRelease)(nil),            // 57: keeper.v1.LockRelease
+	(*LifeHidden)(nil),             // 58: keeper.v1.LifeHidden
+	(*ProfilePart)(nil),            // 59: keeper.v1.ProfilePart
+	(*StrategyQuestion)(nil),       // 60: keeper.v1.StrategyQuestion
+	(*CommandRun)(nil),             // 61: keeper.v1.CommandRun
+	(*HandlersServe)(nil),          // 62: keeper.v1.HandlersServe
+	(*HandlersDone)(nil),           // 63: keeper.v1.HandlersDone
+	(*StrategyAnswer)(nil),         // 64: keeper.v1.StrategyAnswer
+	(*AgentFollow)(nil),            // 65: keeper.v1.AgentFollow
+	(*AgentReport)(nil),            // 66: keeper.v1.AgentReport
+	(*AgentDrain)(nil),             // 67: keeper.v1.AgentDrain
+	(*AgentLogin)(nil),             // 68: keeper.v1.AgentLogin
+	(*AgentAnswer)(nil),            // 69: keeper.v1.AgentAnswer
+	(*KvWatchResponse)(nil),        // 70: keeper.v1.KvWatchResponse
+	(*LockGrant)(nil),              // 71: keeper.v1.LockGrant
+	(*StrategyChoice)(nil),         // 72: keeper.v1.StrategyChoice
+	(*CommandAnswers)(nil),         // 73: keeper.v1.CommandAnswers
+	(*HandlersWork)(nil),           // 74: keeper.v1.HandlersWork
+	(*AgentMessage)(nil),           // 75: keeper.v1.AgentMessage
+	(*AgentLoginAnswer)(nil),       // 76: keeper.v1.AgentLoginAnswer
 }
 var file_keeper_v1_session_proto_depIdxs = []int32{
 	3,  // 0: keeper.v1.ClientFrame.hello:type_name -> keeper.v1.Hello
-	7,  // 1: keeper.v1.ClientFrame.subscribe:type_name -> keeper.v1.Subscribe
-	13, // 2: keeper.v1.ClientFrame.acks:type_name -> keeper.v1.AckBatch
-	15, // 3: keeper.v1.ClientFrame.heartbeat:type_name -> keeper.v1.Heartbeat
-	20, // 4: keeper.v1.ClientFrame.requests:type_name -> keeper.v1.RequestBatch
-	17, // 5: keeper.v1.ClientFrame.leave:type_name -> keeper.v1.Leave
-	26, // 6: keeper.v1.ClientFrame.command_acks:type_name -> keeper.v1.CommandAckBatch
-	28, // 7: keeper.v1.ClientFrame.telemetry:type_name -> keeper.v1.TelemetryBatch
-	39, // 8: keeper.v1.ClientFrame.discover:type_name -> keeper.v1.Discover
-	40, // 9: keeper.v1.ClientFrame.life:type_name -> keeper.v1.Life
-	33, // 10: keeper.v1.ClientFrame.calls:type_name -> keeper.v1.CallBatch
-	6,  // 11: keeper.v1.ServerFrame.welcome:type_name -> keeper.v1.Welcome
-	10, // 12: keeper.v1.ServerFrame.push:type_name -> keeper.v1.Push
-	12, // 13: keeper.v1.ServerFrame.chunk:type_name -> keeper.v1.PushChunk
-	22, // 14: keeper.v1.ServerFrame.replies:type_name -> keeper.v1.ReplyBatch
-	16, // 15: keeper.v1.ServerFrame.heartbeat:type_name -> keeper.v1.HeartbeatReply
-	18, // 16: keeper.v1.ServerFrame.goodbye:type_name -> keeper.v1.Goodbye
-	8,  // 17: keeper.v1.ServerFrame.subscribed:type_name -> keeper.v1.SubscribeResult
-	24, // 18: keeper.v1.ServerFrame.commands:type_name -> keeper.v1.CommandBatch
-	41, // 19: keeper.v1.ServerFrame.presence:type_name -> keeper.v1.Presence
-	42, // 20: keeper.v1.ServerFrame.assignment:type_name -> keeper.v1.Assignment
-	35, // 21: keeper.v1.ServerFrame.results:type_name -> keeper.v1.ResultBatch
-	4,  // 22: keeper.v1.Hello.identity:type_name -> keeper.v1.ProcessIdentity
-	5,  // 23: keeper.v1.Hello.held:type_name -> keeper.v1.HeldConfig
-	37, // 24: keeper.v1.ProcessIdentity.labels:type_name -> keeper.v1.ProcessIdentity.LabelsEntry
-	38, // 25: keeper.v1.ProcessIdentity.addresses:type_name -> keeper.v1.ProcessIdentity.AddressesEntry
-	0,  // 26: keeper.v1.HeldConfig.state:type_name -> keeper.v1.AckState
-	9,  // 27: keeper.v1.Welcome.refused:type_name -> keeper.v1.SubscribeFailure
-	5,  // 28: keeper.v1.Subscribe.held:type_name -> keeper.v1.HeldConfig
-	9,  // 29: keeper.v1.SubscribeResult.refused:type_name -> keeper.v1.SubscribeFailure
-	19, // 30: keeper.v1.SubscribeFailure.status:type_name -> keeper.v1.Status
-	11, // 31: keeper.v1.Push.changes:type_name -> keeper.v1.ConfigChange
-	14, // 32: keeper.v1.AckBatch.acks:type_name -> keeper.v1.Ack
-	0,  // 33: keeper.v1.Ack.state:type_name -> keeper.v1.AckState
-	5,  // 34: keeper.v1.Ack.configs:type_name -> keeper.v1.HeldConfig
-	19, // 35: keeper.v1.Goodbye.status:type_name -> keeper.v1.Status
-	21, // 36: keeper.v1.RequestBatch.requests:type_name -> keeper.v1.Request
-	43, // 37: keeper.v1.Request.txn:type_name -> keeper.v1.TxnRequest
-	44, // 38: keeper.v1.Request.range:type_name -> keeper.v1.RangeRequest
-	45, // 39: keeper.v1.Request.lease_grant:type_name -> keeper.v1.LeaseGrantRequest
-	46, // 40: keeper.v1.Request.lease_revoke:type_name -> keeper.v1.LeaseRevokeRequest
-	47, // 41: keeper.v1.Request.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveRequest
-	23, // 42: keeper.v1.ReplyBatch.replies:type_name -> keeper.v1.Reply
-	19, // 43: keeper.v1.Reply.error:type_name -> keeper.v1.Status
-	48, // 44: keeper.v1.Reply.txn:type_name -> keeper.v1.TxnResponse
-	49, // 45: keeper.v1.Reply.range:type_name -> keeper.v1.RangeResponse
-	50, // 46: keeper.v1.Reply.lease_grant:type_name -> keeper.v1.LeaseGrantResponse
-	51, // 47: keeper.v1.Reply.lease_revoke:type_name -> keeper.v1.LeaseRevokeResponse
-	52, // 48: keeper.v1.Reply.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveResponse
-	25, // 49: keeper.v1.CommandBatch.commands:type_name -> keeper.v1.Command
-	53, // 50: keeper.v1.Command.profile:type_name -> keeper.v1.ProfileOrder
-	27, // 51: keeper.v1.CommandAckBatch.acks:type_name -> keeper.v1.CommandAck
-	0,  // 52: keeper.v1.CommandAck.state:type_name -> keeper.v1.AckState
-	29, // 53: keeper.v1.TelemetryBatch.list:type_name -> keeper.v1.Sample
-	30, // 54: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
-	31, // 55: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
-	32, // 56: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
-	34, // 57: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
-	54, // 58: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
-	55, // 59: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
-	56, // 60: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
-	57, // 61: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
-	58, // 62: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
-	59, // 63: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
-	60, // 64: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
-	61, // 65: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
-	62, // 66: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
-	63, // 67: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
-	64, // 68: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
-	65, // 69: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
-	66, // 70: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
-	67, // 71: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
-	68, // 72: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
-	36, // 73: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
-	19, // 74: keeper.v1.Result.error:type_name -> keeper.v1.Status
-	69, // 75: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
-	70, // 76: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
-	71, // 77: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
-	72, // 78: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
-	73, // 79: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
-	74, // 80: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
-	75, // 81: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
-	1,  // 82: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
-	2,  // 83: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
-	83, // [83:84] is the sub-list for method output_type
-	82, // [82:83] is the sub-list for method input_type
-	82, // [82:82] is the sub-list for extension type_name
-	82, // [82:82] is the sub-list for extension extendee
-	0,  // [0:82] is the sub-list for field type_name
+	8,  // 1: keeper.v1.ClientFrame.subscribe:type_name -> keeper.v1.Subscribe
+	14, // 2: keeper.v1.ClientFrame.acks:type_name -> keeper.v1.AckBatch
+	16, // 3: keeper.v1.ClientFrame.heartbeat:type_name -> keeper.v1.Heartbeat
+	21, // 4: keeper.v1.ClientFrame.requests:type_name -> keeper.v1.RequestBatch
+	18, // 5: keeper.v1.ClientFrame.leave:type_name -> keeper.v1.Leave
+	27, // 6: keeper.v1.ClientFrame.command_acks:type_name -> keeper.v1.CommandAckBatch
+	29, // 7: keeper.v1.ClientFrame.telemetry:type_name -> keeper.v1.TelemetryBatch
+	40, // 8: keeper.v1.ClientFrame.discover:type_name -> keeper.v1.Discover
+	41, // 9: keeper.v1.ClientFrame.life:type_name -> keeper.v1.Life
+	34, // 10: keeper.v1.ClientFrame.calls:type_name -> keeper.v1.CallBatch
+	7,  // 11: keeper.v1.ServerFrame.welcome:type_name -> keeper.v1.Welcome
+	11, // 12: keeper.v1.ServerFrame.push:type_name -> keeper.v1.Push
+	13, // 13: keeper.v1.ServerFrame.chunk:type_name -> keeper.v1.PushChunk
+	23, // 14: keeper.v1.ServerFrame.replies:type_name -> keeper.v1.ReplyBatch
+	17, // 15: keeper.v1.ServerFrame.heartbeat:type_name -> keeper.v1.HeartbeatReply
+	19, // 16: keeper.v1.ServerFrame.goodbye:type_name -> keeper.v1.Goodbye
+	9,  // 17: keeper.v1.ServerFrame.subscribed:type_name -> keeper.v1.SubscribeResult
+	25, // 18: keeper.v1.ServerFrame.commands:type_name -> keeper.v1.CommandBatch
+	42, // 19: keeper.v1.ServerFrame.presence:type_name -> keeper.v1.Presence
+	43, // 20: keeper.v1.ServerFrame.assignment:type_name -> keeper.v1.Assignment
+	36, // 21: keeper.v1.ServerFrame.results:type_name -> keeper.v1.ResultBatch
+	6,  // 22: keeper.v1.ServerFrame.queued:type_name -> keeper.v1.Queued
+	4,  // 23: keeper.v1.Hello.identity:type_name -> keeper.v1.ProcessIdentity
+	5,  // 24: keeper.v1.Hello.held:type_name -> keeper.v1.HeldConfig
+	38, // 25: keeper.v1.ProcessIdentity.labels:type_name -> keeper.v1.ProcessIdentity.LabelsEntry
+	39, // 26: keeper.v1.ProcessIdentity.addresses:type_name -> keeper.v1.ProcessIdentity.AddressesEntry
+	0,  // 27: keeper.v1.HeldConfig.state:type_name -> keeper.v1.AckState
+	10, // 28: keeper.v1.Welcome.refused:type_name -> keeper.v1.SubscribeFailure
+	5,  // 29: keeper.v1.Subscribe.held:type_name -> keeper.v1.HeldConfig
+	10, // 30: keeper.v1.SubscribeResult.refused:type_name -> keeper.v1.SubscribeFailure
+	20, // 31: keeper.v1.SubscribeFailure.status:type_name -> keeper.v1.Status
+	12, // 32: keeper.v1.Push.changes:type_name -> keeper.v1.ConfigChange
+	15, // 33: keeper.v1.AckBatch.acks:type_name -> keeper.v1.Ack
+	0,  // 34: keeper.v1.Ack.state:type_name -> keeper.v1.AckState
+	5,  // 35: keeper.v1.Ack.configs:type_name -> keeper.v1.HeldConfig
+	20, // 36: keeper.v1.Goodbye.status:type_name -> keeper.v1.Status
+	22, // 37: keeper.v1.RequestBatch.requests:type_name -> keeper.v1.Request
+	44, // 38: keeper.v1.Request.txn:type_name -> keeper.v1.TxnRequest
+	45, // 39: keeper.v1.Request.range:type_name -> keeper.v1.RangeRequest
+	46, // 40: keeper.v1.Request.lease_grant:type_name -> keeper.v1.LeaseGrantRequest
+	47, // 41: keeper.v1.Request.lease_revoke:type_name -> keeper.v1.LeaseRevokeRequest
+	48, // 42: keeper.v1.Request.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveRequest
+	24, // 43: keeper.v1.ReplyBatch.replies:type_name -> keeper.v1.Reply
+	20, // 44: keeper.v1.Reply.error:type_name -> keeper.v1.Status
+	49, // 45: keeper.v1.Reply.txn:type_name -> keeper.v1.TxnResponse
+	50, // 46: keeper.v1.Reply.range:type_name -> keeper.v1.RangeResponse
+	51, // 47: keeper.v1.Reply.lease_grant:type_name -> keeper.v1.LeaseGrantResponse
+	52, // 48: keeper.v1.Reply.lease_revoke:type_name -> keeper.v1.LeaseRevokeResponse
+	53, // 49: keeper.v1.Reply.lease_keep_alive:type_name -> keeper.v1.LeaseKeepAliveResponse
+	26, // 50: keeper.v1.CommandBatch.commands:type_name -> keeper.v1.Command
+	54, // 51: keeper.v1.Command.profile:type_name -> keeper.v1.ProfileOrder
+	28, // 52: keeper.v1.CommandAckBatch.acks:type_name -> keeper.v1.CommandAck
+	0,  // 53: keeper.v1.CommandAck.state:type_name -> keeper.v1.AckState
+	30, // 54: keeper.v1.TelemetryBatch.list:type_name -> keeper.v1.Sample
+	31, // 55: keeper.v1.Sample.readings:type_name -> keeper.v1.MetricReading
+	32, // 56: keeper.v1.MetricReading.histogram:type_name -> keeper.v1.Histogram
+	33, // 57: keeper.v1.Histogram.buckets:type_name -> keeper.v1.HistogramBucket
+	35, // 58: keeper.v1.CallBatch.calls:type_name -> keeper.v1.Call
+	55, // 59: keeper.v1.Call.kv_watch:type_name -> keeper.v1.KvWatchRequest
+	56, // 60: keeper.v1.Call.lock_acquire:type_name -> keeper.v1.LockAcquire
+	57, // 61: keeper.v1.Call.lock_release:type_name -> keeper.v1.LockRelease
+	58, // 62: keeper.v1.Call.life_hidden:type_name -> keeper.v1.LifeHidden
+	59, // 63: keeper.v1.Call.profile_part:type_name -> keeper.v1.ProfilePart
+	60, // 64: keeper.v1.Call.discover_ask:type_name -> keeper.v1.StrategyQuestion
+	61, // 65: keeper.v1.Call.command_run:type_name -> keeper.v1.CommandRun
+	62, // 66: keeper.v1.Call.handlers_serve:type_name -> keeper.v1.HandlersServe
+	63, // 67: keeper.v1.Call.handlers_done:type_name -> keeper.v1.HandlersDone
+	64, // 68: keeper.v1.Call.strategy_answer:type_name -> keeper.v1.StrategyAnswer
+	65, // 69: keeper.v1.Call.agent_follow:type_name -> keeper.v1.AgentFollow
+	66, // 70: keeper.v1.Call.agent_report:type_name -> keeper.v1.AgentReport
+	67, // 71: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
+	68, // 72: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
+	69, // 73: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
+	37, // 74: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
+	20, // 75: keeper.v1.Result.error:type_name -> keeper.v1.Status
+	70, // 76: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
+	71, // 77: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
+	72, // 78: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
+	73, // 79: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
+	74, // 80: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
+	75, // 81: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
+	76, // 82: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
+	1,  // 83: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
+	2,  // 84: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
+	84, // [84:85] is the sub-list for method output_type
+	83, // [83:84] is the sub-list for method input_type
+	83, // [83:83] is the sub-list for extension type_name
+	83, // [83:83] is the sub-list for extension extendee
+	0,  // [0:83] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_session_proto_init() }
@@ -4101,27 +4176,28 @@ func file_keeper_v1_session_proto_init() {
 		(*ServerFrame_Presence)(nil),
 		(*ServerFrame_Assignment)(nil),
 		(*ServerFrame_Results)(nil),
+		(*ServerFrame_Queued)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[20].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[21].OneofWrappers = []any{
 		(*Request_Txn)(nil),
 		(*Request_Range)(nil),
 		(*Request_LeaseGrant)(nil),
 		(*Request_LeaseRevoke)(nil),
 		(*Request_LeaseKeepAlive)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[22].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[23].OneofWrappers = []any{
 		(*Reply_Txn)(nil),
 		(*Reply_Range)(nil),
 		(*Reply_LeaseGrant)(nil),
 		(*Reply_LeaseRevoke)(nil),
 		(*Reply_LeaseKeepAlive)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[29].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[30].OneofWrappers = []any{
 		(*MetricReading_Value)(nil),
 		(*MetricReading_Rate)(nil),
 		(*MetricReading_Histogram)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[33].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[34].OneofWrappers = []any{
 		(*Call_KvWatch)(nil),
 		(*Call_LockAcquire)(nil),
 		(*Call_LockRelease)(nil),
@@ -4138,7 +4214,7 @@ func file_keeper_v1_session_proto_init() {
 		(*Call_AgentLogin)(nil),
 		(*Call_AgentAnswer)(nil),
 	}
-	file_keeper_v1_session_proto_msgTypes[35].OneofWrappers = []any{
+	file_keeper_v1_session_proto_msgTypes[36].OneofWrappers = []any{
 		(*Result_KvWatch)(nil),
 		(*Result_LockAcquire)(nil),
 		(*Result_DiscoverAsk)(nil),
@@ -4153,7 +4229,7 @@ func file_keeper_v1_session_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_session_proto_rawDesc), len(file_keeper_v1_session_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   38,
+			NumMessages:   39,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

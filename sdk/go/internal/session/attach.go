@@ -12,12 +12,11 @@ import (
 
 // greet says hello on an open stream, and makes it the live one if the keeper welcomes it.
 func (s *Session) greet(st *Stream, limit time.Duration) error {
-	defer st.dropAfter(limit).Stop()
 	s.attempt++
 	known, _ := s.Status()
 	hello := &pb.Hello{
 		Protocol:       protocol,
-		Features:       briefDeltas,
+		Features:       briefDeltas | takesQueued,
 		Sdk:            s.options.SDK,
 		Identity:       s.options.Identity,
 		SessionId:      s.id,
@@ -30,9 +29,16 @@ func (s *Session) greet(st *Stream, limit time.Duration) error {
 	}
 	s.handler.Hello(hello)
 	sent := clock.Now()
+	timer := st.dropAfter(limit)
+	defer func() { timer.Stop() }()
 	// The receive says why a send failed.
 	_ = st.call.SendMsg(&pb.ClientFrame{Kind: &pb.ClientFrame_Hello{Hello: hello}})
 	frame, err := st.receive()
+	for ; frame.GetQueued() != nil; frame, err = st.receive() {
+		timer.Stop()
+		timer = st.dropAfter(min(max(limit, clock.Millis(frame.GetQueued().NextWithinMs)), limits.BacklogMax))
+		s.notePlace(true)
+	}
 	welcome := frame.GetWelcome()
 	switch {
 	case err != nil:

@@ -3,21 +3,21 @@ package session
 import (
 	"context"
 	"crypto/tls"
-	"errors"
 	"net"
 	"net/netip"
 	"strings"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/backoff"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
+	"example.com/keeper/internal/clock"
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/pb"
@@ -32,6 +32,9 @@ type Stream struct {
 	drop     context.CancelCauseFunc
 	conn     *grpc.ClientConn
 	call     grpc.ClientStream
+
+	dialled   clock.Time
+	connected atomic.Bool // by TCP; the keeper may not have accepted the connection yet
 
 	mu     sync.Mutex
 	queue  []*pb.ClientFrame
@@ -123,9 +126,9 @@ func (st *Stream) close() {
 }
 
 // open connects the stream. It returns when the keeper has answered in HTTP/2, which a hung keeper does not.
-func (s *Session) open(st *Stream) error {
+func (s *Session) open(st *Stream, onConnected func()) error {
 	host, _, _ := net.SplitHostPort(st.endpoint)
-	socket, err := s.connect(st, host)
+	socket, err := s.connect(st, host, onConnected)
 	if err != nil {
 		return err
 	}
@@ -145,6 +148,8 @@ func (s *Session) open(st *Stream) error {
 		}),
 		grpc.WithAuthority(st.endpoint),
 		grpc.WithTransportCredentials(established{insecure.NewCredentials(), st.secure}),
+		// Otherwise gRPC gives up after 20 s.
+		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: 2 * limits.BacklogMax}),
 		grpc.WithDisableRetry(),
 		grpc.WithDisableServiceConfig(),
 		grpc.WithIdleTimeout(0),
@@ -181,11 +186,12 @@ func (s *Session) open(st *Stream) error {
 	return fault.New(fault.Connection, "%s does not speak plain gRPC; if it has TLS, set KEEPER_CACERT: %s", st.endpoint, message)
 }
 
-func (s *Session) connect(st *Stream, host string) (net.Conn, error) {
+func (s *Session) connect(st *Stream, host string, onConnected func()) (net.Conn, error) {
 	socket, err := new(net.Dialer).DialContext(st.ctx, "tcp", st.endpoint)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Connection, "%v", err)
 	}
+	onConnected()
 	config := s.options.Credentials.TLS(host, !s.isConfigured(st.endpoint))
 	if config == nil {
 		return socket, nil
@@ -219,70 +225,6 @@ func (e established) Info() credentials.ProtocolInfo {
 func isLoopback(host string) bool {
 	address, err := netip.ParseAddr(host)
 	return strings.EqualFold(host, "localhost") || err == nil && address.IsLoopback()
-}
-
-var errOvertaken = errors.New("another keeper answered first")
-
-// race dials the endpoints in order, and returns the first stream that opens with the endpoints not yet tried.
-// While somebody waits, it does not wait for one endpoint to fail before it dials the next.
-func (s *Session) race(endpoints []string, limit time.Duration) (winner *Stream, rest []string) {
-	type outcome struct {
-		stream *Stream
-		err    error
-	}
-	outcomes := make(chan outcome)
-	var streams []*Stream
-	running := 0
-	dialNext := func() {
-		if len(endpoints) == 0 || winner != nil {
-			return
-		}
-		st := &Stream{endpoint: endpoints[0]}
-		st.ctx, st.drop = context.WithCancelCause(s.ctx)
-		endpoints, streams, running = endpoints[1:], append(streams, st), running+1
-		go func() {
-			timer := st.dropAfter(limit)
-			err := s.open(st)
-			timer.Stop()
-			outcomes <- outcome{st, err}
-		}()
-	}
-	stagger := time.NewTicker(limits.DialStagger)
-	defer stagger.Stop()
-	for dialNext(); running > 0; {
-		select {
-		case <-stagger.C:
-			if s.isUrgent() {
-				dialNext()
-			}
-		case one := <-outcomes:
-			running--
-			switch {
-			case winner != nil:
-				one.stream.close()
-			case one.err != nil:
-				one.stream.close()
-				s.failed(one.stream.endpoint, one.err)
-				dialNext()
-			default:
-				winner = one.stream
-				for _, other := range streams {
-					if other != winner {
-						other.drop(errOvertaken)
-					}
-				}
-			}
-		}
-	}
-	return winner, endpoints
-}
-
-var errNoAnswer = errors.New("no answer")
-
-func (st *Stream) dropAfter(limit time.Duration) *time.Timer {
-	return time.AfterFunc(limit, func() {
-		st.drop(fault.Wrap(errNoAnswer, fault.Connection, "%s did not answer within %v", st.endpoint, limit))
-	})
 }
 
 // sortedCodec writes maps in the order of their keys. Choices depend on the first address, so it must not change at a restart.

@@ -27,6 +27,7 @@ import (
 const (
 	protocol    = 1
 	briefDeltas = 1 | 2 // of Hello.features
+	takesQueued = 8     // of Hello.features
 	typedCalls  = 8     // of Welcome.serves
 	typedSince  = "0.8.0"
 )
@@ -71,6 +72,8 @@ type Status struct {
 	Refusal error
 	// Unreachable says that every endpoint has failed since the last welcome.
 	Unreachable bool
+	// InQueue is the last time at which the process had a place in a keeper's queue.
+	InQueue clock.Time
 }
 
 // Session is the process's attachment to the keepers.
@@ -99,6 +102,7 @@ type Session struct {
 	live     *Stream
 	leaving  bool
 	learned  []string
+	progress clock.Time // when a keeper said last that its queue moves, or else when the session was made
 	lease    Lease
 	pulse    pulse
 	exchange exchange
@@ -110,7 +114,7 @@ func New(options Options, handler Handler) *Session {
 	s.ctx, s.end = context.WithCancelCause(context.Background())
 	s.inFlight = semaphore.NewWeighted(limits.RequestBytes)
 	s.status.ClusterID, s.status.Endpoint = options.ClusterID, options.LastEndpoint
-	s.pulse.reconnect = limits.ReconnectFirst
+	s.pulse.reconnect, s.progress = limits.ReconnectFirst, clock.Now()
 	s.exchange.requests, s.exchange.calls = map[uint64]chan *pb.Reply{}, map[uint64]*openCall{}
 	return s
 }
@@ -172,14 +176,18 @@ func (s *Session) pause(rounds int) {
 		return
 	}
 	s.mu.Lock()
-	first, hurry := s.pulse.reconnect, s.pulse.hurry.Next()
+	first, hurry, longest := s.pulse.reconnect, s.pulse.hurry.Next(), limits.ReconnectMax
+	// Keepers that come back give a session its TTL, so a short TTL shortens the waits.
+	if ttl := s.lease.TTL; ttl > 0 {
+		longest = max(limits.ReconnectUrgent, min(longest, ttl/8))
+	}
 	s.mu.Unlock()
 	wait := func(limit time.Duration) time.Duration {
 		return work.Jitter(work.Doubled(first, rounds, max(first, limit)))
 	}
 	if !s.isUrgent() {
 		select {
-		case <-time.After(wait(limits.ReconnectMax)):
+		case <-time.After(wait(longest)):
 			return
 		case <-hurry:
 		case <-s.ctx.Done():

@@ -29,7 +29,7 @@ type Given struct {
 	Cluster, Role, Instance, Version, Namespace string
 	Labels, Addresses                           map[string]string
 	Endpoints                                   []string
-	TTL, JoinTimeout                            time.Duration
+	TTL, JoinTimeout                            time.Duration // 0: the default
 	TLS                                         bool
 	CAFile, CertFile, KeyFile, ServerName       string
 	Token, TokenFile, StateDir                  string
@@ -202,7 +202,7 @@ func (s *Settings) times(given Given, env environment) error {
 		s.TTL = limits.TTLMax
 	}
 	timeout, err := env.millis("KEEPER_JOIN_TIMEOUT_MS", given.JoinTimeout)
-	s.JoinTimeout = cmp.Or(timeout, limits.JoinTimeout)
+	s.JoinTimeout = timeout
 	return err
 }
 

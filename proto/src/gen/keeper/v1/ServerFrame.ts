@@ -11,6 +11,7 @@ import type { CommandBatch as _keeper_v1_CommandBatch, CommandBatch__Output as _
 import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Presence__Output } from '../../keeper/v1/Presence.js';
 import type { Assignment as _keeper_v1_Assignment, Assignment__Output as _keeper_v1_Assignment__Output } from '../../keeper/v1/Assignment.js';
 import type { ResultBatch as _keeper_v1_ResultBatch, ResultBatch__Output as _keeper_v1_ResultBatch__Output } from '../../keeper/v1/ResultBatch.js';
+import type { Queued as _keeper_v1_Queued, Queued__Output as _keeper_v1_Queued__Output } from '../../keeper/v1/Queued.js';
 
 export interface ServerFrame {
   'welcome'?: (_keeper_v1_Welcome | null);
@@ -24,7 +25,8 @@ export interface ServerFrame {
   'presence'?: (_keeper_v1_Presence | null);
   'assignment'?: (_keeper_v1_Assignment | null);
   'results'?: (_keeper_v1_ResultBatch | null);
-  'kind'?: "welcome"|"push"|"chunk"|"replies"|"heartbeat"|"goodbye"|"subscribed"|"commands"|"presence"|"assignment"|"results";
+  'queued'?: (_keeper_v1_Queued | null);
+  'kind'?: "welcome"|"push"|"chunk"|"replies"|"heartbeat"|"goodbye"|"subscribed"|"commands"|"presence"|"assignment"|"results"|"queued";
 }
 
 export interface ServerFrame__Output {
@@ -39,5 +41,6 @@ export interface ServerFrame__Output {
   'presence'?: (_keeper_v1_Presence__Output | null);
   'assignment'?: (_keeper_v1_Assignment__Output | null);
   'results'?: (_keeper_v1_ResultBatch__Output | null);
-  'kind'?: "welcome"|"push"|"chunk"|"replies"|"heartbeat"|"goodbye"|"subscribed"|"commands"|"presence"|"assignment"|"results";
+  'queued'?: (_keeper_v1_Queued__Output | null);
+  'kind'?: "welcome"|"push"|"chunk"|"replies"|"heartbeat"|"goodbye"|"subscribed"|"commands"|"presence"|"assignment"|"results"|"queued";
 }

@@ -1,0 +1,45 @@
+/** Takes connections from the kernel, and notices when a crowd of them waits there. */
+
+import { createServer, type Server, type Socket } from 'node:net'
+
+export interface AcceptorOptions {
+  /** Serving a connection begins with a TLS handshake, which is worth saving if its client has given up. */
+  readonly isSecure: boolean
+  serve(socket: Socket): void
+  /** More connections wait in the kernel. */
+  onBacklog(): void
+}
+
+/** Node accepts one connection in each turn of its event loop. So many such turns in a row mean that more are waiting. */
+const BACKLOG_TURNS = 4
+
+export function createAcceptor({ isSecure, serve, onBacklog }: AcceptorOptions): Server {
+  let inARow = 0
+  const watchTurns = (before: number): void => {
+    if (inARow === before) inARow = 0
+    else setImmediate(watchTurns, inARow)
+  }
+  return createServer({ noDelay: true }, (socket) => {
+    if (inARow++ === 0) setImmediate(watchTurns, 0)
+    const hasBacklog = inARow >= BACKLOG_TURNS
+    if (hasBacklog) onBacklog()
+    if (hasBacklog && isSecure) unlessAbandoned(socket, serve)
+    else serve(socket)
+  })
+}
+
+/** What a client sent while it waited is read in the next turn, and the end of its connection in the turn after that. */
+function unlessAbandoned(socket: Socket, serve: (socket: Socket) => void): void {
+  const chunks: Buffer[] = []
+  const keep = (chunk: Buffer): unknown => chunks.push(chunk)
+  const drop = (): unknown => socket.destroy()
+  const decide = (turnsLeft: number): void => {
+    if (turnsLeft > 0) setImmediate(decide, turnsLeft - 1)
+    else if (!socket.destroyed) {
+      socket.pause().off('data', keep).off('end', drop).unshift(Buffer.concat(chunks))
+      serve(socket)
+    }
+  }
+  socket.on('data', keep).on('end', drop).on('error', drop)
+  setImmediate(decide, 2)
+}

@@ -1,0 +1,12 @@
+// Original file: proto/keeper/v1/session.proto
+
+
+export interface Queued {
+  'ahead'?: (number);
+  'nextWithinMs'?: (number);
+}
+
+export interface Queued__Output {
+  'ahead': (number);
+  'nextWithinMs': (number);
+}

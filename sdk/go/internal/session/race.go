@@ -1,0 +1,133 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"example.com/keeper/internal/clock"
+	"example.com/keeper/internal/fault"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/work"
+)
+
+var (
+	errOvertaken = errors.New("another keeper answered first")
+	errNoAnswer  = errors.New("no answer")
+)
+
+type outcome struct {
+	stream *Stream
+	err    error
+}
+
+// racing is the state of one race. A keeper that has not accepted a connection may hang or be busy.
+// So the connection keeps its place, and other endpoints are dialled beside it.
+type racing struct {
+	*Session
+	limit    time.Duration
+	untried  []string
+	pending  []*Stream // the oldest first
+	outcomes chan outcome
+	dialled  clock.Time // when the last dial began
+}
+
+// race dials the endpoints in order, and returns the first stream that opens with the endpoints not yet tried.
+func (s *Session) race(endpoints []string, limit time.Duration) (winner *Stream, rest []string) {
+	r := &racing{Session: s, limit: limit, untried: endpoints, outcomes: make(chan outcome)}
+	ticker := time.NewTicker(limits.DialStagger)
+	defer ticker.Stop()
+	for r.dialNext(); len(r.pending) > 0; {
+		select {
+		case <-ticker.C:
+			if winner == nil {
+				r.tick()
+			}
+		case one := <-r.outcomes:
+			r.pending = slices.DeleteFunc(r.pending, func(st *Stream) bool { return st == one.stream })
+			switch {
+			case winner != nil:
+				one.stream.close()
+			case one.err != nil:
+				one.stream.close()
+				s.failed(one.stream.endpoint, one.err)
+				r.dialNext()
+			default:
+				winner = one.stream
+				for _, other := range r.pending {
+					other.drop(errOvertaken)
+				}
+			}
+		}
+	}
+	return winner, r.untried
+}
+
+func (r *racing) dialNext() {
+	if len(r.untried) == 0 {
+		return
+	}
+	st := &Stream{endpoint: r.untried[0], dialled: clock.Now()}
+	st.ctx, st.drop = context.WithCancelCause(r.ctx)
+	r.untried, r.pending, r.dialled = r.untried[1:], append(r.pending, st), st.dialled
+	go func() {
+		timer := st.dropAfter(r.limit)
+		err := r.open(st, func() {
+			timer.Stop()
+			timer = st.dropAfter(limits.BacklogMax)
+			st.connected.Store(true)
+		})
+		timer.Stop()
+		r.outcomes <- outcome{st, err}
+	}()
+}
+
+func (r *racing) tick() {
+	now, newest := clock.Now(), r.pending[len(r.pending)-1]
+	if slices.ContainsFunc(r.pending, func(st *Stream) bool { return st.connected.Load() && now-st.dialled >= limits.BacklogAfter }) {
+		r.notePlace(false)
+	}
+	switch {
+	case newest.connected.Load() && now-r.dialled >= work.Doubled(r.limit, len(r.pending)-1, limits.WelcomeMax):
+		r.failed(newest.endpoint, noAnswer(newest.endpoint, (now-newest.dialled).Round(time.Second)))
+		if len(r.untried) == 0 {
+			r.unreachable()
+			r.untried = r.freeEndpoints()
+		}
+		r.dialNext()
+	// A crowd that joins must not dial every busy keeper at once.
+	case r.isUrgent() && (r.hadSession || !newest.connected.Load()):
+		r.dialNext()
+	}
+}
+
+// freeEndpoints returns those that are not dialled. If all are, a second connection still helps where a proxy lost the first.
+func (r *racing) freeEndpoints() []string {
+	free := slices.DeleteFunc(r.ordered(), func(endpoint string) bool {
+		return slices.ContainsFunc(r.pending, func(st *Stream) bool { return st.endpoint == endpoint })
+	})
+	if len(free) == 0 {
+		return r.ordered()[:1]
+	}
+	return free
+}
+
+// notePlace notes that the process has a place in a queue. Without news that it moves, a place counts for BacklogMax.
+func (s *Session) notePlace(moves bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := clock.Now()
+	if moves {
+		s.progress = now
+	}
+	s.status.InQueue = min(now, s.progress+limits.BacklogMax)
+}
+
+func noAnswer(endpoint string, limit time.Duration) error {
+	return fault.Wrap(errNoAnswer, fault.Connection, "%s did not answer within %v", endpoint, limit)
+}
+
+func (st *Stream) dropAfter(limit time.Duration) *time.Timer {
+	return time.AfterFunc(limit, func() { st.drop(noAnswer(st.endpoint, limit)) })
+}
