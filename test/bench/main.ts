@@ -5,6 +5,7 @@ import { agentBench } from './agent.js'
 import { compileBench } from './compile.js'
 import { consoleBench } from './console.js'
 import { controlBench } from './control.js'
+import { crowdBench } from './crowd/bench.js'
 import { editBench } from './edit.js'
 import { failoverBench } from './failover.js'
 import { goBench } from './go.js'
@@ -14,7 +15,6 @@ import { planBench } from './plan.js'
 import { pollsBench } from './polls.js'
 import { profileTool } from './profile.js'
 import { pushBench } from './push/bench.js'
-import { reconnectBench } from './reconnect/bench.js'
 import { isUsageError } from './report.js'
 import { rolloutBench } from './rollout.js'
 import { scaleBench } from './scale.js'
@@ -28,7 +28,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   access: accessBench,
   agent: agentBench,
   polls: pollsBench,
-  reconnect: reconnectBench,
+  crowd: crowdBench,
   compile: compileBench,
   console: consoleBench,
   edit: editBench,
@@ -59,7 +59,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   access     the permission check of one request
   agent      an agent at rest, a process that crashes, and 30 that restart under requests
   polls      thousands of HTTP long polls, answered by one change
-  reconnect  thousands of sessions whose member dies
+  crowd      thousands of sessions join at once and rest, beside ZooKeeper and etcd; their keepers die
   compile    10,000 configs with overlays and references: all of them, and one changed file
   edit       from saving a file to the callback in a process
   console    the first view of the web page with 3,000 processes, and what open pages cost a keeper

@@ -1,11 +1,11 @@
 import { cpus } from 'node:os'
 import { parseArgs } from 'node:util'
 import { table } from '../../../keeper/src/cli/output/output.js'
-import { TestAuthority } from '../../harness/certificates.js'
 import { withFolder } from '../../harness/keeper-process.js'
+import { type ServerTls, serverTls } from '../subjects/cluster.js'
 import { type IdleReport, renderIdle, runIdle } from './idle.js'
 import { type PushReport, runPush, type Subject } from './run.js'
-import { etcdSubject, etcdVersion, keeperSubject, type ServerTls } from './subjects.js'
+import { etcdSubject, etcdVersion, keeperSubject } from './subjects.js'
 
 const help = `npm run bench -- push [--sessions 3000] [--updates 40] [--warmup 20] [--bytes 1000] [--processes 2] [--pace 500] [--busy N] [--idle] [--tls] [--json] [--pin] [--only keeper|etcd|etcd-ack]
 
@@ -54,7 +54,7 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
   const reports: PushReport[] = []
   const atRest: IdleReport[] = []
   await withFolder(async (folder) => {
-    const tls = values.tls ? certificates(folder) : undefined
+    const tls = values.tls ? serverTls(folder) : undefined
     for (const [kind, make] of subjects(folder, values['node-flags'].split(' ').filter(Boolean), tls)) {
       if (values.only !== undefined && values.only !== kind) continue
       const subject = await make()
@@ -76,11 +76,6 @@ export async function pushBench(argv: readonly string[]): Promise<void> {
       reports: values.idle ? atRest : reports,
     }),
   )
-}
-
-function certificates(folder: string): ServerTls {
-  const authority = new TestAuthority(folder, 'bench')
-  return { ...authority.sign('server'), ca: authority.ca }
 }
 
 function subjects(

@@ -7,16 +7,21 @@ import { loadSync } from '@grpc/proto-loader'
 import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
 import { freePort } from '../../../keeper/src/transport/testing/free-address.js'
 import { KeeperProcess, until } from '../../harness/keeper-process.js'
+import type { ServerTls } from '../subjects/cluster.js'
 import type { Subject } from './run.js'
 
-/** Certificate and key of a server, and the authority that signed them: files. */
-export interface ServerTls {
-  readonly cert: string
-  readonly key: string
-  readonly ca: string
-}
-
 const payload = (seq: number, bytes: number): Buffer => Buffer.from(JSON.stringify({ payload: 'x'.repeat(bytes), seq }))
+
+/** Publishes version `seq` of the config `push/room`. */
+export async function applyRoom(client: KeeperClient, seq: number, bytes: number): Promise<void> {
+  const stream = await client.stream('configs', 'Apply')
+  await stream.write({ header: { source: 'bench', author: 'bench', reason: `update ${seq}` } })
+  await stream.write({ file: { path: 'push/room.json', bytes: payload(seq, bytes), last: true } })
+  stream.end()
+  for await (const answer of stream) {
+    if (answer.result && !answer.result.ok) throw new Error(answer.result.status?.message ?? 'refused')
+  }
+}
 
 /** A keeper as shipped; updates go through compile, Raft, fsync, store and push. */
 export async function keeperSubject(
@@ -34,13 +39,7 @@ export async function keeperSubject(
     ca: tls?.ca,
     pid: keeper.pid,
     async publish(seq, bytes) {
-      const stream = await client.stream('configs', 'Apply')
-      await stream.write({ header: { source: 'bench', author: 'bench', reason: `update ${seq}` } })
-      await stream.write({ file: { path: 'push/room.json', bytes: payload(seq, bytes), last: true } })
-      stream.end()
-      for await (const answer of stream) {
-        if (answer.result && !answer.result.ok) throw new Error(answer.result.status?.message ?? 'refused')
-      }
+      await applyRoom(client, seq, bytes)
       const { entries } = await client.call('configs', 'History', {
         name: 'push/room',
         limit: 1,

@@ -1,6 +1,6 @@
 import type { ClientKind } from '../clients/client.js'
 import { UsageError } from '../report.js'
-import type { Blueprint } from './cluster.js'
+import type { Blueprint, ServerTls } from './cluster.js'
 import { etcdBlueprint, etcdVersion } from './etcd.js'
 import { keeperBlueprint } from './keeper.js'
 import { zooKeeperBlueprint, zooKeeperVersion } from './zookeeper.js'
@@ -12,6 +12,8 @@ export interface SubjectChoice {
   readonly only: string | undefined
   readonly members: number
   readonly keeperFlags?: readonly string[]
+  /** For the client ports. */
+  readonly tls?: ServerTls | undefined
 }
 
 const missing: Record<string, string> = {
@@ -20,9 +22,9 @@ const missing: Record<string, string> = {
 }
 
 /** The keeper, and beside it what is installed of the others; says on stderr what is not. */
-export function subjects({ only, members, keeperFlags = [] }: SubjectChoice): [ClientKind, MakeBlueprint][] {
+export function subjects({ only, members, keeperFlags = [], tls }: SubjectChoice): [ClientKind, MakeBlueprint][] {
   const all: [ClientKind, boolean, MakeBlueprint][] = [
-    ['keeper', true, (folder) => keeperBlueprint(folder, members, keeperFlags)],
+    ['keeper', true, (folder) => keeperBlueprint(folder, members, keeperFlags, { tls })],
     ['etcd', etcdVersion() !== undefined, (folder) => etcdBlueprint(folder, members)],
     ['zookeeper', zooKeeperVersion() !== undefined, (folder) => zooKeeperBlueprint(folder, members)],
   ]

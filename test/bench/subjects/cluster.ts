@@ -1,4 +1,8 @@
-import { download } from '../../../keeper/src/base/download.js'
+import { readFileSync } from 'node:fs'
+import { get as getPlain, type IncomingMessage } from 'node:http'
+import { get as getSecure } from 'node:https'
+import { text } from 'node:stream/consumers'
+import { TestAuthority } from '../../harness/certificates.js'
 import { cpuSeconds, residentBytes, until } from '../../harness/keeper-process.js'
 import type { ClientKind } from '../clients/client.js'
 import { ServerProcess } from './scratch.js'
@@ -10,6 +14,19 @@ export interface Standing {
   readonly term: number
 }
 
+/** Certificate and key of a server, and the authority that signed them: files. */
+export interface ServerTls {
+  readonly cert: string
+  readonly key: string
+  readonly ca: string
+}
+
+/** Makes the files in `folder`, for 127.0.0.1. */
+export function serverTls(folder: string): ServerTls {
+  const authority = new TestAuthority(folder, 'bench')
+  return { ...authority.sign('server'), ca: authority.ca }
+}
+
 /** How a cluster of one kind is started and asked; everything else is the same for all. */
 export interface Blueprint {
   readonly kind: ClientKind
@@ -17,6 +34,8 @@ export interface Blueprint {
   readonly title: string
   readonly size: number
   readonly endpoints: readonly string[]
+  /** With TLS on the endpoints: the file with the servers' authority. */
+  readonly ca?: string | undefined
   launch(at: number): { readonly argv: readonly string[]; readonly env?: Readonly<Record<string, string>> }
   /** Undefined while the member does not serve. */
   probe(at: number): Promise<Standing | undefined>
@@ -119,11 +138,27 @@ export const sum = (values: readonly number[]): number => values.reduce((all, on
 
 const probeTimeoutMs = 1_000
 
+/** A page of a server, over TLS with `ca`. Undefined unless it comes in time and with status 200. */
+export async function readPage(address: string, path: string, ca?: string): Promise<string | undefined> {
+  const options = { agent: false, signal: AbortSignal.timeout(probeTimeoutMs) }
+  try {
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      const request =
+        ca === undefined
+          ? getPlain(`http://${address}${path}`, options, resolve)
+          : getSecure(`https://${address}${path}`, { ...options, ca: readFileSync(ca) }, resolve)
+      request.on('error', reject)
+    })
+    const page = await text(response)
+    return response.statusCode === 200 ? page : undefined
+  } catch {
+    return undefined
+  }
+}
+
 /** The samples of a Prometheus page without labels; undefined when nobody answers in time. */
-export async function readMetrics(address: string): Promise<Map<string, number> | undefined> {
-  const page = await download(`http://${address}/metrics`, { timeoutMs: probeTimeoutMs, bytesMax: Infinity })
-    .then(({ bytes }) => bytes?.toString())
-    .catch(() => undefined)
+export async function readMetrics(address: string, ca?: string): Promise<Map<string, number> | undefined> {
+  const page = await readPage(address, '/metrics', ca)
   return page === undefined
     ? undefined
     : new Map(

@@ -3,13 +3,14 @@ import { version } from '../../../keeper/src/base/version.js'
 import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
 import { freePorts } from '../../../keeper/src/transport/testing/free-address.js'
 import { asShipped } from '../../harness/as-shipped.js'
-import { type Blueprint, readMetrics } from './cluster.js'
+import { type Blueprint, readMetrics, readPage, type ServerTls } from './cluster.js'
 
-/** Keepers as shipped. `nodeFlags` are for profiles. */
+/** Keepers as shipped. `nodeFlags` are for profiles. `program` is the command `keeper` of another tree. */
 export async function keeperBlueprint(
   folder: string,
   size: number,
   nodeFlags: readonly string[] = [],
+  { tls, program }: { readonly tls?: ServerTls | undefined; readonly program?: string } = {},
 ): Promise<Blueprint> {
   const ports = await freePorts(size * 3)
   const address = (row: number) => Array.from({ length: size }, (_, at) => `127.0.0.1:${ports[row * size + at]}`)
@@ -22,22 +23,21 @@ export async function keeperBlueprint(
     title: `keeper ${version}`,
     size,
     endpoints: client,
+    ca: tls?.ca,
     launch: (at) => ({
       argv: [
-        ...shipped,
+        ...(program === undefined ? shipped : shipped.with(-1, program)),
         ...['serve', '--output', 'json', '--log-level', 'warn'],
         ...['--name', `n${at + 1}`, '--data-dir', join(folder, `keeper-${at + 1}`)],
         ...['--listen-client', client[at] as string, '--listen-http', http[at] as string],
         ...peers(at),
+        ...(tls ? ['--cert-file', tls.cert, '--key-file', tls.key] : []),
       ],
       env,
     }),
     async probe(at) {
-      const ready = await fetch(`http://${http[at]}/readyz`, { signal: AbortSignal.timeout(1_000) }).catch(
-        () => undefined,
-      )
-      if (!ready?.ok) return undefined
-      const metrics = await readMetrics(http[at] as string)
+      if ((await readPage(http[at] as string, '/readyz', tls?.ca)) === undefined) return undefined
+      const metrics = await readMetrics(http[at] as string, tls?.ca)
       if (!metrics) return undefined
       return {
         leader: metrics.get('keeper_raft_is_leader') === 1,
@@ -45,7 +45,7 @@ export async function keeperBlueprint(
       }
     },
     async compact() {
-      const keeper = new KeeperClient(client)
+      const keeper = new KeeperClient(client, { tls: tls && { ca: tls.ca } })
       try {
         const { revision } = await keeper.call('kv', 'Range', { key: Buffer.from('bench/none') })
         await keeper.call('kv', 'Compact', { revision })

@@ -1,0 +1,50 @@
+import { Client } from '@grpc/grpc-js'
+import { channelSecurity, services } from '@keeper/proto'
+import type { Blueprint } from '../subjects/cluster.js'
+
+const everyMs = 250
+const deadlineMs = 30_000
+
+export interface OperatorFigures {
+  /** The longest wait for an answer or a failure. */
+  readonly operatorMs: number
+  readonly operatorFailed: number
+}
+
+/** Reads a key every 250 ms, linearizably, on a new connection to each keeper in turn. The returned function ends that. */
+export function operate({ endpoints, ca }: Blueprint): () => Promise<OperatorFigures> {
+  const calls: Promise<Call>[] = []
+  const next = () => calls.push(call(endpoints[calls.length % endpoints.length] as string, ca))
+  const timer = setInterval(next, everyMs).unref()
+  next()
+  return async () => {
+    clearInterval(timer)
+    const all = await Promise.all(calls)
+    return {
+      operatorMs: Math.max(...all.map(({ ms }) => ms)),
+      operatorFailed: all.filter(({ failed }) => failed).length,
+    }
+  }
+}
+
+interface Call {
+  readonly ms: number
+  readonly failed: boolean
+}
+
+/** `KeeperClient` would share the connection between calls that overlap, and repeat a failed call. */
+function call(endpoint: string, ca: string | undefined): Promise<Call> {
+  const began = performance.now()
+  const { credentials, options } = channelSecurity(endpoint, ca === undefined ? undefined : { ca })
+  const own = { 'grpc.use_local_subchannel_pool': 1, 'grpc.enable_http_proxy': 0 }
+  const client = new Client(endpoint, credentials, { ...options, ...own })
+  const { path, requestSerialize, responseDeserialize } = services.kv.Range
+  const request = { key: Buffer.from('bench/none') }
+  const deadline = Date.now() + deadlineMs
+  return new Promise((resolve) => {
+    client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, { deadline }, (error) => {
+      client.close()
+      resolve({ ms: performance.now() - began, failed: Boolean(error) })
+    })
+  })
+}
