@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest'
+import { limits } from '../../base/limits.js'
 import { silentLogger } from '../../base/logger.js'
 import { ManualClock } from '../../session/testing/manual-clock.js'
 import type { Keyspace, Lease, StoreReader } from '../../store/types.js'
@@ -9,6 +10,7 @@ class Fixture {
   readonly clock = new ManualClock()
   readonly leases = new Map<bigint, Lease>()
   readonly revoked: bigint[] = []
+  keyspace: Keyspace = 'user'
   quorum = true
   /** What a majority says after an election. */
   readonly ages = new Map<bigint, number>()
@@ -20,8 +22,8 @@ class Fixture {
   readonly lessor = new Lessor(
     {
       store: {
-        lease: (keyspace: Keyspace, id: bigint) => (keyspace === 'user' ? this.leases.get(id) : undefined),
-        leases: (keyspace: Keyspace) => (keyspace === 'user' ? [...this.leases.values()] : []),
+        lease: (keyspace: Keyspace, id: bigint) => (keyspace === this.keyspace ? this.leases.get(id) : undefined),
+        leases: (keyspace: Keyspace) => (keyspace === this.keyspace ? [...this.leases.values()] : []),
       } as unknown as StoreReader,
       clock: this.clock,
       logger: silentLogger,
@@ -81,6 +83,27 @@ describe('the lessor', () => {
     await fixture.pass(1_900)
     expect(fixture.revoked).toEqual([])
     await fixture.pass(1_200)
+    expect(fixture.revoked).toEqual([1n])
+  })
+
+  test('postpones the expiry of a session for as long as it is asked to', async () => {
+    fixture.keyspace = 'system'
+    fixture.grant(1n, 2)
+    fixture.lessor.postpone(5_000)
+    await fixture.pass(4_900)
+    expect(fixture.revoked).toEqual([])
+    await fixture.pass(1_200)
+    expect(fixture.revoked).toEqual([1n])
+  })
+
+  test.each([
+    ['user', 0],
+    ['system', limits.expiryPostponedMsMax],
+  ] as const)('postpones the expiry of a %s lease by %i ms at most', async (keyspace, ms) => {
+    fixture.keyspace = keyspace
+    fixture.grant(1n, 2)
+    fixture.lessor.postpone(3_600_000)
+    await fixture.pass(3_100 + ms)
     expect(fixture.revoked).toEqual([1n])
   })
 

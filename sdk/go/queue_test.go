@@ -1,0 +1,71 @@
+package keeper_test
+
+import (
+	"errors"
+	"net"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"google.golang.org/grpc"
+
+	"example.com/keeper"
+	"example.com/keeper/internal/limits"
+	"example.com/keeper/internal/pb"
+)
+
+// queueing is a keeper that lets each stream wait, and says meanwhile that its queue moves.
+func queueing(t *testing.T, wait time.Duration, streams *atomic.Int32) *scripted {
+	return script(t, &pb.Welcome{}, grpc.StreamInterceptor(func(_ any, stream grpc.ServerStream, _ *grpc.StreamServerInfo, next grpc.StreamHandler) error {
+		streams.Add(1)
+		for end := time.Now().Add(wait); time.Now().Before(end) && stream.Context().Err() == nil; time.Sleep(100 * time.Millisecond) {
+			_ = stream.SendMsg(&pb.ServerFrame{Kind: &pb.ServerFrame_Queued{Queued: &pb.Queued{NextWithinMs: 5000}}})
+		}
+		return next(nil, stream)
+	}))
+}
+
+// unaccepted returns an endpoint whose connections stay in the kernel's backlog.
+func unaccepted(t *testing.T) net.Listener {
+	listener := must(net.Listen("tcp", "127.0.0.1:0"))
+	t.Cleanup(func() { _ = listener.Close() })
+	return listener
+}
+
+func TestAQueuedHelloOutlastsTheDefaultTimeout(t *testing.T) {
+	t.Parallel()
+	var streams atomic.Int32
+	queueing(t, limits.JoinTimeout+500*time.Millisecond, &streams).join()
+	if streams.Load() != 1 {
+		t.Fatalf("%d attempts", streams.Load())
+	}
+}
+
+func TestAGivenTimeoutHoldsInAQueue(t *testing.T) {
+	t.Parallel()
+	s := queueing(t, time.Minute, new(atomic.Int32))
+	if _, err := keeper.Join(t.Context(), s.options(keeper.WithJoinTimeout(300*time.Millisecond))...); !errors.Is(err, keeper.ErrConnection) {
+		t.Fatal(err)
+	}
+}
+
+func TestAConnectionKeepsItsPlaceInTheBacklog(t *testing.T) {
+	t.Parallel()
+	s, busy := script(t, &pb.Welcome{}), unaccepted(t)
+	time.AfterFunc(limits.JoinTimeout+time.Second, func() {
+		// Only the first connection is ever served.
+		client, server := must(busy.Accept()), must(net.Dial("tcp", s.endpoint))
+		go func() { _, _ = client.(*net.TCPConn).WriteTo(server) }()
+		_, _ = server.(*net.TCPConn).WriteTo(client)
+	})
+	s.join(keeper.WithEndpoints(busy.Addr().String()))
+}
+
+func TestAKeeperThatHangsIsLeftForAnother(t *testing.T) {
+	t.Parallel()
+	s := script(t, &pb.Welcome{})
+	k := s.join(keeper.WithEndpoints(unaccepted(t).Addr().String(), unaccepted(t).Addr().String(), s.endpoint))
+	if status := k.Status(); status.Endpoint != s.endpoint {
+		t.Fatalf("%+v", status)
+	}
+}
