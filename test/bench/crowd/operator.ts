@@ -1,4 +1,4 @@
-import { Client } from '@grpc/grpc-js'
+import { Client, type MethodDefinition } from '@grpc/grpc-js'
 import { channelSecurity, services } from '@keeper/proto'
 import type { Blueprint } from '../subjects/cluster.js'
 
@@ -38,7 +38,7 @@ function call(endpoint: string, ca: string | undefined): Promise<Call> {
   const { credentials, options } = channelSecurity(endpoint, ca === undefined ? undefined : { ca })
   const own = { 'grpc.use_local_subchannel_pool': 1, 'grpc.enable_http_proxy': 0 }
   const client = new Client(endpoint, credentials, { ...options, ...own })
-  const { path, requestSerialize, responseDeserialize } = services.kv.Range
+  const { path, requestSerialize, responseDeserialize } = services.kv.Range as MethodDefinition<object, object>
   const request = { key: Buffer.from('bench/none') }
   const deadline = Date.now() + deadlineMs
   return new Promise((resolve) => {
