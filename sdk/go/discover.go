@@ -2,8 +2,6 @@ package keeper
 
 import (
 	"context"
-	"maps"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -60,6 +58,7 @@ func checkRole(role string) error {
 }
 
 // Peers is the live list of a role. Its methods read an immutable snapshot without a lock.
+// The first call after a change makes that snapshot.
 // The list stays as it is while the keepers are away.
 //
 // Only active instances are picked, and none that is away. If more than half of the active ones are away, all are picked.
@@ -70,6 +69,8 @@ type Peers struct {
 	closed    sync.Once
 }
 
+func (p *Peers) view() *view { return p.role.shown.Load().view() }
+
 func found(instance *Instance) (Instance, error) {
 	if instance == nil {
 		return Instance{}, ErrNoInstance
@@ -78,20 +79,20 @@ func found(instance *Instance) (Instance, error) {
 }
 
 // Pick returns the instance of a key, or [ErrNoInstance]. The same key gives the same instance in every SDK.
-// In a role with slots that is the holder of the key's slot. Pick does not allocate.
-func (p *Peers) Pick(key string) (Instance, error) { return found(p.role.view.Load().pick(key)) }
+// In a role with slots that is the holder of the key's slot. Pick does not allocate while the list is unchanged.
+func (p *Peers) Pick(key string) (Instance, error) { return found(p.view().pick(key)) }
 
 // PickAny returns the less loaded of two random instances, or [ErrNoInstance].
-func (p *Peers) PickAny() (Instance, error) { return found(p.role.view.Load().pickAny()) }
+func (p *Peers) PickAny() (Instance, error) { return found(p.view().pickAny()) }
 
 // PickN returns up to n instances, spread over zones, hosts and ports. Without a key it prefers the less loaded.
 // With a key in a role with slots, it begins with the holder of the key's slot.
 func (p *Peers) PickN(n int, options ...PickOption) []Instance {
-	return p.role.view.Load().pickMany(questionOf(n, options))
+	return p.view().pickMany(questionOf(n, options))
 }
 
 // Slots returns how many slots the role has, or 0.
-func (p *Peers) Slots() int { return p.role.view.Load().slots }
+func (p *Peers) Slots() int { return p.view().slots }
 
 // SlotOf returns the slot of a key, held or not. It returns false in a role without slots.
 func (p *Peers) SlotOf(key string) (slot int, ok bool) {
@@ -101,16 +102,23 @@ func (p *Peers) SlotOf(key string) (slot int, ok bool) {
 
 // Holder returns the active holder of a slot.
 func (p *Peers) Holder(slot int) (Instance, bool) {
-	holder, err := found(p.role.view.Load().holders[slot])
+	holder, err := found(p.view().holders[slot])
 	return holder, err == nil
 }
 
 // All returns the instances in every state, by name.
-func (p *Peers) All() []Instance { return slices.Clone(p.role.view.Load().all) }
+func (p *Peers) All() []Instance {
+	all := p.view().all
+	instances := make([]Instance, len(all))
+	for at, one := range all {
+		instances[at] = one.Instance
+	}
+	return instances
+}
 
 // Choosable returns the instances that may be picked, by name. A choice of the program's own starts from these.
 func (p *Peers) Choosable() []Instance {
-	choosable := p.role.view.Load().choosable
+	choosable := p.view().choosable
 	instances := make([]Instance, len(choosable))
 	for at, one := range choosable {
 		instances[at] = *one.Instance
@@ -119,7 +127,7 @@ func (p *Peers) Choosable() []Instance {
 }
 
 // Changed returns a channel that closes at the next change. Take it before you read the list, and no change is missed.
-func (p *Peers) Changed() <-chan struct{} { return p.role.view.Load().replaced }
+func (p *Peers) Changed() <-chan struct{} { return p.role.shown.Load().replaced }
 
 // Close stops following the role.
 func (p *Peers) Close() { p.closed.Do(func() { p.discovery.unfollow(p) }) }
@@ -136,55 +144,45 @@ type discovery struct {
 // followed is one role, shared by all its Peers.
 type followed struct {
 	name  string
-	view  atomic.Pointer[view]
-	known chan struct{} // closed with the first view
+	shown atomic.Pointer[edition]
+	known chan struct{} // closed with the first edition
 
 	users, loadUsers int
-	peers            map[uint32]lastgood.Peer // by their numbers on this stream; nil before its first whole list
+	peers            *peerList // as this stream tells them; nil before its first whole list
 	slots            uint32
 	isSaved          bool
 }
 
-func (f *followed) show(list *lastgood.List) {
-	if old := f.view.Swap(newView(f.name, list)); old != nil {
+// edition is a role between two changes. Its view is made when somebody reads it.
+type edition struct {
+	view     func() *view
+	replaced chan struct{}
+}
+
+func (f *followed) show(list *peerList) {
+	if old := f.shown.Swap(&edition{sync.OnceValue(list.view), make(chan struct{})}); old != nil {
 		close(old.replaced)
 	} else {
 		close(f.known)
 	}
 }
 
-// apply takes a frame, and returns the list if it is whole.
-func (f *followed) apply(presence *pb.Presence) *lastgood.List {
-	const state, load, all, gone = 1, 2, 4, 8
+// apply takes a frame. If the list is whole, it shows the list and returns how many instances that has.
+func (f *followed) apply(presence *pb.Presence) (count int, isShown bool) {
 	if presence.Slots > 0 {
 		f.slots = presence.Slots - 1
 	}
 	if presence.Whole {
-		f.peers = map[uint32]lastgood.Peer{}
+		f.peers = newPeerList(f.name, lastgood.List{})
 	} else if f.peers == nil {
-		return nil
+		return 0, false
 	}
-	for _, sent := range presence.Peers {
-		peer, isKnown := f.peers[sent.Number]
-		if sent.Fields&gone != 0 || sent.Fields&all == 0 && !isKnown {
-			delete(f.peers, sent.Number)
-			continue
-		}
-		if sent.Fields&all != 0 {
-			peer.Name, peer.Labels, peer.Addresses, peer.FirstAddress = sent.Name, sent.Labels, sent.Addresses, sent.FirstAddress
-		}
-		if sent.Fields&(all|state) != 0 {
-			peer.State, peer.Away, peer.Slot, peer.Epoch = int32(sent.State), sent.Away, sent.Slot, sent.Epoch
-		}
-		if sent.Fields&(all|load) != 0 {
-			peer.Load = sent.Load
-		}
-		f.peers[sent.Number] = peer
-	}
+	count = f.peers.apply(f.slots, presence.Peers)
 	if presence.More {
-		return nil
+		return 0, false
 	}
-	return &lastgood.List{Slots: f.slots, Peers: slices.Collect(maps.Values(f.peers))}
+	f.show(f.peers)
+	return count, true
 }
 
 func (d *discovery) presence(presence *pb.Presence) {
@@ -194,13 +192,12 @@ func (d *discovery) presence(presence *pb.Presence) {
 	if f == nil {
 		return
 	}
-	if list := f.apply(presence); list != nil {
-		f.show(list)
+	if count, isShown := f.apply(presence); isShown {
 		delay := limits.SavePeers
 		if !f.isSaved {
-			f.isSaved, delay = len(list.Peers) > 0, limits.SaveDelay
+			f.isSaved, delay = count > 0, limits.SaveDelay
 		}
-		d.k.store.Change(delay, func(state *lastgood.State) { state.Roles[f.name] = list })
+		d.k.store.ChangeRole(delay, f.name, f.peers.stored)
 	}
 }
 
@@ -282,7 +279,7 @@ func (d *discovery) unreachable() {
 }
 
 func (d *discovery) showStored(f *followed) {
-	if f.view.Load() != nil {
+	if f.shown.Load() != nil {
 		return
 	}
 	list := new(lastgood.List)
@@ -291,7 +288,7 @@ func (d *discovery) showStored(f *followed) {
 			list = stored
 		}
 	})
-	f.show(list)
+	f.show(newPeerList(f.name, *list))
 }
 
 // empty clears the lists of a fenced process, which hears of no change any more.
@@ -299,8 +296,8 @@ func (d *discovery) empty() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, f := range d.roles {
-		if f.view.Load() != nil {
-			f.show(&lastgood.List{Slots: f.slots})
+		if f.shown.Load() != nil {
+			f.show(newPeerList(f.name, lastgood.List{Slots: f.slots}))
 		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"example.com/keeper/internal/hash"
-	"example.com/keeper/internal/lastgood"
 	"example.com/keeper/internal/pb"
 )
 
@@ -112,11 +111,10 @@ func questionOf(count int, options []PickOption) Question {
 
 // view is a role at one moment. It never changes.
 type view struct {
-	all       []Instance // by name
+	all       []*listed // by name
 	choosable []candidate
 	holders   map[int]*Instance
 	slots     int
-	replaced  chan struct{}
 }
 
 type candidate struct {
@@ -126,36 +124,27 @@ type candidate struct {
 
 func (c candidate) score(key uint32) uint32 { return hash.Mix(key ^ c.hash) }
 
-func newView(role string, list *lastgood.List) *view {
-	v := &view{all: make([]Instance, len(list.Peers)), slots: int(list.Slots), replaced: make(chan struct{})}
+func newView(all []*listed, slots int) *view {
+	v := &view{all: all, slots: slots}
 	active, present := 0, 0
-	for at, peer := range list.Peers {
-		one := Instance{
-			Name: peer.Name, Role: role, State: stateOf(pb.LifeState(peer.State)), Away: peer.Away,
-			Labels: peer.Labels, Addresses: peer.Addresses, Load: float64(max(peer.Load, 1)-1) / loadSteps,
-			firstAddress: peer.FirstAddress,
-		}
-		if peer.Epoch != 0 {
-			one.Slot = Token{int(peer.Slot), peer.Epoch}
-		}
-		if v.all[at] = one; one.State == Active {
+	for _, one := range all {
+		if one.State == Active {
 			if active++; !one.Away {
 				present++
 			}
 		}
 	}
-	slices.SortFunc(v.all, func(a, b Instance) int { return hash.Compare(a.Name, b.Name) })
 	// When most instances seem to be away, the fault is more likely the keepers' than theirs.
 	takesAway := 2*present < active
 	v.holders = map[int]*Instance{}
-	for at := range v.all {
-		one := &v.all[at]
+	v.choosable = make([]candidate, 0, active)
+	for _, one := range all {
 		if one.State != Active || one.Away && !takesAway {
 			continue
 		}
-		v.choosable = append(v.choosable, candidate{one, hash.Text(one.Name)})
+		v.choosable = append(v.choosable, candidate{&one.Instance, one.hash})
 		if other := v.holders[one.Slot.Number]; one.Slot.Epoch != 0 && (other == nil || one.Slot.Epoch > other.Slot.Epoch) {
-			v.holders[one.Slot.Number] = one
+			v.holders[one.Slot.Number] = &one.Instance
 		}
 	}
 	return v

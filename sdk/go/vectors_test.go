@@ -63,7 +63,7 @@ func peersOf(t *testing.T, slots uint32, peers []json.RawMessage) *Peers {
 		presence.Peers = append(presence.Peers, message(t, peer, new(pb.Peer)))
 	}
 	f := &followed{name: "push/room", known: make(chan struct{})}
-	f.show(f.apply(presence))
+	f.apply(presence)
 	return &Peers{role: f}
 }
 
@@ -228,9 +228,7 @@ func TestVectorsOfPresence(t *testing.T) {
 	}](t, "presence.json").Cases) {
 		peers := peersOf(t, 0, nil)
 		for at, step := range one.Steps {
-			if list := peers.role.apply(message(t, step.Presence, new(pb.Presence))); list != nil {
-				peers.role.show(list)
-			}
+			peers.role.apply(message(t, step.Presence, new(pb.Presence)))
 			same := func(got Instance, want instance) bool {
 				return got.Name == want.Name && "LIFE_STATE_"+strings.ToUpper(string(got.State)) == want.State &&
 					maps.Equal(got.Labels, want.Labels) && maps.Equal(got.Addresses, want.Addresses) &&

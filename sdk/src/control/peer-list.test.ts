@@ -93,6 +93,39 @@ describe('pickMany with a key in a role with slots', () => {
   })
 })
 
+describe('a change', () => {
+  test('does not touch the other instances until the list is read', () => {
+    let reads = 0
+    const known = rooms(1_000).list.remembered.known.map(({ instance, away }) => ({
+      away,
+      get instance() {
+        reads++
+        return instance
+      },
+    }))
+    const list = new PeerList('push/room', { slots: 0, known })
+    reads = 0
+    for (const number of numbers(50)) list.update(presence([peer(1_000 + number)]))
+    expect(reads).toBe(0)
+    expect(list.all).toHaveLength(1_050)
+    expect(list.all).toBe(list.all)
+    expect(reads).toBe(1_000)
+  })
+
+  test('leaves the lists and instances that were handed out as they are', () => {
+    const { list, peers } = rooms(3)
+    const handedOut = [peers.all, list.choosable, peers.pickMany(3)]
+    const copies = structuredClone(handedOut)
+    list.update(presence([peer(1, { fields: 8 }), peer(2, { fields: 1, state: 'LIFE_STATE_DRAINING' }), peer(4)]))
+    expect(peers.all.map(({ name, state }) => `${name} ${state}`)).toEqual([
+      'room-2 draining',
+      'room-3 active',
+      'room-4 active',
+    ])
+    expect(handedOut).toEqual(copies)
+  })
+})
+
 test('pick without a key is the less loaded of two', () => {
   const chances = [0, 0.9]
   const { list, peers } = rooms(2, () => chances.shift() ?? 0)

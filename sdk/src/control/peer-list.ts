@@ -26,8 +26,8 @@ export class PeerList {
   #staged: Map<number, Known> | undefined
   readonly #listeners = new Set<() => void>()
   #slots = 0
-  #all: readonly Instance[] = []
-  /** Those that may be picked; made when they are asked for. */
+  /** Copies of `#known`, made when they are asked for. Callers may keep them, so a change drops them and never edits them. */
+  #all: readonly Instance[] | undefined
   #choosable: readonly Instance[] | undefined
 
   /** Undefined until the list is used. */
@@ -41,7 +41,6 @@ export class PeerList {
     this.#slots = remembered.slots
     // Keepers number from 1 on, and begin with a whole list.
     this.#known = new Map(remembered.known.map((one, at) => [-1 - at, one]))
-    this.#all = remembered.known.map(({ instance }) => instance)
   }
 
   get remembered(): RememberedPeers {
@@ -50,6 +49,7 @@ export class PeerList {
 
   get all(): readonly Instance[] {
     this.used(true)
+    this.#all ??= Array.from(this.#known.values(), ({ instance }) => instance)
     return this.#all
   }
 
@@ -97,7 +97,7 @@ export class PeerList {
   #show(known: Map<number, Known>): void {
     this.#known = known
     this.#staged = undefined
-    this.#all = [...known.values()].map(({ instance }) => instance)
+    this.#all = undefined
     this.#choosable = undefined
     for (const listener of [...this.#listeners]) void this.#call(listener)
   }

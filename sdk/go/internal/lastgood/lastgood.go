@@ -104,6 +104,7 @@ type Store struct {
 
 	mu     sync.Mutex
 	state  State
+	lists  map[string]func() *List // of the roles that are newer than in state
 	timer  *time.Timer
 	due    time.Time // zero while the file is current
 	frozen bool
@@ -111,7 +112,7 @@ type Store struct {
 
 // Open reads the file of a process. It logs and ignores a file that it cannot read.
 func Open(s *settings.Settings) *Store {
-	store := &Store{log: s.Log}
+	store := &Store{log: s.Log, lists: map[string]func() *List{}}
 	if s.StateDir != "" {
 		store.path = filepath.Join(s.StateDir, fileName(s))
 		if block, err := aes.NewCipher(s.LastGoodKey); err == nil {
@@ -176,6 +177,7 @@ func (s *Store) read() error {
 func (s *Store) Read(look func(*State)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.takeLists()
 	look(&s.state)
 }
 
@@ -183,7 +185,27 @@ func (s *Store) Read(look func(*State)) {
 func (s *Store) Change(delay time.Duration, edit func(*State)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.takeLists()
 	edit(&s.state)
+	s.writeWithin(delay)
+}
+
+// ChangeRole is Change for the list of a role. It calls list only when the state is next read, edited or written.
+func (s *Store) ChangeRole(delay time.Duration, role string, list func() *List) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.lists[role] = list
+	s.writeWithin(delay)
+}
+
+func (s *Store) takeLists() {
+	for role, list := range s.lists {
+		s.state.Roles[role] = list()
+	}
+	clear(s.lists)
+}
+
+func (s *Store) writeWithin(delay time.Duration) {
 	due := time.Now().Add(delay)
 	if s.path == "" || s.frozen || !s.due.IsZero() && s.due.Before(due) {
 		return
@@ -214,6 +236,7 @@ func (s *Store) flush() {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	s.mu.Lock()
+	s.takeLists()
 	state, isDue := s.state, !s.due.IsZero() && !s.frozen
 	state.Configs, state.Roles, s.due = maps.Clone(state.Configs), maps.Clone(state.Roles), time.Time{}
 	s.mu.Unlock()

@@ -1,0 +1,122 @@
+package keeper
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"sync"
+
+	"example.com/keeper/internal/hash"
+	"example.com/keeper/internal/lastgood"
+	"example.com/keeper/internal/pb"
+)
+
+// listed is one instance of a peerList. It never changes, so views share it.
+type listed struct {
+	Instance
+	number uint32
+	hash   uint32 // of the name
+	wire   lastgood.Peer
+}
+
+func newListed(role string, number uint32, peer lastgood.Peer) *listed {
+	one := Instance{
+		Name: peer.Name, Role: role, State: stateOf(pb.LifeState(peer.State)), Away: peer.Away,
+		Labels: peer.Labels, Addresses: peer.Addresses, Load: float64(max(peer.Load, 1)-1) / loadSteps,
+		firstAddress: peer.FirstAddress,
+	}
+	if peer.Epoch != 0 {
+		one.Slot = Token{int(peer.Slot), peer.Epoch}
+	}
+	return &listed{one, number, hash.Text(peer.Name), peer}
+}
+
+func compareListed(a, b *listed) int {
+	return cmp.Or(hash.Compare(a.Name, b.Name), cmp.Compare(a.number, b.number))
+}
+
+// peerList holds the instances of a role. Frames change it in place. Readers get a copy: a view, or a list to store.
+type peerList struct {
+	role string
+
+	mu       sync.Mutex
+	slots    uint32
+	byNumber map[uint32]*listed
+	byName   []*listed // nil until the first view, so that a whole list is sorted once
+}
+
+func newPeerList(role string, list lastgood.List) *peerList {
+	l := &peerList{role: role, slots: list.Slots, byNumber: map[uint32]*listed{}}
+	for at, peer := range list.Peers {
+		l.byNumber[uint32(at)] = newListed(role, uint32(at), peer)
+	}
+	return l
+}
+
+// apply takes the peers of a frame, and returns how many instances there are.
+func (l *peerList) apply(slots uint32, peers []*pb.Peer) int {
+	const state, load, all, gone = 1, 2, 4, 8
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.slots = slots
+	for _, sent := range peers {
+		old := l.byNumber[sent.Number]
+		if sent.Fields&gone != 0 || sent.Fields&all == 0 && old == nil {
+			delete(l.byNumber, sent.Number)
+			l.reorder(old, nil)
+			continue
+		}
+		peer := lastgood.Peer{Name: sent.Name, Labels: sent.Labels, Addresses: sent.Addresses, FirstAddress: sent.FirstAddress}
+		if sent.Fields&all == 0 {
+			peer = old.wire
+		}
+		if sent.Fields&(all|state) != 0 {
+			peer.State, peer.Away, peer.Slot, peer.Epoch = int32(sent.State), sent.Away, sent.Slot, sent.Epoch
+		}
+		if sent.Fields&(all|load) != 0 {
+			peer.Load = sent.Load
+		}
+		next := newListed(l.role, sent.Number, peer)
+		l.byNumber[sent.Number] = next
+		l.reorder(old, next)
+	}
+	return len(l.byNumber)
+}
+
+// reorder replaces old with next in byName. Either may be nil.
+func (l *peerList) reorder(old, next *listed) {
+	if l.byName == nil {
+		return
+	}
+	if old != nil {
+		at, _ := slices.BinarySearchFunc(l.byName, old, compareListed)
+		if next != nil && next.Name == old.Name {
+			l.byName[at] = next
+			return
+		}
+		l.byName = slices.Delete(l.byName, at, at+1)
+	}
+	if next != nil {
+		at, _ := slices.BinarySearchFunc(l.byName, next, compareListed)
+		l.byName = slices.Insert(l.byName, at, next)
+	}
+}
+
+func (l *peerList) view() *view {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.byName == nil {
+		l.byName = slices.SortedFunc(maps.Values(l.byNumber), compareListed)
+	}
+	return newView(slices.Clone(l.byName), int(l.slots))
+}
+
+func (l *peerList) stored() *lastgood.List {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	list := &lastgood.List{Slots: l.slots}
+	for _, one := range l.byNumber {
+		list.Peers = append(list.Peers, one.wire)
+	}
+	return list
+}
