@@ -132,6 +132,9 @@ export const clientLimits = {
   rolesFollowedMax: 256,
   /** Instances in one frame of a list. */
   presencePerFrame: 500,
+  presenceBurstMax: 8, // batches of a role’s changes that discovery sends without a pause
+  presenceBatchMs: 100, // between further batches of a role, at least
+  presenceFramesPerSecond: 5_000, // for the batches of one role at one keeper; more followers lengthen the pause
   /** Between two looks at the loads that other members know. */
   loadsEveryMs: 1_000,
   reasonBytesMax: 4_096, // reason in an ack

@@ -1,7 +1,8 @@
 import { choosable, chooseAmong, type Instance } from '@keeper/sdk'
 import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
-import type { Presence, PresenceFeed } from './presence.js'
+import type { Presence } from './followed-role.js'
+import type { PresenceFeed } from './presence.js'
 import type { DiscoverQuestion } from './service.js'
 
 type Loads = Readonly<Record<string, number>>

@@ -46,8 +46,9 @@ export function controlFeature(platform: Platform, onResume?: OperationsContext[
   const context: OperationsContext = { ...platform, progressOf, servedCommands, discover: find, presence, onResume }
   const seen = new MemberCall(member, 'control.seen', async (revision: number) => {
     if (member.store.revision('system') < revision) await member.linearizableRead()
+    await presence.batches.sent()
   })
-  /** Resolves when the newest report of a process is in the log, and applied by each member that answers in time. */
+  /** Resolves when the newest report of a process is in the log, and each member that answers in time has sent it on. */
   const hidden = async (): Promise<void> => {
     await lives.written()
     await seen.all(member.store.revision('system'), limits.hiddenAskMs)
@@ -58,7 +59,7 @@ export function controlFeature(platform: Platform, onResume?: OperationsContext[
     provenAt: (session) => lives.provenAt(session),
     processes: (target) => processViews(context, target),
     controllers: [
-      ...[ends, lives, presence, serving, ...commands.controllers],
+      ...[ends, lives, presence, presence.batches, serving, ...commands.controllers],
       ...[slotController(platform, ends), lockReaper(platform, ends), eventQueue(platform)],
     ],
     routes: [new DiscoverHttp(platform, find)],

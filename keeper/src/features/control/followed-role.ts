@@ -1,0 +1,211 @@
+import type { Peer as PeerView } from '@keeper/proto'
+import { limits } from '../../base/limits.js'
+import { batchesOf } from '../../base/lists.js'
+import type { LifeStateName } from '../../model/records/control.js'
+import type { Session } from '../../session/stream/session.js'
+import type { EncodedFrame } from '../../session/types.js'
+import { encodeFrame } from '../../session/wire/frames.js'
+import { wireStateOf } from './lives.js'
+
+/** An instance of a role as discovery tells it. */
+export interface Presence {
+  readonly name: string
+  readonly labels: Readonly<Record<string, string>>
+  readonly addresses: Readonly<Record<string, string>>
+  readonly state: LifeStateName
+  /** It seems bad: its connection is lost, or it is unhealthy. Clients leave it out, unless most of the role seems so. */
+  readonly away: boolean
+  /** 1 + steps of 5 %; 0: it does not say. */
+  readonly load: number
+  readonly slot: number
+  /** 0: no slot. */
+  readonly epoch: number
+}
+
+/** Which fields of a Peer a frame brings. */
+const Fields = { state: 1, load: 2, all: 4, gone: 8 } as const
+
+interface Row {
+  /** Stands for the instance on the streams of this member. */
+  readonly number: number
+  presence: Presence
+}
+
+interface Follower {
+  readonly withLoad: boolean
+  /** It missed a change: it gets the whole list when its stream takes frames again. */
+  behind: boolean
+}
+
+/** The list of one role and the sessions that follow it. Each frame is encoded once, however many follow. */
+export class FollowedRole {
+  readonly name: string
+  readonly #rows = new Map<string, Row>()
+  readonly #followers = new Map<Session, Follower>()
+  readonly #nextNumber: () => number
+  /**
+   * The rows that changed since the last batch, and which of their fields. A batch has their newest values, so it does no
+   * harm to a follower that got the whole list in between.
+   */
+  readonly #unsent = new Map<Row, number>()
+  #slots: number
+  #areSlotsUnsent = false
+  /** The frames of the whole list, until it changes. */
+  #whole: readonly EncodedFrame[] | undefined
+
+  constructor(name: string, list: readonly Presence[], slots: number, nextNumber: () => number) {
+    this.name = name
+    this.#nextNumber = nextNumber
+    this.#slots = slots
+    for (const presence of list) this.#rows.set(presence.name, { number: nextNumber(), presence })
+  }
+
+  get list(): Presence[] {
+    return Array.from(this.#rows.values(), ({ presence }) => presence)
+  }
+
+  get followerCount(): number {
+    return this.#followers.size
+  }
+
+  get needsLoads(): boolean {
+    return [...this.#followers.values()].some(({ withLoad }) => withLoad)
+  }
+
+  get hasUnsent(): boolean {
+    return this.#unsent.size > 0 || this.#areSlotsUnsent
+  }
+
+  isFollowedBy(session: Session): boolean {
+    return this.#followers.has(session)
+  }
+
+  follow(session: Session, withLoad: boolean): void {
+    // A follower that only stops wanting loads has the list already.
+    const behind = withLoad || (this.#followers.get(session)?.behind ?? true)
+    this.#followers.set(session, { withLoad, behind })
+    this.catchUp(session)
+  }
+
+  unfollow(session: Session): void {
+    this.#followers.delete(session)
+  }
+
+  /** Sends the whole list to a follower that is behind, if its stream takes frames. */
+  catchUp(session: Session): void {
+    const follower = this.#followers.get(session)
+    if (!follower?.behind || !session.takesFrames) return
+    this.#whole ??= inFrames([...this.#rows.values()].map(wholePeer)).map((peers, at, { length }) =>
+      encodeFrame({
+        presence: { role: this.name, whole: at === 0, more: at < length - 1, peers, slots: this.#slots + 1 },
+      }),
+    )
+    for (const frame of this.#whole) session.send(frame)
+    follower.behind = false
+  }
+
+  /** Adds or changes an instance, for the next batch. A known instance keeps its load. */
+  set(presence: Presence): void {
+    const row = this.#rows.get(presence.name)
+    if (!row) {
+      const added = { number: this.#nextNumber(), presence }
+      this.#rows.set(presence.name, added)
+      this.#changed(added, Fields.all)
+      return
+    }
+    if (!sameIdentity(row.presence, presence)) this.#changed(row, Fields.all)
+    else if (!sameState(row.presence, presence)) this.#changed(row, Fields.state)
+    row.presence = { ...presence, load: row.presence.load }
+  }
+
+  /** Removes an instance, for the next batch. */
+  delete(name: string): void {
+    const row = this.#rows.get(name)
+    if (row) this.#changed(row, Fields.gone)
+    this.#rows.delete(name)
+  }
+
+  /** Sets the number of slots, for the next batch. */
+  setSlots(slots: number): void {
+    if (slots === this.#slots) return
+    this.#slots = slots
+    this.#areSlotsUnsent = true
+    this.#whole = undefined
+  }
+
+  /** Sends all changes since the last batch. */
+  sendBatch(): void {
+    const peers = Array.from(this.#unsent, ([row, fields]) => changedPeer(row, fields))
+    const slots = this.#areSlotsUnsent ? this.#slots + 1 : 0
+    this.#unsent.clear()
+    this.#areSlotsUnsent = false
+    // The number of slots comes first: a new holder must not be found by the old number.
+    const frames = inFrames(peers).map((some, at) =>
+      encodeFrame({ presence: { role: this.name, peers: some, slots: at === 0 ? slots : 0 } }),
+    )
+    this.#send(frames, false)
+  }
+
+  /** Sends the loads that changed to the followers that want them. */
+  sendLoads(loads: Readonly<Record<string, number>>): void {
+    const peers: PeerView[] = []
+    for (const [name, load] of Object.entries(loads)) {
+      const row = this.#rows.get(name)
+      if (!row || row.presence.load === load) continue
+      row.presence = { ...row.presence, load }
+      peers.push({ number: row.number, load, fields: Fields.load })
+    }
+    if (peers.length === 0) return
+    this.#whole = undefined
+    this.#send([encodeFrame({ presence: { role: this.name, peers } })], true)
+  }
+
+  #changed(row: Row, fields: number): void {
+    this.#unsent.set(row, fields | (this.#unsent.get(row) ?? 0))
+    this.#whole = undefined
+  }
+
+  #send(frames: readonly EncodedFrame[], onlyWithLoad: boolean): void {
+    for (const [session, follower] of this.#followers) {
+      if (follower.behind || (onlyWithLoad && !follower.withLoad)) continue
+      if (session.takesFrames) for (const frame of frames) session.send(frame)
+      else follower.behind = true
+    }
+  }
+}
+
+/** The peers of each frame. There is at least one frame. */
+const inFrames = (peers: readonly PeerView[]): PeerView[][] =>
+  peers.length === 0 ? [[]] : batchesOf(peers, limits.presencePerFrame)
+
+function changedPeer(row: Row, fields: number): PeerView {
+  const { number, presence } = row
+  if (fields & Fields.gone) return { number, fields: Fields.gone }
+  return fields & Fields.all ? wholePeer(row) : { number, ...stateFields(presence), fields: Fields.state }
+}
+
+const stateFields = ({ state, away, slot, epoch }: Presence): PeerView => ({
+  state: wireStateOf(state),
+  away,
+  slot,
+  epoch,
+})
+
+const firstOfSeveral = ([first = '', second]: readonly string[]): string => (second === undefined ? '' : first)
+
+const wholePeer = ({ number, presence }: Row): PeerView => ({
+  number,
+  name: presence.name,
+  labels: { ...presence.labels },
+  addresses: { ...presence.addresses },
+  firstAddress: firstOfSeveral(Object.keys(presence.addresses)),
+  ...stateFields(presence),
+  load: presence.load,
+  fields: Fields.all,
+})
+
+const sameIdentity = (a: Presence, b: Presence): boolean =>
+  JSON.stringify([a.labels, a.addresses]) === JSON.stringify([b.labels, b.addresses])
+
+const sameState = (a: Presence, b: Presence): boolean =>
+  a.state === b.state && a.away === b.away && a.slot === b.slot && a.epoch === b.epoch
