@@ -105,6 +105,12 @@ export class Readers {
     return entries
   }
 
+  /** The configs that have readers. */
+  names(namespace: string): string[] {
+    const prefix = configKey(namespace, '')
+    return [...this.#rows.keys()].filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length))
+  }
+
   /** The processes that were heard lately, once for each config that they read. */
   heard(namespace: string): Reader[] {
     const { clock, limits } = this.#options

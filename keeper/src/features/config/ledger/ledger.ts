@@ -2,11 +2,13 @@
 
 import type { Clock } from '../../../base/clock.js'
 import { inAudience } from '../../../model/audience.js'
+import { pathOf, readSession } from '../../../model/process.js'
 import { everything } from '../../../model/read.js'
 import { labelsOf } from '../../../model/records/process.js'
 import { DEFAULT_NAMESPACE, recordPath, recordRange } from '../../../model/records.js'
 import { meantConfig } from '../../../model/rollout/record.js'
 import type { RemoteSession } from '../../../session/hub/remote-sessions.js'
+import type { Session } from '../../../session/stream/session.js'
 import type { LedgerChange, LedgerEntry, LedgerQuery } from '../../../session/types.js'
 import type { StoreReader } from '../../../store/types.js'
 import { groupKey, type InterestIndex } from '../push/interest.js'
@@ -41,6 +43,27 @@ export class Ledger {
     return names.flatMap((each) => this.#entries(namespace, each))
   }
 
+  /** The connected rows of the default namespace. `own` are this member's sessions; those of others cost nothing. */
+  connected(own: Iterable<Session>): LedgerEntry[] {
+    const { store, readers } = this.#options
+    const namespace = DEFAULT_NAMESPACE
+    const here = new Set<string>()
+    if (readers().size > 0) for (const one of own) if (one.namespace === namespace) here.add(pathOf(one.identity))
+    // As in `query`, the row of a remote session hides that of the same process' reads by HTTP.
+    const isHidden = (row: LedgerEntry): boolean => {
+      const stored = here.has(pathOf(row)) ? undefined : readSession(store, pathOf(row))
+      if (!stored) return false
+      const session = { namespace, record: stored.record, since: stored.modRevision }
+      return [...this.#remote(namespace, row.name, [session])].length > 0
+    }
+    const names = new Set([...this.#wanted(namespace), ...readers().names(namespace)])
+    return [...names].sort().flatMap((name) => {
+      const rows = this.#rows(namespace, name).map((row) => row.entry())
+      const read = readers().size === 0 ? [] : readers().entries(namespace, name, new Set(rows.map(processKeyOf)))
+      return [...rows, ...read.filter((row) => !isHidden(row))].filter(({ connected }) => connected)
+    })
+  }
+
   listen(listener: (change: LedgerChange) => void): () => void {
     this.#listeners.add(listener)
     return () => this.#listeners.delete(listener)
@@ -62,16 +85,16 @@ export class Ledger {
   }
 
   #entries(namespace: string, name: string): LedgerEntry[] {
-    const { readers } = this.#options
-    const own = [...this.#rows(namespace, name).map((row) => row.entry()), ...this.#remote(namespace, name)]
+    const { readers, remote } = this.#options
+    const own = [...this.#rows(namespace, name).map((row) => row.entry()), ...this.#remote(namespace, name, remote())]
     if (readers().size === 0) return own
     return [...own, ...readers().entries(namespace, name, new Set(own.map(processKeyOf)))]
   }
 
   /** A row of state `unknown` for each remote session that the config is meant for. */
-  *#remote(namespace: string, name: string): Iterable<LedgerEntry> {
+  *#remote(namespace: string, name: string, sessions: Iterable<Omit<RemoteSession, 'id'>>): Iterable<LedgerEntry> {
     const meantFor = meantConfig(this.#options.store, namespace, name)
-    for (const { namespace: own, record, since } of this.#options.remote()) {
+    for (const { namespace: own, record, since } of sessions) {
       const { identity, member } = record
       const labels = labelsOf(identity)
       const { record: config, modRevision = 0 } = meantFor(labels) ?? {}
@@ -116,11 +139,15 @@ export class Ledger {
   }
 
   #names(namespace: string): string[] {
-    const { store, index } = this.#options
+    const { store } = this.#options
     const range = { ...everything, ...recordRange(namespace, 'config'), keysOnly: true }
     const stored = store.range('system', range).kvs.map((kv) => recordPath(kv.key).path)
-    const wanted = [...index.all()].filter((each) => each.namespace === namespace).map((each) => each.name)
-    return [...new Set([...stored, ...wanted])].sort()
+    return [...new Set([...stored, ...this.#wanted(namespace)])].sort()
+  }
+
+  /** The configs that sessions of this member subscribe to. */
+  #wanted(namespace: string): string[] {
+    return [...this.#options.index.all()].filter((each) => each.namespace === namespace).map((each) => each.name)
   }
 }
 

@@ -113,6 +113,11 @@ export class ConfigPush implements SessionFeature {
     return this.#parts.ledger.query(query)
   }
 
+  /** The rows of `ledger` whose process is connected to this member. */
+  connectedRows(): LedgerEntry[] {
+    return this.#parts.ledger.connected(this.#outboxes.keys())
+  }
+
   /** The rows of this member's processes that do not run the live value. A process that does costs one comparison. */
   *unapplied(): Iterable<{ namespace: string; row: LedgerEntry }> {
     for (const { session, subscriptions } of this.#outboxes.values())

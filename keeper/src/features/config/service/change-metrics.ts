@@ -6,19 +6,18 @@ import type { ConfigContext } from '../context.js'
 import type { ConfigPush } from '../push/config-push.js'
 
 export interface ChangeMetricsOptions extends Pick<ConfigContext, 'member' | 'publisher'> {
-  readonly push: Pick<ConfigPush, 'ledger'>
+  readonly push: Pick<ConfigPush, 'connectedRows'>
 }
 
 /** What `/metrics` says of configs and their processes. */
 export function changeMetrics({ member, push, publisher }: ChangeMetricsOptions): (Reading | LabelledReading)[] {
   const { store } = member
-  const isHere = ({ connected, member: at }: LedgerEntry) => connected && at === member.status().identity.memberId
   return [
     {
       name: 'keeper_config_processes',
       help: 'Processes with a stream to this keeper, by config, revision and state. A refused revision counts, not the one that still runs.',
       labels: ['config', 'revision', 'state'],
-      readAll: () => countRows(push.ledger().filter(isHere)),
+      readAll: () => countRows(push.connectedRows()),
     },
     {
       name: 'keeper_publishes_refused_total',
