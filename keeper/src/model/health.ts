@@ -54,6 +54,7 @@ const unhealthy = (cause: Cause, reason: string, sinceMs: number): Health => ({
   cause,
 })
 
+/** Time alone never ends `healthy`: `HealthCounts` relies on that. */
 export function healthOf(process: Process, around: Surroundings): Health {
   const { stopped, placement, live } = process
   if (stopped && !stopped.byAgent)

@@ -26,6 +26,7 @@ import type { Rights } from '../../session/rights.js'
 import type { InstanceEntry } from '../../session/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Feature, Platform } from '../feature.js'
+import { HealthCounts } from './health-counts.js'
 import { roleMetrics } from './role-metrics.js'
 
 /** What the other features know of the processes of a target; of all for ''. */
@@ -48,12 +49,14 @@ export function processesFeature(platform: Platform, sources: ProcessSources): F
       return sessions(platform, sources, namespace, selector)
     }),
   })
+  const counts = new HealthCounts(platform.member.store)
   return {
+    controllers: [counts],
     services: [
       { definition: services.operations, handlers: operations },
       { definition: services.cluster, handlers: cluster },
     ],
-    metrics: roleMetrics(platform),
+    metrics: roleMetrics(platform, counts),
   }
 }
 
