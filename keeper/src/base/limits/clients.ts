@@ -133,8 +133,8 @@ export const clientLimits = {
   /** Instances in one frame of a list. */
   presencePerFrame: 500,
   presenceBurstMax: 8, // batches of a role’s changes that discovery sends without a pause
-  presenceBatchMs: 100, // between further batches of a role, at least
-  presenceFramesPerSecond: 5_000, // for the batches of one role at one keeper; more followers lengthen the pause
+  presenceBatchMs: 100, // shortest pause between further batches of a role’s changes
+  presenceFramesPerSecond: 5_000, // frames a second that one keeper spends on the batches of one role; more followers lengthen the pause
   /** Between two looks at the loads that other members know. */
   loadsEveryMs: 1_000,
   reasonBytesMax: 4_096, // reason in an ack
