@@ -231,7 +231,6 @@ class Bench {
       endpoints,
       stateDir: false,
       logger: silentLogger,
-      joinTimeoutMs: 60_000,
     })
     this.#joined.push(keeper)
     return keeper
@@ -285,7 +284,6 @@ async function joining({
       endpoints,
       program,
       stateDir: false,
-      joinTimeoutMs: Infinity,
       logger,
     })
     one.onCommand('ping', () => 'pong')

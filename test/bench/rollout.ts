@@ -81,7 +81,6 @@ async function openRole({ endpoints }: KeeperCluster, folder: string, name: stri
         profiling: false,
         // Thousands of sessions in one process would each measure its event loop.
         program: { usage: () => undefined },
-        joinTimeoutMs: 60_000,
         logger: { info() {}, warn() {} },
       })
       joined.push(keeper)

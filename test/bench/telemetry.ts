@@ -141,7 +141,6 @@ async function joinMany({
         endpoints: given.endpoints,
         program,
         stateDir: false,
-        joinTimeoutMs: 60_000,
       })
       await one.config<unknown>('push/room')
       for (let at = 0; at < 15; at++) one.metric(`metric_${at}`, Math.random)

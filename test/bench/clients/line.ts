@@ -1,7 +1,13 @@
 import { connect, type Socket } from 'node:net'
+import { connect as connectTls } from 'node:tls'
 
 const reconnectMs = 20
-const connectTimeoutMs = 500
+
+export interface LineOptions {
+  /** With TLS: the servers' authority. */
+  readonly ca?: Buffer | undefined
+  readonly connectTimeoutMs?: number
+}
 
 export interface LineEvents {
   /** Connected: greet the server. */
@@ -15,12 +21,14 @@ export interface LineEvents {
 export class Line {
   readonly #endpoints: readonly string[]
   readonly #events: LineEvents
+  readonly #options: LineOptions
   #socket: Socket | undefined
   #next = 0
   #outgoing: Buffer[] = []
   #closed = false
 
-  constructor(endpoints: readonly string[], events: LineEvents) {
+  constructor(endpoints: readonly string[], events: LineEvents, options: LineOptions = {}) {
+    this.#options = options
     this.#endpoints = endpoints
     this.#events = events
     this.#connect()
@@ -51,9 +59,11 @@ export class Line {
 
   #connect(): void {
     const [host, port] = (this.#endpoints[this.#next++ % this.#endpoints.length] ?? '').split(':')
-    const socket = connect({ host, port: Number(port), noDelay: true })
+    const { ca, connectTimeoutMs = 500 } = this.#options
+    const to = { host, port: Number(port) }
+    const socket = (ca ? connectTls({ ...to, ca }) : connect(to)).setNoDelay()
     const late = setTimeout(() => socket.destroy(), connectTimeoutMs)
-    socket.once('connect', () => {
+    socket.once(ca ? 'secureConnect' : 'connect', () => {
       clearTimeout(late)
       this.#socket = socket
       this.#events.connected()

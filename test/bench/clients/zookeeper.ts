@@ -1,13 +1,11 @@
 import type { BenchClient } from './client.js'
-import { Line, Waiting } from './line.js'
+import { Line, type LineOptions, Waiting } from './line.js'
 
 /** ZooKeeper's wire protocol, the part that the benches speak; names and numbers as in its zookeeper.jute. */
 
 const OpCode = { create: 1, getData: 4, setData: 5, sync: 9, ping: 11, closeSession: -11 } as const
 const Xid = { notification: -1, ping: -2 } as const
 const nodeExists = -110
-
-const sessionTimeoutMs = 10_000
 
 /** Integers of four bytes, then strings and buffers with their length before them. */
 const int = (value: number): Buffer => {
@@ -21,7 +19,7 @@ const text = (value: string): Buffer => sized(Buffer.from(value))
 /** `[{ perms: all, id: { scheme: 'world', id: 'anyone' } }]` */
 const openToAll = Buffer.concat([int(1), int(31), text('world'), text('anyone')])
 
-const connectRequest = (): Buffer =>
+const connectRequest = (sessionTimeoutMs: number): Buffer =>
   sized(
     Buffer.concat([
       int(0),
@@ -55,20 +53,25 @@ export class ZooKeeperClient {
   #state: 'connecting' | 'greeted' | 'open' = 'connecting'
   #onOpen: () => void = () => {}
 
-  constructor(endpoints: readonly string[]) {
-    this.#line = new Line(endpoints, {
-      connected: () => {
-        this.#state = 'greeted'
-        this.#line.write(connectRequest())
+  constructor(endpoints: readonly string[], options: LineOptions & { readonly sessionTimeoutMs?: number } = {}) {
+    const { sessionTimeoutMs = 10_000 } = options
+    this.#line = new Line(
+      endpoints,
+      {
+        connected: () => {
+          this.#state = 'greeted'
+          this.#line.write(connectRequest(sessionTimeoutMs))
+        },
+        data: (chunk) => this.#data(chunk),
+        lost: () => {
+          this.#state = 'connecting'
+          this.#rest = Buffer.alloc(0)
+          this.#waiting.rejectAll(lostConnection)
+        },
       },
-      data: (chunk) => this.#data(chunk),
-      lost: () => {
-        this.#state = 'connecting'
-        this.#rest = Buffer.alloc(0)
-        this.#waiting.rejectAll(lostConnection)
-      },
-    })
-    this.#ping = setInterval(() => this.#state === 'open' && this.#send(Xid.ping, OpCode.ping), sessionTimeoutMs / 4)
+      options,
+    )
+    this.#ping = setInterval(() => this.#state === 'open' && this.#send(Xid.ping, OpCode.ping), sessionTimeoutMs / 3)
   }
 
   /** Resolves once there is a session. */
@@ -79,9 +82,9 @@ export class ZooKeeperClient {
     })
   }
 
-  /** Makes a persistent node. Rejects with ZooKeeperError. */
-  create(path: string, value: Buffer): Promise<void> {
-    return this.#ask(OpCode.create, text(path), sized(value), openToAll, int(0))
+  /** Rejects with ZooKeeperError. */
+  create(path: string, value: Buffer, mode?: 'ephemeral'): Promise<void> {
+    return this.#ask(OpCode.create, text(path), sized(value), openToAll, int(mode ? 1 : 0))
   }
 
   /** Whatever version it has. */
@@ -89,8 +92,8 @@ export class ZooKeeperClient {
     return this.#ask(OpCode.setData, text(path), sized(value), int(-1))
   }
 
-  getData(path: string): Promise<void> {
-    return this.#ask(OpCode.getData, text(path), Buffer.of(0))
+  getData(path: string, mode?: 'watch'): Promise<void> {
+    return this.#ask(OpCode.getData, text(path), Buffer.of(mode ? 1 : 0))
   }
 
   /** What is read after it on this session is as new as the leader was. */

@@ -11,6 +11,7 @@ import { progress, UsageError } from '../report.js'
 import { type MakeBlueprint, subjects } from '../subjects/all.js'
 import type { Blueprint, ServerTls } from '../subjects/cluster.js'
 import { keeperBlueprint } from '../subjects/keeper.js'
+import { publishToEtcd, publishToZooKeeper } from './peer-sessions.js'
 
 /** A kind of server with the generator of its load. */
 export interface Contender {
@@ -89,7 +90,9 @@ async function built(commit: string, folder: string): Promise<string> {
 }
 
 /** Writes version `seq` of the config. It tries until a server takes it. */
-export async function publish({ endpoints, ca }: Blueprint, seq: number): Promise<void> {
+export async function publish({ kind, endpoints, ca }: Blueprint, seq: number): Promise<void> {
+  if (kind === 'etcd') return publishToEtcd({ endpoints, ca }, Buffer.alloc(configBytes))
+  if (kind === 'zookeeper') return publishToZooKeeper({ endpoints, ca }, Buffer.alloc(configBytes))
   const attempt = async () => {
     const client = new KeeperClient(endpoints, { tls: ca === undefined ? undefined : { ca } })
     try {

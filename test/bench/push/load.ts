@@ -38,7 +38,6 @@ async function joinKeeper(index: number): Promise<void> {
     instance: `room-${index}`,
     endpoints: [endpoint],
     stateDir: false,
-    joinTimeoutMs: 60_000,
     logger: { info() {}, warn() {} },
     ...(ca && { tls: { ca } }),
   })

@@ -25,8 +25,8 @@ const missing: Record<string, string> = {
 export function subjects({ only, members, keeperFlags = [], tls }: SubjectChoice): [ClientKind, MakeBlueprint][] {
   const all: [ClientKind, boolean, MakeBlueprint][] = [
     ['keeper', true, (folder) => keeperBlueprint(folder, members, keeperFlags, { tls })],
-    ['etcd', etcdVersion() !== undefined, (folder) => etcdBlueprint(folder, members)],
-    ['zookeeper', zooKeeperVersion() !== undefined, (folder) => zooKeeperBlueprint(folder, members)],
+    ['etcd', etcdVersion() !== undefined, (folder) => etcdBlueprint(folder, members, tls)],
+    ['zookeeper', zooKeeperVersion() !== undefined, (folder) => zooKeeperBlueprint(folder, members, tls)],
   ]
   const wanted = only?.split(',') ?? all.map(([kind]) => kind)
   const unknown = wanted.find((name) => !all.some(([kind]) => kind === name))

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { mkdir, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import { freePorts } from '../../../keeper/src/transport/testing/free-address.js'
-import type { Blueprint } from './cluster.js'
+import type { Blueprint, ServerTls } from './cluster.js'
 
 /** Where Debian's package puts it; the jar's manifest names the rest. */
 const jar = '/usr/share/java/zookeeper.jar'
@@ -21,18 +21,32 @@ export function zooKeeperVersion(): string | undefined {
   }
 }
 
-/** As the package's zoo.cfg has it; but without the admin server, which wants a fixed port, and for any number of clients. */
+/** As the package's zoo.cfg has it; but without the admin server, which wants a fixed port, for any number of clients, and with Keeper's backlog. */
 const settings = [
   'tickTime=2000',
   'initLimit=10',
   'syncLimit=5',
   'maxClientCnxns=0',
+  'clientPortListenBacklog=4096',
   'admin.enableServer=false',
   '4lw.commands.whitelist=srvr',
 ]
 
-export async function zooKeeperBlueprint(folder: string, size: number): Promise<Blueprint> {
-  const ports = await freePorts(size * 3)
+/** Only ZooKeeper's Netty server speaks TLS. */
+async function secureSettings(folder: string, { cert, key }: ServerTls): Promise<string[]> {
+  const store = join(folder, 'zookeeper.pem')
+  await writeFile(store, Buffer.concat([await readFile(key), await readFile(cert)]))
+  return [
+    'serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory',
+    `ssl.keyStore.location=${store}`,
+    'ssl.clientAuth=none',
+    'secureClientPortAddress=127.0.0.1',
+  ]
+}
+
+export async function zooKeeperBlueprint(folder: string, size: number, tls?: ServerTls): Promise<Blueprint> {
+  const ports = await freePorts(size * 4)
+  const securePorts = ports.slice(size * 3)
   const numbers = Array.from({ length: size }, (_, at) => at)
   const client = numbers.map((at) => `127.0.0.1:${ports[at]}`)
   const members = numbers.map((at) => `server.${at + 1}=127.0.0.1:${ports[size + at]}:${ports[size * 2 + at]}`)
@@ -42,13 +56,15 @@ export async function zooKeeperBlueprint(folder: string, size: number): Promise<
     await mkdir(dataDir, { recursive: true })
     await writeFile(join(dataDir, 'myid'), `${at + 1}\n`)
     const own = [`dataDir=${dataDir}`, `clientPort=${ports[at]}`, 'clientPortAddress=127.0.0.1']
+    if (tls) own.push(...(await secureSettings(folder, tls)), `secureClientPort=${securePorts[at]}`)
     await writeFile(file(at), `${[...settings, ...own, ...(size > 1 ? members : [])].join('\n')}\n`)
   }
   return {
     kind: 'zookeeper',
     title: `ZooKeeper ${zooKeeperVersion()}`,
     size,
-    endpoints: client,
+    endpoints: tls ? securePorts.map((port) => `127.0.0.1:${port}`) : client,
+    ca: tls?.ca,
     launch: (at) => ({ argv: [java, '-cp', jar, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', file(at)] }),
     async probe(at) {
       const answer = await fourLetters(client[at] as string, 'srvr')
