@@ -34,6 +34,8 @@ export const clientLimits = {
   admissionDelayMs: 50, // delay of a keeper's event loop above which it admits fewer processes at a time
   admissionBatchMin: 8,
   admissionBatchMax: 256, // processes that one keeper admits at a time; the others wait in a queue
+  /** For so long a hello waits while connections are accepted from the kernel's backlog. */
+  backlogYieldMs: 5_000,
   /** After this wait a process hears that the queue moves. An SDK before 0.9.0 is told when to come back instead. */
   helloQueueMs: 500,
   comeBackPerSecond: 500,

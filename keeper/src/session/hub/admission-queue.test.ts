@@ -74,8 +74,11 @@ test('batches shrink while the event loop is late, never to nothing, and grow ag
 test('a batch is small while connections wait in the kernel', async () => {
   const { queue, come, tick } = made()
   come(1_000)
-  queue.yieldToBacklog()
-  expect([await tick(), await tick()]).toEqual([batchMin, batchMax])
+  const yielding = () => {
+    queue.yieldToBacklog()
+    return tick()
+  }
+  expect([await yielding(), await yielding(), await tick()]).toEqual([expect.toBeOneOf([0, batchMin]), 0, batchMax])
 })
 
 test('nothing is done for a client that has given up', async () => {

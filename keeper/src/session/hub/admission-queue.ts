@@ -72,7 +72,7 @@ export class AdmissionQueue {
 
   /**
    * Connections wait in the kernel. Nobody can tell them of progress there, and an operator may be among them. Node accepts one in
-   * each turn of its event loop, so the next batch is small and leaves the loop to them.
+   * each turn of its event loop, so the queue leaves the loop to them for a while.
    */
   yieldToBacklog(): void {
     this.#hasBacklog = this.#isTicking
@@ -105,13 +105,22 @@ export class AdmissionQueue {
 
   #tick(lateMs: number): void {
     const { admissionDelayMs, admissionBatchMin, admissionBatchMax } = this.#limits
-    const wanted = lateMs > admissionDelayMs ? this.#window / 2 : this.#window * (this.#hasBacklog ? 1 : GROWTH)
+    const wanted = lateMs > admissionDelayMs ? this.#window / 2 : this.#window * GROWTH
     this.#window = Math.max(admissionBatchMin, Math.min(admissionBatchMax, wanted))
-    this.#admitUpTo(this.#hasBacklog ? admissionBatchMin : this.#window)
+    this.#admitUpTo(this.#allowed())
     this.#hasBacklog = false
     this.#attend()
     if (this.waiting + this.#entering.size > 0) this.#tickLater()
     else this.#isTicking = false
+  }
+
+  /** While it yields to a backlog, the queue admits just enough to know that it can move. */
+  #allowed(): number {
+    const { admissionBatchMin, backlogYieldMs, helloQueueMs } = this.#limits
+    const now = this.#clock.monotonic()
+    const isOverdue = this.#lanes.some(([first]) => first !== undefined && now - first.since >= backlogYieldMs)
+    if (!this.#hasBacklog || isOverdue) return this.#window
+    return now - this.#enteredAt >= helloQueueMs ? admissionBatchMin : 0
   }
 
   #admitUpTo(window: number): void {
