@@ -72,12 +72,8 @@ func (r *racing) dialNext() {
 	st.ctx, st.drop = context.WithCancelCause(r.ctx)
 	r.untried, r.pending, r.dialled = r.untried[1:], append(r.pending, st), st.dialled
 	go func() {
-		timer := st.dropAfter(r.limit)
-		err := r.open(st, func() {
-			timer.Stop()
-			timer = st.dropAfter(limits.BacklogMax)
-			st.connected.Store(true)
-		})
+		timer := st.dropAfter(limits.BacklogMax)
+		err := r.open(st, func() { st.connected.Store(true) })
 		timer.Stop()
 		r.outcomes <- outcome{st, err}
 	}()
@@ -89,7 +85,7 @@ func (r *racing) tick() {
 		r.notePlace(false)
 	}
 	switch {
-	case newest.connected.Load() && now-r.dialled >= work.Doubled(r.limit, len(r.pending)-1, limits.WelcomeMax):
+	case now-r.dialled >= work.Doubled(r.limit, len(r.pending)-1, limits.WelcomeMax):
 		r.failed(newest.endpoint, noAnswer(newest.endpoint, (now-newest.dialled).Round(time.Second)))
 		if len(r.untried) == 0 {
 			r.unreachable()
