@@ -14,6 +14,7 @@ const run = (file: string, ...args: string[]) =>
 test.each([
   'sim/main.ts',
   'sim/fleet/main.ts',
+  'sim/crowd/main.ts',
   'mutants/main.ts',
   'cluster/torture.ts',
   'bench/main.ts',

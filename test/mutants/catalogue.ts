@@ -1,6 +1,7 @@
 import { access } from './catalogue/access.js'
 import { agent } from './catalogue/agent.js'
 import { control } from './catalogue/control.js'
+import { crowd } from './catalogue/crowd.js'
 import { deploy } from './catalogue/deploy.js'
 import { disk } from './catalogue/disk.js'
 import { elections } from './catalogue/elections.js'
@@ -27,4 +28,5 @@ export const mutants: readonly Mutant[] = [
   ...[...control, ...deploy, ...rollout, ...problems, ...access, ...sdk, ...agent, ...zookeeper].map(
     (mutant): Mutant => ({ ...mutant, world: 'fleet' }),
   ),
+  ...crowd.map((mutant): Mutant => ({ ...mutant, world: 'crowd' })),
 ]

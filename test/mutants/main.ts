@@ -15,7 +15,7 @@ Known bugs, planted one at a time in the real source: the simulation must find e
 meant for, and the same seeds must pass without any. Exit 1 otherwise. Sources must not be edited while it runs.
 
   --only NAME    this one; may be given several times
-  --world NAME   only those of one world: consensus (npm run sim) or fleet (npm run sim:fleet)
+  --world NAME   only those of one world: consensus (npm run sim), fleet (npm run sim:fleet) or crowd (npm run sim:crowd)
   --seeds N      to look for each (1000; with --quick 10)
   --from S       the first seed (1)
   --quick        only those that some ten seeds find
@@ -104,12 +104,13 @@ async function main(): Promise<number> {
   const tested = chosen()
   console.log(`${'mutant'.padEnd(46)} ${'found by'.padEnd(20)} ${'at'.padStart(10)} ${'CPU s'.padStart(8)}`)
   await eachOf(tested, async (mutant) => {
-    const outcome = await run(await bundle(worldOf(mutant), mutant), from, seeds)
+    const { skippedSeeds = 0 } = mutant
+    const outcome = await run(await bundle(worldOf(mutant), mutant), from + skippedSeeds, seeds)
     console.log(row(mutant, outcome))
     const ok = right(mutant, outcome)
     if (!ok || values.verbose) console.log(`  ${outcome.failed?.message ?? mutant.bug}`)
     if (!ok) missed.push(mutant)
-    used.set(worldOf(mutant), Math.max(used.get(worldOf(mutant)) ?? 0, outcome.seeds))
+    used.set(worldOf(mutant), Math.max(used.get(worldOf(mutant)) ?? 0, skippedSeeds + outcome.seeds))
     cpuSeconds += outcome.cpuSeconds
   })
   let isClean = true

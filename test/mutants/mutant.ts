@@ -12,8 +12,8 @@ export interface Patch {
   readonly replace: string
 }
 
-/** The world of `npm run sim`, and that of `npm run sim:fleet`. */
-export const worlds = ['consensus', 'fleet'] as const
+/** The worlds of `npm run sim`, `npm run sim:fleet` and `npm run sim:crowd`. */
+export const worlds = ['consensus', 'fleet', 'crowd'] as const
 export type WorldName = (typeof worlds)[number]
 
 /** A bug that somebody might well write, ready to be planted in the real source. */
@@ -26,6 +26,8 @@ export interface Mutant {
   readonly noticed: readonly string[]
   /** Default: `consensus`. */
   readonly world?: WorldName
+  /** The search begins after so many seeds, because their worlds cannot show the bug. */
+  readonly skippedSeeds?: number
   /** Found within the first few seeds: part of the short form. */
   readonly quick?: true
 }

@@ -44,7 +44,7 @@ export class MachineClock {
       wall: () => (birthMs + Math.floor(this.#monotonic() + this.#wallOffset)) as WallMs,
       // A delay that is lost in rounding would never let its deadline come.
       setTimer: (delayMs, fire) =>
-        this.#time.after(delayMs > 0 ? Math.max(1e-6, delayMs / this.#rate) : 0, fire, owner),
+        this.#time.after(delayMs > 0 ? Math.max(1e-6, delayMs / this.#rate) : 0, fire, owner, 'timers'),
     }
   }
 

@@ -110,6 +110,7 @@ export class SimNetwork {
       const owner = this.#parts.ownerOf(to)
       const arrive = () => {
         trace.note(`${from}>${to} ${describe(parcel)}`)
+        owner?.loop?.spend('peerMessage')
         deliver()
       }
       if (owner) time.after(0, arrive, owner)

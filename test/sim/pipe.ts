@@ -7,6 +7,8 @@ export interface PipeParts {
   readonly time: VirtualTime
   readonly random: Random
   readonly arrive: (bytes: Uint8Array) => void
+  /** The keeper sends a frame. */
+  readonly onSend?: () => void
   /** The keeper ended the stream, after everything it sent. */
   readonly closed: (error?: KeeperError) => void
 }
@@ -36,6 +38,7 @@ export class Pipe implements Connection {
 
   send({ bytes }: EncodedFrame): boolean {
     if (this.#broken) return true
+    this.#parts.onSend?.()
     const copy = Uint8Array.from(bytes)
     this.#queued += copy.length
     this.#out(() => {

@@ -15,6 +15,7 @@ import type { RaftChecker } from './checkers/raft.js'
 import { DoubleDisk } from './disk/double-disk.js'
 import type { Fault, RestFault, WriteFault } from './disk/faults.js'
 import type { Encounters } from './encounters.js'
+import { diskClock, EventLoop } from './event-loop.js'
 import { kindOf } from './fault-kinds.js'
 import { type OpenFeatures, openHub, openMembers } from './features.js'
 import { MachineClock } from './machine-clock.js'
@@ -138,6 +139,8 @@ export class SimProcess {
   start(): void {
     if (this.#life || this.departed) return
     const life: Life = { owner: { dead: false, pausedUntil: 0 } }
+    const { time, plan } = this.#parts
+    if (plan.costs) life.owner.loop = new EventLoop(time, life.owner, plan.costs)
     this.#life = life
     this.#note('starts')
     if (this.#condemned) this.#replaceDisk()
@@ -279,7 +282,7 @@ export class SimProcess {
       messageBytesMax: plan.messageBytesMax,
       flush: plan.flush,
       compaction: plan.compaction,
-      nextTurn: (run) => void time.after(0, run, life.owner),
+      nextTurn: (run) => void time.after(0, run, life.owner, 'immediates'),
       createStore,
     })
     if (life.owner.dead) return
@@ -318,6 +321,8 @@ export class SimProcess {
     })
     member.onApplied(
       guarded((entry) => {
+        this.owner?.loop?.spend('entry')
+        this.owner?.loop?.spend('record', entry.events.length)
         if (entry.index > this.#writtenFrom) this.#spoiled.clear()
         if (this.damaged && member.status().condition === 'clean') this.damaged = false
         const hash = member.store.hash()
@@ -345,10 +350,9 @@ export class SimProcess {
 
   #newDisk(): DoubleDisk {
     const { time, random, plan } = this.#parts
-    const owner: Owner = { dead: false, pausedUntil: 0 }
     return new DoubleDisk({
       random,
-      clock: new MachineClock(time).for(owner),
+      clock: diskClock(time, () => this.owner),
       latencyMs: () => this.diskSlowness * (random.unit() < 0.02 ? 10 + random.below(100) : 0.1 + random.unit() * 2),
       walBytesMax: plan.walBytesMax,
       onStruck: (fault) => this.#struck(fault),

@@ -3,6 +3,7 @@ import type { Random } from '../../keeper/src/base/random.js'
 import { seededRandom } from '../../keeper/src/base/testing/seeded-random.js'
 import type { CompactionPolicy } from '../../keeper/src/node/flush/compactor.js'
 import type { FlushPolicy } from '../../keeper/src/node/flush/flusher.js'
+import type { Costs } from './costs.js'
 import { allFaultKinds, type FaultKind, faultKinds } from './fault-kinds.js'
 
 /** What one seed's world is like. */
@@ -78,6 +79,8 @@ export interface MemberPlan
   extends Pick<Plan, 'flush' | 'compaction' | 'walBytesMax' | 'electionTimeoutTicks' | 'messageBytesMax'> {
   /** Default: 50. */
   readonly tickMs?: number
+  /** Default: work takes no time. */
+  readonly costs?: Costs
 }
 
 /** Of all kinds of harm a seed has some: many at once hide what a few of them, often, would show (swarm testing). */

@@ -1,10 +1,13 @@
 import { setImmediate } from 'node:timers'
+import type { EventLoop, Phase } from './event-loop.js'
 import { Violation } from './trace.js'
 
 /** One life of a process, which owns events. Events of a dead one never happen; a paused one gets them later. */
 export interface Owner {
   dead: boolean
   pausedUntil: number
+  /** With it, work costs time, and events wait while the process is busy. */
+  loop?: EventLoop
 }
 
 interface Event {
@@ -34,26 +37,47 @@ export class VirtualTime {
   #events = 0
   #millisecond = 0
   #eventsThen = 0
+  /** The callback of an event loop that runs as the present event. */
+  #work: { readonly owner: Owner; readonly onDone: () => void; spentMs: number } | undefined
 
+  /** A callback of an event loop is ahead by the time that it has spent, and so is all that it sends or schedules. */
   get now(): number {
-    return this.#now
+    return this.#now + (this.#work?.spentMs ?? 0)
+  }
+
+  /** The process whose event loop runs the present event. */
+  get working(): Owner | undefined {
+    return this.#work?.owner
   }
 
   get events(): number {
     return this.#events
   }
 
-  /** Calls `fire` after `delayMs`; returns the way to stop it. */
-  after(delayMs: number, fire: () => void, owner?: Owner): () => void {
+  /** Calls `fire` after `delayMs`; returns the way to stop it. If the owner has an event loop, `fire` then waits for `phase`. */
+  after(delayMs: number, fire: () => void, owner?: Owner, phase: Phase = 'input'): () => void {
     let live = true
     const once = () => {
       if (live) fire()
       live = false
     }
-    this.#push({ at: this.#now + Math.max(0, delayMs), sequence: this.#sequence++, fire: once, owner })
+    const loop = owner?.loop
+    const due = loop ? () => live && loop.add(phase, once) : once
+    this.#push({ at: this.now + Math.max(0, delayMs), sequence: this.#sequence++, fire: due, owner })
     return () => {
       live = false
     }
+  }
+
+  /** Runs a callback of an event loop, with its promises, as the present event. Calls `onDone` when the time that it spent has passed. */
+  work(owner: Owner, callback: () => void, onDone: () => void): void {
+    this.#work = { owner, onDone, spentMs: 0 }
+    callback()
+  }
+
+  spend(ms: number): void {
+    if (!this.#work) throw new Error('only a callback of an event loop can spend time')
+    this.#work.spentMs += ms
   }
 
   sleep(delayMs: number): Promise<void> {
@@ -80,6 +104,8 @@ export class VirtualTime {
       this.#expectProgress()
       event.fire()
       await quiet()
+      if (this.#work) this.after(0, this.#work.onDone)
+      this.#work = undefined
       if (++this.#events % eventsPerTurn === 0) await new Promise((resolve) => setImmediate(resolve))
     }
   }

@@ -14,6 +14,8 @@ export interface Dial {
   readonly owner: Owner
   /** Opens the keeper's end. */
   accept(keeper: SimKeeper, pipe: Pipe): Promise<StreamHandler | undefined>
+  /** The kernel of the keeper's host has the connection. Only a keeper with an event loop lets it wait there. */
+  onConnected?(): void
   onReached?(): void
   onBytes(bytes: Uint8Array): void
   /** `reset`: the connection broke, or no keeper listens. */
@@ -98,17 +100,28 @@ export class Computer {
     const { owner } = dial
     const { process, keeper } = this.fleet.keeperAt(dial.endpoint)
     const keeperLife = process?.owner
+    const loop = keeperLife?.loop
     let handler: StreamHandler | undefined
     let early: Uint8Array[] | undefined = []
     let isCancelled = false
+    let frames = 0
     const tell = (event: () => void): unknown => time.after(0, () => isCancelled || event(), owner)
+    const onFrame = (bytes: Uint8Array): void => {
+      loop?.spend(frames++ === 0 ? 'hello' : 'frame')
+      handler?.onFrame(bytes)
+    }
+    const onClosed = (): void => {
+      loop?.spend('close')
+      handler?.onClosed()
+    }
     const close = (why: KeeperError | 'reset' | undefined): void => {
       if (!this.#open.delete(open) || open.isSwallowed) return
       pipe.break()
-      time.after(1, () => void accepted?.then(() => handler?.onClosed()), keeperLife)
+      time.after(1, () => void accepted?.then(onClosed), keeperLife)
       time.after(1, () => isCancelled || dial.onClosed(why), owner)
     }
-    const pipe = new Pipe({ time, random, arrive: (bytes) => tell(() => dial.onBytes(bytes)), closed: close })
+    const arrive = (bytes: Uint8Array): unknown => tell(() => dial.onBytes(bytes))
+    const pipe = new Pipe({ time, random, arrive, closed: close, onSend: () => loop?.spend('frame') })
     const swallow = (): void => {
       open.isSwallowed = true
       pipe.break()
@@ -117,20 +130,32 @@ export class Computer {
     let accepted: Promise<void> | undefined
     const accept = async (): Promise<void> => {
       handler = keeper && (await dial.accept(keeper, pipe))
-      for (const bytes of early ?? []) handler?.onFrame(bytes)
+      for (const bytes of early ?? []) onFrame(bytes)
       early = undefined
     }
     this.#open.add(open)
     if (this.#isCutOff) swallow()
     else if (!keeper) open.reset()
-    else {
+    else if (loop) {
+      const isOpen = (): boolean => this.#open.has(open) && !open.isSwallowed
+      const onRead = (): void => {
+        // The keeper reads a hello and its cancellation together, so it pays only for the connection.
+        if (isOpen()) accepted = accept()
+        else onClosed()
+      }
+      const onArrived = (): void => {
+        if (isOpen()) tell(() => dial.onConnected?.())
+        keeper.enqueue({ onAccepted: () => isOpen() && tell(() => dial.onReached?.()), onRead })
+      }
+      time.after(0.2 + random.unit() * 2, onArrived)
+    } else {
       tell(() => dial.onReached?.())
       pipe.back(() => {
         accepted = accept()
       }, keeperLife)
     }
     return {
-      send: (bytes) => pipe.back(() => (early ? early.push(bytes) : handler?.onFrame(bytes)), keeperLife),
+      send: (bytes) => pipe.back(() => (early ? early.push(bytes) : onFrame(bytes)), keeperLife),
       end: () => pipe.back(() => close(undefined), keeperLife),
       cancel() {
         isCancelled = true

@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events'
-import type { Socket } from 'node:net'
+import type { Server, Socket } from 'node:net'
 import { Metadata, type ServiceDefinition, type ServiceError } from '@grpc/grpc-js'
 import { status } from '@keeper/proto'
 import { type Assembly, assemble, type Host } from '../../../keeper/src/assemble.js'
@@ -10,6 +10,7 @@ import { Parts } from '../../../keeper/src/base/opened-parts.js'
 import { SealingKeys } from '../../../keeper/src/base/sealing.js'
 import { IncrementalCompiler } from '../../../keeper/src/features/config/compile/config/compiler.js'
 import { outputOf } from '../../../keeper/src/features/config/compile/config/result.js'
+import { createAcceptor } from '../../../keeper/src/session/grpc/acceptor.js'
 import { CALL_NUMBER, Calls, REQUEST_ID } from '../../../keeper/src/session/grpc/calls.js'
 import type { StreamHandler } from '../../../keeper/src/session/grpc/types.js'
 import { ERROR_TRAILER, publicError, statusBytes } from '../../../keeper/src/session/grpc/wire-status.js'
@@ -22,6 +23,7 @@ import type { Keepers } from '../keepers.js'
 import type { Pipe } from '../pipe.js'
 import type { SimProcess } from '../process.js'
 import { Violation } from '../trace.js'
+import type { Owner, VirtualTime } from '../virtual-time.js'
 import { SimSocket } from './socket.js'
 
 export const MEMBERS = 3
@@ -49,6 +51,10 @@ const localSocket = { remoteAddress: loopback.host } as Socket
 
 /** All features of one keeper, as `assemble` connects them, behind simulated ports. */
 export class SimKeeper {
+  readonly #time: VirtualTime
+  readonly #owner: Owner
+  /** The real one. It does not listen, and is only told of connections. */
+  readonly #acceptor: Server
   readonly #assembly: Assembly
   readonly #logger: Logger
   readonly #parts: Parts
@@ -90,6 +96,9 @@ export class SimKeeper {
     this.#parts = new Parts(logger)
     this.#assembly = assemble(host, options, this.#parts)
     const { features, hub, start } = this.#assembly
+    this.#time = keepers.time
+    this.#owner = owner
+    this.#acceptor = createAcceptor({ isSecure: false, serve() {}, onBacklog: () => hub.yieldToBacklog() })
     const calls = new Calls(logger, (number) => this.#rights.get(number))
     for (const { definition, handlers } of features.flatMap(({ services = [] }) => services))
       this.#handlers.set(definition, Object.assign(this.#handlers.get(definition) ?? {}, handlers(calls)))
@@ -100,6 +109,17 @@ export class SimKeeper {
 
   close(): Promise<void> {
     return this.#parts.close()
+  }
+
+  /** A connection waits in the kernel until the event loop accepts it. The next turn reads what its client has sent. */
+  enqueue(connection: { onAccepted?(): void; onRead(): void }): void {
+    const accept = (): void => {
+      this.#owner.loop?.spend('accept')
+      this.#acceptor.emit('connection', localSocket)
+      connection.onAccepted?.()
+      this.#time.after(0, connection.onRead, this.#owner)
+    }
+    this.#time.after(0, accept, this.#owner, 'accept')
   }
 
   /** A session stream. Resolves with undefined when the client is refused. */

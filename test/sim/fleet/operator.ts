@@ -12,8 +12,6 @@ import type { Call } from './keeper.js'
 /** Path → text. */
 export type Files = Readonly<Record<string, string>>
 
-/** A call that takes longer is sent to another keeper. */
-const TIMEOUT_MS = 3_000
 /** A keeper that halts says why; another one may answer. */
 const keeperFaults: ReadonlySet<string> = new Set(['E_DISK', 'E_HALTED', 'E_STOPPED'])
 
@@ -23,6 +21,8 @@ export class Operator {
   readonly #name: string
   #requests = 0
   token: string | undefined
+  /** A call that takes longer is sent to another keeper. */
+  timeoutMs = 3_000
 
   constructor(fleet: Fleet, name: string, token?: string) {
     this.#fleet = fleet
@@ -82,9 +82,15 @@ export class Operator {
     const gone = new AbortController()
     return new Promise((resolve) => {
       const answer = (outcome: object[] | Error): unknown => time.after(random.unit() * 2, () => resolve(outcome), life)
-      time.after(random.unit() * 2, () => void keeper.call(call, gone.signal).then(answer, answer), life)
-      time.after(TIMEOUT_MS, () => resolve(undefined))
-      time.after(TIMEOUT_MS, () => gone.abort(), life)
+      const onRead = (): void => {
+        life?.loop?.spend('call')
+        keeper.call(call, gone.signal).then(answer, answer)
+      }
+      // Each call has a connection of its own, which waits behind those of a crowd.
+      if (life?.loop) time.after(random.unit() * 2, () => keeper.enqueue({ onRead }))
+      else time.after(random.unit() * 2, onRead, life)
+      time.after(this.timeoutMs, () => resolve(undefined))
+      time.after(this.timeoutMs, () => gone.abort(), life)
     })
   }
 }

@@ -8,7 +8,7 @@ import { Keeper } from '../../../sdk/src/keeper.js'
 import { silentLogger } from '../../../sdk/src/logger.js'
 import { type JoinOptions, resolveOptions } from '../../../sdk/src/options.js'
 import type { Runtime } from '../../../sdk/src/runtime.js'
-import type { ClientStream, StreamEvents } from '../../../sdk/src/transport.js'
+import type { ClientStream, StreamEvents, Transport } from '../../../sdk/src/transport.js'
 import type { Owner } from '../virtual-time.js'
 import type { Computer } from './computer.js'
 import { clientError } from './keeper.js'
@@ -29,6 +29,8 @@ export class Service {
   keeper: Keeper | undefined
   /** Without a code it was killed. */
   onExit: (code: number | null) => void = () => {}
+  /** Lets a test watch or change what passes between the SDK and the network. */
+  wrapTransport: (transport: Transport) => Transport = (transport) => transport
 
   constructor(computer: Computer, name: string) {
     this.computer = computer
@@ -96,7 +98,8 @@ export class Service {
     this.role = `${options.cluster}/${options.role}`
     const open = (endpoint: string, events: StreamEvents): ClientStream =>
       this.#open(endpoint, options.token.token, events)
-    this.keeper = new Keeper(await join(options, { runtime: this.#runtime(), transport: { open }, store: noStore }))
+    const transport = this.wrapTransport({ open })
+    this.keeper = new Keeper(await join(options, { runtime: this.#runtime(), transport, store: noStore }))
     return this.keeper
   }
 
@@ -120,6 +123,7 @@ export class Service {
       endpoint,
       owner: this.owner,
       accept: (keeper, pipe) => keeper.attach(pipe, token),
+      onConnected: () => events.onConnected?.(),
       onReached: () => events.onReached?.(),
       onBytes: (bytes) => {
         this.computer.fleet.onDelivery(this, bytes)

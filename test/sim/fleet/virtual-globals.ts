@@ -22,8 +22,8 @@ export async function withVirtualGlobals(time: VirtualTime, work: () => Promise<
     return Reflect.apply(run, this, args)
   }
   Object.assign(globalThis, {
-    setImmediate(run: () => void) {
-      time.after(0, run)
+    setImmediate(run: (...args: unknown[]) => void, ...args: unknown[]) {
+      time.after(0, () => run(...args), time.working, 'immediates')
       return { unref() {} }
     },
   })

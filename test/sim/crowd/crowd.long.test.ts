@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest'
+import { runScenario } from './scenarios.js'
+
+test.each([
+  ['follower-killed', 0],
+  ['leader-killed', 1],
+] as const)('%s: all are back within half the TTL, with their sessions', async (name, elections) => {
+  const { failure, figures } = await runScenario(name, { seed: 1 })
+  expect(failure).toBeUndefined()
+  expect(figures?.elections).toBe(elections)
+})
+
+test('no session is lost when all keepers restart, though the crowd needs longer than its TTL', async () => {
+  const { failure, figures } = await runScenario('all-restart', { seed: 1 })
+  expect(failure).toBeUndefined()
+  expect(figures?.['all live ms']).toBeGreaterThan(8_000)
+})
+
+test('a crowd with the released SDK gets through, though it gives hellos up', async () => {
+  const { failure, figures } = await runScenario('released-sdk', { seed: 1 })
+  expect(failure).toBeUndefined()
+  expect(figures?.['hellos each']).toBeGreaterThan(1.1)
+})
+
+test('a seed gives the same trace each time', async () => {
+  const digest = async (seed: number) => (await runScenario('join', { seed, processes: 30 })).digest
+  const [first, other, again] = [await digest(7), await digest(8), await digest(7)]
+  expect(again).toBe(first)
+  expect(other).not.toBe(first)
+})
