@@ -83,12 +83,14 @@ export class Releases {
   }
 
   /**
-   * The rollout of a bad version that cannot go back by itself: its first room was unhealthy before, so the version may be innocent.
-   * It waits for an operator.
+   * The rollout of a bad version that cannot go back by itself: its first room was unhealthy before, or rooms without it fail too.
+   * So the version may be innocent, and it waits for an operator.
    */
   get stuck(): string | undefined {
     const open = this.#stage.fleet.rollouts.find(({ record }) => !record.ended)?.record
-    const isUnjudged = open?.roles.some(({ unhealthy = {} }) => Object.keys(unhealthy).length > 0)
+    const isUnjudged =
+      open?.roles.some(({ unhealthy = {} }) => Object.keys(unhealthy).length > 0) ||
+      this.#stage.fleet.record('problem', 'rollout-stuck/push/room')?.reason.includes('without the change fail')
     const isLong = this.#stage.fleet.keepers.time.now - this.#publishedAt > PATIENCE_MS
     return isUnjudged && isLong && isBad(this.#releases.get(Number(open?.reason))) ? open?.id : undefined
   }
