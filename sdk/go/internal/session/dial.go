@@ -33,8 +33,8 @@ type Stream struct {
 	conn     *grpc.ClientConn
 	call     grpc.ClientStream
 
-	dialled   clock.Time
-	connected atomic.Bool // by TCP; the keeper may not have accepted the connection yet
+	dialled clock.Time
+	tcp     tcpDial
 
 	mu     sync.Mutex
 	queue  []*pb.ClientFrame
@@ -126,9 +126,9 @@ func (st *Stream) close() {
 }
 
 // open connects the stream. It returns when the keeper has answered in HTTP/2, which a hung keeper does not.
-func (s *Session) open(st *Stream, onConnected func()) error {
+func (s *Session) open(st *Stream) error {
 	host, _, _ := net.SplitHostPort(st.endpoint)
-	socket, err := s.connect(st, host, onConnected)
+	socket, err := s.connect(st, host)
 	if err != nil {
 		return err
 	}
@@ -186,12 +186,11 @@ func (s *Session) open(st *Stream, onConnected func()) error {
 	return fault.New(fault.Connection, "%s does not speak plain gRPC; if it has TLS, set KEEPER_CACERT: %s", st.endpoint, message)
 }
 
-func (s *Session) connect(st *Stream, host string, onConnected func()) (net.Conn, error) {
-	socket, err := new(net.Dialer).DialContext(st.ctx, "tcp", st.endpoint)
+func (s *Session) connect(st *Stream, host string) (net.Conn, error) {
+	socket, err := st.tcp.dial(st.ctx, st.endpoint)
 	if err != nil {
 		return nil, fault.Wrap(err, fault.Connection, "%v", err)
 	}
-	onConnected()
 	config := s.options.Credentials.TLS(host, !s.isConfigured(st.endpoint))
 	if config == nil {
 		return socket, nil

@@ -73,7 +73,7 @@ func (r *racing) dialNext() {
 	r.untried, r.pending, r.dialled = r.untried[1:], append(r.pending, st), st.dialled
 	go func() {
 		timer := st.dropAfter(limits.BacklogMax)
-		err := r.open(st, func() { st.connected.Store(true) })
+		err := r.open(st)
 		timer.Stop()
 		r.outcomes <- outcome{st, err}
 	}()
@@ -81,7 +81,7 @@ func (r *racing) dialNext() {
 
 func (r *racing) tick() {
 	now, newest := clock.Now(), r.pending[len(r.pending)-1]
-	if slices.ContainsFunc(r.pending, func(st *Stream) bool { return st.connected.Load() && now-st.dialled >= limits.BacklogAfter }) {
+	if slices.ContainsFunc(r.pending, func(st *Stream) bool { return now-st.dialled >= limits.BacklogAfter && st.tcp.isConnected() }) {
 		r.notePlace(false)
 	}
 	switch {
@@ -93,7 +93,7 @@ func (r *racing) tick() {
 		}
 		r.dialNext()
 	// A crowd that joins must not dial every busy keeper at once.
-	case r.isUrgent() && (r.hadSession || !newest.connected.Load()):
+	case r.isUrgent() && (r.hadSession || newest.tcp.isUnanswered()):
 		r.dialNext()
 	}
 }

@@ -1,0 +1,66 @@
+package session
+
+import (
+	"context"
+	"net"
+	"sync"
+	"syscall"
+	"time"
+
+	"example.com/keeper/internal/clock"
+	"example.com/keeper/internal/limits"
+)
+
+// tcpDial is one dial, whose state other goroutines can ask for.
+// A busy process learns late that its dial has succeeded, so the answers come from the kernel.
+type tcpDial struct {
+	mu        sync.Mutex
+	hasBegun  bool
+	began     clock.Time
+	socket    syscall.RawConn
+	connected bool
+}
+
+func (d *tcpDial) dial(ctx context.Context, endpoint string) (net.Conn, error) {
+	d.change(func() { d.hasBegun, d.began = true, clock.Now() })
+	dialer := net.Dialer{Control: func(_, _ string, socket syscall.RawConn) error {
+		d.change(func() { d.socket = socket })
+		return nil
+	}}
+	conn, err := dialer.DialContext(ctx, "tcp", endpoint)
+	d.change(func() { d.connected = err == nil })
+	return conn, err
+}
+
+// isConnected says whether the keeper's host has the connection. The keeper may not have accepted it yet.
+func (d *tcpDial) isConnected() bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if !d.connected && d.socket != nil {
+		_ = d.socket.Control(func(fd uintptr) { d.connected = hasPeer(syscall.Getpeername, fd) })
+	}
+	return d.connected
+}
+
+// isUnanswered says whether the keeper's host has had its time to answer, and did not.
+func (d *tcpDial) isUnanswered() bool {
+	var age time.Duration
+	d.change(func() {
+		if d.hasBegun {
+			age = clock.Now() - d.began
+		}
+	})
+	return age >= limits.DialStagger/2 && !d.isConnected()
+}
+
+func (d *tcpDial) change(apply func()) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	apply()
+}
+
+// hasPeer is generic because a socket is an int on Unix and a Handle on Windows.
+func hasPeer[Socket ~int | ~uintptr](getpeername func(Socket) (syscall.Sockaddr, error), fd uintptr) bool {
+	_, err := getpeername(Socket(fd))
+	return err == nil
+}
