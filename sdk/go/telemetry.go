@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"example.com/keeper/internal/clock"
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/limits"
 	"example.com/keeper/internal/pb"
@@ -222,6 +223,7 @@ func (t *telemetry) sample(stream *session.Stream) {
 	meter.Sample()
 	// A random first wait spreads the samples of processes that connect together.
 	for wait := limits.Reader + rand.N(limits.SampleEvery-limits.Reader); ; wait = limits.SampleEvery {
+		wait = clock.Aligned(time.Now(), wait, limits.SampleStep)
 		due := time.Now().Add(wait)
 		if !work.Sleep(stream.Context(), wait) {
 			return

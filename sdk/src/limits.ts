@@ -39,6 +39,8 @@ export const limits = {
   /** A connection that no keeper has accepted counts as a place in a queue, from and up to this age. */
   backlogAfterMs: 1_000,
   backlogMsMax: 30_000,
+  /** So long after a wait in a queue, a waiting call does not shorten the time for which a keeper may be silent. */
+  busyAfterQueueMs: 10_000,
   /** While a call waits, the next endpoint is dialled after so long without a connection. */
   dialNextAfterMs: 300,
   /** A silent keeper that was replaced within so long was the only one in trouble: its silence doubles nothing. */

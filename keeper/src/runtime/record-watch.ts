@@ -1,11 +1,10 @@
 /** Changes of records, as this member applies them. */
 
 import { Changes } from '../base/change-flag.js'
-import { encodeText } from '../base/codec.js'
 import type { RecordKind } from '../model/records.js'
 import { DEFAULT_NAMESPACE, recordPath } from '../model/records.js'
 import type { Member } from '../node/types.js'
-import type { KeyValue } from '../store/types.js'
+import type { Event, KeyValue } from '../store/types.js'
 import type { Actor } from './transact.js'
 
 export interface RecordChange {
@@ -18,6 +17,26 @@ export interface RecordChange {
   readonly prevKv?: KeyValue | undefined
 }
 
+interface Placed {
+  readonly namespace: string
+  readonly change: RecordChange
+}
+
+/** Dozens of watches see each entry, so its keys are parsed once. */
+const parsed = new WeakMap<readonly Event[], readonly Placed[]>()
+
+function changesOf(events: readonly Event[]): readonly Placed[] {
+  const changes =
+    parsed.get(events) ??
+    events.flatMap(({ keyspace, type, kv, prevKv }) => {
+      if (keyspace !== 'system') return []
+      const { namespace, kind, path } = recordPath(kv.key)
+      return { namespace, change: { kind: kind as RecordKind, path, kv: type === 'put' ? kv : undefined, prevKv } }
+    })
+  parsed.set(events, changes)
+  return changes
+}
+
 /** Tells each change of some kinds of records of a namespace, inside apply. Returns how to stop it. */
 export function watchRecords(
   member: Pick<Member, 'onApplied' | 'onReplaced'>,
@@ -25,21 +44,10 @@ export function watchRecords(
   kinds: readonly RecordKind[],
   listener: (change: RecordChange) => void,
 ): () => void {
-  const prefixes = kinds.map((kind) => ({ kind, prefix: Buffer.from(encodeText(`/${namespace}/${kind}/`)) }))
-  const kindOf = (key: Uint8Array): RecordKind | undefined =>
-    prefixes.find(({ prefix }) => key.length >= prefix.length && prefix.compare(key, 0, prefix.length) === 0)?.kind
   const stops = [
     member.onApplied(({ events }) => {
-      for (const { keyspace, type, kv, prevKv } of events) {
-        const kind = keyspace === 'system' ? kindOf(kv.key) : undefined
-        if (kind)
-          listener({
-            kind,
-            path: recordPath(kv.key).path,
-            kv: type === 'put' ? kv : undefined,
-            prevKv,
-          })
-      }
+      for (const one of changesOf(events))
+        if (one.namespace === namespace && kinds.includes(one.change.kind as RecordKind)) listener(one.change)
     }),
     member.onReplaced(() => listener({ kind: '', path: '' })),
   ]

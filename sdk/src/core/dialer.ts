@@ -72,6 +72,11 @@ export class Dialer {
     return Math.min(atMs, this.#progressAtMs + limits.backlogMsMax)
   }
 
+  /** The keeper of the stream is busy with a crowd. A process that left it would queue again. */
+  get wasQueuedLately(): boolean {
+    return this.#chosen?.stage === 'queued' && this.#now() - this.#progressAtMs < limits.busyAfterQueueMs
+  }
+
   /** Begins an attempt. */
   start(): void {
     this.#isGreeting = true

@@ -248,7 +248,8 @@ export class Session implements SessionLease {
   }
 
   #silencePatienceMs(slowestMs: number): number {
-    const [isAsking, hasOthers] = [this.#deps.isAsking(), this.#deps.endpoints.size > 1]
+    const isAsking = this.#deps.isAsking() && !this.#dialer.wasQueuedLately
+    const hasOthers = this.#deps.endpoints.size > 1
     const { count } = this.#silences
     return patienceMs(this.#standing, { silenceMs: this.#silenceMs, count, slowestMs, isAsking, hasOthers })
   }

@@ -167,12 +167,12 @@ class RunningMember implements StartedMember {
       appliedIndex: this.store.appliedIndex,
       flushedIndex: flusher.flushedIndex,
       condition: fault ? 'halted' : running,
-      ...(fault && { fault }),
       logBytes: flusher.logBytes,
       alarms: spaceQuota.alarms(),
-      ...(this.#parts.state.isStuck && { isStuck: true }),
       freeBytes: this.#options.disk.space().freeBytes,
       unansweredMs: Math.max(traffic.forwarding.unansweredTicks, reads.unansweredTicks) * this.#settings.tickMs,
+      ...(fault && { fault }),
+      ...(this.#parts.state.isStuck && { isStuck: true }),
     }
   }
 

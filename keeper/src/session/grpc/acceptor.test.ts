@@ -7,7 +7,6 @@ import { createAcceptor } from './acceptor.js'
 async function listening() {
   const seen = { texts: [], served: 0, backlogs: 0 }
   const server = createAcceptor({
-    isSecure: true,
     onBacklog: () => seen.backlogs++,
     serve(socket) {
       seen.served++
@@ -35,7 +34,7 @@ test('connections that come one after the other are no backlog', async () => {
   expect(seen.backlogs).toBe(0)
 })
 
-test('of a backlog, those whose client has given up get no handshake, and the others lose no byte', async () => {
+test('of a backlog, those whose client has given up are not served, and the others lose no byte', async () => {
   const { seen, port } = await listening()
   // This process accepts nothing while the other one runs.
   const giveUp = `for (let at = 0; at < 40; at++) {

@@ -3,8 +3,6 @@
 import { createServer, type Server, type Socket } from 'node:net'
 
 export interface AcceptorOptions {
-  /** Serving a connection begins with a TLS handshake, which is worth saving if its client has given up. */
-  readonly isSecure: boolean
   serve(socket: Socket): void
   /** More connections wait in the kernel. */
   onBacklog(): void
@@ -13,7 +11,7 @@ export interface AcceptorOptions {
 /** Node accepts one connection in each turn of its event loop. So many such turns in a row mean that more are waiting. */
 const BACKLOG_TURNS = 4
 
-export function createAcceptor({ isSecure, serve, onBacklog }: AcceptorOptions): Server {
+export function createAcceptor({ serve, onBacklog }: AcceptorOptions): Server {
   let inARow = 0
   const watchTurns = (before: number): void => {
     if (inARow === before) inARow = 0
@@ -21,10 +19,9 @@ export function createAcceptor({ isSecure, serve, onBacklog }: AcceptorOptions):
   }
   return createServer({ noDelay: true }, (socket) => {
     if (inARow++ === 0) setImmediate(watchTurns, 0)
-    const hasBacklog = inARow >= BACKLOG_TURNS
-    if (hasBacklog) onBacklog()
-    if (hasBacklog && isSecure) unlessAbandoned(socket, serve)
-    else serve(socket)
+    if (inARow < BACKLOG_TURNS) return serve(socket)
+    onBacklog()
+    unlessAbandoned(socket, serve)
   })
 }
 

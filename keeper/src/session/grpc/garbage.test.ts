@@ -71,12 +71,14 @@ test('broken conversations harm no other client, and pings end what they leave b
     socket.destroy()
   }
   expect(fixture.attached.length).toBeGreaterThan(100)
-  for (const round of [1, 2]) {
-    const pinged = once(bystander, 'ping')
+  let pings = 0
+  bystander.on('ping', () => pings++)
+  for (const round of [1, 2, 3]) {
     clock.advance(limits.keepalivePingIntervalMs)
-    await pinged
-    await says(round)
+    // What it says third comes after its answer to a ping.
+    for (const part of [1, 2, 3]) await says(round * 10 + part)
   }
+  expect(pings, 'a connection that speaks needs no further ping').toBe(1)
   await expect.poll(() => [fixture.listener.connections, fixture.listener.streams]).toEqual([1, 1])
   expect(fixture.attached.slice(1).filter(({ closed }) => closed !== 1)).toEqual([])
   expect(own?.closed).toBe(0)

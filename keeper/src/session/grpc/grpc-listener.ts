@@ -46,6 +46,8 @@ export interface GrpcListenerOptions {
 interface ConnectionState {
   /** Its last ping is still unanswered. */
   waiting: boolean
+  /** What it had sent when it was last known to be alive. */
+  bytesRead: number
   calls: number
 }
 
@@ -84,7 +86,6 @@ export class GrpcListener implements StreamHost {
     http.on('stream', (stream, headers, flags, raw?: unknown) => void this.#stream(stream, headers, flags, raw))
     http.on('sessionError', (error) => options.logger.debug({ err: error }, 'a connection broke'))
     this.#server = createAcceptor({
-      isSecure: options.tls !== undefined,
       serve: (socket) => http.emit('connection', socket),
       onBacklog: () => options.onBacklog?.(),
     })
@@ -155,7 +156,9 @@ export class GrpcListener implements StreamHost {
   }
 
   #connected(session: ServerHttp2Session): void {
-    const state: ConnectionState = { waiting: false, calls: 0 }
+    // It was accepted just before the listener closed.
+    if (!this.#server.listening) return session.destroy()
+    const state: ConnectionState = { waiting: false, bytesRead: 0, calls: 0 }
     this.#connections.set(session, state)
     if (this.#connections.size >= this.#server.maxConnections * limits.connectionsCrowdedShare) this.#closeIdlest()
     const ended = (): void => {
@@ -288,14 +291,19 @@ function refuse(stream: ServerHttp2Stream, error: KeeperError): void {
   if (!stream.destroyed && !stream.headersSent) stream.respond(headers, { endStream: true })
 }
 
+/** A connection that has sent anything since the last time needs no ping. */
 function ping(session: ServerHttp2Session, state: ConnectionState): void {
   if (state.waiting || session.destroyed) {
     session.destroy()
     return
   }
+  const before = state.bytesRead
+  state.bytesRead = session.socket.bytesRead
+  if (before > 0 && state.bytesRead > before) return
   state.waiting = true
-  session.ping(() => {
+  session.ping((error) => {
     state.waiting = false
+    if (!error) state.bytesRead = session.socket.bytesRead
   })
 }
 

@@ -71,14 +71,18 @@ test('batches shrink while the event loop is late, never to nothing, and grow ag
   expect((await ticks(17)).at(-1)).toBe(batchMax)
 })
 
-test('a batch is small while connections wait in the kernel', async () => {
+test('while connections wait in the kernel, few enter, until a hello has waited too long', async () => {
   const { queue, come, tick } = made()
-  come(1_000)
-  const yielding = () => {
+  come(2_000)
+  const sizes = []
+  while (sizes.length < limits.backlogYieldMs / tickMs) {
     queue.yieldToBacklog()
-    return tick()
+    sizes.push(await tick())
   }
-  expect([await yielding(), await yielding(), await tick()]).toEqual([expect.toBeOneOf([0, batchMin]), 0, batchMax])
+  expect(sizes.pop()).toBe(batchMax)
+  const batches = sizes.filter((size) => size > 0)
+  expect(new Set(batches)).toEqual(new Set([batchMin]))
+  expect(batches.length).toBeLessThanOrEqual(limits.backlogYieldMs / limits.helloQueueMs)
 })
 
 test('nothing is done for a client that has given up', async () => {

@@ -41,9 +41,11 @@ const (
 const (
 	BeatMin          = 100 * time.Millisecond
 	BeatWaiting      = 250 * time.Millisecond // while a caller waits
+	BeatSteps        = 20                     // heartbeats go out at so many instants of an interval
 	BeatsRemembered  = 256
 	OwnPause         = 50 * time.Millisecond // a later timer means that the process did not run
 	SilenceDoublings = 4
+	BusyAfterQueue   = 10 * time.Second // so long after a wait in a queue, a waiting caller does not shorten the allowed silence
 	SilenceForgotten = time.Minute
 	Leaderless       = 5 * time.Second
 	LeaderlessUrgent = 1250 * time.Millisecond
@@ -110,8 +112,9 @@ const (
 // Telemetry.
 const (
 	SampleEvery    = 10 * time.Second
-	ShareEvery     = time.Second // load and errors
-	Reader         = time.Second // for a metric to give its figure
+	SampleStep     = 250 * time.Millisecond // the step of heartbeats at the default interval
+	ShareEvery     = time.Second            // load and errors
+	Reader         = time.Second            // for a metric to give its figure
 	Metrics        = 16
 	Buckets        = 256
 	ProfileSeconds = 60

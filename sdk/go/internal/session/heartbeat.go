@@ -54,6 +54,7 @@ type pulse struct {
 	due        clock.Time // of the timer
 	began      clock.Time // of the stream
 	last       clock.Time // when the last heartbeat was sent
+	lastWall   time.Time  // the same by the wall clock
 	unanswered clock.Time // since when the keeper has been silent after a heartbeat; 0 if it has not
 	sequence   uint64
 	beats      []beat // not yet confirmed
@@ -98,12 +99,12 @@ func (s *Session) isUrgent() bool {
 	return s.pulse.waiters > 0 || s.pulse.holders > 0 && clock.Now() < s.lease.Alive()
 }
 
-// Beat sends a heartbeat now, so that it shares a packet with another frame.
+// Beat sends a heartbeat now, so that it shares a packet with another frame. It does nothing just after a heartbeat.
 func (s *Session) Beat() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.live != nil {
-		s.beat(clock.Now())
+	if now := clock.Now(); s.live != nil && now-s.pulse.last >= limits.BeatMin {
+		s.beat(now)
 		s.schedule()
 	}
 }
@@ -163,7 +164,7 @@ func (s *Session) beat(now clock.Time) {
 	p := &s.pulse
 	p.sequence++
 	p.beats = append(p.beats[max(0, len(p.beats)+1-limits.BeatsRemembered):], beat{p.sequence, now})
-	if p.last = now; p.unanswered == 0 {
+	if p.last, p.lastWall = now, time.Now(); p.unanswered == 0 {
 		p.unanswered = now
 	}
 	heartbeat := &pb.Heartbeat{Sequence: p.sequence, EventLoopLagMs: uint32(p.lag.Milliseconds())}
@@ -200,7 +201,8 @@ func (s *Session) nextBeat(now clock.Time) clock.Time {
 			interval = min(interval, ttl/6)
 		}
 	}
-	next := p.last + max(interval, limits.BeatMin/2)
+	interval = max(interval, limits.BeatMin/2)
+	next := p.last + clock.Aligned(p.lastWall, interval, interval/limits.BeatSteps)
 	if p.waiters > 0 && s.hasOthers() {
 		next = min(next, max(p.last, p.waitingSince)+limits.BeatWaiting)
 	}
@@ -214,7 +216,7 @@ func (s *Session) allowedSilence() time.Duration {
 	switch {
 	case !s.hasOthers():
 		allowed = ttl * 2 / 3
-	case p.waiters > 0 && p.silence > 0:
+	case p.waiters > 0 && p.silence > 0 && !s.wasQueuedLately():
 		allowed = min(ttl/5, p.silence)
 	}
 	allowed = work.Doubled(allowed, min(p.silences, limits.SilenceDoublings), ttl)
@@ -222,6 +224,11 @@ func (s *Session) allowedSilence() time.Duration {
 		allowed = min(allowed, max(left/2, ttl/10))
 	}
 	return allowed
+}
+
+// wasQueuedLately reports whether the keepers are busy with a crowd. A process that left its keeper would queue again.
+func (s *Session) wasQueuedLately() bool {
+	return s.status.InQueue != 0 && clock.Now()-s.status.InQueue < limits.BusyAfterQueue
 }
 
 // heard notes a frame. Any frame is an answer, but only a heartbeat's reply confirms the lease.
