@@ -1,6 +1,7 @@
 package keeper_test
 
 import (
+	"context"
 	"errors"
 	"net"
 	"sync/atomic"
@@ -16,13 +17,23 @@ import (
 
 // queueing is a keeper that lets each stream wait, and says meanwhile that its queue moves.
 func queueing(t *testing.T, wait time.Duration, streams *atomic.Int32) *scripted {
-	return script(t, &pb.Welcome{}, grpc.StreamInterceptor(func(_ any, stream grpc.ServerStream, _ *grpc.StreamServerInfo, next grpc.StreamHandler) error {
+	return script(t, &pb.Welcome{SilenceMs: 100}, grpc.StreamInterceptor(func(_ any, stream grpc.ServerStream, _ *grpc.StreamServerInfo, next grpc.StreamHandler) error {
 		streams.Add(1)
 		for end := time.Now().Add(wait); time.Now().Before(end) && stream.Context().Err() == nil; time.Sleep(100 * time.Millisecond) {
 			_ = stream.SendMsg(&pb.ServerFrame{Kind: &pb.ServerFrame_Queued{Queued: &pb.Queued{NextWithinMs: 5000}}})
 		}
-		return next(nil, stream)
+		return next(nil, busy{stream})
 	}))
+}
+
+// busy answers no heartbeat.
+type busy struct{ grpc.ServerStream }
+
+func (b busy) SendMsg(frame any) error {
+	if frame.(*pb.ServerFrame).GetHeartbeat() != nil {
+		return nil
+	}
+	return b.ServerStream.SendMsg(frame)
 }
 
 // unaccepted returns an endpoint whose connections stay in the kernel's backlog.
@@ -41,6 +52,19 @@ func TestAQueuedHelloOutlastsTheDefaultTimeout(t *testing.T) {
 	}
 }
 
+func TestABusyKeeperIsNotLeftAfterAShortSilence(t *testing.T) {
+	t.Parallel()
+	var streams atomic.Int32
+	s := queueing(t, 100*time.Millisecond, &streams)
+	k := s.join(keeper.WithEndpoints(s.endpoint, unaccepted(t).Addr().String()))
+	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+	defer cancel()
+	_, _ = keeper.Config[string]("push/room").Watch(ctx, k)
+	if state := k.Status().State; state != keeper.Live || streams.Load() != 1 {
+		t.Fatalf("%v after %d attempts", state, streams.Load())
+	}
+}
+
 func TestAGivenTimeoutHoldsInAQueue(t *testing.T) {
 	t.Parallel()
 	s := queueing(t, time.Minute, new(atomic.Int32))
@@ -51,14 +75,14 @@ func TestAGivenTimeoutHoldsInAQueue(t *testing.T) {
 
 func TestAConnectionKeepsItsPlaceInTheBacklog(t *testing.T) {
 	t.Parallel()
-	s, busy := script(t, &pb.Welcome{}), unaccepted(t)
+	s, slow := script(t, &pb.Welcome{}), unaccepted(t)
 	time.AfterFunc(limits.JoinTimeout+time.Second, func() {
 		// Only the first connection is ever served.
-		client, server := must(busy.Accept()), must(net.Dial("tcp", s.endpoint))
+		client, server := must(slow.Accept()), must(net.Dial("tcp", s.endpoint))
 		go func() { _, _ = client.(*net.TCPConn).WriteTo(server) }()
 		_, _ = server.(*net.TCPConn).WriteTo(client)
 	})
-	s.join(keeper.WithEndpoints(busy.Addr().String()))
+	s.join(keeper.WithEndpoints(slow.Addr().String()))
 }
 
 func TestAKeeperThatHangsIsLeftForAnother(t *testing.T) {

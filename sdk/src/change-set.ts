@@ -32,7 +32,7 @@ export function onChange<Name extends string>(
   const entries: Entry[] = []
   const listener = new Listener(
     names,
-    (round, signal) => callback(changeSet(entries, round, signal) as unknown as ChangeSet<Name>),
+    (round, { signal }) => callback(changeSet(entries, round, signal) as unknown as ChangeSet<Name>),
     { valuesOnly: false },
   )
   const { configs } = use.client

@@ -83,11 +83,16 @@ export class Config<T> {
     const listener = new Listener(
       [this.name],
       // A listener keeps its `Config` in use, and with that the `validate` that came with it.
-      ({ changes }, signal) => {
+      ({ changes }, abort) => {
         const change = changes.get(this.name)
         if (!change) return undefined
         const { next, previous, revision } = change
-        return callback(next as DeepReadonly<T>, previous as DeepReadonly<T> | undefined, { revision, signal })
+        return callback(next as DeepReadonly<T>, previous as DeepReadonly<T> | undefined, {
+          revision,
+          get signal() {
+            return abort.signal
+          },
+        })
       },
       { valuesOnly: true },
     )

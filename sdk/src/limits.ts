@@ -90,6 +90,8 @@ export const limits = {
   resumedAttempts: 1_000_000,
   /** Between two samples of what the process uses. */
   sampleEveryMs: 10_000,
+  /** Delays of the event loop that wait for the next sample: those of five minutes. */
+  loopTicksKept: 6_000,
   sampleBytesMax: 64 * 1024,
   metricsMax: 16,
   /** A metric whose reading holds the process for longer is not read again. */

@@ -3,6 +3,7 @@ import { Backoff } from './core/backoff.js'
 import { noStore } from './edge/last-good-store.js'
 import { KeeperClientError } from './errors.js'
 import { join } from './join.js'
+import { Keeper } from './keeper.js'
 import { limits } from './limits.js'
 import { silentLogger } from './logger.js'
 import { resolveOptions } from './options.js'
@@ -32,7 +33,8 @@ async function joining(given = {}) {
   const settle = (outcome) => {
     process.outcome = outcome
   }
-  join(resolveOptions(about, {}), { runtime, transport: { open }, store: noStore }).then(() => settle('live'), settle)
+  process.joined = join(resolveOptions(about, {}), { runtime, transport: { open }, store: noStore })
+  process.joined.then(() => settle('live'), settle)
   await runtime.settle()
   return process
 }
@@ -54,6 +56,17 @@ describe('a process whose hello is queued', () => {
     await process.runtime.settle()
     expect([process.outcome, process.dials.map(({ hellos }) => hellos)]).toEqual(['live', [1]])
     expect(process.lines[0]).toMatch(/still joining after 5 s, in the queue of [abc]:1/)
+  })
+
+  test('does not leave its busy keeper after a short silence', async () => {
+    const { dials, runtime, ...process } = await joining()
+    dials[0].events.onReached()
+    dials[0].events.onFrame(queued)
+    dials[0].events.onFrame({ welcome: { ...welcome.welcome, silenceMs: 600 } })
+    await runtime.settle()
+    new Keeper(await process.joined).config('push/room').catch(() => {})
+    await runtime.advance(2_500)
+    expect(dials.map(({ isOpen }) => isOpen)).toEqual([true])
   })
 
   test('leaves a keeper that is stuck', async () => {

@@ -5,11 +5,14 @@ import type { ConfigRecord, ConfigVariant, Selector } from './records/config.js'
 type Labels = Readonly<Record<string, string>>
 
 /** Does every label of `when` match? */
-export const matches = (when: Selector['labels'], labels: Readonly<Record<string, string>>): boolean =>
-  Object.entries(when).every(([label, value]) => {
+export function matches(when: Selector['labels'], labels: Labels): boolean {
+  for (const label of Object.keys(when)) {
+    const [wanted, value = ''] = [when[label], labels[label]]
     if (!Object.hasOwn(labels, label)) return false
-    return typeof value === 'string' ? labels[label] === value : value.includes(labels[label] ?? '')
-  })
+    if (typeof wanted === 'string' ? value !== wanted : !wanted?.includes(value)) return false
+  }
+  return true
+}
 
 /** The labels of an audience as text, several values as `room|gate`; nothing for nobody. */
 export const audienceLabels = ({ labels, nobody }: Selector): Record<string, string> =>

@@ -19,7 +19,8 @@ export interface Round {
 /** Told once how it went; undefined is well. */
 export type Done = (failure: string | undefined) => void
 
-export type Callback = (round: Round, signal: AbortSignal) => unknown
+/** Node makes a signal when it is first read, which costs more than the rest of a call. */
+export type Callback = (round: Round, abort: { readonly signal: AbortSignal }) => unknown
 
 /**
  * One callback of the service. It never runs twice at a time: what comes meanwhile is merged into one round, and the
@@ -87,7 +88,7 @@ export class Listener {
       this.drain()
     }
     try {
-      const result = this.#callback(round, controller.signal)
+      const result = this.#callback(round, controller)
       if (isThenable(result)) {
         result.then(
           () => finish(),

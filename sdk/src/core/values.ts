@@ -1,8 +1,8 @@
-import { createHash } from 'node:crypto'
+import { hash as digest } from 'node:crypto'
 import { KeeperClientError } from '../errors.js'
 
 /** SHA-256 as the wire has it: lower-case hex. */
-export const hashOf = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')
+export const hashOf = (bytes: Uint8Array): string => digest('sha256', bytes)
 
 /**
  * A pushed value, checked against its hash, parsed and frozen all the way down.
@@ -16,9 +16,11 @@ export function parseValue(bytes: Uint8Array, hash: string): unknown {
 /** The same for bytes whose hash was looked at before. */
 export const parseChecked = (bytes: Uint8Array): unknown => freezeValue(parse(bytes))
 
+const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
+
 function parse(bytes: Uint8Array): unknown {
   try {
-    return JSON.parse(new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes))
+    return JSON.parse(utf8.decode(bytes))
   } catch (cause) {
     throw new KeeperClientError('E_CORRUPT', 'its bytes are no JSON', {}, { cause })
   }

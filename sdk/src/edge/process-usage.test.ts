@@ -15,3 +15,13 @@ test('a stall is measured, also one between two samples that no timer has seen',
   await sleep(1)
   expect(usage.take().stallMs).toBeGreaterThan(140)
 })
+
+test('two sessions of a process see the same stall, and one measures on when the other has closed', () => {
+  const [first, second] = [processUsage(), processUsage()]
+  onTestFinished(second.close)
+  block(200)
+  expect(first.take().stallMs).toBeGreaterThan(140)
+  first.close()
+  expect(second.take().stallMs).toBeGreaterThan(140)
+  expect(second.take().stallMs).toBeLessThan(140)
+})

@@ -38,12 +38,12 @@ export async function publishToZooKeeper(target: Target, value: Buffer): Promise
 
 const etcd = loadSync(join(import.meta.dirname, '../push/etcd.proto'), { longs: String })
 
-/** Calls `SERVICE/METHOD`. `answer` resolves with the first message, and `send` repeats the request on a stream that stays open. */
+/** Calls `SERVICE/METHOD`. `answer` resolves with the first message, and `sendAgain` repeats the request if the stream is still open. */
 function call(
   connection: ClientHttp2Session,
   name: string,
   request: object,
-): { answer: Promise<Record<string, unknown>>; send(): void } {
+): { answer: Promise<Record<string, unknown>>; sendAgain(): boolean } {
   const [service, methodName] = name.split('/') as [string, string]
   const method = (etcd[`etcdserverpb.${service}`] as ServiceDefinition)[methodName] as ServiceDefinition[string]
   const headers = { ':method': 'POST', ':path': method.path, 'content-type': 'application/grpc', te: 'trailers' }
@@ -63,13 +63,28 @@ function call(
     stream.on('data', take).on('error', reject)
     stream.on('close', () => reject(new Error(`etcd did not answer ${name}`)))
   })
-  return { answer, send: () => stream.writable && stream.write(framed) }
+  const sendAgain = (): boolean => {
+    const isOpen = stream.readable && stream.writable
+    if (isOpen) stream.write(framed)
+    return isOpen
+  }
+  return { answer, sendAgain }
 }
 
 async function dialEtcd(endpoint: string, ca: Buffer | undefined): Promise<ClientHttp2Session> {
   const connection = connectHttp2(`${ca ? 'https' : 'http'}://${endpoint}`, { ca }).on('error', () => {})
   await once(connection, 'connect')
   return connection
+}
+
+/** Renews on one stream. etcd ends it when a renewal fails, and the next renewal opens another. */
+function keepAlive(connection: ClientHttp2Session, id: unknown): void {
+  let renewal: ReturnType<typeof call> | undefined
+  setInterval(() => {
+    if (connection.closed || connection.destroyed || renewal?.sendAgain()) return
+    renewal = call(connection, 'Lease/LeaseKeepAlive', { id })
+    renewal.answer.catch(() => {})
+  }, ttlMs / 3)
 }
 
 export function etcdSessions(target: Target, counts: Counts): Sessions {
@@ -80,11 +95,9 @@ export function etcdSessions(target: Target, counts: Counts): Sessions {
       counts.hellos++
       const connection = await dialEtcd(endpointOf(target, index), ca)
       const { id } = await call(connection, 'Lease/LeaseGrant', { ttl: ttlMs / 1_000 }).answer
-      const renewal = call(connection, 'Lease/LeaseKeepAlive', { id })
-      setInterval(renewal.send, ttlMs / 3)
+      keepAlive(connection, id)
       const own = { key: Buffer.from(`room-${index}`), value: record, lease: id }
       const calls = [
-        renewal,
         call(connection, 'KV/Put', own),
         call(connection, 'KV/Range', { key }),
         call(connection, 'Watch/Watch', { createRequest: { key } }),

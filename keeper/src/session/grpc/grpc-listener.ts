@@ -157,7 +157,7 @@ export class GrpcListener implements StreamHost {
 
   #connected(session: ServerHttp2Session): void {
     // It was accepted just before the listener closed.
-    if (!this.#server.listening) return session.destroy()
+    if (!this.#server.listening) return void session.destroy()
     const state: ConnectionState = { waiting: false, bytesRead: 0, calls: 0 }
     this.#connections.set(session, state)
     if (this.#connections.size >= this.#server.maxConnections * limits.connectionsCrowdedShare) this.#closeIdlest()
