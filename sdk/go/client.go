@@ -19,7 +19,6 @@ import (
 	"syscall"
 	"time"
 
-	"example.com/keeper/internal/clock"
 	"example.com/keeper/internal/fault"
 	"example.com/keeper/internal/lastgood"
 	"example.com/keeper/internal/limits"
@@ -92,9 +91,13 @@ func newClient(resolved *settings.Settings) *Client {
 func (k *Client) join(ctx context.Context) error {
 	defer k.session.Waiting()()
 	k.session.Start()
-	var expired <-chan time.Time
-	if k.settings.JoinTimeout >= 0 {
-		expired = time.After(cmp.Or(k.settings.JoinTimeout, limits.JoinTimeout))
+	expired := make(chan struct{}, 1)
+	expire := func() { expired <- struct{}{} }
+	switch timeout := k.settings.JoinTimeout; {
+	case timeout == 0 && !k.store.Found:
+		defer k.session.AfterQueue(limits.JoinTimeout, func() { k.log.Warn("still joining, in the queue of a keeper") }, expire)()
+	case timeout >= 0:
+		defer time.AfterFunc(cmp.Or(timeout, limits.JoinTimeout), expire).Stop()
 	}
 	for isLate := false; ; {
 		status, changed := k.session.Status()
@@ -116,12 +119,7 @@ func (k *Client) join(ctx context.Context) error {
 		select {
 		case <-changed:
 		case <-expired:
-			status, _ = k.session.Status()
-			left := status.InQueue + limits.JoinTimeout - clock.Now()
-			if isLate = k.settings.JoinTimeout > 0 || k.store.Found || status.InQueue == 0 || left <= 0; !isLate {
-				k.log.Warn("still joining, in the queue of a keeper")
-				expired = time.After(left)
-			}
+			isLate = true
 		case <-ctx.Done():
 			status, _ = k.session.Status()
 			return fault.Ended(ctx, "%v", k.notJoined(status.Err))

@@ -41,7 +41,11 @@ func (h ConfigHandle[T]) Watch(ctx context.Context, k *Client, validators ...fun
 		}
 		return value, err
 	}}
-	ctx, cancel := session.Bounded(ctx, limits.Timeout)
+	bounded := k.session.BoundedOutsideQueue
+	if k.store.Found {
+		bounded = session.Bounded // A last good value is better than a longer wait.
+	}
+	ctx, cancel := bounded(ctx, limits.Timeout)
 	defer cancel()
 	if err := k.configs.watch(ctx, w); err != nil {
 		return nil, err

@@ -8,6 +8,8 @@ import type { Blueprint, ServerTls } from './cluster.js'
 
 /** Where Debian's package puts it; the jar's manifest names the rest. */
 const jar = '/usr/share/java/zookeeper.jar'
+/** The manifest lacks what Netty's TLS needs. */
+const classPath = [jar, '/usr/share/java/netty-codec.jar', '/usr/share/java/netty-resolver.jar'].join(':')
 const java = '/usr/bin/java'
 
 /** ZooKeeper's version, when Debian's package and a Java are here. */
@@ -65,7 +67,7 @@ export async function zooKeeperBlueprint(folder: string, size: number, tls?: Ser
     size,
     endpoints: tls ? securePorts.map((port) => `127.0.0.1:${port}`) : client,
     ca: tls?.ca,
-    launch: (at) => ({ argv: [java, '-cp', jar, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', file(at)] }),
+    launch: (at) => ({ argv: [java, '-cp', classPath, 'org.apache.zookeeper.server.quorum.QuorumPeerMain', file(at)] }),
     async probe(at) {
       const answer = await fourLetters(client[at] as string, 'srvr')
       const mode = /^Mode: (\w+)/m.exec(answer)?.[1]

@@ -32,7 +32,7 @@ const { values } = toolOptions({
     trace: { type: 'boolean', default: false },
   },
 })
-const positive = (flag: 'processes' | 'scale' | 'seeds'): number => numberOption(name, flag, values[flag], 1)
+const positive = (flag: 'processes' | 'scale' | 'seeds'): number => numberOption(name, flag, values[flag] ?? '', 1)
 const seeds = positive('seeds')
 const size = { processes: positive('processes'), ...(values.scale !== undefined && { scale: positive('scale') }) }
 const from = numberOption(name, 'from', values.from)

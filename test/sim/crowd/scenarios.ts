@@ -29,7 +29,7 @@ const unharmed = { missing: 0, 'lost sessions': 0, 'failed joins': 0 } as const
 const moved = { ...unharmed, 'hellos each': 1.1, 'all live ms': TTL_MS / 2 } as const
 
 /** The crowd joins and comes to rest. Then `harm` is done. */
-async function harmed(crowd: Crowd, harm: () => unknown, ttlMs = TTL_MS): Promise<Figures> {
+async function harmed(crowd: Crowd, harm: () => unknown, ttlMs: number = TTL_MS): Promise<Figures> {
   const { missing } = await crowd.measure(() => crowd.add(crowd.size, { ttlMs }))
   if (missing > 0) throw new Violation('missing', `${missing} before the harm`)
   await crowd.pass(6_000)

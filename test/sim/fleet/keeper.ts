@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events'
-import type { Server, Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { Metadata, type ServiceDefinition, type ServiceError } from '@grpc/grpc-js'
 import { status } from '@keeper/proto'
 import { type Assembly, assemble, type Host } from '../../../keeper/src/assemble.js'
@@ -10,7 +10,7 @@ import { Parts } from '../../../keeper/src/base/opened-parts.js'
 import { SealingKeys } from '../../../keeper/src/base/sealing.js'
 import { IncrementalCompiler } from '../../../keeper/src/features/config/compile/config/compiler.js'
 import { outputOf } from '../../../keeper/src/features/config/compile/config/result.js'
-import { createAcceptor } from '../../../keeper/src/session/grpc/acceptor.js'
+import { watchBacklog } from '../../../keeper/src/session/grpc/acceptor.js'
 import { CALL_NUMBER, Calls, REQUEST_ID } from '../../../keeper/src/session/grpc/calls.js'
 import type { StreamHandler } from '../../../keeper/src/session/grpc/types.js'
 import { ERROR_TRAILER, publicError, statusBytes } from '../../../keeper/src/session/grpc/wire-status.js'
@@ -54,7 +54,7 @@ export class SimKeeper {
   readonly #time: VirtualTime
   readonly #owner: Owner
   /** The real one. It does not listen, and is only told of connections. */
-  readonly #acceptor: Server
+  readonly #hasBacklog = watchBacklog()
   readonly #assembly: Assembly
   readonly #logger: Logger
   readonly #parts: Parts
@@ -98,7 +98,6 @@ export class SimKeeper {
     const { features, hub, start } = this.#assembly
     this.#time = keepers.time
     this.#owner = owner
-    this.#acceptor = createAcceptor({ isSecure: false, serve() {}, onBacklog: () => hub.yieldToBacklog() })
     const calls = new Calls(logger, (number) => this.#rights.get(number))
     for (const { definition, handlers } of features.flatMap(({ services = [] }) => services))
       this.#handlers.set(definition, Object.assign(this.#handlers.get(definition) ?? {}, handlers(calls)))
@@ -115,7 +114,7 @@ export class SimKeeper {
   enqueue(connection: { onAccepted?(): void; onRead(): void }): void {
     const accept = (): void => {
       this.#owner.loop?.spend('accept')
-      this.#acceptor.emit('connection', localSocket)
+      if (this.#hasBacklog()) this.#assembly.hub.yieldToBacklog()
       connection.onAccepted?.()
       this.#time.after(0, connection.onRead, this.#owner)
     }

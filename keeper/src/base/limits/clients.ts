@@ -35,7 +35,7 @@ export const clientLimits = {
   admissionBatchMin: 8,
   admissionBatchMax: 256, // processes that one keeper admits at a time; the others wait in a queue
   /** For so long a hello waits while connections are accepted from the kernel's backlog. */
-  backlogYieldMs: 5_000,
+  backlogYieldMs: 20_000,
   /** After this wait a process hears that the queue moves. An SDK before 0.9.0 is told when to come back instead. */
   helloQueueMs: 500,
   comeBackPerSecond: 500,

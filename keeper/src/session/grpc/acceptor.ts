@@ -11,15 +11,23 @@ export interface AcceptorOptions {
 /** Node accepts one connection in each turn of its event loop. So many such turns in a row mean that more are waiting. */
 const BACKLOG_TURNS = 4
 
-export function createAcceptor({ serve, onBacklog }: AcceptorOptions): Server {
+/** The result is called for each accepted connection, and says whether more are waiting. */
+export function watchBacklog(): () => boolean {
   let inARow = 0
   const watchTurns = (before: number): void => {
     if (inARow === before) inARow = 0
     else setImmediate(watchTurns, inARow)
   }
-  return createServer({ noDelay: true }, (socket) => {
+  return () => {
     if (inARow++ === 0) setImmediate(watchTurns, 0)
-    if (inARow < BACKLOG_TURNS) return serve(socket)
+    return inARow >= BACKLOG_TURNS
+  }
+}
+
+export function createAcceptor({ serve, onBacklog }: AcceptorOptions): Server {
+  const hasBacklog = watchBacklog()
+  return createServer({ noDelay: true }, (socket) => {
+    if (!hasBacklog()) return serve(socket)
     onBacklog()
     unlessAbandoned(socket, serve)
   })

@@ -28,6 +28,7 @@ const (
 	WelcomeMax    = 20 * time.Second
 	BacklogAfter  = time.Second      // a connection that no keeper has accepted counts as a place in a queue from this age
 	BacklogMax    = 30 * time.Second // and up to this one
+	BusyStretch   = 4                // a busy process waits at most so many times as long for an answer
 	StayAwayMax   = time.Minute
 
 	// The means of the waits between two rounds over the endpoints.

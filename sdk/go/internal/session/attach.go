@@ -29,14 +29,14 @@ func (s *Session) greet(st *Stream, limit time.Duration) error {
 	}
 	s.handler.Hello(hello)
 	sent := clock.Now()
-	timer := st.dropAfter(limit)
-	defer func() { timer.Stop() }()
+	stop := st.dropAfter(limit)
+	defer func() { stop() }()
 	// The receive says why a send failed.
 	_ = st.call.SendMsg(&pb.ClientFrame{Kind: &pb.ClientFrame_Hello{Hello: hello}})
 	frame, err := st.receive()
 	for ; frame.GetQueued() != nil; frame, err = st.receive() {
-		timer.Stop()
-		timer = st.dropAfter(min(max(limit, clock.Millis(frame.GetQueued().NextWithinMs)), limits.BacklogMax))
+		stop()
+		stop = st.dropAfter(min(max(limit, clock.Millis(frame.GetQueued().NextWithinMs)), limits.BacklogMax))
 		s.notePlace(true)
 	}
 	welcome := frame.GetWelcome()

@@ -37,6 +37,29 @@ func Bounded(ctx context.Context, limit time.Duration) (context.Context, context
 	return context.WithTimeout(ctx, limit)
 }
 
+// BoundedOutsideQueue is Bounded, but time in a keeper's queue does not count.
+func (s *Session) BoundedOutsideQueue(ctx context.Context, limit time.Duration) (context.Context, context.CancelFunc) {
+	if _, has := ctx.Deadline(); has {
+		return context.WithCancel(ctx)
+	}
+	bounded, cancel := context.WithCancelCause(ctx)
+	stop := s.AfterQueue(limit, func() {}, func() { cancel(context.DeadlineExceeded) })
+	return expiring{bounded}, func() {
+		stop()
+		cancel(nil)
+	}
+}
+
+// expiring ends as a context with a deadline does.
+type expiring struct{ context.Context }
+
+func (e expiring) Err() error {
+	if context.Cause(e.Context) == context.DeadlineExceeded {
+		return context.DeadlineExceeded
+	}
+	return e.Context.Err()
+}
+
 // await returns the live stream, with the mutex held unless it fails. A stream of nil means that ctx or expired came first.
 func (s *Session) await(ctx context.Context, expired <-chan time.Time) (*Stream, error) {
 	for ctx.Err() == nil {

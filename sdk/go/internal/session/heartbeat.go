@@ -1,6 +1,7 @@
 package session
 
 import (
+	"runtime"
 	"slices"
 	"time"
 
@@ -134,6 +135,8 @@ func (p *pulse) adopt(intervalMs, reconnectMs uint32) {
 }
 
 func (s *Session) tick() {
+	// An answer that has come is read first.
+	runtime.Gosched()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.live == nil {

@@ -40,9 +40,9 @@ func (s *Session) race(endpoints []string, limit time.Duration) (winner *Stream,
 	defer ticker.Stop()
 	for r.dialNext(); len(r.pending) > 0; {
 		select {
-		case <-ticker.C:
+		case due := <-ticker.C:
 			if winner == nil {
-				r.tick()
+				r.tick(work.Lateness(due) > limits.OwnPause)
 			}
 		case one := <-r.outcomes:
 			r.pending = slices.DeleteFunc(r.pending, func(st *Stream) bool { return st == one.stream })
@@ -72,20 +72,25 @@ func (r *racing) dialNext() {
 	st.ctx, st.drop = context.WithCancelCause(r.ctx)
 	r.untried, r.pending, r.dialled = r.untried[1:], append(r.pending, st), st.dialled
 	go func() {
-		timer := st.dropAfter(limits.BacklogMax)
+		stop := st.dropAfter(limits.BacklogMax)
 		err := r.open(st)
-		timer.Stop()
+		stop()
 		r.outcomes <- outcome{st, err}
 	}()
 }
 
-func (r *racing) tick() {
+// tick dials beside the pending streams. A busy process waits longer, because an answer may lie unread in a socket.
+func (r *racing) tick(isBusy bool) {
 	now, newest := clock.Now(), r.pending[len(r.pending)-1]
 	if slices.ContainsFunc(r.pending, func(st *Stream) bool { return now-st.dialled >= limits.BacklogAfter && st.tcp.isConnected() }) {
 		r.notePlace(false)
 	}
+	limit := work.Doubled(r.limit, len(r.pending)-1, limits.WelcomeMax)
+	if isBusy {
+		limit *= limits.BusyStretch
+	}
 	switch {
-	case now-r.dialled >= work.Doubled(r.limit, len(r.pending)-1, limits.WelcomeMax):
+	case now-r.dialled >= limit:
 		r.failed(newest.endpoint, noAnswer(newest.endpoint, (now-newest.dialled).Round(time.Second)))
 		if len(r.untried) == 0 {
 			r.unreachable()
@@ -109,6 +114,25 @@ func (r *racing) freeEndpoints() []string {
 	return free
 }
 
+// AfterQueue calls fire when the process has had no place in a keeper's queue for limit. It calls onQueued when it waits on.
+func (s *Session) AfterQueue(limit time.Duration, onQueued, fire func()) (stop func()) {
+	ctx, cancel := context.WithCancel(s.ctx)
+	var wait func(time.Duration)
+	wait = func(left time.Duration) {
+		context.AfterFunc(ctx, work.AfterPatiently(left, func() {
+			status, _ := s.Status()
+			if left := status.InQueue + limit - clock.Now(); status.InQueue == 0 || left <= 0 {
+				fire()
+			} else {
+				onQueued()
+				wait(max(left, limits.BacklogAfter))
+			}
+		}))
+	}
+	wait(limit)
+	return cancel
+}
+
 // notePlace notes that the process has a place in a queue. Without news that it moves, a place counts for BacklogMax.
 func (s *Session) notePlace(moves bool) {
 	s.mu.Lock()
@@ -124,6 +148,6 @@ func noAnswer(endpoint string, limit time.Duration) error {
 	return fault.Wrap(errNoAnswer, fault.Connection, "%s did not answer within %v", endpoint, limit)
 }
 
-func (st *Stream) dropAfter(limit time.Duration) *time.Timer {
-	return time.AfterFunc(limit, func() { st.drop(noAnswer(st.endpoint, limit)) })
+func (st *Stream) dropAfter(limit time.Duration) (stop func()) {
+	return work.AfterPatiently(limit, func() { st.drop(noAnswer(st.endpoint, limit)) })
 }
