@@ -29,7 +29,7 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-const version = "0.8.0"
+const version = "0.9.0"
 
 // Client is a process that has joined. A program has one, and shares it.
 type Client struct {
@@ -95,7 +95,7 @@ func (k *Client) join(ctx context.Context) error {
 	expire := func() { expired <- struct{}{} }
 	switch timeout := k.settings.JoinTimeout; {
 	case timeout == 0 && !k.store.Found:
-		defer k.session.AfterQueue(limits.JoinTimeout, func() { k.log.Warn("still joining, in the queue of a keeper") }, expire)()
+		defer k.session.AfterQueue(limits.JoinTimeout, func() { k.log.Warn("still joining, waiting for a keeper") }, expire)()
 	case timeout >= 0:
 		defer time.AfterFunc(cmp.Or(timeout, limits.JoinTimeout), expire).Stop()
 	}

@@ -217,7 +217,7 @@ function whenInNoQueue(
     const leftMs = inQueueAtMs + limits.joinTimeoutMs - runtime.monotonicMs()
     const seconds = Math.round((runtime.monotonicMs() - beganAtMs) / 1000)
     if (leftMs > 0) {
-      log.warn({ endpoint }, `keeper: still joining after ${seconds} s, in the queue of ${endpoint}`)
+      log.warn({ endpoint }, `keeper: still joining after ${seconds} s, waiting for ${endpoint}`)
       cancel = waitPatiently(runtime, Math.max(leftMs, 1_000), look)
     } else expire(seconds * 1000)
   }

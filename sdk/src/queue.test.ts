@@ -10,14 +10,16 @@ import { resolveOptions } from './options.js'
 import { VirtualRuntime } from './testing/virtual-runtime.js'
 
 /** A process that joins three keepers. Their kernels take each connection, and the test does the rest. */
-async function joining(given = {}) {
+async function joining(given = {}, isBacklogFull = false) {
   const runtime = new VirtualRuntime()
   const [dials, lines, down] = [[], [], new Set()]
   const open = (endpoint, events) => {
     const dial = { endpoint, events, hellos: 0, isOpen: !down.has(endpoint) }
     dials.push(dial)
     runtime.defer(() =>
-      dial.isOpen ? events.onConnected() : events.onClosed(new KeeperClientError('E_CONNECTION', 'refused')),
+      dial.isOpen
+        ? isBacklogFull || events.onConnected()
+        : events.onClosed(new KeeperClientError('E_CONNECTION', 'refused')),
     )
     const close = () => {
       dial.isOpen = false
@@ -55,7 +57,7 @@ describe('a process whose hello is queued', () => {
     events.onFrame(welcome)
     await process.runtime.settle()
     expect([process.outcome, process.dials.map(({ hellos }) => hellos)]).toEqual(['live', [1]])
-    expect(process.lines[0]).toMatch(/still joining after 5 s, in the queue of [abc]:1/)
+    expect(process.lines[0]).toMatch(/still joining after 5 s, waiting for [abc]:1/)
   })
 
   test('does not leave its busy keeper after a short silence', async () => {
@@ -112,6 +114,14 @@ describe('a process whose connection is not accepted', () => {
     down.clear()
     await runtime.advance(4_000)
     expect(dials.filter(({ isOpen }) => isOpen).length).toBeGreaterThan(1)
+  })
+
+  test('does not fail while the backlogs of all keepers are full, but in the end', async () => {
+    const process = await joining({}, true)
+    await process.runtime.advance(limits.backlogMsMax)
+    expect(process.outcome).toBeUndefined()
+    await process.runtime.advance(limits.joinTimeoutMs + 1_000)
+    expect(process.outcome).toMatchObject({ code: 'E_CONNECTION' })
   })
 
   test('fails in the end if all keepers hang', async () => {

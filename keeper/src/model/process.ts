@@ -13,7 +13,10 @@ import type { RecordKind, RecordTypes } from './records.js'
 import { DEFAULT_NAMESPACE } from './records.js'
 
 /** `push/room` of `push/room/room-7`, and of any other path that begins with a role. */
-export const roleOf = (path: string): string => path.split('/', 2).join('/')
+export function roleOf(path: string): string {
+  const end = path.indexOf('/', path.indexOf('/') + 1)
+  return end < 0 ? path : path.slice(0, end)
+}
 
 /** `room-7` of `push/room/room-7`. */
 export const instanceOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)

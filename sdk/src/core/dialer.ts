@@ -64,10 +64,14 @@ export class Dialer {
     return this.#greetedAtMs
   }
 
-  /** The last time at which the process had a place in a queue. A keeper that hangs gives one for `backlogMsMax`. */
+  /**
+   * The last time at which the process had a place in a queue. A host whose backlog is full answers no dial, so an unanswered dial
+   * counts too. A keeper that hangs, or a host that is gone, gives a place for `backlogMsMax`.
+   */
   get inQueueAtMs(): number {
     const stage = this.#chosen?.stage
-    const isInBacklog = stage === 'connected' && this.#now() - this.#greetedAtMs >= limits.backlogAfterMs
+    const isUnaccepted = stage === 'dialling' || stage === 'connected'
+    const isInBacklog = isUnaccepted && this.#now() - this.#greetedAtMs >= limits.backlogAfterMs
     const atMs = isInBacklog || stage === 'queued' ? this.#now() : this.#leftQueueAtMs
     return Math.min(atMs, this.#progressAtMs + limits.backlogMsMax)
   }

@@ -1,7 +1,16 @@
 import { connect, type Socket } from 'node:net'
-import { connect as connectTls } from 'node:tls'
+import { connect as connectTls, createSecureContext, type SecureContext } from 'node:tls'
 
 const reconnectMs = 20
+
+const contexts = new WeakMap<Buffer, SecureContext>()
+
+/** One context for all connections, because making one costs more than a handshake. */
+export function trusting(ca: Buffer): SecureContext {
+  const context = contexts.get(ca) ?? createSecureContext({ ca })
+  contexts.set(ca, context)
+  return context
+}
 
 export interface LineOptions {
   /** With TLS: the servers' authority. */
@@ -61,7 +70,7 @@ export class Line {
     const [host, port] = (this.#endpoints[this.#next++ % this.#endpoints.length] ?? '').split(':')
     const { ca, connectTimeoutMs = 500 } = this.#options
     const to = { host, port: Number(port) }
-    const socket = (ca ? connectTls({ ...to, ca }) : connect(to)).setNoDelay()
+    const socket = (ca ? connectTls({ ...to, secureContext: trusting(ca) }) : connect(to)).setNoDelay()
     const late = setTimeout(() => socket.destroy(), connectTimeoutMs)
     socket.once(ca ? 'secureConnect' : 'connect', () => {
       clearTimeout(late)

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { type ClientHttp2Session, connect as connectHttp2 } from 'node:http2'
 import { join } from 'node:path'
 import { loadSync, type ServiceDefinition } from '@grpc/proto-loader'
+import { trusting } from '../clients/line.js'
 import { ZooKeeperClient } from '../clients/zookeeper.js'
 import { type Counts, type CrowdSpec, configName, type Sessions } from './messages.js'
 
@@ -72,7 +73,10 @@ function call(
 }
 
 async function dialEtcd(endpoint: string, ca: Buffer | undefined): Promise<ClientHttp2Session> {
-  const connection = connectHttp2(`${ca ? 'https' : 'http'}://${endpoint}`, { ca }).on('error', () => {})
+  const connection = connectHttp2(`${ca ? 'https' : 'http'}://${endpoint}`, ca && { secureContext: trusting(ca) }).on(
+    'error',
+    () => {},
+  )
   await once(connection, 'connect')
   return connection
 }

@@ -31,6 +31,8 @@ interface Place {
 const ALONE_MAX = 20
 const ALONE_PER_SECOND = 5
 const GROWTH = 1.25
+/** Attending reads the whole queue, so it happens in few ticks. */
+const ATTEND_EVERY_MS = 100
 
 export class AdmissionQueue {
   readonly #clock: Clock
@@ -44,6 +46,7 @@ export class AdmissionQueue {
   #aloneAt: number
   #isTicking = false
   #hasBacklog = false
+  #attendedAt = Number.NEGATIVE_INFINITY
   #enteredAt = Number.NEGATIVE_INFINITY
   /** When the last client that was sent away comes back. */
   #awayUntil = 0
@@ -135,6 +138,8 @@ export class AdmissionQueue {
   /** Sends away those that would give up, and tells the others that the queue moves. A keeper that is stuck stays silent. */
   #attend(): void {
     const now = this.#clock.monotonic()
+    if (now - this.#attendedAt < ATTEND_EVERY_MS) return
+    this.#attendedAt = now
     const { queuedEveryMs } = this.#limits
     const moves = now - this.#enteredAt < queuedEveryMs
     const keep = (place: Place, ahead: number): void => {

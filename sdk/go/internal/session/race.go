@@ -82,7 +82,8 @@ func (r *racing) dialNext() {
 // tick dials beside the pending streams. A busy process waits longer, because an answer may lie unread in a socket.
 func (r *racing) tick(isBusy bool) {
 	now, newest := clock.Now(), r.pending[len(r.pending)-1]
-	if slices.ContainsFunc(r.pending, func(st *Stream) bool { return now-st.dialled >= limits.BacklogAfter && st.tcp.isConnected() }) {
+	// A host whose backlog is full answers no dial, so an unanswered dial counts too.
+	if now-r.pending[0].dialled >= limits.BacklogAfter {
 		r.notePlace(false)
 	}
 	limit := work.Doubled(r.limit, len(r.pending)-1, limits.WelcomeMax)

@@ -5,7 +5,6 @@ import (
 	"net"
 	"sync"
 	"syscall"
-	"time"
 
 	"example.com/keeper/internal/clock"
 	"example.com/keeper/internal/limits"
@@ -32,25 +31,14 @@ func (d *tcpDial) dial(ctx context.Context, endpoint string) (net.Conn, error) {
 	return conn, err
 }
 
-// isConnected says whether the keeper's host has the connection. The keeper may not have accepted it yet.
-func (d *tcpDial) isConnected() bool {
+// isUnanswered says whether the keeper's host has had its time to answer, and did not.
+func (d *tcpDial) isUnanswered() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if !d.connected && d.socket != nil {
 		_ = d.socket.Control(func(fd uintptr) { d.connected = hasPeer(syscall.Getpeername, fd) })
 	}
-	return d.connected
-}
-
-// isUnanswered says whether the keeper's host has had its time to answer, and did not.
-func (d *tcpDial) isUnanswered() bool {
-	var age time.Duration
-	d.change(func() {
-		if d.hasBegun {
-			age = clock.Now() - d.began
-		}
-	})
-	return age >= limits.DialStagger/2 && !d.isConnected()
+	return d.hasBegun && !d.connected && clock.Now()-d.began >= limits.DialStagger/2
 }
 
 func (d *tcpDial) change(apply func()) {
