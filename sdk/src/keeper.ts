@@ -34,6 +34,7 @@ import type { CallParts, RequestOf } from './core/calls.js'
 import type { Client, Connection } from './core/client.js'
 import { ClientUse } from './core/client-use.js'
 import type { Entry } from './core/entry.js'
+import { waitOutsideQueue } from './core/patience.js'
 import type { Validate } from './core/validators.js'
 import { leaveOnSignals } from './edge/signals.js'
 import { cutReason, KeeperClientError, messageOf } from './errors.js'
@@ -121,7 +122,7 @@ export class Keeper {
     const validate = (options.validate || undefined) as Validate | undefined
     const entry = configs.want(name, validate, this.#use)
     try {
-      if (!entry.held) await this.#firstValue(entry, wait)
+      if (!entry.held) await this.#firstValue(entry, wait, options.timeoutMs === undefined)
       this.#use.keep(entry)
       const config = new Config<T>(this.#use, entry)
       if (validate) entry.validators.endWith(config, validate, this.#use)
@@ -348,7 +349,7 @@ export class Keeper {
     await this.#parts.end()
   }
 
-  #firstValue(entry: Entry, { timeoutMs, signal }: Wait): Promise<void> {
+  #firstValue(entry: Entry, { timeoutMs, signal }: Wait, isDefault = false): Promise<void> {
     const { state, error } = this.status
     if (state === 'fenced') throw error
     const { runtime, client } = this.#parts
@@ -359,7 +360,11 @@ export class Keeper {
       onAbort = () => fail(signal?.reason)
       signal?.addEventListener('abort', onAbort, { once: true })
       if (timeoutMs > limits.timerMsMax) return
-      cancel = runtime.setDeadline(timeoutMs, () => fail(this.#missing(entry, timeoutMs)))
+      const expire = () => fail(this.#missing(entry, timeoutMs))
+      const mayQueue = isDefault && !entry.good
+      cancel = mayQueue
+        ? waitOutsideQueue(runtime, client.session, timeoutMs, expire)
+        : runtime.setDeadline(timeoutMs, expire)
     })
     return waited.finally(() => {
       hint()

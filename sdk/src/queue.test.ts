@@ -71,6 +71,26 @@ describe('a process whose hello is queued', () => {
     expect(dials.map(({ isOpen }) => isOpen)).toEqual([true])
   })
 
+  test('waits for its first config while it queues again, and 10 s from then on', async () => {
+    const { dials, runtime, joined } = await joining()
+    dials[0].events.onFrame(welcome)
+    let failure
+    new Keeper(await joined).config('push/room').catch((error) => {
+      failure = error
+    })
+    dials[0].events.onClosed(new KeeperClientError('E_CONNECTION', 'reset'))
+    await runtime.advance(1_000)
+    for (let seconds = 0; seconds < 20; seconds += 2) {
+      dials[1].events.onFrame(queued)
+      await runtime.advance(2_000)
+    }
+    dials[1].events.onFrame({ welcome: { ...welcome.welcome, ttlMs: 60_000, absent: ['push/room'] } })
+    await runtime.advance(9_000)
+    expect(failure).toBeUndefined()
+    await runtime.advance(1_100)
+    expect(failure).toMatchObject({ code: 'E_NOT_FOUND' })
+  })
+
   test('leaves a keeper that is stuck', async () => {
     const { dials, runtime } = await joining()
     dials[0].events.onReached()

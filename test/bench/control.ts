@@ -15,7 +15,8 @@ const help = `npm run bench -- control [--instances 2000] [--rounds 3] [--fleet]
 
 How fast roles, slots, discovery and commands are, with three keepers: instances that join at once, a command to half of them,
 an instance that is killed and no longer picked, a slot that passes on after its holder was killed (TTL 3 s), bytes that one
-change of one instance costs each process that follows its role, and the share of keys that move when one of 100 leaves.
+change of one instance costs each process that follows its role, frames that 600 processes get while they start and
+follow their own role, and the share of keys that move when one of 100 leaves.
 
 --fleet  only what depends on the number of instances, and what they cost the keepers at rest; they join 200 at a time
 
@@ -26,6 +27,7 @@ Examples:
 const TTL_MS = 3_000
 const FLEETS = 4
 const WAVE = 200
+const FOLLOWERS = 600
 const REST_MS = 10_000
 /** Field of a ServerFrame. */
 const PRESENCE = 9
@@ -73,6 +75,7 @@ async function measure(folder: string, instances: number, rounds: number, onlyFl
       await bench.noLongerPicked(rounds),
       await bench.handOver(rounds),
       await bench.bytesOfChange(),
+      await bench.framesOfCrowd(),
       ...(await bench.fleet(instances)),
       keysMoved(),
     ]
@@ -151,6 +154,25 @@ class Bench {
     if (watcher.status.endpoint !== proxy.endpoint) throw new Error('the watcher left the proxy that counts its bytes')
     const value = (proxy.pushBytes - before) / changes
     return { what: 'bytes of one change for each watcher', value, unit: 'B', wanted: 200 }
+  }
+
+  /** Each frame of a list calls `onChange` once. */
+  async framesOfCrowd(): Promise<Figure> {
+    progress(`${FOLLOWERS} instances follow their own role`)
+    let frames = 0
+    const follow = async (_: unknown, at: number) => {
+      const keeper = await this.#join('crowd', `crowd-${at}`)
+      const peers = await keeper.discover('push/crowd')
+      peers.onChange(() => void frames++)
+      keeper.run()
+      return { keeper, peers }
+    }
+    const crowd = await Promise.all(Array.from({ length: FOLLOWERS }, follow))
+    const isWhole = ({ all }: Peers) => all.filter(({ state }) => state === 'active').length === FOLLOWERS
+    await until('all know all', () => crowd.every(({ peers }) => isWhole(peers)), 60_000)
+    const value = frames
+    await Promise.all(crowd.map(({ keeper }) => keeper.leave()))
+    return { what: `frames for ${FOLLOWERS} that follow their own role`, value, unit: '' }
   }
 
   async fleet(instances: number, atOnce = instances): Promise<Figure[]> {

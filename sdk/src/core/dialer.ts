@@ -69,7 +69,7 @@ export class Dialer {
    * counts too. A keeper that hangs, or a host that is gone, gives a place for `backlogMsMax`.
    */
   get inQueueAtMs(): number {
-    const stage = this.#chosen?.stage
+    const stage = this.#isGreeting ? this.#chosen?.stage : undefined
     const isUnaccepted = stage === 'dialling' || stage === 'connected'
     const isInBacklog = isUnaccepted && this.#now() - this.#greetedAtMs >= limits.backlogAfterMs
     const atMs = isInBacklog || stage === 'queued' ? this.#now() : this.#leftQueueAtMs
@@ -98,6 +98,7 @@ export class Dialer {
 
   /** The attempt is over. The chosen stream stays. */
   stop(): void {
+    this.#leftQueueAtMs = this.inQueueAtMs
     this.#isGreeting = false
     this.#cancelWait()
     this.#dropOthers()

@@ -31,3 +31,19 @@ export function waitPatiently(runtime: Runtime, waitMs: number, fire: () => void
   arm()
   return () => cancel()
 }
+
+/** Calls `fire` after `waitMs`, or later if the process had a place in a keeper's queue within that time. */
+export function waitOutsideQueue(
+  runtime: Runtime,
+  session: { readonly inQueueAtMs: number },
+  waitMs: number,
+  fire: () => void,
+): CancelTimer {
+  const look = (): void => {
+    const leftMs = session.inQueueAtMs + waitMs - runtime.monotonicMs()
+    if (leftMs > 0) cancel = runtime.setDeadline(leftMs, look)
+    else fire()
+  }
+  let cancel = runtime.setDeadline(waitMs, look)
+  return () => cancel()
+}

@@ -1,0 +1,41 @@
+package work
+
+import (
+	"context"
+	"runtime"
+	"time"
+
+	"example.com/keeper/internal/limits"
+)
+
+const slices = 4
+
+// Lateness returns how long after due the caller gets a processor.
+// Go runs timers before goroutines that read sockets, so the caller first lets those have their turn.
+func Lateness(due time.Time) time.Duration {
+	runtime.Gosched()
+	return time.Since(due)
+}
+
+// AfterPatiently calls fire when wait has passed in which this process could have heard something.
+// A part of the wait that ends late does not count, so that a busy process does not take its keeper for dead.
+func AfterPatiently(wait time.Duration, fire func()) (stop func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	began, slice := time.Now(), wait/slices
+	timer := time.AfterFunc(slice, func() {
+		for left, due := slices, began.Add(slice); ctx.Err() == nil; Sleep(ctx, slice) {
+			if Lateness(due) < max(slice/slices, limits.OwnPause) {
+				left--
+			}
+			if (left == 0 || time.Since(began) >= wait*limits.BusyStretch) && ctx.Err() == nil {
+				fire()
+				return
+			}
+			due = time.Now().Add(slice)
+		}
+	})
+	return func() {
+		timer.Stop()
+		cancel()
+	}
+}
