@@ -52,6 +52,19 @@ func TestAQueuedHelloOutlastsTheDefaultTimeout(t *testing.T) {
 	}
 }
 
+func TestAProcessWhoseQueueIsStuckTriesAgain(t *testing.T) {
+	t.Parallel()
+	var streams atomic.Int32
+	script(t, &pb.Welcome{}, grpc.StreamInterceptor(func(_ any, stream grpc.ServerStream, _ *grpc.StreamServerInfo, next grpc.StreamHandler) error {
+		if streams.Add(1) > 1 {
+			return next(nil, stream)
+		}
+		_ = stream.SendMsg(&pb.ServerFrame{Kind: &pb.ServerFrame_Queued{Queued: &pb.Queued{NextWithinMs: 5500}}})
+		<-stream.Context().Done()
+		return nil
+	})).join()
+}
+
 func TestABusyKeeperIsNotLeftAfterAShortSilence(t *testing.T) {
 	t.Parallel()
 	var streams atomic.Int32

@@ -50,7 +50,7 @@ export function unpack({ commit }: Pick<Release, 'commit'>, folder: string): voi
 }
 
 /** Builds a release in the empty `folder`. It uses the third-party packages that are installed here. */
-export async function buildRelease(release: Release, folder: string): Promise<BuiltRelease> {
+export async function compileRelease(release: Pick<Release, 'commit'>, folder: string): Promise<void> {
   unpack(release, folder)
   const modules = join(folder, 'node_modules')
   mkdirSync(join(modules, '@keeper'), { recursive: true })
@@ -62,6 +62,11 @@ export async function buildRelease(release: Release, folder: string): Promise<Bu
     symlinkSync(home, join(modules, JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')).name))
     await transpile(home)
   }
+}
+
+/** Builds a release in the empty `folder`, and loads it. */
+export async function buildRelease(release: Release, folder: string): Promise<BuiltRelease> {
+  await compileRelease(release, folder)
   // Node must load these modules, because vitest would resolve their `@keeper/…` imports to this tree.
   const load = createRequire(join(folder, 'package.json'))
   return {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { KeeperClient } from '../../../keeper/src/cli/client/client.js'
 import { go } from '../../harness/go.js'
 import { until } from '../../harness/keeper-process.js'
-import { buildRelease, isInClone } from '../../harness/older-keeper.js'
+import { compileRelease, isInClone } from '../../harness/older-keeper.js'
 import { type Launch, nodeProgram } from '../load/processes.js'
 import { applyRoom } from '../push/subjects.js'
 import { progress, UsageError } from '../report.js'
@@ -85,7 +85,7 @@ async function built(commit: string, folder: string): Promise<string> {
   if (existsSync(tree)) return tree
   progress(`building ${commit}`)
   await mkdir(tree)
-  await buildRelease({ version: commit, commit }, tree)
+  await compileRelease({ commit }, tree)
   return tree
 }
 

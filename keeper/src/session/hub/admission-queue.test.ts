@@ -113,7 +113,7 @@ test('a waiting client hears that the queue moves, and hears nothing of a keeper
   expect(last.aheads).toHaveLength(3)
   expect(last.aheads).toEqual(last.aheads.toSorted((a, b) => b - a))
   state.isStuck = true
-  await ticks(11, 175)
+  await ticks(26, 175)
   const heard = last.aheads.length
   await ticks(25, 175)
   expect(last.aheads).toHaveLength(heard)

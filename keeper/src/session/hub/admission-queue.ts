@@ -140,8 +140,8 @@ export class AdmissionQueue {
     const now = this.#clock.monotonic()
     if (now - this.#attendedAt < ATTEND_EVERY_MS) return
     this.#attendedAt = now
-    const { queuedEveryMs } = this.#limits
-    const moves = now - this.#enteredAt < queuedEveryMs
+    const { queuedEveryMs, queuedWithinMs } = this.#limits
+    const moves = now - this.#enteredAt < queuedWithinMs
     const keep = (place: Place, ahead: number): void => {
       if (!moves || now < place.noticeAt) return
       place.noticeAt = now + queuedEveryMs

@@ -34,10 +34,14 @@ func (s *Session) greet(st *Stream, limit time.Duration) error {
 	// The receive says why a send failed.
 	_ = st.call.SendMsg(&pb.ClientFrame{Kind: &pb.ClientFrame_Hello{Hello: hello}})
 	frame, err := st.receive()
+	isQueued := frame.GetQueued() != nil
 	for ; frame.GetQueued() != nil; frame, err = st.receive() {
 		stop()
 		stop = st.dropAfter(min(max(limit, clock.Millis(frame.GetQueued().NextWithinMs)), limits.BacklogMax))
-		s.notePlace(true)
+		s.noteProgress()
+	}
+	if isQueued {
+		s.notePlace()
 	}
 	welcome := frame.GetWelcome()
 	switch {

@@ -41,27 +41,29 @@ func (s *Session) race(endpoints []string, limit time.Duration) (winner *Stream,
 	for r.dialNext(); len(r.pending) > 0; {
 		select {
 		case due := <-ticker.C:
-			if winner == nil {
-				r.tick(work.Lateness(due) > limits.OwnPause)
-			}
+			r.tick(work.Lateness(due) > limits.OwnPause)
 		case one := <-r.outcomes:
 			r.pending = slices.DeleteFunc(r.pending, func(st *Stream) bool { return st == one.stream })
-			switch {
-			case winner != nil:
-				one.stream.close()
-			case one.err != nil:
-				one.stream.close()
-				s.failed(one.stream.endpoint, one.err)
-				r.dialNext()
-			default:
-				winner = one.stream
-				for _, other := range r.pending {
-					other.drop(errOvertaken)
-				}
+			if one.err == nil {
+				// The keeper waits for the hello, so the other streams end meanwhile.
+				s.closing.Go(r.closeOthers)
+				return one.stream, r.untried
 			}
+			one.stream.close()
+			s.failed(one.stream.endpoint, one.err)
+			r.dialNext()
 		}
 	}
-	return winner, r.untried
+	return nil, r.untried
+}
+
+func (r *racing) closeOthers() {
+	for _, other := range r.pending {
+		other.drop(errOvertaken)
+	}
+	for range r.pending {
+		(<-r.outcomes).stream.close()
+	}
 }
 
 func (r *racing) dialNext() {
@@ -84,7 +86,7 @@ func (r *racing) tick(isBusy bool) {
 	now, newest := clock.Now(), r.pending[len(r.pending)-1]
 	// A host whose backlog is full answers no dial, so an unanswered dial counts too.
 	if now-r.pending[0].dialled >= limits.BacklogAfter {
-		r.notePlace(false)
+		r.notePlace()
 	}
 	limit := work.Doubled(r.limit, len(r.pending)-1, limits.WelcomeMax)
 	if isBusy {
@@ -126,7 +128,7 @@ func (s *Session) AfterQueue(limit time.Duration, onQueued, fire func()) (stop f
 				fire()
 			} else {
 				onQueued()
-				wait(max(left, limits.BacklogAfter))
+				wait(min(max(left, limits.BacklogAfter), limit))
 			}
 		}))
 	}
@@ -134,15 +136,19 @@ func (s *Session) AfterQueue(limit time.Duration, onQueued, fire func()) (stop f
 	return cancel
 }
 
-// notePlace notes that the process has a place in a queue. Without news that it moves, a place counts for BacklogMax.
-func (s *Session) notePlace(moves bool) {
+// notePlace notes that the process has had a place in a queue until now. Without news that it moves, a place counts for BacklogMax.
+func (s *Session) notePlace() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	now := clock.Now()
-	if moves {
-		s.progress = now
-	}
-	s.status.InQueue = min(now, s.progress+limits.BacklogMax)
+	s.status.InQueue = min(clock.Now(), s.progress+limits.BacklogMax)
+}
+
+// noteProgress notes that the keeper's queue moves. The place counts until the next notePlace.
+func (s *Session) noteProgress() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.progress = clock.Now()
+	s.status.InQueue = s.progress + limits.BacklogMax
 }
 
 func noAnswer(endpoint string, limit time.Duration) error {

@@ -84,6 +84,7 @@ type Session struct {
 	ctx          context.Context
 	end          context.CancelCauseFunc
 	done         chan struct{}
+	closing      work.Group // streams that lost a race
 	inFlight     *semaphore.Weighted
 	tokenWarning sync.Once
 
@@ -150,6 +151,7 @@ func leaveFrame(reason string) *pb.ClientFrame {
 
 func (s *Session) run() {
 	defer close(s.done)
+	defer s.closing.Wait(context.Background())
 	rounds, silentRounds := 0, 0
 	for s.ctx.Err() == nil {
 		lasted, welcomed := s.round(silentRounds)
