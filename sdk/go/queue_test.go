@@ -65,6 +65,15 @@ func TestAProcessWhoseQueueIsStuckTriesAgain(t *testing.T) {
 	})).join()
 }
 
+func TestAJoinOutlastsHellosWithoutAnAnswer(t *testing.T) {
+	t.Parallel()
+	answers := time.Now().Add(limits.JoinTimeout)
+	script(t, &pb.Welcome{}, grpc.StreamInterceptor(func(_ any, stream grpc.ServerStream, _ *grpc.StreamServerInfo, next grpc.StreamHandler) error {
+		time.Sleep(time.Until(answers) + 500*time.Millisecond)
+		return next(nil, stream)
+	})).join()
+}
+
 func TestABusyKeeperIsNotLeftAfterAShortSilence(t *testing.T) {
 	t.Parallel()
 	var streams atomic.Int32

@@ -154,6 +154,16 @@ describe('a process whose connection is not accepted', () => {
   })
 })
 
+test('a process whose hellos get no answer at first does not fail', async () => {
+  const process = await joining()
+  let reached = 0
+  for (let ms = 0; ms < 12_000; ms += 100) {
+    for (; reached < process.dials.length; reached++) process.dials[reached].events.onReached()
+    await process.runtime.advance(100)
+  }
+  expect([process.outcome, process.dials.length > 2]).toEqual([undefined, true])
+})
+
 test('a process that every keeper turns away fails after the default time', async () => {
   const process = await joining()
   for (let ms = 0; ms < limits.joinTimeoutMs; ms += 100) {

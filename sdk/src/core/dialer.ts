@@ -65,14 +65,13 @@ export class Dialer {
   }
 
   /**
-   * The last time at which the process had a place in a queue. A host whose backlog is full answers no dial, so an unanswered dial
-   * counts too. A keeper that hangs, or a host that is gone, gives a place for `backlogMsMax`.
+   * The last time at which the process had a place in a queue. Any attempt without an answer counts: a host whose backlog is full
+   * answers no dial. A keeper that hangs, or a host that is gone, gives a place for `backlogMsMax`.
    */
   get inQueueAtMs(): number {
     const stage = this.#isGreeting ? this.#chosen?.stage : undefined
-    const isUnaccepted = stage === 'dialling' || stage === 'connected'
-    const isInBacklog = isUnaccepted && this.#now() - this.#greetedAtMs >= limits.backlogAfterMs
-    const atMs = isInBacklog || stage === 'queued' ? this.#now() : this.#leftQueueAtMs
+    const isUnanswered = stage !== undefined && this.#now() - this.#greetedAtMs >= limits.backlogAfterMs
+    const atMs = isUnanswered || stage === 'queued' ? this.#now() : this.#leftQueueAtMs
     return Math.min(atMs, this.#progressAtMs + limits.backlogMsMax)
   }
 

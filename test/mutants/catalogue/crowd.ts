@@ -55,7 +55,7 @@ export const crowd: readonly Mutant[] = [
     patches: [
       {
         file: 'keeper/src/session/liveness/returning-crowd.ts',
-        find: 'member.postponeSessionExpiry(returningCrowdMs)',
+        find: 'member.postponeSessionExpiry(pauseMs)',
         replace: 'void member',
       },
     ],

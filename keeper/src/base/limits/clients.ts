@@ -45,6 +45,8 @@ export const clientLimits = {
   /** While so many sessions return within this time, none expires. */
   returningCrowdMin: 50,
   returningCrowdMs: 3_000,
+  /** That time grows with the age of the crowd, up to this. */
+  returningCrowdMsMax: 15_000,
   expiryPostponedMsMax: 120_000, // time beyond its TTL for which a session stays while a crowd of sessions returns
   renewBatchMs: 100,
   ledgerCoalesceMs: 20,

@@ -286,7 +286,7 @@ export function asTyped(error: grpc.ServiceError, endpoint: string): KeeperError
   if (error.code === GrpcStatus.deadlineExceeded) {
     return new KeeperError(
       'E_TIMEOUT',
-      `the keeper at ${endpoint} did not answer in time`,
+      `the keeper at ${endpoint} did not answer in time: it hangs or is overloaded, as when many processes start at once`,
       { endpoint },
       { cause: error },
     )

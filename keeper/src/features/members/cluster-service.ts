@@ -4,7 +4,7 @@ import { readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { wireStatus } from '../../session/grpc/wire-status.js'
-import type { SessionHub } from '../../session/hub/hub.js'
+import type { HubStats, SessionHub } from '../../session/hub/hub.js'
 import type { ConfigStatus } from '../config/types.js'
 import type { Platform } from '../feature.js'
 import type { Agreement } from './agreement.js'
@@ -49,7 +49,7 @@ function status(context: ClusterContext, namespace: string, failing: readonly st
     stateHash: store.hash(),
     condition: raft.condition,
     sessions: context.hub.stats().sessionsEverywhere,
-    sessionsHere: context.hub.stats().streams,
+    sessionsHere: connectedHere(context.hub.stats()),
     ...context.configStatus(namespace),
     warnings: [...context.warnings(), ...failing],
     noLeaderSinceMs: context.quorum.lostSince,
@@ -72,3 +72,7 @@ function status(context: ClusterContext, namespace: string, failing: readonly st
     freeBytes: Number.isFinite(raft.freeBytes) ? raft.freeBytes : 0,
   }
 }
+
+/** A stream whose hello waits is no process yet. */
+const connectedHere = ({ streams, hellosWaiting, sessions }: HubStats): number =>
+  Math.min(streams - hellosWaiting, sessions)

@@ -5,12 +5,21 @@ import type { Member } from '../../node/types.js'
 import type { SessionLimits } from '../wire/options.js'
 
 /** Gives the function to call for each session that got a new stream, at any member. */
-export function watchReturns(member: Member, clock: Clock, limits: SessionLimits): () => void {
-  const { returningCrowdMin, returningCrowdMs } = limits
+export function watchReturns(
+  member: Pick<Member, 'postponeSessionExpiry'>,
+  clock: Pick<Clock, 'monotonic'>,
+  { returningCrowdMin, returningCrowdMs, returningCrowdMsMax }: SessionLimits,
+): () => void {
   const times: number[] = []
+  let [beganAt, endsAt] = [0, Number.NEGATIVE_INFINITY]
   return () => {
     const now = clock.monotonic()
     const oldest = times.push(now) >= returningCrowdMin ? times.shift() : undefined
-    if (oldest !== undefined && now - oldest <= returningCrowdMs) member.postponeSessionExpiry(returningCrowdMs)
+    if (now >= endsAt) beganAt = now
+    // A slow crowd comes in waves. So the longer it has lasted, the longer it may pause.
+    const pauseMs = Math.min(Math.max(now - beganAt, returningCrowdMs), returningCrowdMsMax)
+    if (oldest === undefined || now - oldest > pauseMs) return
+    endsAt = now + pauseMs
+    member.postponeSessionExpiry(pauseMs)
   }
 }

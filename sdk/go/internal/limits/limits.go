@@ -26,7 +26,7 @@ const (
 	WelcomeWait   = 2 * time.Second
 	WelcomeSingle = 5 * time.Second // with one endpoint
 	WelcomeMax    = 20 * time.Second
-	BacklogAfter  = time.Second      // a dial that no keeper has accepted counts as a place in a queue from this age
+	BacklogAfter  = time.Second      // an attempt without an answer counts as a place in a queue from this age
 	BacklogMax    = 30 * time.Second // and up to this one
 	BusyStretch   = 4                // a busy process waits at most so many times as long for an answer
 	StayAwayMax   = time.Minute

@@ -28,21 +28,18 @@ func (s *Session) greet(st *Stream, limit time.Duration) error {
 		HadSession:     s.hadSession,
 	}
 	s.handler.Hello(hello)
-	sent := clock.Now()
+	sent, answered := clock.Now(), s.awaitAnswer()
 	stop := st.dropAfter(limit)
 	defer func() { stop() }()
 	// The receive says why a send failed.
 	_ = st.call.SendMsg(&pb.ClientFrame{Kind: &pb.ClientFrame_Hello{Hello: hello}})
 	frame, err := st.receive()
-	isQueued := frame.GetQueued() != nil
 	for ; frame.GetQueued() != nil; frame, err = st.receive() {
 		stop()
 		stop = st.dropAfter(min(max(limit, clock.Millis(frame.GetQueued().NextWithinMs)), limits.BacklogMax))
-		s.noteProgress()
+		s.queued()
 	}
-	if isQueued {
-		s.notePlace()
-	}
+	answered()
 	welcome := frame.GetWelcome()
 	switch {
 	case err != nil:

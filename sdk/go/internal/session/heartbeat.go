@@ -231,7 +231,8 @@ func (s *Session) allowedSilence() time.Duration {
 
 // wasQueuedLately reports whether the keepers are busy with a crowd. A process that left its keeper would queue again.
 func (s *Session) wasQueuedLately() bool {
-	return s.status.InQueue != 0 && clock.Now()-s.status.InQueue < limits.BusyAfterQueue
+	last := s.place.last()
+	return last != 0 && clock.Now()-last < limits.BusyAfterQueue
 }
 
 // heard notes a frame. Any frame is an answer, but only a heartbeat's reply confirms the lease.

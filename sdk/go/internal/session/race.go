@@ -38,6 +38,7 @@ func (s *Session) race(endpoints []string, limit time.Duration) (winner *Stream,
 	r := &racing{Session: s, limit: limit, untried: endpoints, outcomes: make(chan outcome)}
 	ticker := time.NewTicker(limits.DialStagger)
 	defer ticker.Stop()
+	defer s.awaitAnswer()()
 	for r.dialNext(); len(r.pending) > 0; {
 		select {
 		case due := <-ticker.C:
@@ -84,10 +85,6 @@ func (r *racing) dialNext() {
 // tick dials beside the pending streams. A busy process waits longer, because an answer may lie unread in a socket.
 func (r *racing) tick(isBusy bool) {
 	now, newest := clock.Now(), r.pending[len(r.pending)-1]
-	// A host whose backlog is full answers no dial, so an unanswered dial counts too.
-	if now-r.pending[0].dialled >= limits.BacklogAfter {
-		r.notePlace()
-	}
 	limit := work.Doubled(r.limit, len(r.pending)-1, limits.WelcomeMax)
 	if isBusy {
 		limit *= limits.BusyStretch
@@ -115,40 +112,6 @@ func (r *racing) freeEndpoints() []string {
 		return r.ordered()[:1]
 	}
 	return free
-}
-
-// AfterQueue calls fire when the process has had no place in a keeper's queue for limit. It calls onQueued when it waits on.
-func (s *Session) AfterQueue(limit time.Duration, onQueued, fire func()) (stop func()) {
-	ctx, cancel := context.WithCancel(s.ctx)
-	var wait func(time.Duration)
-	wait = func(left time.Duration) {
-		context.AfterFunc(ctx, work.AfterPatiently(left, func() {
-			status, _ := s.Status()
-			if left := status.InQueue + limit - clock.Now(); status.InQueue == 0 || left <= 0 {
-				fire()
-			} else {
-				onQueued()
-				wait(min(max(left, limits.BacklogAfter), limit))
-			}
-		}))
-	}
-	wait(limit)
-	return cancel
-}
-
-// notePlace notes that the process has had a place in a queue until now. Without news that it moves, a place counts for BacklogMax.
-func (s *Session) notePlace() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.status.InQueue = min(clock.Now(), s.progress+limits.BacklogMax)
-}
-
-// noteProgress notes that the keeper's queue moves. The place counts until the next notePlace.
-func (s *Session) noteProgress() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.progress = clock.Now()
-	s.status.InQueue = s.progress + limits.BacklogMax
 }
 
 func noAnswer(endpoint string, limit time.Duration) error {

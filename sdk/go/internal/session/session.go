@@ -72,8 +72,6 @@ type Status struct {
 	Refusal error
 	// Unreachable says that every endpoint has failed since the last welcome.
 	Unreachable bool
-	// InQueue is the last time at which the process had a place in a keeper's queue.
-	InQueue clock.Time
 }
 
 // Session is the process's attachment to the keepers.
@@ -103,7 +101,7 @@ type Session struct {
 	live     *Stream
 	leaving  bool
 	learned  []string
-	progress clock.Time // when a keeper said last that its queue moves, or else when the session was made
+	place    place
 	lease    Lease
 	pulse    pulse
 	exchange exchange
@@ -115,7 +113,7 @@ func New(options Options, handler Handler) *Session {
 	s.ctx, s.end = context.WithCancelCause(context.Background())
 	s.inFlight = semaphore.NewWeighted(limits.RequestBytes)
 	s.status.ClusterID, s.status.Endpoint = options.ClusterID, options.LastEndpoint
-	s.pulse.reconnect, s.progress = limits.ReconnectFirst, clock.Now()
+	s.pulse.reconnect, s.place.progress = limits.ReconnectFirst, clock.Now()
 	s.exchange.requests, s.exchange.calls = map[uint64]chan *pb.Reply{}, map[uint64]*openCall{}
 	return s
 }
