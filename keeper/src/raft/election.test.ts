@@ -228,6 +228,30 @@ describe('the leader’s lease (Raft thesis §4.2.3, §6.2)', () => {
     expect(cluster.elect(3).raw.status()).toMatchObject({ role: 'leader', term: 2 })
   })
 
+  /** The leader is dead, and both others have noticed. */
+  function orphans() {
+    const cluster = new Cluster(3, leased)
+    cluster.elect(1)
+    cluster.isolate(1)
+    for (const id of [2, 3]) cluster.member(id).raw.transportLost(1)
+    return cluster
+  }
+
+  test('two voters that lost the leader and ask at the same moment do not split the votes', () => {
+    const cluster = orphans()
+    for (const id of [2, 3]) cluster.member(id).raw.campaign()
+    cluster.settle()
+    expect(cluster.member(2).raw.status()).toMatchObject({ role: 'leader', term: 2 })
+  })
+
+  test('a voter whose own request was lost grants the second request of its rival', () => {
+    const cluster = orphans()
+    cluster.member(2).raw.campaign()
+    cluster.member(2).settle()
+    expect(cluster.elect(3).raw.status().role).toBe('preCandidate')
+    expect(cluster.elect(3).raw.status()).toMatchObject({ role: 'leader', term: 2 })
+  })
+
   test('a connection to another than the leader says nothing about the leader', () => {
     const cluster = new Cluster(3, leased)
     cluster.elect(1)

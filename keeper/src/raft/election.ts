@@ -51,9 +51,23 @@ export const withinLease = (raft: Raft, request: Message): boolean => raft.inLea
 
 /** Answers a vote or pre-vote request of the own or a later term. */
 export function handleVoteRequest(raft: Raft, request: Message): void {
+  if (outranks(raft, request)) {
+    // only once: this member may be unable to win, and the other may need its vote
+    raft.leaseLost = false
+    return
+  }
   const granted = mayVoteFor(raft, request) && raft.log.isUpToDate(request.logTerm, request.index)
   if (granted) grantVote(raft, request)
   else refuseVote(raft, request)
+}
+
+/**
+ * Two members that lost the leader together may ask for pre-votes together. If each granted the other's, both would
+ * stand and split the votes. With equal logs, the one with the lower id therefore does not answer.
+ */
+function outranks(raft: Raft, { type, from, term, logTerm, index }: Message): boolean {
+  const rivals = raft.leaseLost && raft.role === 'preCandidate' && type === 'MsgPreVote' && term === campaignTerm(raft)
+  return rivals && raft.id < from && logTerm === raft.log.lastTerm() && index === raft.log.lastIndex()
 }
 
 function grantVote(raft: Raft, request: Message): void {

@@ -119,15 +119,15 @@ describe('a voter that hears its leader', () => {
 })
 
 describe('a voter whose connection to the leader broke', () => {
-  test('asks at once, and a few times more while there is no leader', () => {
-    const { election, clock, knows, asked } = voter()
+  test('asks at once, and leaves an election alone whose votes are in flight', () => {
+    const { election, clock, knows, pass, asked } = voter()
     election.connectionLost(leader)
-    Object.assign(knows, { leaderLost: true })
+    knows.leaderLost = true
     clock.advance(anyPauseMs)
     expect(asked()).toBe(1)
-    knows.leader = undefined
-    for (let more = 0; more < 10; more++) clock.advance(anyPauseMs)
-    expect(asked()).toBe(4)
+    Object.assign(knows, { leader: undefined, leaderLost: false })
+    pass(10 * anyPauseMs)
+    expect(asked()).toBe(1)
   })
 
   test('does not ask when it hears of the leader first', () => {

@@ -20,7 +20,6 @@ export interface EarlyElectionHost {
 /** The wait before the first attempt and between further ones, and how much of it is left to chance. */
 const pauseMs = 15
 const jitterMs = 120
-const attemptsMax = 4
 /** How often what is left to chance doubles: to about another election timeout. */
 const splitsMax = 4
 
@@ -31,7 +30,8 @@ const splitsMax = 4
  *
  * Nor does a member that asked in vain wait for the next timeout. A leader that is cut off leaves the others a lease each,
  * which end at different moments, so the first candidate may ask too early. A connection to another member may also
- * still be in the making.
+ * still be in the making. A member that waits for votes, or has given its own, does not ask: that would cancel an election
+ * that only a busy member delays.
  *
  * Those whose votes were split wait for longer each time: two that ask again within a round trip split them again, and how
  * long that is nobody knows.
@@ -47,7 +47,7 @@ export class EarlyElection {
   }
 
   connectionLost(to: MemberId): void {
-    if (this.#host.leader() === to) this.#arm(1, () => this.#host.leaderLost())
+    if (this.#host.leader() === to) this.#arm(() => this.#host.leaderLost())
   }
 
   tick(): void {
@@ -55,23 +55,20 @@ export class EarlyElection {
     if (this.#armed || !this.#host.asksInVain()) return
     const split = this.#host.votesSplit()
     if (split) this.#splits = Math.min(this.#splits + 1, splitsMax)
-    this.#arm(attemptsMax, () => this.#host.asksInVain(), split ? jitterMs * 2 ** this.#splits : jitterMs)
+    this.#arm(() => this.#host.asksInVain(), split ? jitterMs * 2 ** this.#splits : jitterMs)
   }
 
   stop(): void {
     this.#cancel()
   }
 
-  #arm(attempt: number, wanted: () => boolean, chanceMs: number = jitterMs): void {
+  #arm(wanted: () => boolean, chanceMs: number = jitterMs): void {
     const { clock, random } = this.#host
     this.#cancel()
     this.#armed = true
     this.#cancel = clock.setTimer(pauseMs + random.below(chanceMs), () => {
       this.#armed = false
-      if (!wanted()) return
-      this.#host.campaign()
-      // the others may have voted for themselves, or not know yet that the leader is gone
-      if (attempt < attemptsMax) this.#arm(attempt + 1, () => this.#host.leader() === undefined)
+      if (wanted()) this.#host.campaign()
     })
   }
 }
