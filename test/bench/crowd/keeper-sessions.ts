@@ -22,7 +22,7 @@ const usageEveryMs = 1_000
 
 /**
  * Sessions of the Node SDK of `spec.tree`, put together as `Keeper.join` does it, with two differences. The transport is watched.
- * All sessions share one meter of the process, because each meter has a timer of 50 ms.
+ * All sessions share one meter of the process, because a sample for each would read the process' usage thousands of times.
  */
 export async function keeperSessions({ tree, endpoints, ca }: CrowdSpec, counts: Counts): Promise<Sessions> {
   const parts = await Promise.all(modules.map((name) => import(join(tree, 'sdk/dist', `${name}.js`))))

@@ -52,7 +52,7 @@ function maskedJson(json: string, masking: Masking): string {
 export function maskFreeText(message: unknown, maskingOf: () => Masking, depth = 0): void {
   if (typeof message !== 'object' || message === null || depth > limits.maskedDepthMax) return
   const fields = message as Record<string, unknown>
-  for (const key of Object.keys(fields)) {
+  for (const key in fields) {
     const value = fields[key]
     if (typeof value === 'string') {
       if (value !== '' && textFields.has(key)) fields[key] = maskedText(value, maskingOf())
@@ -60,6 +60,6 @@ export function maskFreeText(message: unknown, maskingOf: () => Masking, depth =
       // A larger result is dropped.
       if (key === 'result' && value.length > 0 && value.length <= limits.commandBytesMax)
         fields[key] = Buffer.from(maskedJson(Buffer.from(value).toString(), maskingOf()))
-    } else if (!dataFields.has(key)) maskFreeText(value, maskingOf, depth + 1)
+    } else if (typeof value === 'object' && !dataFields.has(key)) maskFreeText(value, maskingOf, depth + 1)
   }
 }

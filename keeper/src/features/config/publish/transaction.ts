@@ -225,7 +225,7 @@ export class ChangeSetWriter {
   }
 
   #labelsOf(namespace: string): ProcessLabels {
-    const labels = this.#labels.get(namespace) ?? new ProcessLabels()
+    const labels = this.#labels.get(namespace) ?? new ProcessLabels().watch(this.#options.member, namespace)
     this.#labels.set(namespace, labels)
     return labels
   }

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { MonotonicMs } from '../../../base/clock.js'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
@@ -35,7 +35,7 @@ describe('differences of values that changed all over', () => {
     small: bytes([]),
   }
   const pieces = (hash: string) => (blobs[hash] ? [{ hash, bytes: blobs[hash].length }] : [])
-  const makeDesk = (clock: ManualClock, onReady = () => {}) =>
+  const makeDesk = (clock: ManualClock, onReady = () => {}, blobBytes = (hash: string) => blobs[hash]?.length ?? 0) =>
     new DeltaJobs({
       clock,
       sliceMs: 8,
@@ -44,8 +44,16 @@ describe('differences of values that changed all over', () => {
       onReady,
       pieces,
       blob: (hash) => blobs[hash],
-      blobBytes: (hash) => blobs[hash]?.length ?? 0,
+      blobBytes,
     })
+
+  test('the size of a small value is read once for all processes', () => {
+    const blobBytes = vi.fn(() => 2)
+    const jobs = makeDesk(new ManualClock(), () => {}, blobBytes)
+    const small = { ...target, hash: 'small' }
+    expect([jobs.from('base', small), jobs.from('next', small)]).toEqual([small, small])
+    expect(blobBytes).toHaveBeenCalledTimes(1)
+  })
 
   test('are made in slices: none takes longer than a slice may, and all of it is there in the end', () => {
     const clock = new SlowWorld()

@@ -36,6 +36,8 @@ export class DeltaJobs {
   readonly #options: DeltaJobsOptions
   /** By target and hash of the base: the target as a difference, or as it is where a difference would save little. */
   #made = new Map<Target, Map<string, Target>>()
+  /** Targets that are always sent whole. Their size is read from the store once, not for each process. */
+  readonly #small = new WeakSet<Target>()
   /** The first job is being worked on. */
   #jobs: Job[] = []
   #isArmed = false
@@ -47,14 +49,18 @@ export class DeltaJobs {
 
   /** The target as it is sent to a process that runs with the value of `baseHash`; undefined while that is being made. */
   from(baseHash: string, target: Target): Target | undefined {
+    if (this.#small.has(target)) return target
     const bases = this.#made.get(target) ?? new Map<string, Target>()
     const made = bases.get(baseHash)
     if (made) return made
     const jobs = this.#jobs.filter((job) => job.target === target)
     if (jobs.some((job) => job.baseHash === baseHash)) return undefined
     const { basesMax, valueBytesMin, blobBytes } = this.#options
-    if (bases.size + jobs.length >= basesMax || blobBytes(target.hash) < valueBytesMin) return target
-    return this.#begin({ target, baseHash, steps: this.#steps(baseHash, target) })
+    if (bases.size + jobs.length >= basesMax) return target
+    if (blobBytes(target.hash) >= valueBytesMin)
+      return this.#begin({ target, baseHash, steps: this.#steps(baseHash, target) })
+    this.#small.add(target)
+    return target
   }
 
   /** Forgets all differences, and gives up the jobs of these configs; of all configs without `names`. */

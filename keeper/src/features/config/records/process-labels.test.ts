@@ -28,3 +28,15 @@ test('processes that come, move and go are seen, and one that stays is not read 
   leave(shop, 'room-1')
   expect(zones()).toEqual(['room-2:gz'])
 })
+
+test('with a watch, the store is read again only after a process came or went', () => {
+  const shop = makeShop()
+  const labels = new ProcessLabels().watch(shop.member, 'default')
+  const read = () => labels.read(shop.member.store, 'default')
+  shop.enter('push', 'room', 'room-1', {})
+  expect(read()).toBe(read())
+  shop.enter('push', 'room', 'room-2', {})
+  expect(read()).toHaveLength(2)
+  leave(shop, 'room-1')
+  expect(read()).toMatchObject([{ instance: 'room-2' }])
+})

@@ -2,11 +2,15 @@ import { decodeText } from '../../../base/codec.js'
 import { everything } from '../../../model/read.js'
 import { labelsOf } from '../../../model/records/process.js'
 import { decodeRecord, recordRange } from '../../../model/records.js'
+import type { Member } from '../../../node/types.js'
+import { watchRecords } from '../../../runtime/record-watch.js'
 import type { StoreReader } from '../../../store/types.js'
+
+type Labels = Readonly<Record<string, string>>
 
 interface Read {
   readonly modRevision: number
-  readonly labels: Readonly<Record<string, string>>
+  readonly labels: Labels
 }
 
 /**
@@ -15,8 +19,21 @@ interface Read {
  */
 export class ProcessLabels {
   #known = new Map<string, Read>()
+  #isWatched = false
+  /** The last result, while a watch has seen no change. */
+  #all: readonly Labels[] | undefined
 
-  read(store: StoreReader, namespace: string): readonly Readonly<Record<string, string>>[] {
+  /** For the member's lifetime, `read` looks at the store only after a process of this namespace changed. */
+  watch(member: Pick<Member, 'onApplied' | 'onReplaced'>, namespace: string): this {
+    this.#isWatched = true
+    watchRecords(member, namespace, ['instance'], () => {
+      this.#all = undefined
+    })
+    return this
+  }
+
+  read(store: StoreReader, namespace: string): readonly Labels[] {
+    if (this.#all) return this.#all
     const range = { ...everything, ...recordRange(namespace, 'instance'), keysOnly: true }
     const before = this.#known
     const now = new Map<string, Read>()
@@ -27,7 +44,9 @@ export class ProcessLabels {
       if (read) now.set(name, read)
     }
     this.#known = now
-    return [...now.values()].map(({ labels }) => labels)
+    const all = Array.from(now.values(), ({ labels }) => labels)
+    if (this.#isWatched) this.#all = all
+    return all
   }
 }
 
