@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -113,5 +114,22 @@ func TestAKeeperThatHangsIsLeftForAnother(t *testing.T) {
 	k := s.join(keeper.WithEndpoints(unaccepted(t).Addr().String(), unaccepted(t).Addr().String(), s.endpoint))
 	if status := k.Status(); status.Endpoint != s.endpoint {
 		t.Fatalf("%+v", status)
+	}
+}
+
+func TestAKeeperThatDiesInTheHandshakeIsNoFaultOfTLS(t *testing.T) {
+	t.Parallel()
+	listener := unaccepted(t)
+	go func() {
+		for conn, err := listener.Accept(); err == nil; conn, err = listener.Accept() {
+			_ = conn.Close()
+		}
+	}()
+	ca := filepath.Join(t.TempDir(), "ca.pem")
+	certify(t, ca)
+	options := script(t, &pb.Welcome{}).options(keeper.WithEndpoints(listener.Addr().String()),
+		keeper.WithTLS(keeper.TLS{CAFile: ca}), keeper.WithJoinTimeout(300*time.Millisecond))
+	if _, err := keeper.Join(t.Context(), options...); !errors.Is(err, keeper.ErrConnection) {
+		t.Fatal(err)
 	}
 }

@@ -3,8 +3,11 @@ package session
 import (
 	"context"
 	"crypto/tls"
+	"errors"
+	"io"
 	"net"
 	"net/netip"
+	"os"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -180,7 +183,7 @@ func (s *Session) open(st *Stream) error {
 		return context.Cause(st.ctx)
 	case st.secure:
 		// In TLS 1.3 a client learns only after its handshake that its certificate was refused.
-		return fault.New(fault.TLS, "%s closed the connection after the TLS handshake; check KEEPER_CERT and KEEPER_KEY: %s",
+		return fault.New(fault.TLS, "%s closed the connection after the TLS handshake; if it still runs, check KEEPER_CERT and KEEPER_KEY: %s",
 			st.endpoint, message)
 	}
 	return fault.New(fault.Connection, "%s does not speak plain gRPC; if it has TLS, set KEEPER_CACERT: %s", st.endpoint, message)
@@ -201,6 +204,10 @@ func (s *Session) connect(st *Stream, host string) (net.Conn, error) {
 		_ = socket.Close()
 		if st.ctx.Err() != nil {
 			return nil, context.Cause(st.ctx)
+		}
+		// A keeper without TLS answers with other bytes. One that dies only breaks the connection.
+		if errors.Is(err, io.EOF) || errors.As(err, new(*os.SyscallError)) {
+			return nil, fault.Wrap(err, fault.Connection, "the connection to %s broke during the TLS handshake: %v", st.endpoint, err)
 		}
 		return nil, fault.Wrap(err, fault.TLS, "no TLS with %s: %v", st.endpoint, err)
 	}
