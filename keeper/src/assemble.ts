@@ -127,7 +127,11 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     placements: deploy.placements,
     usage: telemetry.usage,
   })
-  const warnings = (): string[] => [...[tls, peerTls].flatMap((one) => one?.ending() ?? []), ...access.warnings()]
+  const warnings = (): string[] => [
+    ...[tls, peerTls].flatMap((one) => one?.ending() ?? []),
+    ...access.warnings(),
+    ...(hub.stats().crowd > 0 ? [crowdWarning] : []),
+  ]
   const members = membersFeature(platform, {
     hub,
     agreement,
@@ -231,3 +235,5 @@ export const rhythm = ({ heartbeatIntervalMs = 50, electionTimeoutMs = 600 }: Ke
   heartbeatIntervalMs,
   electionTimeoutMs,
 })
+
+const crowdWarning = 'a crowd of processes is joining: wait for it, because those that seem gone may be in its queue'

@@ -108,6 +108,10 @@ test('apply --wait says who refused and ends with 5, and with 6 when somebody do
     code: 5,
     stderr: expect.stringMatching(/room-4 {2}four\/room {2}rejected: .*too many for me/),
   })
+  expect(await run('apply', dir, '--wait', '100%'), 'a second try').toMatchObject({
+    code: 5,
+    stdout: expect.stringContaining('nothing to change'),
+  })
   expect((await run('ledger', 'four/room')).stdout).toMatch(/rejected .*too many for me/)
 
   const slow = await join_('room', 'room-5', 'four')
@@ -126,6 +130,7 @@ test('apply --wait says who refused and ends with 5, and with 6 when somebody do
     stderr: expect.stringContaining('room-5'),
   })
   goOn()
+  expect(await run('apply', dir, '--wait', '100%')).toMatchObject({ code: 0, stdout: 'nothing to change\n' })
 })
 
 test('watch prints a line per update, and kv is a key-value store with a watch without gaps', async () => {

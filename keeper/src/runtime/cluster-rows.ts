@@ -16,6 +16,8 @@ export interface Gathered<T> {
   readonly rows: readonly T[]
   /** Members that some of the rows lie on, and that did not answer. */
   readonly unreachable: readonly MemberId[]
+  /** At least so many processes have no rows yet, because they wait to join. Absent: none. */
+  readonly joining?: number
 }
 
 /** What every row says of its process. */
@@ -38,6 +40,8 @@ export interface RowSource<T extends Placed> {
   rows(query: object): readonly T[]
   /** Equal for rows that speak of the same thing. */
   keyOf(row: T): string
+  /** The processes that wait to join at this member. */
+  joining?(): number
 }
 
 export interface ClusterRowsOptions {
@@ -72,7 +76,15 @@ export class ClusterRows<T extends Placed> {
     const newest = Math.max(0, ...[...answers.values()].map(({ revision }) => revision))
     // A process that moved between two members while they were asked must not fall between them.
     if (newest > member.store.revision('system')) await member.linearizableRead().catch(() => {})
-    return merged(this.#ownId, this.#source.rows(query), answers, this.#source.keyOf)
+    const joining = all.reduce((sum, [, answer]) => sum + answer.joining, this.#joining)
+    return {
+      ...merged(this.#ownId, this.#source.rows(query), answers, this.#source.keyOf),
+      ...(joining > 0 && { joining }),
+    }
+  }
+
+  get #joining(): number {
+    return this.#source.joining?.() ?? 0
   }
 
   get #ownId(): MemberId {
@@ -83,7 +95,7 @@ export class ClusterRows<T extends Placed> {
   #answer({ after = '', ...query }: { readonly after?: string }): Uint8Array {
     const { member, limits } = this.#options
     const rows = this.#source.rows(query).filter((row) => row.member === this.#ownId)
-    const page = { revision: member.store.revision('system'), bytesMax: limits.ledgerPageBytes }
+    const page = { revision: member.store.revision('system'), joining: this.#joining, bytesMax: limits.ledgerPageBytes }
     return encodePage(rows, this.#source.keyOf, after, page)
   }
 }
@@ -91,6 +103,8 @@ export class ClusterRows<T extends Placed> {
 interface Page<T> {
   /** What the member had applied. */
   readonly revision: number
+  /** Absent in the answer of a member before 0.9.0. */
+  readonly joining?: number
   readonly items: readonly T[]
   /** Key of the last item, when there are more behind it. */
   readonly next?: string
@@ -101,7 +115,7 @@ function encodePage<T>(
   items: readonly T[],
   keyOf: (item: T) => string,
   after: string,
-  { revision, bytesMax }: { readonly revision: number; readonly bytesMax: number },
+  { revision, joining, bytesMax }: { readonly revision: number; readonly joining: number; readonly bytesMax: number },
 ): Uint8Array {
   const keyed = items.map((item) => ({ key: keyOf(item), item })).filter(({ key }) => after === '' || key > after)
   keyed.sort((a, b) => (a.key < b.key ? -1 : 1))
@@ -115,12 +129,13 @@ function encodePage<T>(
   }
   const last = keyed[parts.length - 1]
   const next = last && parts.length < keyed.length ? `,"next":${JSON.stringify(last.key)}` : ''
-  return encodeText(`{"revision":${revision},"items":[${parts.join(',')}]${next}}`)
+  return encodeText(`{"revision":${revision},"joining":${joining},"items":[${parts.join(',')}]${next}}`)
 }
 
 /** All that a member answered, as of one revision or later. */
 interface Answer<T> {
   readonly revision: number
+  readonly joining: number
   readonly items: readonly T[]
 }
 
@@ -128,13 +143,15 @@ interface Answer<T> {
 async function readPages<T>(ask: (after: string) => Promise<unknown>): Promise<Answer<T>> {
   const all: T[] = []
   let revision = Number.MAX_SAFE_INTEGER
+  let joining = 0
   for (let after: string | undefined = ''; after !== undefined; ) {
     const page: Page<T> = checkPage(await ask(after))
     all.push(...page.items)
     revision = Math.min(revision, page.revision)
+    joining = Math.max(joining, page.joining ?? 0)
     after = page.next
   }
-  return { revision, items: all }
+  return { revision, joining, items: all }
 }
 
 function checkPage<T>(answer: unknown): Page<T> {

@@ -4568,6 +4568,10 @@ export const descriptor: object = {
         "oldSinceMs": {
          "type": "uint64",
          "id": 10
+        },
+        "joining": {
+         "type": "uint32",
+         "id": 11
         }
        }
       },
@@ -5929,6 +5933,10 @@ export const descriptor: object = {
         "signalled": {
          "type": "uint32",
          "id": 31
+        },
+        "joining": {
+         "type": "uint32",
+         "id": 32
         }
        }
       },

@@ -38,6 +38,8 @@ export const clientLimits = {
   backlogYieldMs: 20_000,
   /** After this wait a process hears that the queue moves. An SDK before 0.9.0 is told when to come back instead. */
   helloQueueMs: 500,
+  /** A crowd comes in waves. It is over when nobody had to wait for so long. */
+  crowdOverMs: 2_000,
   comeBackPerSecond: 500,
   /** Between two `queued` frames to one process, and how long it waits for the next. */
   queuedEveryMs: 2_000,

@@ -2,6 +2,7 @@
 
 import type { PublishResult__Output, RolloutView__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { nameOf } from '../../features/config/compile/source/naming.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
 import type { Output } from '../output/output.js'
 import { printRollouts, rolloutLine } from '../output/rollout-view.js'
@@ -22,11 +23,12 @@ export function waitForPublished(
 }
 
 /**
- * Waits for the roles of a folder that changed nothing. A pipeline that runs again after a failed deployment
+ * Waits for the roles and configs of a folder that changed nothing. A pipeline that runs again after a failed wait
  * would pass otherwise.
  */
 export async function waitForUnchanged(context: Context, { files }: SourceTree, wait: Wait): Promise<number> {
-  const names = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
+  const roles = files.flatMap(({ path }) => /^_keeper\/roles\/[^/]+\/[^/.@]+/.exec(path) ?? [])
+  const names = [...roles, ...(await unappliedConfigs(context, files))]
   if (names.length === 0) return ExitCode.done
   try {
     return await waitForProcesses(context, { names: [...new Set(names)], revision: 0, isTold: true }, wait)
@@ -35,6 +37,19 @@ export async function waitForUnchanged(context: Context, { files }: SourceTree, 
     if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
     context.output.error(`note · --wait does not see whether programs run: ${asKeeperError(thrown).message}`)
     return ExitCode.done
+  }
+}
+
+/** The configs of these files that some process may lack, as far as the client may read them. */
+async function unappliedConfigs({ client, namespace }: Context, files: SourceTree['files']): Promise<string[]> {
+  const own = new Set(files.map(({ path }) => nameOf(path)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])))
+  try {
+    const { rows, joining } = await client.call('configs', 'Ledger', { namespace })
+    const unapplied = rows.filter(({ current, standing }) => !current && standing !== 'fenced')
+    return joining > 0 ? [...own] : unapplied.map(({ name }) => name).filter((name) => own.has(name))
+  } catch (thrown) {
+    if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
+    return []
   }
 }
 

@@ -199,7 +199,8 @@ export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableM
     [view.settling?.skippedCount ?? 0, 'skipped'],
   ] as const
   const words = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
-  return `${takenSummary(view)}${words.join('')}`
+  const crowd = view.joining > 0 ? `, at least ${view.joining} still joining` : ''
+  return `${takenSummary(view)}${words.join('')}${crowd}`
 }
 
 const missingShown = 50
@@ -208,7 +209,10 @@ const missingShown = 50
 function verdict(output: Output, view: FollowView__Output, all: FollowView__Output | undefined): number {
   const missing = view.enough ? [] : view.missing
   if (output.json) output.value(plain({ ...view, missing, ...(all && { allProcesses: all.processes }) }))
-  else output.line(view.processes === 0 && !view.settling?.skippedCount ? 'no process concerned' : summary(view))
+  else
+    output.line(
+      view.processes + view.joining === 0 && !view.settling?.skippedCount ? 'no process concerned' : summary(view),
+    )
   if (!output.json) for (const line of takenAdvice(view)) output.line(line)
   if (!output.json && view.settling?.unchecked)
     output.line(
@@ -251,10 +255,14 @@ function missingLines(output: Output, { settling, unreachableMembers, ...view }:
   const missing = view.missing.filter((row) => row.standing !== 'not yet' || !named.has(pathOf(row)))
   const shown = missing.slice(0, missingShown)
   const more = missing.length - shown.length
+  const unknownAt = (member: string): string =>
+    unreachableMembers.includes(member)
+      ? `${member} does not answer`
+      : `it has not reconnected to ${member}; if it is dead, its session will expire`
   return [
     ...shown.map((row) => {
       const reason = row.reason || (isUnconfirmed(row) ? 'it has received a value, and has not confirmed it' : '')
-      const why = row.standing === 'unknown' ? `${row.member} does not say` : reason
+      const why = row.standing === 'unknown' ? unknownAt(row.member) : reason
       const colour = row.standing === 'rejected' || row.standing === 'failed' ? 'red' : 'yellow'
       const state = paint(output, colour, row.standing)
       const runs = row.revision === '0' ? '' : ` · ${isUnconfirmed(row) ? 'last reported' : 'runs'} r${row.revision}`
@@ -262,5 +270,8 @@ function missingLines(output: Output, { settling, unreachableMembers, ...view }:
     }),
     ...(more > 0 ? [`  and ${more} more: keeper ledger NAME`] : []),
     ...unreachableMembers.map((member) => `  keeper ${member} does not answer: what its processes run is unknown`),
+    ...(view.joining > 0
+      ? ['  a crowd is joining, and may run on old values: wait again, with a longer --timeout']
+      : []),
   ]
 }

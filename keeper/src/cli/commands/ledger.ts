@@ -101,5 +101,6 @@ function printLedger(output: Output, view: LedgerView__Output): void {
   if (view.rows.some(isUnconfirmed))
     output.line('received: the process has not confirmed its newest value. RUNS is the last revision that it reported.')
   for (const line of takenAdvice(takenIn(view))) output.line(line)
+  if (view.joining > 0) output.line(`a crowd is joining: at least ${view.joining} more may run on old values`)
   for (const member of view.unreachableMembers) output.line(`${member} did not answer: its processes are unknown`)
 }

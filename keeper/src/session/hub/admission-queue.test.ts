@@ -127,3 +127,17 @@ test('clients that would give up are sent away, each with a time of its own', as
   expect([times.length, new Set(times).size]).toEqual([616, 616])
   expect(times.at(-1)).toBe((616 * 1000) / limits.comeBackPerSecond)
 })
+
+test('a burst that enters in one batch is no crowd, and a crowd lasts beyond its queue', async () => {
+  const { clock, queue, come, tick, ticks } = made()
+  come(100)
+  await tick()
+  expect(queue.crowd).toBe(0)
+  come(3 * batchMax)
+  await tick()
+  expect(queue.crowd).toBe(2 * batchMax)
+  await ticks(3)
+  expect([queue.waiting, queue.crowd]).toEqual([0, 1])
+  clock.advance(limits.crowdOverMs)
+  expect(queue.crowd).toBe(0)
+})

@@ -48,6 +48,8 @@ export class AdmissionQueue {
   #hasBacklog = false
   #attendedAt = Number.NEGATIVE_INFINITY
   #enteredAt = Number.NEGATIVE_INFINITY
+  /** When a client last had to wait, or comes back. */
+  #crowdedUntil = Number.NEGATIVE_INFINITY
   /** When the last client that was sent away comes back. */
   #awayUntil = 0
 
@@ -60,6 +62,12 @@ export class AdmissionQueue {
 
   get waiting(): number {
     return this.#lanes.reduce((sum, lane) => sum + lane.size, 0)
+  }
+
+  /** The known part of a crowd that is joining: at least 1 while it lasts, because more may wait in the kernel. */
+  get crowd(): number {
+    const lasts = this.#clock.monotonic() < this.#crowdedUntil + this.#limits.crowdOverMs
+    return lasts ? Math.max(1, this.waiting + this.#entering.size) : 0
   }
 
   add(applicant: Applicant): void {
@@ -112,6 +120,7 @@ export class AdmissionQueue {
     this.#window = Math.max(admissionBatchMin, Math.min(admissionBatchMax, wanted))
     this.#admitUpTo(this.#allowed())
     this.#hasBacklog = false
+    if (this.waiting > 0) this.#crowdedUntil = Math.max(this.#clock.monotonic(), this.#awayUntil)
     this.#attend()
     if (this.waiting + this.#entering.size > 0) this.#tickLater()
     else this.#isTicking = false
@@ -164,6 +173,7 @@ export class AdmissionQueue {
   /** A time behind all times given before, so that clients do not come back together. */
   #nextReturnMs(now: number): number {
     this.#awayUntil = Math.max(this.#awayUntil, now) + 1000 / this.#limits.comeBackPerSecond
+    this.#crowdedUntil = this.#awayUntil
     return Math.ceil(this.#awayUntil - now)
   }
 }

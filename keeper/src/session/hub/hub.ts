@@ -42,6 +42,8 @@ export interface HubStats {
   /** Hellos since the start, and those that wait to be admitted. */
   readonly hellos: number
   readonly hellosWaiting: number
+  /** At least so many processes of a crowd have yet to join here; 0 without a crowd. */
+  readonly crowd: number
 }
 
 export class SessionHub {
@@ -105,6 +107,7 @@ export class SessionHub {
       lateFrames: this.#lateFrames,
       hellos: this.#hellos,
       hellosWaiting: this.#queue.waiting,
+      crowd: this.#queue.crowd,
     }
   }
 

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { KeeperError } from '../../../base/errors.js'
 import { hashOf } from '../../../session/testing/shared-log.js'
 import { holding, settled, TestClient } from '../../../session/testing/test-client.js'
@@ -35,6 +35,12 @@ describe('the ledger of all members', () => {
     const seen = await Promise.all([hub, hub2].map(({ configs }) => configs.cluster.query({ name: 'push/room' })))
     expect(seen.map(({ rows }) => said(rows))).toEqual(Array(2).fill(['room-1 applied', 'room-2 rejected']))
     expect(seen.map(({ unreachable }) => unreachable)).toEqual([[], []])
+  })
+
+  test('tells of a crowd that joins at another member', async () => {
+    const { hub, hub2 } = await twoMembers()
+    vi.spyOn(hub2, 'stats').mockReturnValue({ ...hub2.stats(), crowd: 590 })
+    expect(await hub.configs.cluster.query({ name: 'push/room' })).toMatchObject({ joining: 590 })
   })
 
   test('calls unknown what a member that does not answer would know, and names it', async () => {

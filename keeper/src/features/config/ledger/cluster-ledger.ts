@@ -6,6 +6,7 @@ import type { Member } from '../../../node/types.js'
 import type { Gathered, Placed } from '../../../runtime/cluster-rows.js'
 import { ClusterRows } from '../../../runtime/cluster-rows.js'
 import { MemberCall, otherMembers } from '../../../runtime/member-call.js'
+import type { SessionHub } from '../../../session/hub/hub.js'
 import type { LedgerEntry, LedgerQuery } from '../../../session/types.js'
 import type { ChangePoll } from './changes.js'
 import { ChangePolls } from './changes.js'
@@ -13,6 +14,7 @@ import { processKey, type Reader, type Readers } from './http-readers.js'
 import type { Ledger } from './ledger.js'
 
 export interface ClusterLedgerOptions {
+  readonly hub: Pick<SessionHub, 'stats'>
   readonly member: Member
   readonly clock: Clock
   readonly ledger: Ledger
@@ -39,6 +41,7 @@ export class ClusterLedger {
       topic: 'push.ledger',
       rows: (query) => ledger.query(query),
       keyOf: ({ name, cluster, role, instance }) => [name, cluster, role, instance].join('\0'),
+      joining: () => options.hub.stats().crowd,
     })
     const here = { member: member.status().identity.memberId, connected: true }
     this.#readers = new ClusterRows(options, {

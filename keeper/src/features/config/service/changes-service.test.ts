@@ -5,7 +5,7 @@ import type {
   PlanPiece__Output,
   PublishResult__Output,
 } from '@keeper/proto'
-import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { type ApiFixture, bidi, openApi, type SessionCall, Stream } from '../../../session/grpc/testing/api-fixture.js'
 
 let fixture: ApiFixture
@@ -161,6 +161,24 @@ describe('Follow', () => {
       'room-1 not yet',
       'room-2 away',
     ])
+  })
+
+  test('reaches no share while a crowd joins, but a number of processes', async () => {
+    await fixture.publish(room(1))
+    await process('room-1')
+    const revision = await fixture.publish(room(2))
+    expect(await followed({ count: 1, revision })).toMatchObject({ enough: true })
+    const stats = vi.spyOn(fixture.hub, 'stats').mockReturnValue({ ...fixture.hub.stats(), crowd: 590 })
+    expect(await followed({ count: 1, revision })).toMatchObject({ enough: true })
+    expect(await followed({ share: 1, revision, timeoutMs: 50 })).toMatchObject({
+      applied: 1,
+      joining: 590,
+      enough: false,
+    })
+    const waiting = follow({ share: 1, revision, settled: true })
+    expect(await waiting.next()).toMatchObject({ ended: false })
+    stats.mockRestore()
+    expect((await all(waiting)).at(-1)).toMatchObject({ joining: 0, enough: true })
   })
 
   test('tells those whose turn of a spread has not come from the others', async () => {

@@ -177,9 +177,11 @@ async function watchLedger(
 ): Promise<void> {
   const changes = ledgerChanges(context, request.name === '' ? undefined : [request.name], signal)
   while (!signal.aborted) {
-    sink.send(await ledger(context, request))
+    const view = await ledger(context, request)
+    sink.send(view)
     await sink.writable()
-    await changes.wait()
+    // The end of a crowd changes no row.
+    await changes.waitAtMost(context.clock, view.joining ? limits.crowdOverMs : undefined)
   }
 }
 

@@ -59,11 +59,10 @@ export async function followChange(
       sink.send({ ...wireView(context, view, over), ...(request.settled && { settling: wireSettling(view, over) }) })
       if (over) return
       await sink.writable()
-      // Health changes with time, too.
-      const cancelPause = settling && context.clock.setTimer(settling.pauseMs, () => changes.note())
+      // Health changes with time, too, and a crowd ends by time.
+      const pauseMs = settling?.pauseMs ?? (view.joining > 0 ? limits.crowdOverMs : undefined)
       // After the timeout one last view shows the missing processes.
-      await changes.wait().catch(() => {})
-      cancelPause?.()
+      await changes.waitAtMost(context.clock, pauseMs).catch(() => {})
       if (signal.aborted) return
     }
   } finally {
@@ -106,9 +105,10 @@ interface Ledger {
   readonly readers: Readers
   readonly missing: readonly Row[]
   readonly unreachable: readonly number[]
+  readonly joining: number
 }
 
-interface Look extends Pick<Ledger, 'missing' | 'unreachable'> {
+interface Look extends Pick<Ledger, 'missing' | 'unreachable' | 'joining'> {
   /** One for each process that is not skipped. */
   readonly processes: readonly (Standing | 'unhealthy')[]
   /** The processes whose health keeps them from being applied, or that are skipped. */
@@ -123,7 +123,7 @@ interface Look extends Pick<Ledger, 'missing' | 'unreachable'> {
 }
 
 async function readLedger(context: ConfigContext, wanted: Wanted, known: ProcessLabels): Promise<Ledger> {
-  const { rows, unreachable } = await ledgerEntries(context, wanted.namespace, wanted.names)
+  const { rows, unreachable, joining = 0 } = await ledgerEntries(context, wanted.namespace, wanted.names)
   const silent = new Set(unreachable)
   const labels = byProcess(known.read(context.member.store, wanted.namespace))
   const records = new Map(wanted.names.map((name) => [name, awaitedRecord(context, wanted, name)]))
@@ -142,7 +142,7 @@ async function readLedger(context: ConfigContext, wanted: Wanted, known: Process
     const tookMs = standing === 'applied' ? entry.atUnixMs : Number.POSITIVE_INFINITY
     if (own) readers.set(key, Math.max(tookMs, readers.get(key) ?? 0))
   }
-  return { worst, weakest, readers, missing, unreachable }
+  return { worst, weakest, readers, missing, unreachable, joining }
 }
 
 /** `judged`: the health of the processes, if the request asks for it. */
@@ -171,13 +171,14 @@ function look(
   const unknownRoles = rolesUnknown(unsettled, all)
   const taken = [...ledger.weakest].flatMap(([path, word]) => (all.get(path) === 'applied' ? [word] : []))
   const unchecked = [...judged.values()].filter(({ is, reason }) => is === 'settled' && reason === NOT_CHECKED).length
-  const seen = { unchecked, processes, taken, missing, unreachable: ledger.unreachable, unsettled, unknownRoles }
+  const { unreachable, joining } = ledger
+  const seen = { unchecked, processes, taken, missing, unreachable, joining, unsettled, unknownRoles }
   // After a rollout went back every process has what is live, but not the change.
   const rollout = readRollouts(context.member.store, wanted.namespace).find(
     ({ revision }) => revision === wanted.revision,
   )
   if (rollout?.record.ended?.as === 'reverted') return { ...seen, enough: false, hopeless: true }
-  const { enough, hopeless } = verdict(wanted, processes)
+  const { enough, hopeless } = verdict(wanted, processes, joining)
   // The other roles are waited for first.
   return unknownRoles.length > 0
     ? { ...seen, enough: false, hopeless: enough || hopeless }
@@ -193,12 +194,20 @@ function rolesUnknown(unsettled: Look['unsettled'], counted: ReadonlyMap<string,
 
 const isRefusal = (standing: string): boolean => standing === 'rejected' || standing === 'failed'
 
-function verdict({ share, count }: Wanted, processes: Look['processes']): Pick<Look, 'enough' | 'hopeless'> {
+/** No share is known while a crowd joins: its processes may run on old values, and have no rows yet. */
+function verdict(
+  { share, count }: Wanted,
+  processes: Look['processes'],
+  joining: number,
+): Pick<Look, 'enough' | 'hopeless'> {
   const applied = processes.filter((standing) => standing === 'applied').length
   const refused = processes.filter((standing) => isRefusal(standing) || standing === 'unhealthy').length
   // Rounds 7.000000000000001, which is 0.07 × 100 in floating point, to 7.
   const needed = count > 0 ? count : Math.ceil(processes.length * share - 1e-9)
-  return { enough: applied >= needed, hopeless: refused > 0 && processes.length - refused < needed }
+  return {
+    enough: applied >= needed && (count > 0 || joining === 0),
+    hopeless: refused > 0 && processes.length - refused < needed,
+  }
 }
 
 /** What a process must have. A later rollout counts only for the processes whose turn has come. */
@@ -244,7 +253,7 @@ const ownLabels = ({ cluster, role, instance }: LedgerEntry): Labels => ({ clust
 
 function wireView(
   context: ConfigContext,
-  { processes, taken, missing, unreachable, enough }: Look,
+  { processes, taken, missing, unreachable, joining, enough }: Look,
   ended: boolean,
 ): FollowView {
   const count = (standing: Standing) => processes.filter((one) => one === standing).length
@@ -260,6 +269,7 @@ function wireView(
     unknown: count('unknown'),
     pending: count('not yet') + waiting,
     waiting,
+    joining,
     ended,
     enough,
     missing: ended ? missing.slice(0, limits.followMissingMax).map((row) => wireRow(context, row)) : [],

@@ -24,7 +24,8 @@ export async function ledgerEntries(
   if (!names) return cluster.query({ namespace })
   const each = await Promise.all(names.map((name) => cluster.query({ namespace, name })))
   const unreachable = [...new Set(each.flatMap((one) => one.unreachable))]
-  return { rows: each.flatMap((one) => one.rows), unreachable }
+  const joining = each.reduce((most, one) => Math.max(most, one.joining ?? 0), 0)
+  return { rows: each.flatMap((one) => one.rows), unreachable, joining }
 }
 
 /**
@@ -42,13 +43,17 @@ export function ledgerChanges(
 }
 
 /** The rows, with the numbers of processes that are current, rejected or failed. */
-export function ledgerView(context: ConfigContext, { rows, unreachable }: Gathered<LedgerEntry>): LedgerView {
+export function ledgerView(
+  context: ConfigContext,
+  { rows, unreachable, joining = 0 }: Gathered<LedgerEntry>,
+): LedgerView {
   const silent = new Set(unreachable)
   return {
     revision: context.member.store.revision('system'),
     rows: rows.map((entry) => rowOf(entry, standingOf(entry, silent), context.hub.nameOf(entry.member))),
     unreachableMembers: unreachable.map((member) => context.hub.nameOf(member)),
     processes: rows.length,
+    joining,
     current: rows.filter((entry) => entry.current).length,
     rejected: rows.filter((entry) => entry.state === 'rejected').length,
     failed: rows.filter((entry) => entry.state === 'failed').length,

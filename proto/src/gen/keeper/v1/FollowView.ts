@@ -21,6 +21,7 @@ export interface FollowView {
   'settling'?: (_keeper_v1_Settling | null);
   'written'?: (number);
   'signalled'?: (number);
+  'joining'?: (number);
 }
 
 export interface FollowView__Output {
@@ -40,4 +41,5 @@ export interface FollowView__Output {
   'settling': (_keeper_v1_Settling__Output | null);
   'written': (number);
   'signalled': (number);
+  'joining': (number);
 }

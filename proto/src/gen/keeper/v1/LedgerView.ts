@@ -12,6 +12,7 @@ export interface LedgerView {
   'rejected'?: (number);
   'failed'?: (number);
   'oldSinceMs'?: (number | string | Long);
+  'joining'?: (number);
 }
 
 export interface LedgerView__Output {
@@ -23,4 +24,5 @@ export interface LedgerView__Output {
   'rejected': (number);
   'failed': (number);
   'oldSinceMs': (string);
+  'joining': (number);
 }
