@@ -135,7 +135,7 @@ test('a burst that enters in one batch is no crowd, and a crowd lasts beyond its
   expect(queue.crowd).toBe(0)
   come(3 * batchMax)
   await tick()
-  expect(queue.crowd).toBe(2 * batchMax)
+  expect(queue.crowd).toBe(batchMax)
   await ticks(3)
   expect([queue.waiting, queue.crowd]).toEqual([0, 1])
   clock.advance(limits.crowdOverMs)
