@@ -1,5 +1,6 @@
 import { Client, type MethodDefinition } from '@grpc/grpc-js'
 import { channelSecurity, services } from '@keeper/proto'
+import { quantile } from '../push/run.js'
 import type { Blueprint } from '../subjects/cluster.js'
 
 const everyMs = 250
@@ -8,6 +9,7 @@ const deadlineMs = 30_000
 export interface OperatorFigures {
   /** The longest wait for an answer or a failure. */
   readonly operatorMs: number
+  readonly operatorP50Ms: number
   readonly operatorFailed: number
 }
 
@@ -20,8 +22,10 @@ export function operate({ endpoints, ca }: Blueprint): () => Promise<OperatorFig
   return async () => {
     clearInterval(timer)
     const all = await Promise.all(calls)
+    const times = all.map(({ ms }) => ms).sort((a, b) => a - b)
     return {
-      operatorMs: Math.max(...all.map(({ ms }) => ms)),
+      operatorMs: quantile(times, 1),
+      operatorP50Ms: quantile(times, 0.5),
       operatorFailed: all.filter(({ failed }) => failed).length,
     }
   }

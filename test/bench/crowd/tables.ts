@@ -35,6 +35,7 @@ const rows: Readonly<Record<string, Row>> = {
   elections: { label: 'elections', worst: Math.max },
   serverCpuMs: { label: "servers' CPU per join, ms", digits: 2, hasRatio: true },
   generatorCpuMs: { label: "generator's CPU per join, ms", digits: 2 },
+  operatorP50Ms: { label: "operator's median wait, ms" },
   operatorMs: { label: "operator's longest wait, ms", worst: Math.max },
   operatorFailed: { label: "operator's failed calls", worst: Math.max },
   serverCpuPercent: { label: "servers' CPU, % of a core", digits: 1, hasRatio: true },

@@ -190,6 +190,10 @@ export const clientLimits = {
   descriptorsKept: 256, // of the files and sockets that a keeper may open (`ulimit -n`), those that clients never get
   /** Connections that wait to be accepted. The kernel drops further ones, and TCP repeats them after 1 s or 3 s. */
   acceptBacklog: 4_096,
+  /** While connections keep coming, a keeper only accepts them for so long before it serves the next one. */
+  acceptOnlyMs: 5,
+  /** What is read from a connection that waits to be served. The rest stays in the kernel. */
+  unservedBytesMax: 16 * 1024,
   /** Above watchersMax, because a client queues the calls beyond this limit in silence and so gets no refusal. */
   streamsPerConnectionMax: 12_288, // open calls on one connection
   tlsHandshakeTimeoutMs: 10_000,

@@ -4,9 +4,12 @@ import { connect } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 import { createAcceptor } from './acceptor.js'
 
+const clock = { monotonic: () => 0 }
+
 async function listening() {
   const seen = { texts: [], served: 0, backlogs: 0 }
   const server = createAcceptor({
+    clock,
     onBacklog: () => seen.backlogs++,
     serve(socket) {
       seen.served++
@@ -45,4 +48,24 @@ test('of a backlog, those whose client has given up are not served, and the othe
   await expect.poll(() => seen.texts.filter((text) => text === 'here').length).toBe(10)
   expect(seen.backlogs).toBeGreaterThan(40)
   expect(seen.served).toBeLessThanOrEqual(13)
+})
+
+test('a connection that comes after a crowd does not wait for all of it', async () => {
+  const { seen, port } = await listening()
+  for (let at = 0; at < 100; at++) say(port, 'crowd')
+  say(port, 'operator')
+  await expect.poll(() => seen.texts.length).toBe(101)
+  expect(seen.texts.indexOf('operator')).toBeLessThan(20)
+})
+
+test('a server that closes does not wait for its queue', async () => {
+  const server = createAcceptor({
+    clock,
+    serve: (socket) => socket.destroy(),
+    onBacklog: () => server.listening && server.close(),
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  for (let at = 0; at < 20; at++) say(server.address().port, 'crowd')
+  await once(server, 'close')
+  expect(server.listening).toBe(false)
 })

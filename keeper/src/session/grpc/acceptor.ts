@@ -1,10 +1,13 @@
-/** Takes connections from the kernel, and notices when a crowd of them waits there. */
+/** Takes connections from the kernel, and queues a crowd of them. */
 
 import { createServer, type Server, type Socket } from 'node:net'
+import type { Clock } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
 
 export interface AcceptorOptions {
+  readonly clock: Pick<Clock, 'monotonic'>
   serve(socket: Socket): void
-  /** More connections wait in the kernel. */
+  /** More connections wait to be served. */
   onBacklog(): void
 }
 
@@ -24,27 +27,83 @@ export function watchBacklog(): () => boolean {
   }
 }
 
-export function createAcceptor({ serve, onBacklog }: AcceptorOptions): Server {
+export function createAcceptor(options: AcceptorOptions): Server {
   const hasBacklog = watchBacklog()
-  return createServer({ noDelay: true }, (socket) => {
-    if (!hasBacklog()) return serve(socket)
-    onBacklog()
-    unlessAbandoned(socket, serve)
+  const queue = new ConnectionQueue(options, () => server.listening)
+  const server = createServer({ noDelay: true }, (socket) => {
+    if (hasBacklog() || queue.isBusy) queue.add(socket)
+    else options.serve(socket)
   })
+  return server
 }
 
-/** What a client sent while it waited is read in the next turn, and the end of its connection in the turn after that. */
-function unlessAbandoned(socket: Socket, serve: (socket: Socket) => void): void {
-  const chunks: Buffer[] = []
-  const keep = (chunk: Buffer): unknown => chunks.push(chunk)
-  const drop = (): unknown => socket.destroy()
-  const decide = (turnsLeft: number): void => {
-    if (turnsLeft > 0) setImmediate(decide, turnsLeft - 1)
-    else if (!socket.destroyed) {
-      socket.pause().off('data', keep).off('end', drop).unshift(Buffer.concat(chunks))
-      serve(socket)
+/**
+ * The kernel's backlog is first in, first out, so an operator would wait there behind the whole crowd. This queue takes the
+ * backlog over, which is cheap. Then it serves one connection in each turn: alternately the newest and the oldest.
+ */
+class ConnectionQueue {
+  readonly #options: AcceptorOptions
+  readonly #isListening: () => boolean
+  readonly #waiting: Waiting[] = []
+  #takesNewest = false
+  #hasAccepted = false
+  #servedAt = 0
+  isBusy = false
+
+  constructor(options: AcceptorOptions, isListening: () => boolean) {
+    this.#options = options
+    this.#isListening = isListening
+  }
+
+  add(socket: Socket): void {
+    this.#waiting.push(hold(socket))
+    this.#hasAccepted = true
+    if (!this.isBusy) setImmediate(() => this.#turn())
+    this.isBusy = true
+  }
+
+  #turn(): void {
+    if (!this.#isListening()) for (const { socket } of this.#waiting.splice(0)) socket.destroy()
+    this.#options.onBacklog()
+    const isDue = this.#options.clock.monotonic() - this.#servedAt >= limits.acceptOnlyMs
+    if (!this.#hasAccepted || isDue) this.#serveOne()
+    this.#hasAccepted = false
+    this.isBusy = this.#waiting.length > 0
+    if (this.isBusy) setImmediate(() => this.#turn())
+  }
+
+  #serveOne(): void {
+    this.#servedAt = this.#options.clock.monotonic()
+    this.#takesNewest = !this.#takesNewest
+    while (this.#waiting.length > 0) {
+      const next = this.#takesNewest ? this.#waiting.pop() : this.#waiting.shift()
+      if (!next || next.socket.destroyed) continue
+      this.#options.serve(next.release())
+      return
     }
   }
+}
+
+interface Waiting {
+  readonly socket: Socket
+  /** Gives the socket with all that its client has sent. */
+  release(): Socket
+}
+
+/** Reads a waiting connection, so that one whose client gives up is closed and costs no handshake. */
+function hold(socket: Socket): Waiting {
+  const chunks: Buffer[] = []
+  const keep = (chunk: Buffer): void => {
+    chunks.push(chunk)
+    if (socket.bytesRead > limits.unservedBytesMax) socket.pause()
+  }
+  const drop = (): unknown => socket.destroy()
   socket.on('data', keep).on('end', drop).on('error', drop)
-  setImmediate(decide, 2)
+  return {
+    socket,
+    release() {
+      socket.pause().off('data', keep).off('end', drop).unshift(Buffer.concat(chunks))
+      return socket
+    },
+  }
 }

@@ -33,7 +33,7 @@ export interface GrpcListenerOptions {
   /** Serves every path but the session stream. */
   readonly server: Server
   readonly accept: (connection: Connection, rights: Rights) => StreamHandler
-  /** More connections wait in the kernel. */
+  /** More connections wait for their handshake. */
   readonly onBacklog?: () => void
   /** Default: open to all. */
   readonly access?: Gate | undefined
@@ -86,6 +86,7 @@ export class GrpcListener implements StreamHost {
     http.on('stream', (stream, headers, flags, raw?: unknown) => void this.#stream(stream, headers, flags, raw))
     http.on('sessionError', (error) => options.logger.debug({ err: error }, 'a connection broke'))
     this.#server = createAcceptor({
+      clock: options.clock,
       serve: (socket) => http.emit('connection', socket),
       onBacklog: () => options.onBacklog?.(),
     })

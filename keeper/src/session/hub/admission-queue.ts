@@ -64,7 +64,7 @@ export class AdmissionQueue {
     return this.#lanes.reduce((sum, lane) => sum + lane.size, 0)
   }
 
-  /** The known part of a crowd that is joining: at least 1 while it lasts, because more may wait in the kernel. */
+  /** The known part of a crowd that is joining: at least 1 while it lasts, because more may wait for their handshake. */
   get crowd(): number {
     const lasts = this.#clock.monotonic() < this.#crowdedUntil + this.#limits.crowdOverMs
     return lasts ? Math.max(1, this.waiting + this.#entering.size) : 0
@@ -82,8 +82,8 @@ export class AdmissionQueue {
   }
 
   /**
-   * Connections wait in the kernel. Nobody can tell them of progress there, and an operator may be among them. Node accepts one in
-   * each turn of its event loop, so the queue leaves the loop to them for a while.
+   * Connections wait for their handshake. Nobody can tell them of progress yet, and an operator may be among them. One is served in
+   * each turn of the event loop, so the queue leaves the loop to them for a while.
    */
   yieldToBacklog(): void {
     this.#hasBacklog = this.#isTicking

@@ -123,7 +123,7 @@ export class SessionHub {
     return stream
   }
 
-  /** More connections wait in the kernel. They are accepted before many hellos are admitted. */
+  /** More connections wait for their handshake. They are served before many hellos are admitted. */
   yieldToBacklog(): void {
     this.#queue.yieldToBacklog()
   }
