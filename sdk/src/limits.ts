@@ -39,6 +39,8 @@ export const limits = {
   /** A connection that no keeper has accepted counts as a place in a queue, from and up to this age. */
   backlogAfterMs: 1_000,
   backlogMsMax: 30_000,
+  /** A connection waits so long for its handshake. A keeper on a slow host needs a minute for those of 10,000 processes. */
+  handshakeMsMax: 120_000,
   /** So long after a wait in a queue, a waiting call does not shorten the time for which a keeper may be silent. */
   busyAfterQueueMs: 10_000,
   /** While a call waits, the next endpoint is dialled after so long without a connection. */

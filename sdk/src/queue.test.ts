@@ -144,9 +144,11 @@ describe('a process whose connection is not accepted', () => {
     expect(process.outcome).toMatchObject({ code: 'E_CONNECTION' })
   })
 
-  test('fails in the end if all keepers hang', async () => {
+  test('keeps its first connection while a slow keeper works off a crowd, and fails in the end if all hang', async () => {
     const process = await joining()
-    await process.runtime.advance(limits.backlogMsMax)
+    await process.runtime.advance(limits.handshakeMsMax - 1_000)
+    expect(process.dials[0].isOpen).toBe(true)
+    await process.runtime.advance(1_000)
     expect(process.outcome).toBeUndefined()
     await process.runtime.advance(limits.joinTimeoutMs + 1_000)
     expect(process.outcome).toMatchObject({ code: 'E_CONNECTION', message: expect.stringContaining('does not answer') })

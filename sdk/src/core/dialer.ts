@@ -44,6 +44,8 @@ export class Dialer {
   #greetedAtMs = 0
   /** When a keeper said last that its queue moves, or else when the process began to dial. */
   #progressAtMs: number
+  /** A host has taken a connection, and its keeper did not answer the handshake in time. */
+  #wasInBacklog = false
   #leftQueueAtMs = Number.NEGATIVE_INFINITY
 
   constructor(deps: DialerDeps) {
@@ -66,13 +68,13 @@ export class Dialer {
 
   /**
    * The last time at which the process had a place in a queue. Any attempt without an answer counts: a host whose backlog is full
-   * answers no dial. A keeper that hangs, or a host that is gone, gives a place for `backlogMsMax`.
+   * answers no dial. A host that is gone gives a place for `backlogMsMax`, and a keeper that hangs for `handshakeMsMax`.
    */
   get inQueueAtMs(): number {
     const stage = this.#isGreeting ? this.#chosen?.stage : undefined
     const isUnanswered = stage !== undefined && this.#now() - this.#greetedAtMs >= limits.backlogAfterMs
     const atMs = isUnanswered || stage === 'queued' ? this.#now() : this.#leftQueueAtMs
-    return Math.min(atMs, this.#progressAtMs + limits.backlogMsMax)
+    return Math.min(atMs, this.#progressAtMs + (this.#wasInBacklog ? limits.handshakeMsMax : limits.backlogMsMax))
   }
 
   /** The keeper of the stream is busy with a crowd. A process that left it would queue again. */
@@ -165,7 +167,8 @@ export class Dialer {
 
   #noAnswer(): void {
     const error = new KeeperClientError('E_TIMEOUT', `${this.#endpoint} does not answer`)
-    if (this.#chosen?.stage === 'connected' && this.#now() - this.#greetedAtMs < limits.backlogMsMax) {
+    if (this.#chosen?.stage === 'connected' && this.#now() - this.#greetedAtMs < limits.handshakeMsMax) {
+      this.#wasInBacklog = true
       this.#beside.push(this.#dial(this.#freeEndpoint()))
       this.#wait(Math.min(limits.connectTimeoutMsMax, this.#patienceMs * 2 ** this.#beside.length))
       this.#deps.onSlow(error)

@@ -28,6 +28,7 @@ const (
 	WelcomeMax    = 20 * time.Second
 	BacklogAfter  = time.Second      // an attempt without an answer counts as a place in a queue from this age
 	BacklogMax    = 30 * time.Second // and up to this one
+	HandshakeMax  = 2 * time.Minute  // or up to this one, if a host took the connection: a slow keeper needs a minute for 10,000
 	BusyStretch   = 4                // a busy process waits at most so many times as long for an answer
 	StayAwayMax   = time.Minute
 

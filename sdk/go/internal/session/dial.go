@@ -152,7 +152,7 @@ func (s *Session) open(st *Stream) error {
 		grpc.WithAuthority(st.endpoint),
 		grpc.WithTransportCredentials(established{insecure.NewCredentials(), st.secure}),
 		// Otherwise gRPC gives up after 20 s.
-		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: 2 * limits.BacklogMax}),
+		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: 2 * limits.HandshakeMax}),
 		grpc.WithDisableRetry(),
 		grpc.WithDisableServiceConfig(),
 		grpc.WithIdleTimeout(0),

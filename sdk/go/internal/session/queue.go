@@ -15,15 +15,26 @@ type place struct {
 	from     clock.Time // when the open attempt counts as a place; 0 without an attempt
 	left     clock.Time // when the last place ended
 	progress clock.Time // when a keeper said last that its queue moves, or else when the session was made
+	backlog  bool       // a host has taken a connection, and its keeper did not answer the handshake in time
 }
 
-// last returns when the process last had a place, or 0. Without news that the queue moves, a place counts for BacklogMax.
+// last returns when the process last had a place, or 0. Without news that the queue moves, a place counts for a limited time.
 func (p *place) last() clock.Time {
 	last := p.left
 	if now := clock.Now(); p.from != 0 && now >= p.from {
 		last = now
 	}
+	if p.backlog {
+		return min(last, p.progress+limits.HandshakeMax)
+	}
 	return min(last, p.progress+limits.BacklogMax)
+}
+
+// inBacklog notes that a connection waits for its handshake.
+func (s *Session) inBacklog() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.place.backlog = true
 }
 
 // awaitAnswer notes that the process waits for a keeper, until it calls done.

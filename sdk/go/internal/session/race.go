@@ -75,7 +75,7 @@ func (r *racing) dialNext() {
 	st.ctx, st.drop = context.WithCancelCause(r.ctx)
 	r.untried, r.pending, r.dialled = r.untried[1:], append(r.pending, st), st.dialled
 	go func() {
-		stop := st.dropAfter(limits.BacklogMax)
+		stop := st.dropAfter(limits.HandshakeMax)
 		err := r.open(st)
 		stop()
 		r.outcomes <- outcome{st, err}
@@ -85,12 +85,15 @@ func (r *racing) dialNext() {
 // tick dials beside the pending streams. A busy process waits longer, because an answer may lie unread in a socket.
 func (r *racing) tick(isBusy bool) {
 	now, newest := clock.Now(), r.pending[len(r.pending)-1]
-	limit := work.Doubled(r.limit, len(r.pending)-1, limits.WelcomeMax)
+	limit := work.Doubled(r.limit, 2*(len(r.pending)-1), limits.WelcomeMax)
 	if isBusy {
 		limit *= limits.BusyStretch
 	}
 	switch {
 	case now-r.dialled >= limit:
+		if !newest.tcp.isUnanswered() {
+			r.inBacklog()
+		}
 		r.failed(newest.endpoint, noAnswer(newest.endpoint, (now-newest.dialled).Round(time.Second)))
 		if len(r.untried) == 0 {
 			r.unreachable()
