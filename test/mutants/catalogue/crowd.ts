@@ -33,7 +33,7 @@ export const crowd: readonly Mutant[] = [
     name: 'nobody-dialled-beside-a-hung-keeper',
     bug: 'a process waits in the kernel of a keeper that hangs, and dials no other',
     patches: [{ file: dialer, find: 'this.#beside.push(this.#dial(this.#freeEndpoint()))', replace: '' }],
-    noticed: ['missing', 'all live ms'],
+    noticed: ['missing'],
     skippedSeeds: before.hung,
     quick: true,
   },

@@ -58,14 +58,18 @@ test('a connection that comes after a crowd does not wait for all of it', async 
   expect(seen.texts.indexOf('operator')).toBeLessThan(20)
 })
 
-test('a server that closes does not wait for its queue', async () => {
+test('a server that closes ends its waiting connections, and serves none of them', async () => {
+  let servedLate = 0
   const server = createAcceptor({
     clock,
-    serve: (socket) => socket.destroy(),
-    onBacklog: () => server.listening && server.close(),
+    serve(socket) {
+      if (!server.listening) servedLate++
+      socket.destroy()
+    },
+    onBacklog: () => server.listening && setImmediate(() => server.close()),
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   for (let at = 0; at < 20; at++) say(server.address().port, 'crowd')
   await once(server, 'close')
-  expect(server.listening).toBe(false)
+  expect(servedLate).toBe(0)
 })
