@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { keeperCommand } from '../../test/harness/command-line.js'
@@ -17,10 +18,12 @@ let runs: Run[]
 /** One `npm start`: the process and all it printed. */
 class Run {
   readonly child: ChildProcess
+  /** Resolves when it and all its processes have ended, because they share its output. */
+  readonly closed: Promise<unknown>
   #text = ''
   #listeners: (() => void)[] = []
 
-  constructor() {
+  constructor(env: Record<string, string> = {}) {
     this.child = spawn(process.execPath, [main], {
       env: {
         ...process.env,
@@ -29,10 +32,12 @@ class Run {
         KEEPER_CLIENT_PORT: port,
         KEEPER_HTTP_PORT: '0',
         KEEPER_STATE_DIR: join(folder, 'state'),
+        ...env,
       },
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: true,
     })
+    this.closed = once(this.child, 'close')
     for (const stream of [this.child.stdout, this.child.stderr]) {
       stream?.on('data', (chunk) => {
         this.#text += String(chunk)
@@ -91,7 +96,8 @@ beforeEach(async () => {
 afterEach(async () => {
   for (const run of runs) await run.end('SIGTERM')
   // The processes of a killed run live on until a next run replaces them.
-  for (const { child } of runs) if (child.signalCode === 'SIGKILL') killGroup(Number(child.pid))
+  for (const { child } of runs) killGroup(Number(child.pid))
+  await Promise.all(runs.map(({ closed }) => closed))
   await rm(folder, { recursive: true, force: true })
 })
 
@@ -127,6 +133,31 @@ test('an edit reaches the process, a mistake is refused with its place, and a re
 
   const second = new Run()
   await second.says(new RegExp(`room-1 {6}push/room r${revision} applied`))
+})
+
+test('a signal during the start leaves no process behind', async () => {
+  // The rooms begin only after the signal, so the start goes on while the program waits for their end.
+  const slowRooms = join(folder, 'slow-rooms.mjs')
+  await writeFile(
+    slowRooms,
+    `if (process.argv[1].endsWith('room.js'))
+      await new Promise((resolve) => {
+        process.once('SIGTERM', resolve)
+        setInterval(() => {}, 1000)
+        console.log(process.argv[2], 'has pid', process.pid)
+        process.once('SIGUSR2', () => process.exit())
+      })`,
+  )
+  port = String(await freePort())
+  const run = new Run({ NODE_OPTIONS: `--import=${pathToFileURL(slowRooms)}` })
+  const rooms = await Promise.all([run.says(/room-1 has pid (\d+)\n/), run.says(/room-2 has pid (\d+)\n/)])
+  const ended = run.end('SIGTERM')
+  const ledger = () => keeperCommand(['ledger', 'push/room'], { KEEPER_ENDPOINTS: `127.0.0.1:${port}` })
+  await expect.poll(async () => (await ledger()).stdout, { timeout: 20_000 }).toMatch(/2\/2/)
+  for (const [, pid] of rooms) process.kill(Number(pid), 'SIGUSR2')
+  await ended
+  expect(run.child.exitCode).toBe(0)
+  expect(() => process.kill(-Number(run.child.pid), 0)).toThrow('ESRCH')
 })
 
 test('a register is killed, and the other one takes over its slot and its users', async () => {

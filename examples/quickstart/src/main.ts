@@ -29,6 +29,7 @@ const keeper = await startKeeper({
 })
 const narrator = new Narrator(keeper, output)
 const children = new Map<string, ChildProcess>()
+let isEnding = false
 // Before anything is started, so that an early signal leaves no process behind.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => void end())
 void keeper.failed.then(end)
@@ -45,6 +46,8 @@ output.line(`→ edit ${join(configDir, 'push/room.yaml')}`)
 
 /** Resolves when the process has joined. Until then a process of a killed run may have its name. */
 async function start(instance: string): Promise<void> {
+  // `end` has stopped the processes it knows and will exit, so the start goes no further.
+  if (isEnding) return await new Promise(() => {})
   const script = join(home, `dist/${instance.replace(/-\d+$/, '')}.js`)
   const child = spawn(process.execPath, [script, instance, keeper.addresses.client], {
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
@@ -109,6 +112,7 @@ async function applied(instances: readonly string[]): Promise<void> {
 }
 
 async function end(): Promise<void> {
+  isEnding = true
   narrator.stop()
   const alive = [...children.values()].filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null)
   for (const child of alive) child.kill('SIGTERM')
