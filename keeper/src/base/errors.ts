@@ -287,7 +287,22 @@ export const errorKinds = {
   ),
   E_TREE_EXISTS: kind(
     'failedPrecondition',
-    'An import overwrites no ZooKeeper nodes: stop the clients that use them in Keeper, and give `--replace`.',
+    'An import overwrites no ZooKeeper nodes: stop the clients that use them in Keeper. Give `--replace` to move, or `--force` to rehearse again.',
+    { exit: 'conflict' },
+  ),
+  E_TREE_WRITTEN: kind(
+    'failedPrecondition',
+    'Clients wrote these nodes on Keeper: keep them with `--exclude PATH`, or discard them with `--force`. `--dry-run` lists all.',
+    { exit: 'conflict' },
+  ),
+  E_TREE_IN_USE: kind(
+    'failedPrecondition',
+    'Clients still use the ZooKeeper nodes that are to move: stop them or cut them off, and run the command again.',
+    { exit: 'conflict' },
+  ),
+  E_TREE_CLOSED: kind(
+    'failedPrecondition',
+    'These ZooKeeper nodes are closed for a move: `keeper status` says how to finish or abort it.',
     { exit: 'conflict' },
   ),
   E_BAD_SNAPSHOT: kind('dataLoss', 'The snapshot file is damaged or none: fetch it again, or take an older one.'),

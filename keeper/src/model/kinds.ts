@@ -224,6 +224,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
     whenFull: 'allow',
     retention: 'At most `problemsMax` are open; each goes `problemRelapseMs` after its end.',
   },
+  'tree-move': { whenFull: 'allow', retention: 'At most `zkMovesMax`.' },
   profiling: { whenFull: 'allow', retention: 'One for the cluster, and one for each name in the access file.' },
 }
 

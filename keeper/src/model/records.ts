@@ -38,6 +38,7 @@ import type { ProblemRecord } from './records/problem.js'
 import type { FinalStateRecord, InstanceRecord, SessionRecord } from './records/process.js'
 import type { RequestRecord } from './records/request.js'
 import type { RetiredRecord, SecretRecord } from './records/secret.js'
+import type { TreeMoveRecord } from './records/tree-move.js'
 import type { RolloutRecord } from './rollout/record.js'
 
 export const DEFAULT_NAMESPACE = 'default'
@@ -49,7 +50,7 @@ export const timelineKinds = [
   ...(['joined', 'left', 'process-rejected', 'process-failed'] as const),
   ...(['host', 'member', 'leader', 'gap'] as const),
   ...(['active', 'draining', 'lost', 'slot', 'stopped', 'started', 'slow'] as const),
-  ...(['problem', 'resolved'] as const),
+  ...(['problem', 'resolved', 'zookeeper'] as const),
 ]
 export type TimelineKind = (typeof timelineKinds)[number]
 
@@ -141,6 +142,7 @@ export interface RecordTypes {
   task: TaskRecord
   paused: PausedRecord
   problem: ProblemRecord
+  'tree-move': TreeMoveRecord
 }
 export type RecordKind = keyof RecordTypes
 

@@ -7,6 +7,7 @@ import { limits } from '../base/limits.js'
 import type { Logger } from '../base/logger.js'
 import type { RecordKind } from '../model/records.js'
 import { DEFAULT_NAMESPACE } from '../model/records.js'
+import type { TreeEvent } from '../store/tree/types.js'
 import { MemberCall } from './member-call.js'
 import type { RecordChange } from './record-watch.js'
 import { watchRecords } from './record-watch.js'
@@ -27,6 +28,8 @@ export interface Scope {
 export interface Reconciler {
   /** Called inside apply for each change of a watched record. A round follows, unless it returns false. */
   changed?(change: RecordChange): boolean
+  /** As `changed`, for each event of ZooKeeper's tree. */
+  treeChanged?(event: TreeEvent): boolean
   /**
    * One round: the first follows `open`, and no two overlap. It may give the milliseconds after which the next one is
    * due. A round that throws is repeated after a backoff.
@@ -189,17 +192,27 @@ export class Controllers {
 
   #open(controller: Controller, scope: Scope): Reconciler {
     const reconciler = controller.open(scope)
-    if (!controller.watches) return reconciler
-    const unwatch = watchRecords(this.#options.member, DEFAULT_NAMESPACE, controller.watches, (change) => {
+    const { member } = this.#options
+    const wakeIf = (needsRound: () => boolean | undefined): void => {
       try {
-        if (change.kind !== '' && reconciler.changed?.(change) !== false) scope.wake()
+        if (needsRound() !== false) scope.wake()
       } catch (thrown) {
         // Apply goes on, whatever one controller does.
         this.#failed(controller.name, thrown, 1)
         scope.wake()
       }
-    })
-    scope.signal.addEventListener('abort', unwatch, { once: true })
+    }
+    const unwatches = [
+      controller.watches &&
+        watchRecords(member, DEFAULT_NAMESPACE, controller.watches, (change) =>
+          wakeIf(() => change.kind !== '' && reconciler.changed?.(change)),
+        ),
+      reconciler.treeChanged &&
+        member.onApplied(({ treeEvents = [] }) => {
+          for (const event of treeEvents) wakeIf(() => reconciler.treeChanged?.(event))
+        }),
+    ]
+    for (const unwatch of unwatches) if (unwatch) scope.signal.addEventListener('abort', unwatch, { once: true })
     return reconciler
   }
 

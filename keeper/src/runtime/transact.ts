@@ -11,7 +11,8 @@ import { DEFAULT_NAMESPACE, decodeRecord, recordKey, recordRange } from '../mode
 import { unchanged, Writes } from '../model/writes.js'
 import type { Member } from '../node/types.js'
 import { proposeBody } from '../node/writes/propose.js'
-import type { Operation, StoreReader } from '../store/types.js'
+import type { TreeEdit } from '../store/tree/types.js'
+import type { CommandBody, Operation, StoreReader } from '../store/types.js'
 
 /** What it takes to read and write records. */
 export interface Actor {
@@ -42,6 +43,8 @@ export class Tx extends Writes {
   readonly wallMs: number
   readonly grants: Operation[] = []
   readonly revokes: Operation[] = []
+  /** Changes of ZooKeeper's tree. They need the cluster version `treeEditsSince`. */
+  readonly treeEdits: TreeEdit[] = []
   readonly #compared = new Set<string>()
 
   constructor(store: StoreReader, namespace: string, wallMs: number) {
@@ -52,7 +55,7 @@ export class Tx extends Writes {
   }
 
   get isEmpty(): boolean {
-    return this.puts.length + this.deletes.length + this.revokes.length === 0
+    return this.puts.length + this.deletes.length + this.revokes.length + this.treeEdits.length === 0
   }
 
   get<Kind extends RecordKind>(kind: Kind, path: string): RecordTypes[Kind] | undefined {
@@ -112,7 +115,10 @@ export async function commit<Result>(
       success: [...tx.grants, ...tx.puts, ...tx.deletes, ...tx.revokes],
       failure: [],
     }
-    const { succeeded, revision } = await proposeBody(member, principal, { kind: 'txn', keyspace: 'system', txn })
+    const edits = tx.treeEdits
+    const body: CommandBody =
+      edits.length > 0 ? { kind: 'treeTxn', txn, edits } : { kind: 'txn', keyspace: 'system', txn }
+    const { succeeded, revision } = await proposeBody(member, principal, body)
     if (succeeded) return { answer, revision }
     if (term !== undefined && term !== member.status().term)
       throw new KeeperError('E_NOT_LEADER', `term ${term} is over`)

@@ -8,7 +8,7 @@ import { mutates } from './commands/txn-check.js'
 import { TxnRoom } from './commands/txn-room.js'
 import type { Change } from './keys/keyspace.js'
 import type { State } from './state.js'
-import { endTreeSession, executeTree } from './tree/actions.js'
+import { editTree, endTreeSession, executeTree } from './tree/actions.js'
 import type { TreeResult } from './tree/types.js'
 import type { CommandBody, Keyspace } from './types.js'
 
@@ -78,6 +78,11 @@ const executors: Executors = {
     return done
   },
   tree: ({ action }, state, change) => executeTree(action, state, change),
+  treeTxn: ({ txn, edits }, state, change, entry) => {
+    const outcome = executors.txn({ kind: 'txn', keyspace: 'system', txn }, state, change, entry)
+    if (outcome.succeeded) editTree(edits, state.tree, change)
+    return outcome
+  },
   clusterVersion: ({ version }, state) => {
     if (version < state.clusterVersion)
       throw new KeeperError('E_INVALID_ARGUMENT', `cluster version ${version} is below ${state.clusterVersion}`)

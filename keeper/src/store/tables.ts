@@ -29,6 +29,8 @@ const numbers = {
   treeOwners: 16,
   treeSessions: 17,
   treeCounters: 18,
+  treeBridged: 19,
+  treeClosed: 20,
 } as const
 
 export type TableName = keyof typeof numbers

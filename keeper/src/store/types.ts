@@ -3,7 +3,7 @@
  * Revisions, versions and indexes are safe integers; lease and session ids are 64-bit and bigint.
  */
 
-import type { TreeAction, TreeEvent, TreeReader, TreeResult } from './tree/types.js'
+import type { TreeAction, TreeEdit, TreeEvent, TreeReader, TreeResult } from './tree/types.js'
 
 /** `user` is etcd's model, for users; `system` holds our own records (see records.ts). Each has its own revisions and leases. */
 export type Keyspace = 'user' | 'system'
@@ -65,6 +65,8 @@ export type CommandBody =
   | { readonly kind: 'clusterVersion'; readonly version: number }
   /** Changes ZooKeeper's tree or its sessions. It takes no request id, because its result is not remembered. */
   | { readonly kind: 'tree'; readonly action: TreeAction }
+  /** A transaction of the system keyspace. If its compares hold, the edits of the tree commit with it. */
+  | { readonly kind: 'treeTxn'; readonly txn: Txn; readonly edits: readonly TreeEdit[] }
 
 /** etcd's transaction, with three additions for the system keyspace: blob and term compares, lease operations, revision-suffixed keys. */
 export interface Txn {

@@ -5,10 +5,10 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { newZnode } from '../../store/tree/operations.js'
-import { folderOf } from '../../store/tree/tree.js'
+import { folderOf, isWithin } from '../../store/tree/tree.js'
 import type { ImportedZnode, TreeReader } from '../../store/tree/types.js'
 import type { Platform } from '../feature.js'
-import { isValidPath, isWithin } from './paths.js'
+import { isValidPath } from './paths.js'
 import { beginTree, proposeTree } from './propose.js'
 
 /** Leaves room to count on among the safe integers. */

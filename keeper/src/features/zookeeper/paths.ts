@@ -10,7 +10,3 @@ export const isValidPath = (path: string): boolean =>
 
 /** Nodes that always exist. */
 export const builtInPaths: readonly string[] = ['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota']
-
-/** Is `path` the node `root`, or below it? */
-export const isWithin = (path: string, root: string): boolean =>
-  root === '/' || path === root || path.startsWith(`${root}/`)

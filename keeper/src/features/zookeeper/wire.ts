@@ -37,7 +37,7 @@ const HIGH = 2 ** 32
 const SYNC_CONNECTED = 3
 
 /** A node as clients see it. */
-export type Stat = Omit<Znode, 'creates' | 'lifetime' | 'ttlMs' | 'acl'> & { readonly cversion: number }
+export type Stat = Omit<Znode, 'creates' | 'lifetime' | 'origin' | 'ttlMs' | 'acl'> & { readonly cversion: number }
 
 /** The bytes are not what the protocol has in this place. */
 export class Malformed extends Error {}

@@ -5,6 +5,7 @@ import { isWrittenWhenFull } from '../../model/kinds.js'
 import { versionOf, versionTooLow } from '../../store/commands/cluster-version.js'
 import { type EncodedCommands, encodeCommand, encodeForBatch, inBatch } from '../../store/commands/command-codec.js'
 import { growsTree } from '../../store/tree/actions.js'
+import { isGrowingEdit } from '../../store/tree/edits.js'
 import type { Command, CommandBody, CommandResult, Operation, StoreReader } from '../../store/types.js'
 import type { EntryPlace } from '../../transport/types.js'
 import { commandsBytesMax, type ProposalQueue } from './proposal-queue.js'
@@ -133,6 +134,8 @@ function abortable(
 /** Is the command refused when the store is full? `model/kinds.ts` says which records are written all the same. */
 export function countsForQuota(body: CommandBody): boolean {
   if (body.kind === 'tree') return growsTree(body.action)
+  if (body.kind === 'treeTxn')
+    return body.edits.some(isGrowingEdit) || countsForQuota({ kind: 'txn', keyspace: 'system', txn: body.txn })
   if (body.kind !== 'txn') return growing.includes(body.kind)
   const operations = [...body.txn.success, ...body.txn.failure].flatMap(growingOperations)
   return body.keyspace === 'system' ? !operations.every(isVital) : operations.length > 0

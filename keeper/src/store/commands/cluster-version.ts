@@ -7,7 +7,7 @@ import { KeeperError } from '../../base/errors.js'
 import type { CommandBody } from '../types.js'
 
 /** The newest cluster version that this program understands. */
-export const CLUSTER_VERSION = 10
+export const CLUSTER_VERSION = 11
 
 /**
  * A cluster begins at version 0 and stays there until every member has said that it understands more. From this version
@@ -22,6 +22,9 @@ export const steppedDeletesVersion = 5
 /** From this version on the history keeps a large revision in parts, and only its answer bounds a user's transaction. */
 export const historyPartsSince = 6
 
+/** From this version on a transaction can edit ZooKeeper's tree, which moves and the bridge need. */
+export const treeEditsSince = 11
+
 /** From which version of the cluster on a command may be proposed. A new kind gets the next number. */
 const since: Readonly<Record<CommandBody['kind'], number>> = {
   txn: 0,
@@ -34,6 +37,7 @@ const since: Readonly<Record<CommandBody['kind'], number>> = {
   blobExecute: 0,
   clusterVersion: 0,
   tree: 5,
+  treeTxn: treeEditsSince,
 }
 
 /** The least cluster version in which every member understands the command. */

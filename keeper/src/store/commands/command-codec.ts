@@ -5,7 +5,7 @@
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
-import { readTreeAction, writeTreeAction } from '../tree/codec.js'
+import { readTreeAction, readTreeEdit, writeTreeAction, writeTreeEdits } from '../tree/codec.js'
 import type { Command, CommandBatch, CommandBody, Keyspace, RequestId } from '../types.js'
 import { CLUSTER_VERSION } from './cluster-version.js'
 import { natural, readCode, readList, unknown } from './codec-words.js'
@@ -93,6 +93,10 @@ const bodies: { readonly [K in Kind]: BodyCodec<K> } = {
     write: (to, body) => writeTreeAction(to, body.action),
     read: (from) => ({ kind: 'tree', action: readTreeAction(from) }),
   },
+  treeTxn: {
+    write: (to, body) => writeTxn(writeTreeEdits(to, body.edits), body.txn),
+    read: (from) => ({ kind: 'treeTxn', edits: readList(from, readTreeEdit), txn: readTxn(from) }),
+  },
 }
 
 /** Codes on disk and wire: append only. Code 7 is reserved: nothing writes it. */
@@ -108,6 +112,7 @@ const kinds: readonly Kind[] = [
   'clusterVersion',
   'blobCompose',
   'tree',
+  'treeTxn',
 ]
 
 function writeCommand<K extends Kind>(to: ByteWriter, command: Command, body: Body<K>): void {

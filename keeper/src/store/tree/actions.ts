@@ -7,27 +7,26 @@ import type { Change } from '../keys/keyspace.js'
 import { rollback } from '../pages/journal.js'
 import type { State } from '../state.js'
 import { openAcl } from './acl.js'
-import { addChild, applyOperation, deleteLeaf, isExpired, newZnode, type Step, type Writer } from './operations.js'
+import { applyEdit, importNodes } from './edits.js'
+import { applyOperation, deleteLeaf, isExpired, newZnode, type Step, type Writer } from './operations.js'
 import { parentOf, type Tree } from './tree.js'
 import {
   type Attached,
   Code,
-  EventType,
-  type ImportedZnode,
   Permission,
   type RequestOutcome,
   type TreeAction,
+  type TreeEdit,
   type TreeOperation,
   type TreeSession,
   type Written,
+  ZXIDS_PER_EPOCH,
 } from './types.js'
 
-/** The upper half of a zxid is its epoch. */
-const ZXIDS_PER_EPOCH = 2 ** 32
 /** The epoch of a store may jump by trillions, and a zxid must stay a safe integer. */
 const EPOCH_STEP_MAX = 1_000
 
-/** Throws E_SESSION_UNKNOWN, E_FENCED (the session has a newer connection), and E_CONFLICT for an import. */
+/** Throws E_SESSION_UNKNOWN, E_FENCED (the session has a newer connection), E_TREE_CLOSED, and E_CONFLICT for an import. */
 export function executeTree(action: TreeAction, state: State, change: Change): Outcome {
   const { tree } = state
   switch (action.kind) {
@@ -47,6 +46,7 @@ export function executeTree(action: TreeAction, state: State, change: Change): O
     }
     case 'write': {
       expectAttached(tree, action)
+      for (const operations of action.requests) for (const operation of operations) expectOpen(tree, operation)
       const outcomes = action.requests.map((operations) => applyRequest(operations, action, state, change))
       tree.saveCounters()
       return { succeeded: true, results: [], tree: { outcomes } }
@@ -72,6 +72,16 @@ export function executeTree(action: TreeAction, state: State, change: Change): O
   return { succeeded: true, results: [] }
 }
 
+/** All edits get one zxid. Throws E_CONFLICT for an import. */
+export function editTree(edits: readonly TreeEdit[], tree: Tree, change: Change): void {
+  if (tree.zxid === 0) throw new KeeperError('E_CONFLICT', 'the tree has not begun')
+  const leastZxid = edits.reduce((most, edit) => Math.max(most, edit.kind === 'import' ? edit.zxid : 0), 0)
+  const applyAll = (step: Step): void => {
+    for (const edit of edits) applyEdit(edit, step)
+  }
+  inOneStep(tree, change, applyAll, leastZxid)
+}
+
 /** Ends the session that has this lease, if there is one, and deletes its ephemeral nodes. Never fails. */
 export function endTreeSession(session: bigint, tree: Tree, change: Change): void {
   if (!tree.deleteSession(session)) return
@@ -95,6 +105,13 @@ function sessionOf(tree: Tree, id: bigint): TreeSession {
 function expectAttached(tree: Tree, { session, attachment }: Attached): void {
   if (sessionOf(tree, session).attachment !== attachment)
     throw new KeeperError('E_FENCED', `ZooKeeper session 0x${session.toString(16)} has a newer connection`)
+}
+
+/** A create of an existing ancestor passes, because it fails with NodeExists, as recipes expect. */
+function expectOpen(tree: Tree, operation: TreeOperation): void {
+  if (operation.kind === 'refused') return
+  if (operation.kind === 'create' && operation.sequential) tree.expectOpen(parentOf(operation.path))
+  else tree.expectOpen(operation.path, operation.kind === 'create')
 }
 
 function inOneStep(tree: Tree, { wallMs, treeEvents }: Change, act: (step: Step) => void, leastZxid = 0): void {
@@ -150,23 +167,4 @@ function begin(storeEpoch: number, { tree, system }: State, change: Change): voi
 function clear(paths: readonly string[], step: Step): void {
   let left: number = limits.zkStepNodes
   for (const path of paths) for (; left > 0 && step.tree.node(path); left--) deleteLeaf(step.tree.leafOf(path), step)
-}
-
-/** A node that exists is overwritten, so that a repeated request does no harm. */
-function importNodes(nodes: readonly ImportedZnode[], root: string, step: Step): void {
-  const { tree } = step
-  for (const { path, node, data } of nodes) {
-    const [old, parent] = [tree.node(path), tree.node(parentOf(path))]
-    if (!parent || parent.lifetime === 'ephemeral' || old?.lifetime === 'ephemeral')
-      throw new KeeperError('E_CONFLICT', `cannot import ${path}: its parent is missing, or a session owns the place`)
-    if (!old) {
-      // An imported parent has counted this child already.
-      if (path.length <= root.length) Object.assign(parent, { creates: parent.creates + 1, pzxid: step.zxid })
-      addChild(parent, path, node, data, step)
-    } else if (path.length >= root.length) {
-      tree.delete(path, old)
-      tree.add(path, { ...node, children: old.children }, data)
-      step.events.push({ type: EventType.dataChanged, path, acl: node.acl })
-    }
-  }
 }

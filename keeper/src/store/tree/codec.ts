@@ -1,13 +1,26 @@
 /** Nodes as they lie in their table, and the command `tree` as it lies in the log. */
 
 import type { ByteReader, ByteWriter } from '../../base/codec.js'
-import { readCode, readList } from '../commands/codec-words.js'
+import { readCode, readList, unknown } from '../commands/codec-words.js'
 import { openAcl } from './acl.js'
-import { type Acl, lifetimes, Permission, type TreeAction, type TreeOperation, type Znode } from './types.js'
+import {
+  type Acl,
+  lifetimes,
+  origins,
+  Permission,
+  type Subtree,
+  type TreeAction,
+  type TreeEdit,
+  type TreeOperation,
+  type Znode,
+} from './types.js'
 
 /** Codes on disk: append only. */
 const actions = ['begin', 'open', 'attach', 'close', 'write', 'reap', 'clear', 'import'] as const
 const operations = ['create', 'delete', 'check', 'setData', 'setAcl', 'refused'] as const
+const edits = ['bridgePut', 'bridgeDelete', 'delete', 'close', 'open', 'import'] as const
+
+type Import = Extract<TreeAction, { kind: 'import' }>
 
 function writeList<T>(to: ByteWriter, list: readonly T[], write: (item: T) => void): ByteWriter {
   to.uint(list.length)
@@ -35,19 +48,21 @@ function readAcl(from: ByteReader): Acl {
 }
 
 export function writeZnode(to: ByteWriter, node: Znode): ByteWriter {
-  to.byte(lifetimes.indexOf(node.lifetime))
+  to.byte(lifetimes.indexOf(node.lifetime) | (origins.indexOf(node.origin) << 4))
   to.uint(node.czxid).uint(node.mzxid).uint(node.pzxid).uint(node.ctime).uint(node.mtime)
   writeVersion(to, node.version)
   writeVersion(to, node.aversion)
   to.uint(node.creates).uint(node.children)
   to.uint(node.dataLength + 1)
-  if (node.lifetime === 'ephemeral') to.int64(node.owner)
+  if (node.lifetime === 'ephemeral' || node.origin === 'bridge') to.int64(node.owner)
   if (node.lifetime === 'ttl') to.uint(node.ttlMs)
   return writeAcl(to, node.acl)
 }
 
 export function readZnode(from: ByteReader): Znode {
-  const lifetime = readCode(from, lifetimes, 'lifetime')
+  const kind = from.byte()
+  const [lifetime, origin] = [lifetimes[kind & 15], origins[kind >> 4]]
+  if (!lifetime || !origin) throw unknown('kind of node', kind)
   return {
     czxid: from.uint(),
     mzxid: from.uint(),
@@ -60,7 +75,8 @@ export function readZnode(from: ByteReader): Znode {
     children: from.uint(),
     dataLength: from.uint() - 1,
     lifetime,
-    owner: lifetime === 'ephemeral' ? from.int64() : 0n,
+    origin,
+    owner: lifetime === 'ephemeral' || origin === 'bridge' ? from.int64() : 0n,
     ttlMs: lifetime === 'ttl' ? from.uint() : 0,
     acl: readAcl(from),
   }
@@ -120,8 +136,7 @@ export function writeTreeAction(to: ByteWriter, action: TreeAction): ByteWriter 
     case 'clear':
       return writeList(to, action.paths, (path) => to.text(path))
     case 'import':
-      to.text(action.root).uint(action.zxid)
-      return writeList(to, action.nodes, ({ path, node, data }) => writeData(writeZnode(to.text(path), node), data))
+      return writeImport(to, action)
   }
 }
 
@@ -149,11 +164,49 @@ export function readTreeAction(from: ByteReader): TreeAction {
     case 'clear':
       return { kind, paths: readList(from, () => from.text()) }
     case 'import':
-      return {
-        kind,
-        root: from.text(),
-        zxid: from.uint(),
-        nodes: readList(from, () => ({ path: from.text(), node: readZnode(from), data: readData(from) })),
-      }
+      return readImport(from)
   }
+}
+
+function writeImport(to: ByteWriter, action: Import): ByteWriter {
+  to.text(action.root).uint(action.zxid)
+  return writeList(to, action.nodes, ({ path, node, data }) => writeData(writeZnode(to.text(path), node), data))
+}
+
+const readImport = (from: ByteReader): Import => ({
+  kind: 'import',
+  root: from.text(),
+  zxid: from.uint(),
+  nodes: readList(from, () => ({ path: from.text(), node: readZnode(from), data: readData(from) })),
+})
+
+export const writeSubtree = (to: ByteWriter, { root, excluded }: Subtree): ByteWriter =>
+  writeList(to.text(root), excluded, (path) => to.text(path))
+
+export const readSubtree = (from: ByteReader): Subtree => ({
+  root: from.text(),
+  excluded: readList(from, () => from.text()),
+})
+
+export const writeTreeEdits = (to: ByteWriter, list: readonly TreeEdit[]): ByteWriter =>
+  writeList(to, list, (edit) => writeTreeEdit(to, edit))
+
+function writeTreeEdit(to: ByteWriter, edit: TreeEdit): ByteWriter {
+  to.byte(edits.indexOf(edit.kind))
+  if (edit.kind === 'import') return writeImport(to, edit)
+  if (edit.kind === 'close') return writeSubtree(to, edit)
+  if (edit.kind === 'open') return to.text(edit.root)
+  if (edit.kind !== 'bridgePut') return to.text(edit.path)
+  return writeAcl(to.text(edit.path).bytes(edit.data), edit.acl).boolean(edit.ephemeral).boolean(edit.sequential)
+}
+
+/** Throws as `readTreeAction`. */
+export function readTreeEdit(from: ByteReader): TreeEdit {
+  const kind = readCode(from, edits, 'tree edit')
+  if (kind === 'import') return readImport(from)
+  if (kind === 'close') return { kind, ...readSubtree(from) }
+  if (kind === 'open') return { kind, root: from.text() }
+  const path = from.text()
+  if (kind !== 'bridgePut') return { kind, path }
+  return { kind, path, data: from.bytes(), acl: readAcl(from), ephemeral: from.boolean(), sequential: from.boolean() }
 }

@@ -41,18 +41,24 @@ export function applyOperation(operation: TreeOperation, writer: Writer, step: S
   if (!node) return Code.noNode
   if (!permits(node.acl, needed[operation.kind], writer.identities)) return Code.noAuth
   if (!matches(version, operation.kind === 'setAcl' ? node.aversion : node.version)) return Code.badVersion
-  if (operation.kind === 'setData') {
-    node.version = nextVersion(node.version)
-    node.mzxid = step.zxid
-    node.mtime = step.wallMs
-    step.tree.putWithData(path, node, operation.data)
-    step.events.push({ type: EventType.dataChanged, path, acl: node.acl })
-  } else if (operation.kind === 'setAcl') {
-    node.aversion = nextVersion(node.aversion)
-    node.acl = operation.acl
-    step.tree.put(path, node)
-  }
+  if (operation.kind === 'check') return { path, node }
+  if (node.origin === 'bridge') return Code.noAuth
+  if (node.origin !== 'client') node.origin = 'edited'
+  if (operation.kind === 'setData') setData(path, node, operation.data, step)
+  else if (operation.kind === 'setAcl') setAcl(path, node, operation.acl, step)
   return { path, node }
+}
+
+export function setData(path: string, node: Znode, data: Uint8Array | null, step: Step): void {
+  node.version = nextVersion(node.version)
+  node.mzxid = step.zxid
+  node.mtime = step.wallMs
+  step.tree.putWithData(path, node, data)
+  step.events.push({ type: EventType.dataChanged, path, acl: node.acl })
+}
+
+export function setAcl(path: string, node: Znode, acl: Acl, step: Step): void {
+  step.tree.put(path, Object.assign(node, { aversion: nextVersion(node.aversion), acl }))
 }
 
 const matches = (wanted: number, version: number): boolean => wanted === -1 || wanted === version
@@ -61,7 +67,7 @@ const matches = (wanted: number, version: number): boolean => wanted === -1 || w
 const nextVersion = (version: number): number => (version === -2 ? 0 : (version + 1) | 0)
 
 /** Java's `%010d` of a 32-bit counter. */
-function sequenceOf(creates: number): string {
+export function sequenceOf(creates: number): string {
   const number = creates | 0
   return number < 0 ? `-${String(-number).padStart(9, '0')}` : String(number).padStart(10, '0')
 }
@@ -79,6 +85,7 @@ export const newZnode = (zxid: number, wallMs: number, acl: Acl): Znode => ({
   children: 0,
   dataLength: 0,
   lifetime: 'persistent',
+  origin: 'client',
   owner: 0n,
   ttlMs: 0,
   acl,
@@ -88,7 +95,7 @@ function create(operation: CreateOperation, { session, identities }: Writer, ste
   const { tree, zxid } = step
   const parent = tree.node(parentOf(operation.path))
   if (!parent) return Code.noNode
-  if (!permits(parent.acl, Permission.create, identities)) return Code.noAuth
+  if (parent.origin === 'bridge' || !permits(parent.acl, Permission.create, identities)) return Code.noAuth
   if (operation.badPath) return Code.badArguments
   const path = operation.sequential ? operation.path + sequenceOf(parent.creates) : operation.path
   if (tree.node(path)) return Code.nodeExists
@@ -127,6 +134,9 @@ function deleteIfPermitted(path: string, version: number, { identities }: Writer
   if (!node) return Code.noNode
   if (!matches(version, node.version)) return Code.badVersion
   if (node.children > 0) return Code.notEmpty
+  if (node.origin === 'bridge') return Code.noAuth
+  if (parent.origin === 'import' && node.lifetime !== 'ephemeral')
+    step.tree.put(parentOf(path), { ...parent, origin: 'edited' })
   deleteLeaf(path, step)
   return { path, node }
 }

@@ -1,11 +1,12 @@
 /** The tables of ZooKeeper's tree. They are empty until the tree is used, and then add nothing to the state hash. */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
+import { KeeperError } from '../../base/errors.js'
 import { idBytes, prefixEnd, readId } from '../keys/kv-codec.js'
 import { keyView } from '../pages/page.js'
 import type { Tables } from '../tables.js'
-import { readZnode, writeZnode } from './codec.js'
-import type { TreeReader, TreeSession, Znode } from './types.js'
+import { readSubtree, readZnode, writeSubtree, writeZnode } from './codec.js'
+import type { Subtree, TreeReader, TreeSession, Znode } from './types.js'
 
 const EMPTY = Buffer.alloc(0)
 const COUNTERS = Buffer.of(0)
@@ -15,6 +16,20 @@ export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf
 
 /** How the paths below a node begin. */
 export const folderOf = (path: string): string => (path === '/' ? path : `${path}/`)
+
+/** Is `path` the node `root`, or below it? */
+export const isWithin = (path: string, root: string): boolean =>
+  root === '/' || path === root || path.startsWith(`${root}/`)
+
+export const isInSubtree = (path: string, { root, excluded }: Subtree): boolean =>
+  isWithin(path, root) && !isWithin(path, '/zookeeper') && !excluded.some((other) => isWithin(path, other))
+
+/** From `/` down to the parent. */
+export function ancestorsOf(path: string): string[] {
+  const ancestors: string[] = []
+  for (let at = path; at !== '/'; at = parentOf(at)) ancestors.push(parentOf(at))
+  return ancestors.reverse()
+}
 
 /** `/a/b` lies under `/a/\0b`. So the children of a node are one range of keys, and so is its subtree. */
 function keyOf(path: string): Buffer {
@@ -37,6 +52,8 @@ export class Tree implements TreeReader {
   readonly #scratch = new ByteWriter()
   /** Ephemeral nodes by session. The table is counted at the first question, so the state on disk needs no count. */
   readonly #ephemeralCounts = new Map<bigint, number>()
+  /** The table `treeClosed`, decoded, because each request asks. Undefined after a change. */
+  #closed: readonly Subtree[] | undefined
 
   constructor(tables: Tables) {
     this.#tables = tables
@@ -65,6 +82,7 @@ export class Tree implements TreeReader {
     this.putWithData(path, node, data)
     if (node.lifetime !== 'persistent') this.#tables.treeOwners.put(ownerKey(node.owner, path), EMPTY)
     if (node.lifetime === 'ephemeral') this.#countEphemeral(node.owner, 1)
+    if (node.origin === 'bridge') this.#tables.treeBridged.put(Buffer.from(path), EMPTY)
   }
 
   put(path: string, node: Znode): void {
@@ -86,6 +104,7 @@ export class Tree implements TreeReader {
     this.#tables.treeData.delete(key)
     if (node.lifetime !== 'persistent') this.#tables.treeOwners.delete(ownerKey(node.owner, path))
     if (node.lifetime === 'ephemeral') this.#countEphemeral(node.owner, -1)
+    if (node.origin === 'bridge') this.#tables.treeBridged.delete(Buffer.from(path))
   }
 
   #countEphemeral(session: bigint, by: number): void {
@@ -108,6 +127,53 @@ export class Tree implements TreeReader {
   descendants(path: string): number {
     const folder = folderOf(path)
     return this.#tables.treeNodes.count(Buffer.from(`${folder}\0`), prefixEnd(Buffer.from(folder)))
+  }
+
+  below(root: string, after: string, limit: number): string[] {
+    const paths: string[] = []
+    const folder = Buffer.from(folderOf(root))
+    this.#tables.treeNodes.scan(
+      Buffer.concat([after === root ? folder : keyOf(after), Buffer.of(0)]),
+      prefixEnd(folder),
+      (page, slot) => paths.push(keyView(page, slot).toString().replace('\0', '')) < limit,
+    )
+    return paths
+  }
+
+  bridged(): string[] {
+    return this.#tables.treeBridged.keys(EMPTY, undefined).map(String)
+  }
+
+  /** Closes the subtree at `root`. Without `excluded` it opens it. */
+  setClosed(root: string, excluded: readonly string[] | undefined): void {
+    const table = this.#tables.treeClosed
+    if (excluded) table.put(Buffer.from(root), writeSubtree(this.#scratch.truncate(0), { root, excluded }).finish())
+    else table.delete(Buffer.from(root))
+    const forget = (): void => {
+      this.#closed = undefined
+    }
+    forget()
+    table.journal.push(forget)
+  }
+
+  #closedSubtrees(): readonly Subtree[] {
+    const table = this.#tables.treeClosed
+    this.#closed ??= table.keys(EMPTY, undefined).map((key) => readSubtree(new ByteReader(table.get(key) as Buffer)))
+    return this.#closed
+  }
+
+  isClosed(path: string): boolean {
+    return this.#closedSubtrees().some((subtree) => isInSubtree(path, subtree))
+  }
+
+  isWhollyClosed(): boolean {
+    return this.#closedSubtrees().some(({ root, excluded }) => root === '/' && excluded.length === 0)
+  }
+
+  expectOpen(path: string, passes = false): void {
+    const closed = this.#closedSubtrees().find((subtree) => isInSubtree(path, subtree))
+    if (!closed || (passes && closed.excluded.some((open) => isWithin(open, path)) && this.node(path))) return
+    throw new KeeperError('E_TREE_CLOSED', `${closed.root} is closed for a move: see keeper status`)
   }
 
   /** A node without children below `path`, or `path` itself if it has none. */

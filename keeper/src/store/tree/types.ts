@@ -22,6 +22,9 @@ export const Permission = { read: 1, write: 2, create: 4, delete: 8, admin: 16, 
 
 export const EventType = { created: 1, deleted: 2, dataChanged: 3, childrenChanged: 4 } as const
 
+/** The upper half of a zxid is its epoch. */
+export const ZXIDS_PER_EPOCH = 2 ** 32
+
 /** What a connection has proved, such as `digest` with `user:hash`. The scheme `super` passes every ACL. */
 export interface Identity {
   readonly scheme: string
@@ -38,6 +41,16 @@ export type Acl = readonly AclEntry[]
 export const lifetimes = ['persistent', 'ephemeral', 'container', 'ttl'] as const
 export type Lifetime = (typeof lifetimes)[number]
 
+/**
+ * Who wrote a node. `edited`: a client has changed a node of an import, or deleted a lasting child of it. `ancestor`: the
+ * bridge made it above a node of its own. Their places are on disk: append only.
+ */
+export const origins = ['client', 'import', 'edited', 'bridge', 'ancestor'] as const
+export type Origin = (typeof origins)[number]
+
+/** The owner that clients see on an ephemeral node of the bridge. */
+export const BRIDGE_OWNER = 1n
+
 /** A node without its data. Each read gives a copy. */
 export interface Znode {
   czxid: number
@@ -53,7 +66,8 @@ export interface Znode {
   /** −1 for null, which clients tell from empty data. */
   dataLength: number
   lifetime: Lifetime
-  /** The session of an ephemeral node, otherwise 0n. */
+  origin: Origin
+  /** The session of an ephemeral node, or `BRIDGE_OWNER`, otherwise 0n. */
   owner: bigint
   /** Of a TTL node, otherwise 0. */
   ttlMs: number
@@ -116,6 +130,33 @@ export type TreeAction =
   /** Writes nodes of the subtree `root` and its missing ancestors, parents first, and raises the zxid to `zxid`. */
   | { readonly kind: 'import'; readonly root: string; readonly zxid: number; readonly nodes: readonly ImportedZnode[] }
 
+/** The node `root` and all below it, except the subtrees `excluded` and `/zookeeper`. */
+export interface Subtree {
+  readonly root: string
+  readonly excluded: readonly string[]
+}
+
+/** Creates a node of the bridge with its missing ancestors, or updates it. */
+export interface BridgePut {
+  readonly kind: 'bridgePut'
+  readonly path: string
+  readonly data: Uint8Array
+  readonly acl: Acl
+  /** Clients see an owner. The node's lifetime is `persistent` all the same, because no session ends it. */
+  readonly ephemeral: boolean
+  /** The parent's counter is appended to the path. */
+  readonly sequential: boolean
+}
+
+/** What Keeper itself does to the tree. An edit of the bridge is skipped at a foreign node and in a closed subtree. */
+export type TreeEdit =
+  | BridgePut
+  /** `delete` spares a node with children, an ephemeral node and a node of the bridge. */
+  | { readonly kind: 'bridgeDelete' | 'delete'; readonly path: string }
+  | ({ readonly kind: 'close' } & Subtree)
+  | { readonly kind: 'open'; readonly root: string }
+  | Extract<TreeAction, { kind: 'import' }>
+
 /** A node as an operation left it. */
 export interface Written {
   readonly path: string
@@ -163,6 +204,15 @@ export interface TreeReader {
   eachChild(path: string, visit: (name: Buffer) => void): void
   /** How many nodes lie below a node, at any depth. */
   descendants(path: string): number
+  /** Paths below `root` that follow the path `after`, parents first. Begin with `after` equal to `root`. */
+  below(root: string, after: string, limit: number): string[]
+  /** Paths of the nodes of the bridge. */
+  bridged(): string[]
+  /** Does the path lie in a subtree that is closed for a move? */
+  isClosed(path: string): boolean
+  isWhollyClosed(): boolean
+  /** Throws E_TREE_CLOSED. With `passes` the ancestors of an excluded subtree count as open, because recipes ask for them. */
+  expectOpen(path: string, passes?: boolean): void
   /** Paths of the ephemeral nodes of a session, or of all sessions. */
   ephemerals(session?: bigint): string[]
   ephemeralCount(session?: bigint): number
