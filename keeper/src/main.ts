@@ -16,6 +16,7 @@ import { Parts } from './base/opened-parts.js'
 import { systemRandom } from './base/random.js'
 import { takePlace } from './features/members/place.js'
 import { WaitingFor } from './features/members/waiting.js'
+import { checkPortTls } from './features/zookeeper/listener.js'
 import { certificateReadings, controllerReading, readings, timingReadings } from './http/keeper-metrics.js'
 import { type HttpSources, listenHttp } from './http/listener.js'
 import { createRegistry } from './http/metrics.js'
@@ -63,7 +64,7 @@ async function compose(options: KeeperOptions, logger: Logger, parts: Parts): Pr
   const shown = [tls, peerTls].filter((one) => one !== undefined)
   const { listenClient, listenPeer, listenHttp: listenWeb, insecure = false } = options
   for (const address of [listenClient, listenWeb]) requireSecure(address, { tls: tls !== undefined, insecure })
-  if (options.zookeeper) requireSecure(options.zookeeper.listen, { tls: tls !== undefined, insecure })
+  if (options.zookeeper) checkPortTls(options.zookeeper, tls, insecure)
   requireSecure(listenPeer, { tls: peerTls !== undefined, insecure })
   const waiting = new WaitingFor(logger, options.onWaiting)
   // Monitoring is answered from the start, also while a new cluster waits for its other members.

@@ -39,6 +39,7 @@ const reading =
 export const get = reading(Op.getData)
 export const exists = reading(Op.exists)
 export const children = reading(Op.getChildren2)
+export const childNames = reading(Op.getChildren)
 export const sync: Request = [Op.sync, (to) => to.text('/')]
 export const auth = (scheme: string, secret: string): Request => [Op.auth, (to) => to.int(0).text(scheme).text(secret)]
 export const multi = (...requests: Request[]): Request => [
@@ -48,6 +49,7 @@ export const multi = (...requests: Request[]): Request => [
     to.int(-1).boolean(true).int(-1)
   },
 ]
+export const multiRead = (...requests: Request[]): Request => [Op.multiRead, (to) => multi(...requests)[1]?.(to)]
 
 export interface Reply {
   readonly zxid: number

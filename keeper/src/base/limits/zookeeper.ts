@@ -1,7 +1,10 @@
 /** The part of `limits` for ZooKeeper's protocol. */
 export const zookeeperLimits = {
   // ZooKeeper’s clients
-  zkFrameBytesMax: 1024 * 1024, // a request must be smaller, or its connection is closed
+  zkFrameBytesMax: 1024 * 1024, // a request must be smaller, without `--zookeeper-max-request`
+  zkRequestBytesMax: 16 * 1024 * 1024, // highest value of `--zookeeper-max-request`
+  zkMultiOperationsMax: 65_536, // operations of a multi or multiRead
+  zkMultiReadBytesMax: 32 * 1024 * 1024, // answer to a multiRead
   zkPathChars: 16_384, // path of a node
   zkAclChars: 65_536, // all entries of an ACL
   zkIdentitiesChars: 2_048, // all identities that a connection adds

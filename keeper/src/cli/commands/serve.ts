@@ -63,6 +63,8 @@ const fileOptions = [
   'listenPeer',
   'listenHttp',
   'listenZookeeper',
+  'zookeeperTls',
+  'zookeeperMaxRequest',
   'zookeeperMaxTimeout',
   'zookeeperSuperDigest',
   'initialCluster',
@@ -114,6 +116,11 @@ export function serveCommand(): Command {
     .option('--listen-peer <host:port>', 'for the other keepers', '127.0.0.1:7401')
     .option('--listen-http <host:port>', 'for /v1/configs, /healthz, /readyz and /metrics', '127.0.0.1:7480')
     .option('--listen-zookeeper <host:port>', 'for ZooKeeper’s clients, such as 127.0.0.1:2181 (default: off)')
+    .option(
+      '--zookeeper-tls <mode>',
+      'off, on or mutual; off is allowed beyond loopback (default: as --cert-file and --client-cert-auth say)',
+    )
+    .option('--zookeeper-max-request <size>', 'their largest request, as jute.maxbuffer: 4MiB (default: below 1MiB)')
     .option('--zookeeper-max-timeout <duration>', 'the longest session timeout that they get (default: 40s)')
     .option('--zookeeper-super-digest <user:hash>', 'the user that passes every ACL, as ZooKeeper’s superDigest')
     .option(
@@ -154,7 +161,7 @@ export function serveCommand(): Command {
     .option('-f, --file <file>', 'a YAML file with these options, in camelCase; flags win')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper serve --data-dir /var/lib/keeper --config-dir ./config\n  keeper serve --config-dir ./config --label env=prod\n  keeper serve -f keeper.yaml\n  keeper serve --name n1 --data-dir d1 --listen-peer 127.0.0.1:7411 --listen-client 127.0.0.1:7410 --listen-http 127.0.0.1:7412 \\\n    --initial-cluster n1=127.0.0.1:7411,n2=127.0.0.1:7421,n3=127.0.0.1:7431\n  keeper serve --name n4 --data-dir d4 --listen-peer 127.0.0.1:7441 --listen-client 127.0.0.1:7440 --listen-http 127.0.0.1:7442 \\\n    --join 127.0.0.1:7411\n  keeper serve --listen-client 10.0.0.1:7400 --cert-file n1.pem --key-file n1.key --trusted-ca-file ca.pem --client-cert-auth\n\nCertificates are read again when their files change. Both sides of a peer connection show one.\n\nSIGTERM and Ctrl-C end it cleanly; after a kill -9 it comes back with all it had acknowledged.',
+      '\nExamples:\n  keeper serve --data-dir /var/lib/keeper --config-dir ./config\n  keeper serve --config-dir ./config --label env=prod\n  keeper serve -f keeper.yaml\n  keeper serve --name n1 --data-dir d1 --listen-peer 127.0.0.1:7411 --listen-client 127.0.0.1:7410 --listen-http 127.0.0.1:7412 \\\n    --initial-cluster n1=127.0.0.1:7411,n2=127.0.0.1:7421,n3=127.0.0.1:7431\n  keeper serve --name n4 --data-dir d4 --listen-peer 127.0.0.1:7441 --listen-client 127.0.0.1:7440 --listen-http 127.0.0.1:7442 \\\n    --join 127.0.0.1:7411\n  keeper serve --listen-client 10.0.0.1:7400 --cert-file n1.pem --key-file n1.key --trusted-ca-file ca.pem --client-cert-auth\n  keeper serve --cert-file n1.pem --key-file n1.key --closed --listen-zookeeper 10.0.0.1:2181 --zookeeper-tls off\n\nCertificates are read again when their files change. Both sides of a peer connection show one.\n\nSIGTERM and Ctrl-C end it cleanly; after a kill -9 it comes back with all it had acknowledged.',
     )
   return command.action(
     withContext<Options, []>(async (context, _args, given) => serve(context, checked(await withFile(given, command))), {
@@ -296,6 +303,7 @@ async function withFile(given: Options, command: Command): Promise<Options> {
       )
     if (command.getOptionValueSource(key) !== 'cli') merged[key] = value
   }
+  if (typeof merged.zookeeperMaxRequest === 'number') merged.zookeeperMaxRequest = String(merged.zookeeperMaxRequest)
   return merged as unknown as Options
 }
 

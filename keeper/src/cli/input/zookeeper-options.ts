@@ -8,6 +8,8 @@ import { parseDuration } from './arguments.js'
 
 export interface ZooKeeperFlags {
   listenZookeeper?: string
+  zookeeperTls?: string
+  zookeeperMaxRequest?: string
   zookeeperMaxTimeout?: string
   zookeeperSuperDigest?: string
 }
@@ -20,7 +22,8 @@ const usage = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUM
 export function zooKeeperOptions(flags: ZooKeeperFlags): ZooKeeperOptions | undefined {
   const { listenZookeeper: listen, zookeeperMaxTimeout: timeout, zookeeperSuperDigest: superDigest } = flags
   if (listen === undefined) {
-    if ((timeout ?? superDigest) !== undefined) throw usage('the options --zookeeper-… need --listen-zookeeper')
+    if (Object.entries(flags).some(([name, value]) => name.startsWith('zookeeper') && value !== undefined))
+      throw usage('the options --zookeeper-… need --listen-zookeeper')
     return undefined
   }
   const timeoutMsMax =
@@ -29,5 +32,19 @@ export function zooKeeperOptions(flags: ZooKeeperFlags): ZooKeeperOptions | unde
     throw usage(`--zookeeper-max-timeout: expected ${limits.zkTimeoutMsMin / 1000}s to 24h, got ${timeout}`)
   if (superDigest !== undefined && !/^[^:]+:[A-Za-z0-9+/]{27}=$/.test(superDigest))
     throw usage('--zookeeper-super-digest: expected USER:HASH, where HASH is the SHA-1 of USER:PASSWORD in base64')
-  return { listen: parseHostPort(listen), timeoutMsMax, superDigest }
+  const tlsMode = (['off', 'on', 'mutual'] as const).find((mode) => mode === flags.zookeeperTls)
+  if (tlsMode !== flags.zookeeperTls)
+    throw usage(`--zookeeper-tls: expected off, on or mutual, got ${flags.zookeeperTls}`)
+  const requestBytesMax = flags.zookeeperMaxRequest === undefined ? undefined : requestBytes(flags.zookeeperMaxRequest)
+  return { listen: parseHostPort(listen), tlsMode, requestBytesMax, timeoutMsMax, superDigest }
+}
+
+/** Teams write `jute.maxbuffer` in decimal or hexadecimal. */
+function requestBytes(text: string): number {
+  const [, number, unit = ''] = /^(0x[\da-f]+|\d+) ?(?:([km])(?:i?b)?)?$/.exec(text.trim().toLowerCase()) ?? []
+  const bytes = Number(number) * 1024 ** ['', 'k', 'm'].indexOf(unit)
+  if (bytes >= 1024 && bytes <= limits.zkRequestBytesMax) return bytes
+  throw usage(
+    `--zookeeper-max-request: expected 1KiB to ${limits.zkRequestBytesMax / 2 ** 20}MiB, as in 4MiB, 4194304 or 0x400000; got ${text}`,
+  )
 }

@@ -20,6 +20,7 @@ import { knownCode, readWrite, type WriteRequest, writeAnswer, writeTypes } from
 export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
   /** The port asks for client certificates. */
   readonly mutual: boolean
+  readonly requestBytesMax: number
   readonly watches: Watches
   readonly renewals: Renewals
   readonly bySession: Map<bigint, Connection>
@@ -37,6 +38,7 @@ type Session = Attached & Lease
 const HEADER_BYTES = 8
 const TYPE_OFFSET = 8
 const TURN_MS = 8
+const TLS_HANDSHAKE = 0x1603
 
 export class Connection implements Watcher {
   readonly socket: Socket
@@ -120,7 +122,7 @@ export class Connection implements Watcher {
   #receive(chunk: Buffer): void {
     if (this.#isClosed) return
     this.#input.push(chunk)
-    if (this.#input.bytes > limits.zkFrameBytesMax + 4) this.socket.pause()
+    if (this.#input.bytes > this.#host.requestBytesMax + 4) this.socket.pause()
     this.#serve()
   }
 
@@ -146,7 +148,7 @@ export class Connection implements Watcher {
       if (this.#session) this.#serveRequests(this.#session)
       else if (!this.#isWaiting) this.#greet()
       this.#flush()
-      if (this.socket.isPaused() && this.#input.bytes <= limits.zkFrameBytesMax + 4) this.socket.resume()
+      if (this.socket.isPaused() && this.#input.bytes <= this.#host.requestBytesMax + 4) this.socket.resume()
       if (this.socket.readableEnded && !this.#isWaiting && !this.#hasRequest()) this.close()
     } catch (thrown) {
       this.#fail(thrown)
@@ -154,7 +156,10 @@ export class Connection implements Watcher {
   }
 
   #greet(): void {
-    const word = wordOf(this.#input.peekInt(0) ?? 0)
+    const first = this.#input.peekInt(0) ?? 0
+    if (first >>> 16 === TLS_HANDSHAKE)
+      throw new Malformed('the client speaks TLS to a plain port: turn its TLS off, or give --zookeeper-tls on')
+    const word = wordOf(first)
     if (word !== undefined) this.#waitFor(this.#answerWord(word))
     else if (this.#input.hasFrame(HEADER_BYTES, limits.zkConnectBytesMax))
       this.#waitFor(this.#connect(readConnect(this.#input.take())))
@@ -202,7 +207,10 @@ export class Connection implements Watcher {
   }
 
   #hasRequest(): boolean {
-    return !this.#isClosed && this.#input.hasFrame(HEADER_BYTES, limits.zkFrameBytesMax)
+    if (this.#isClosed) return false
+    const [bytes, most] = [this.#input.peekInt(0) ?? 0, this.#host.requestBytesMax]
+    if (bytes > most) throw new Malformed(`a request of ${bytes} bytes, limit ${most}: raise --zookeeper-max-request`)
+    return this.#input.hasFrame(HEADER_BYTES, most + 1)
   }
 
   #takeRequest(): JuteReader {

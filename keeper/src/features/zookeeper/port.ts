@@ -1,19 +1,19 @@
 /** The port for ZooKeeper's clients: it accepts connections and hands them the events of the store. */
 
 import { once } from 'node:events'
-import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
-import { createServer as createTlsServer } from 'node:tls'
+import type { AddressInfo, Server, Socket } from 'node:net'
 import { type HostPort, hostPortOf } from '../../base/address.js'
 import type { CancelTimer } from '../../base/clock.js'
 import { ownShares } from '../../base/descriptors.js'
 import { type ErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { type Certificates, serverTls } from '../../base/tls.js'
+import type { Certificates } from '../../base/tls.js'
 import { AdmissionQueue } from '../../session/hub/admission-queue.js'
 import type { TreeEvent } from '../../store/tree/types.js'
 import type { Platform } from '../feature.js'
 import { Connection, type ConnectionHost } from './connection.js'
 import { answerWord } from './four-letters.js'
+import { newListener } from './listener.js'
 import { Renewals } from './liveness.js'
 import type { ZooKeeperOptions } from './types.js'
 import { Watches } from './watches.js'
@@ -45,11 +45,15 @@ export class ZooKeeperPort {
   constructor(platform: Platform, options: PortOptions) {
     this.#platform = platform
     this.#options = options
-    this.#server = newServer(options.tls, (socket) => this.accept(socket))
+    const tls = options.tlsMode === 'off' ? undefined : options.tls
+    const mutual = options.tlsMode !== 'on' && tls?.mutual === true
+    const report = (error: KeeperError, socket: Socket): void => this.#report(error, socket)
+    this.#server = newListener({ tls, mutual, report, accept: (socket) => this.accept(socket) })
     this.#server.prependListener('connection', (socket: Socket) => this.#count(socket))
     this.#host = {
       ...platform,
-      mutual: options.tls?.mutual ?? false,
+      mutual,
+      requestBytesMax: options.requestBytesMax ?? limits.zkFrameBytesMax - 1,
       superDigest: options.superDigest,
       timeoutMsMax: options.timeoutMsMax ?? limits.zkTimeoutMsMax,
       watches: new Watches(),
@@ -61,7 +65,7 @@ export class ZooKeeperPort {
         const context = { ...platform, ...this.#host, port: this.address.port, sockets: [...this.#sockets] }
         return answerWord(word, context, client.may('read', '/'))
       },
-      report: (error, socket) => this.#report(error, socket),
+      report,
     }
   }
 
@@ -155,11 +159,4 @@ export class ZooKeeperPort {
     this.#reportedAt.set(code, clock.monotonic())
     logger.warn({ code, client: hostPortOf(remoteAddress, remotePort) }, `closed a ZooKeeper connection: ${message}`)
   }
-}
-
-function newServer(tls: Certificates | undefined, accept: (socket: Socket) => void): Server {
-  if (!tls) return createServer({ noDelay: true }, accept)
-  const server = createTlsServer({ ...serverTls(tls), noDelay: true, handshakeTimeout: limits.zkConnectMs }, accept)
-  const stop = tls.onRenewed(() => server.setSecureContext(serverTls(tls)))
-  return server.on('tlsClientError', (_error, socket) => socket.destroy()).on('close', stop)
 }

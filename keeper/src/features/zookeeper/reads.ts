@@ -1,11 +1,13 @@
 /** Requests that this member answers at once, from its own store. */
 
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import { permits } from '../../store/tree/acl.js'
 import { Code, EventType, Permission, type TreeReader, type Znode } from '../../store/tree/types.js'
 import type { Credentials } from './credentials.js'
 import { isValidPath } from './paths.js'
 import { Watch, type Watcher, type Watches } from './watches.js'
-import { eventFrame, type JuteReader, type JuteWriter, Malformed, Op } from './wire.js'
+import { eventFrame, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
 
 export interface ReadContext {
   readonly tree: TreeReader
@@ -22,9 +24,10 @@ type Read = (from: JuteReader, context: ReadContext) => Answer
 const reads = new Map<number, Read>([
   [Op.ping, () => Code.ok],
   [Op.exists, exists],
-  [Op.getData, getData],
-  [Op.getChildren, (from, context) => getChildren(from, context, false)],
-  [Op.getChildren2, (from, context) => getChildren(from, context, true)],
+  [Op.getData, (from, context) => getData(from.text(), from.boolean(), context)],
+  [Op.getChildren, (from, context) => getChildren(from.text(), from.boolean(), context)],
+  [Op.getChildren2, (from, context) => getChildren(from.text(), from.boolean(), context, true)],
+  [Op.multiRead, multiRead],
   [Op.getAcl, getAcl],
   [Op.getAllChildrenNumber, getAllChildrenNumber],
   [Op.getEphemerals, getEphemerals],
@@ -36,7 +39,7 @@ const reads = new Map<number, Read>([
   [Op.setWatches2, (from, context) => setWatches(from, context, [...oneShotLists, ...lastingLists])],
 ])
 
-/** Answers any type. Throws Malformed before it has written anything. */
+/** Answers any type. Throws Malformed or a KeeperError before it has begun the answer. */
 export function answerRead(xid: number, type: number, from: JuteReader, to: JuteWriter, context: ReadContext): void {
   const answer = reads.get(type)?.(from, context) ?? Code.unimplemented
   if (typeof answer === 'number') to.reply(xid, context.tree.zxid, answer)
@@ -64,21 +67,37 @@ function exists(from: JuteReader, { tree, client, watches, watcher }: ReadContex
   return node ? (to) => to.stat(node) : Code.noNode
 }
 
-function getData(from: JuteReader, context: ReadContext): Answer {
-  const path = from.text()
-  const node = find(path, context, from.boolean() ? Watch.data : 0)
+function getData(path: string, isWatched: boolean, context: ReadContext): Answer {
+  const node = find(path, context, isWatched ? Watch.data : 0)
   return typeof node === 'number' ? node : (to) => to.buffer(context.tree.data(path, node)).stat(node)
 }
 
-function getChildren(from: JuteReader, context: ReadContext, withStat: boolean): Answer {
-  const path = from.text()
-  const node = find(path, context, from.boolean() ? Watch.children : 0)
+function getChildren(path: string, isWatched: boolean, context: ReadContext, withStat = false): Answer {
+  const node = find(path, context, isWatched ? Watch.children : 0)
   if (typeof node === 'number') return node
   return (to) => {
     to.int(node.children)
     context.tree.eachChild(path, (name) => to.buffer(name))
     if (withStat) to.stat(node)
   }
+}
+
+/** Each operation succeeds or fails alone. None sets a watch, because ZooKeeper ignores that flag here. */
+function multiRead(from: JuteReader, context: ReadContext): Answer {
+  const operations = from.operations((type) => {
+    if (type !== Op.getData && type !== Op.getChildren) throw new Malformed(`type ${type} in a multiRead`)
+    const [path] = [from.text(), from.boolean()]
+    return { type, path }
+  })
+  const results = new JuteWriter()
+  for (const { type, path } of operations) {
+    const answer = (type === Op.getData ? getData : getChildren)(path, false, context)
+    if (typeof answer === 'number') results.int(-1).boolean(false).int(answer).int(answer)
+    else answer(results.int(type).boolean(false).int(Code.ok))
+    if (results.length > limits.zkMultiReadBytesMax)
+      throw new KeeperError('E_TOO_LARGE', `a multiRead gives more than ${limits.zkMultiReadBytesMax} bytes: split it`)
+  }
+  return (to) => to.raw(results.take()).int(-1).boolean(true).int(-1)
 }
 
 const userOf = (digest: string): string => digest.slice(0, digest.indexOf(':'))

@@ -3,6 +3,10 @@ import type { HostPort } from '../../base/address.js'
 /** How a keeper serves ZooKeeper's clients. */
 export interface ZooKeeperOptions {
   readonly listen: HostPort
+  /** `mutual` also asks for client certificates. Default: as the gRPC port. An explicit `off` is allowed beyond loopback. */
+  readonly tlsMode?: 'off' | 'on' | 'mutual' | undefined
+  /** The largest request, as `jute.maxbuffer`. Default: one byte below `limits.zkFrameBytesMax`. */
+  readonly requestBytesMax?: number | undefined
   /** The longest session timeout that a client gets. */
   readonly timeoutMsMax?: number | undefined
   /** `user:base64(sha1(user:password))` of the user that passes every ACL. */

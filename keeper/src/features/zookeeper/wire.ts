@@ -1,5 +1,7 @@
 /** ZooKeeper's encoding, Jute: big-endian integers; strings, buffers and lists behind their length, which is −1 for null. */
 
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import type { Acl, Znode } from '../../store/tree/types.js'
 
 /** Types of requests. */
@@ -22,6 +24,7 @@ export const Op = {
   removeWatches: 18,
   createContainer: 19,
   createTtl: 21,
+  multiRead: 22,
   auth: 100,
   setWatches: 101,
   getEphemerals: 103,
@@ -148,6 +151,17 @@ export class JuteReader {
     const items: T[] = []
     for (let left = this.int(); left > 0; left--) items.push(read())
     return items
+  }
+
+  /** The operations of a multi or multiRead. Throws E_TOO_MANY. */
+  operations<T>(read: (type: number) => T): T[] {
+    const items: T[] = []
+    for (;;) {
+      const [type, isDone] = [this.int(), this.boolean(), this.int()]
+      if (isDone) return items
+      if (items.push(read(type)) > limits.zkMultiOperationsMax)
+        throw new KeeperError('E_TOO_MANY', `a multi has more than ${limits.zkMultiOperationsMax} operations: split it`)
+    }
   }
 
   acl(): Acl {

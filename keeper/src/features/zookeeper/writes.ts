@@ -47,14 +47,12 @@ export function readWrite(from: JuteReader, client: Credentials): WriteRequest {
 
 function readMulti(xid: number, from: JuteReader, client: Credentials): WriteRequest {
   const types: number[] = []
-  const operations: TreeOperation[] = []
-  for (;;) {
-    const [type, isDone] = [from.int(), from.boolean(), from.int()]
-    if (isDone) return { xid, isMulti: true, types, operations }
+  const operations = from.operations((type) => {
     if (!inMulti.includes(type)) throw new Malformed(`type ${type} in a multi`)
     types.push(type)
-    operations.push(readPermitted(type, from, client))
-  }
+    return readPermitted(type, from, client)
+  })
+  return { xid, isMulti: true, types, operations }
 }
 
 function readPermitted(type: number, from: JuteReader, client: Credentials): TreeOperation {
