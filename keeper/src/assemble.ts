@@ -95,6 +95,10 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     checkChange(change): readonly string[] {
       return [...access.checkChange(change), ...deploy.checkChange(change)]
     },
+    async surveyChange(change): Promise<readonly string[]> {
+      const lines = access.linesAfter(change)
+      return lines ? await zooKeeper.shutOutBy(lines) : []
+    },
     refusedHere: () => agreement.notCommon(),
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
   })

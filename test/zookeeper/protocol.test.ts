@@ -131,7 +131,8 @@ test('bad requests get their error, and the connection lives', async () => {
 test('each request with damaged bytes is answered', async () => {
   const [zk, random] = [await newClient(keeper), seededRandom(1)]
   const sound = [create('/f', 'x'), set('/f', 'y'), children('/f'), multi(create('/f/a'), remove('/f/a'))]
-  const types = Object.values(Op).filter((type) => type !== Op.auth && type !== Op.closeSession && type !== Op.ping)
+  const leftOut: number[] = [Op.auth, Op.sasl, Op.closeSession, Op.ping]
+  const types = Object.values(Op).filter((type) => !leftOut.includes(type))
   const damaged = Array.from({ length: 300 }, (_, at): Request => {
     const [type, body] = sound[at % sound.length] as Request
     const to = new JuteWriter()

@@ -31,7 +31,8 @@ export function doubtsOf(lines: readonly unknown[]): Doubt[] {
   )
 }
 
-function isLine(value: unknown): value is AccessLine {
+/** Has it the shape of a line? */
+export function isLine(value: unknown): value is AccessLine {
   const { who, may, on = [], as = '' } = (value ?? {}) as Partial<AccessLine>
   return Array.isArray(may) && Array.isArray(on) && [who, as, ...on].every((one) => typeof one === 'string')
 }

@@ -4,7 +4,7 @@ import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import { KeeperError } from '../base/errors.js'
 import { notTaken } from '../base/tls.js'
-import type { Permission } from '../model/records/access.js'
+import type { AccessLine, Permission } from '../model/records/access.js'
 
 /** The principal of a client that proved nothing. */
 export const ANONYMOUS = 'anonymous'
@@ -48,6 +48,8 @@ export interface Proof {
   /** The port asks for client certificates. */
   readonly mutual: boolean
   readonly token?: string | undefined
+  /** Only from the ZooKeeper port: the client's `ip:`, `digest:` and `sasl:` principals. Their rights add to the others. */
+  readonly atPort?: readonly string[]
 }
 
 export interface Gate {
@@ -55,8 +57,8 @@ export interface Gate {
   readonly isEnforced: boolean
   /** Rejects E_TLS, E_UNAUTHENTICATED, E_TOO_MANY. */
   identify(proof: Proof): Promise<Rights>
-  /** What the access file allows a client that proved these principals, perhaps to another member. */
-  rightsOf(principals: readonly string[]): Rights
+  /** What the access file allows a client that proved these principals, perhaps to another member. `lines`: a planned file. */
+  rightsOf(principals: readonly string[], lines?: readonly AccessLine[]): Rights
 }
 
 export const allRights: Rights = {

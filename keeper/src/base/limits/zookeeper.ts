@@ -20,6 +20,11 @@ export const zookeeperLimits = {
   zkReapMs: 10_000, // time between searches for empty containers and expired TTL nodes
   zkImportNodesMax: 2_000_000, // nodes of one `keeper import zookeeper --tree`
   zkImportBytesMax: 1024 * 1024 * 1024, // their paths and data
+  zkSaslBytesMax: 4_096, // a response of SASL DIGEST-MD5
+  zkLoginMs: 2_000, // time in which a client that resumes a session with ephemeral nodes must send its credentials
+  zkShutOutNamedMax: 50, // ZooKeeper clients that a plan names for each member; it counts the others
+  /** Top-level nodes for which a connection remembers its last read and its last write. */
+  zkUsedPathsMax: 8,
   zkConnectBytesMax: 1_024,
   /** How long a closed connection is still read, so that the client gets the last answer and no reset. */
   zkLingerMs: 2_000,

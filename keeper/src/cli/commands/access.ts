@@ -22,7 +22,10 @@ export function accessCommand(): Command {
     .action(withContext<{ dataDir: string }, []>((context, _args, { dataDir }) => initToken(context, dataDir)))
   const check = new Command('check')
     .description('may a principal do this, and by which line of the access file? Exit code 1 for no')
-    .argument('<who>', 'token:NAME, cert:NAME or role:CLUSTER/ROLE')
+    .argument(
+      '<who>',
+      'token:NAME, cert:NAME or role:CLUSTER/ROLE; for zk: names also digest:USER:HASH, sasl:USER, ip:ADDRESS or anonymous',
+    )
     .argument('<action>', permissions.join(', '))
     .argument('[name]', 'a config, a role, a host, kv:KEY or zk:/PATH; default: all names')
     .addHelpText('after', `\nExamples:\n${checkExamples}`)

@@ -67,6 +67,8 @@ const fileOptions = [
   'zookeeperMaxRequest',
   'zookeeperMaxTimeout',
   'zookeeperSuperDigest',
+  'zookeeperJaasFile',
+  'zookeeperSuperUser',
   'initialCluster',
   'join',
   'heartbeatInterval',
@@ -123,6 +125,8 @@ export function serveCommand(): Command {
     .option('--zookeeper-max-request <size>', 'their largest request, as jute.maxbuffer: 4MiB (default: below 1MiB)')
     .option('--zookeeper-max-timeout <duration>', 'the longest session timeout that they get (default: 40s)')
     .option('--zookeeper-super-digest <user:hash>', 'the user that passes every ACL, as ZooKeeper’s superDigest')
+    .option('--zookeeper-jaas-file <file>', 'ZooKeeper’s JAAS file: its section Server has the users of SASL')
+    .option('--zookeeper-super-user <names>', 'the users of SASL that pass every ACL, separated by commas')
     .option(
       '--initial-cluster <name=host:port,…>',
       'all members of a new cluster and their peer addresses; not asked for once there is data',
@@ -187,7 +191,7 @@ async function serve({ output, signal }: Context, options: Options): Promise<num
     listenClient: parseHostPort(options.listenClient),
     listenPeer: parseHostPort(options.listenPeer),
     listenHttp: parseHostPort(options.listenHttp),
-    zookeeper: zooKeeperOptions(options),
+    zookeeper: await zooKeeperOptions(options),
     insecure: options.insecure ?? false,
     closed: options.closed,
     clientCrlFile: options.clientCrlFile,

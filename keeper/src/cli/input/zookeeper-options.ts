@@ -5,6 +5,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { ZooKeeperOptions } from '../../features/zookeeper/types.js'
 import { parseDuration } from './arguments.js'
+import { readJaasUsers } from './jaas.js'
 
 export interface ZooKeeperFlags {
   listenZookeeper?: string
@@ -12,14 +13,16 @@ export interface ZooKeeperFlags {
   zookeeperMaxRequest?: string
   zookeeperMaxTimeout?: string
   zookeeperSuperDigest?: string
+  zookeeperJaasFile?: string
+  zookeeperSuperUser?: string
 }
 
 const DAY_MS = 24 * 3600 * 1000
 
 const usage = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
 
-/** Undefined when the port is off. Throws E_INVALID_ARGUMENT. */
-export function zooKeeperOptions(flags: ZooKeeperFlags): ZooKeeperOptions | undefined {
+/** Undefined when the port is off. Rejects E_INVALID_ARGUMENT. */
+export async function zooKeeperOptions(flags: ZooKeeperFlags): Promise<ZooKeeperOptions | undefined> {
   const { listenZookeeper: listen, zookeeperMaxTimeout: timeout, zookeeperSuperDigest: superDigest } = flags
   if (listen === undefined) {
     if (Object.entries(flags).some(([name, value]) => name.startsWith('zookeeper') && value !== undefined))
@@ -36,7 +39,11 @@ export function zooKeeperOptions(flags: ZooKeeperFlags): ZooKeeperOptions | unde
   if (tlsMode !== flags.zookeeperTls)
     throw usage(`--zookeeper-tls: expected off, on or mutual, got ${flags.zookeeperTls}`)
   const requestBytesMax = flags.zookeeperMaxRequest === undefined ? undefined : requestBytes(flags.zookeeperMaxRequest)
-  return { listen: parseHostPort(listen), tlsMode, requestBytesMax, timeoutMsMax, superDigest }
+  const users = flags.zookeeperJaasFile === undefined ? undefined : await readJaasUsers(flags.zookeeperJaasFile)
+  const superUsers = flags.zookeeperSuperUser?.split(',').map((name) => name.trim())
+  const unknown = superUsers?.find((name) => !users?.has(name))
+  if (unknown !== undefined) throw usage(`--zookeeper-super-user: "${unknown}" is no user of --zookeeper-jaas-file`)
+  return { listen: parseHostPort(listen), tlsMode, requestBytesMax, timeoutMsMax, superDigest, users, superUsers }
 }
 
 /** Teams write `jute.maxbuffer` in decimal or hexadecimal. */

@@ -1,6 +1,7 @@
 /** The one check of change sets: the permission for all that a transaction touches, and that an access file leaves a way in. */
 
 import { KeeperError } from '../../base/errors.js'
+import { isPortPrincipal } from '../../model/port-principals.js'
 import { readOlderMembers } from '../../model/read.js'
 import { ACCESS_CONFIG, type AccessLine, type Permission, principalOf } from '../../model/records/access.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -16,6 +17,8 @@ import type { Change } from './types.js'
 
 /** Members of an older cluster version would let every client in. */
 const ACCESS_SINCE = 5
+/** Older members would shut out the clients that such lines admit, and admit those that they shut out. */
+const PORT_PRINCIPALS_SINCE = 11
 
 export interface ChangeContext {
   readonly store: StoreReader
@@ -34,8 +37,10 @@ export function checkChange(context: ChangeContext, change: Change): string[] {
   if (!file) return []
   if (namespace !== DEFAULT_NAMESPACE)
     throw refused(`it counts only in the namespace ${DEFAULT_NAMESPACE}, for all namespaces`)
-  requireKnownToAll(context.store)
+  requireKnownToAll(context.store, ACCESS_SINCE, 'it')
   const lines = linesOf(change.blob(file.variants[0]?.hash ?? ''))
+  if (lines.some(({ who }) => isPortPrincipal(who)))
+    requireKnownToAll(context.store, PORT_PRINCIPALS_SINCE, 'its lines for digest:, sasl:, ip: and anonymous')
   // A watched directory can always change the file again.
   if (rights && !hasAdmin(context, lines))
     throw refused(
@@ -82,10 +87,10 @@ function requireSecretsStill({ store, gate }: ChangeContext, author: string, { r
   requireSecrets(store, rights, 'publish', { records: own, namespace })
 }
 
-function requireKnownToAll(store: StoreReader): void {
-  if (store.clusterVersion() >= ACCESS_SINCE) return
-  const older = readOlderMembers(store, ACCESS_SINCE)
-  if (older.length > 0) throw refused(`${older.join(', ')} would ignore it: upgrade every member first`)
+function requireKnownToAll(store: StoreReader, since: number, what: string): void {
+  if (store.clusterVersion() >= since) return
+  const older = readOlderMembers(store, since)
+  if (older.length > 0) throw refused(`${older.join(', ')} would ignore ${what}: upgrade every member first`)
   throw new KeeperError('E_UNAVAILABLE', `${ACCESS_CONFIG} waits until every member has said that it knows this file`)
 }
 

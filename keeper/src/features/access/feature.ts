@@ -3,7 +3,7 @@ import { isLoopback } from '@keeper/proto/wire'
 import type { HostPort } from '../../base/address.js'
 import { limits } from '../../base/limits.js'
 import type { Certificates } from '../../base/tls.js'
-import { ACCESS_CONFIG, tokenHash } from '../../model/records/access.js'
+import { ACCESS_CONFIG, type AccessLine, tokenHash } from '../../model/records/access.js'
 import type { Controller } from '../../runtime/controller.js'
 import { every } from '../../runtime/controller.js'
 import { bySystem, transact } from '../../runtime/transact.js'
@@ -13,11 +13,12 @@ import { checkChange } from './changes.js'
 import { AccessGate } from './gate.js'
 import { hostRule } from './hosts.js'
 import { newToken, takeInitFile } from './init-file.js'
+import { linesOf } from './policy.js'
 import { Refusals } from './refusals.js'
 import { RevocationLists } from './revocation-lists.js'
 import { accessService } from './service.js'
 import { Tokens } from './tokens.js'
-import type { CheckChange, HostRule } from './types.js'
+import type { Change, CheckChange, HostRule } from './types.js'
 
 export interface AccessOptions {
   readonly name: string
@@ -34,6 +35,8 @@ export interface AccessFeature extends Feature {
   readonly gate: Gate
   readonly checkChange: CheckChange
   readonly hostRule: HostRule
+  /** The lines that count after a change. Undefined if it leaves the access file alone, or opens the cluster. */
+  linesAfter(change: Pick<Change, 'records' | 'blob'>): readonly AccessLine[] | undefined
   /** What operators should mend, for `keeper status`. The log has each once. */
   warnings(): readonly string[]
   /** The parts of the live access file that have no effect. */
@@ -122,6 +125,11 @@ export function accessFeature(
     checkChange(change) {
       const found = checkChange({ store: member.store, gate, tokens, mutual: options.tls?.mutual ?? false }, change)
       return change.records.some(({ name }) => name === ACCESS_CONFIG) ? [...found, ...peerWarnings(options)] : []
+    },
+    linesAfter({ records, blob }) {
+      const file = records.find(({ name }) => name === ACCESS_CONFIG)
+      if (file?.removed) return closed ? [] : undefined
+      return file && linesOf(blob(file.variants[0]?.hash ?? ''))
     },
     warnings,
     doubts: () => gate.doubts,

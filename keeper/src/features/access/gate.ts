@@ -104,13 +104,14 @@ export class AccessGate implements Gate, Authority {
     this.#options.onRefused?.(principal, error)
   }
 
-  rightsOf(principals: readonly string[]): Rights {
+  rightsOf(principals: readonly string[], lines?: readonly AccessLine[]): Rights {
     const isInit = (): boolean =>
       principals[0]?.startsWith('token:init-') === true &&
       readRecords(this.store, DEFAULT_NAMESPACE, 'token').some(
         ({ record }) => record.init && `token:${record.name}` === principals[0],
       )
-    return new Client(principals, this, () => (isInit() ? everything : this.#grantsOf(principals)))
+    const grants = (): Grants => (lines ? new Grants(lines, principals) : this.#grantsOf(principals))
+    return new Client(principals, this, () => (isInit() ? everything : grants()))
   }
 
   identify(proof: Proof): Promise<Rights> {
@@ -121,7 +122,7 @@ export class AccessGate implements Gate, Authority {
     })
   }
 
-  async #identify({ socket, mutual, token }: Proof): Promise<Rights> {
+  async #identify({ socket, mutual, token, atPort = [] }: Proof): Promise<Rights> {
     // Before any wait, because the socket may close.
     const shown = mutual ? this.#certificateOf(socket) : undefined
     const from = token === undefined ? undefined : socket.remoteAddress
@@ -131,14 +132,14 @@ export class AccessGate implements Gate, Authority {
     const certificate = typeof shown === 'object' ? shown : undefined
     const refusal = this.#refusalOf(certificate)
     if (refusal) throw refusal
-    if (token === undefined) return this.#withoutToken(certificate, socket)
+    if (token === undefined) return this.#withoutToken(certificate, socket, atPort)
     const hash = tokenHash(token)
-    const client = isPrivate ? this.#byToken(hash, certificate) : undefined
+    const client = isPrivate ? this.#byToken(hash, certificate, atPort) : undefined
     if (client) return client
     // A proxy in front of an open cluster may send a header of its own.
-    if (!this.isEnforced) return this.#withoutToken(certificate, socket)
+    if (!this.isEnforced) return this.#withoutToken(certificate, socket, atPort)
     if (!isPrivate) throw unproven('a token counts only over TLS or loopback; others could read this one: revoke it')
-    return this.#afterCatchUp(from, () => this.#byToken(hash, certificate))
+    return this.#afterCatchUp(from, () => this.#byToken(hash, certificate, atPort))
   }
 
   /** The token may be newer than this member's state. Each look costs a round to the leader, so their rate is limited. */
@@ -189,9 +190,10 @@ export class AccessGate implements Gate, Authority {
     return this.isEnforced && this.#hasEnded(certificate) ? certificateRefusal('CERT_HAS_EXPIRED') : undefined
   }
 
-  #withoutToken(certificate: ClientCertificate | undefined, socket: Socket): Client {
-    if (!certificate) return this.#anonymous
-    const { principals } = certificate
+  #withoutToken(certificate: ClientCertificate | undefined, socket: Socket, atPort: readonly string[]): Client {
+    if (!certificate)
+      return atPort.length === 0 ? this.#anonymous : new Client(atPort, this, () => this.#grantsOf(atPort))
+    const principals = [...certificate.principals, ...atPort]
     const grants = this.#grantsOf(principals)
     if (grants.hasSome('agent') && !grants.isAdmin) this.#noteHost(certificate, socket)
     return new Client(principals, this, () => this.#refusalOf(certificate) ?? this.#grantsOf(principals))
@@ -208,26 +210,26 @@ export class AccessGate implements Gate, Authority {
   }
 
   /** Undefined for a token that is not valid. */
-  #byToken(hash: string, certificate: ClientCertificate | undefined): Client | undefined {
+  #byToken(hash: string, certificate: ClientCertificate | undefined, atPort: readonly string[]): Client | undefined {
     const principal = this.#holderOf(hash)?.principal
     if (principal === undefined) return undefined
     const look = (): Grants | KeeperError =>
       this.#refusalOf(certificate) ??
-      this.#holderOf(hash)?.grants ??
+      this.#holderOf(hash, atPort)?.grants ??
       (this.isEnforced ? unproven(NOT_VALID) : everything)
-    return new Client([principal], this, look)
+    return new Client([principal, ...atPort], this, look)
   }
 
-  #holderOf(hash: string): { principal: string; grants: Grants } | undefined {
+  #holderOf(hash: string, atPort: readonly string[] = []): { principal: string; grants: Grants } | undefined {
     const process = readRecord(this.store, DEFAULT_NAMESPACE, 'credential', hash)?.record.process
     if (process !== undefined) {
       const principal = `role:${process.split('/', 2).join('/')}`
-      return { principal, grants: this.#grantsOf([principal], [{ who: '*', may: ['join'], as: process }]) }
+      return { principal, grants: this.#grantsOf([principal, ...atPort], [{ who: '*', may: ['join'], as: process }]) }
     }
     const token = readRecord(this.store, DEFAULT_NAMESPACE, 'token', hash)?.record
     if (!token || token.revokedMs !== undefined || this.#hasEnded(token)) return undefined
     const principal = `token:${token.name}`
-    return { principal, grants: token.init ? everything : this.#grantsOf([principal]) }
+    return { principal, grants: token.init ? everything : this.#grantsOf([principal, ...atPort]) }
   }
 
   /** Also notes an end that is still to come. */

@@ -1,5 +1,6 @@
 /** What the lines of an access file allow. Pure. */
 
+import { AT_PORT, networkBits } from '../../model/port-principals.js'
 import { type AccessLine, fits, kindOf, type Permission, permissions } from '../../model/records/access.js'
 import { isOwnFile } from '../../model/sources.js'
 
@@ -25,7 +26,7 @@ export class Grants {
 
   /** `principals`: all names of the client. A certificate has several. */
   constructor(lines: readonly AccessLine[], principals: readonly string[]) {
-    const own = lines.filter(({ who }) => principals.some((one) => fits(who, one)))
+    const own = linesFor(lines, principals)
     this.shutOutBy = own.find(({ may }) => may.length === 0)
     for (const line of this.shutOutBy ? [] : own) {
       if (line.may.includes('all')) for (const one of permissions) this.#give(one, line.on ?? [''], line)
@@ -59,6 +60,23 @@ export class Grants {
     index(lines, names, line)
     if (lines.size > 0) this.#lines.set(permission, lines)
   }
+}
+
+/** Each `ip:` line is parsed once, because every client of the port is compared with it. */
+const networks = new WeakMap<AccessLine, string | undefined>()
+
+/** `anonymous` is for all clients of the ZooKeeper port, and not for the principal `anonymous` of the other ports. */
+function linesFor(lines: readonly AccessLine[], principals: readonly string[]): AccessLine[] {
+  const address = principals.find((one) => one.startsWith(AT_PORT))?.slice(AT_PORT.length)
+  const bits = networkBits(address ?? '')
+  return lines.filter((line) => {
+    const { who } = line
+    if (who === 'anonymous') return address !== undefined
+    if (!who.startsWith(AT_PORT)) return principals.some((one) => fits(who, one))
+    if (!networks.has(line)) networks.set(line, networkBits(who.slice(AT_PORT.length)))
+    const network = networks.get(line)
+    return network !== undefined && bits?.startsWith(network)
+  })
 }
 
 /** Name → the first line that has it. */

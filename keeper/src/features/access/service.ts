@@ -1,7 +1,8 @@
 import type { AccessHandlers, AccessVerdict, CheckAccessRequest__Output, TokenView } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { permissions, type TokenRecord } from '../../model/records/access.js'
+import { AT_PORT, isPortPrincipal } from '../../model/port-principals.js'
+import { kindOf, permissions, type TokenRecord } from '../../model/records/access.js'
 import type { Member } from '../../node/types.js'
 import { type Calls, uint } from '../../session/grpc/calls.js'
 import type { AccessGate } from './gate.js'
@@ -41,13 +42,16 @@ export function accessService(member: Member, gate: AccessGate, tokens: Tokens, 
 function verdict(gate: AccessGate, tokens: Tokens, { who, action, name }: CheckAccessRequest__Output): AccessVerdict {
   const permission = permissions.find((one) => one === action)
   if (!permission) throw new KeeperError('E_INVALID_ARGUMENT', `action: expected one of ${permissions.join(', ')}`)
-  if (!/^(?:token|cert|role):./.test(who))
-    throw new KeeperError('E_INVALID_ARGUMENT', 'who: expected token:NAME, cert:NAME or role:CLUSTER/ROLE')
+  if (!/^(?:token|cert|role):./.test(who) && !isPortPrincipal(who))
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      'who: expected token:NAME, cert:NAME, role:CLUSTER/ROLE, digest:USER:HASH, sasl:USER, ip:ADDRESS or anonymous',
+    )
   if (!gate.isEnforced) return { allowed: true, reason: 'there is no access file: every client may do everything' }
   if (tokens.valid().some((token) => token.init && `token:${token.name}` === who))
     return { allowed: true, reason: 'the token of `keeper access init` may do all' }
   const { lines = [] } = gate
-  const grants = new Grants(lines, [who])
+  const grants = new Grants(lines, kindOf(name) === 'zk' ? [who, AT_PORT] : [who])
   if (isOfSource(name) && !grants.shutOutBy) {
     if (!gate.rightsOf([who]).may(permission, name))
       return { allowed: false, reason: `no line gives ${who} ${permission} on ${name}, by name or by its source` }

@@ -27,6 +27,9 @@ export interface Change {
  */
 export type CheckChange = (change: Change) => readonly string[]
 
+/** Warnings for which other members must be asked. It is called for a change that has passed `CheckChange`. */
+export type SurveyChange = (change: Pick<Change, 'records' | 'blob'>) => Promise<readonly string[]>
+
 /** What the access file says of one host. */
 export interface HostRights {
   /** The names that limit its roles; undefined if none do. */

@@ -1,5 +1,5 @@
 import type { SessionHub } from '../../session/hub/hub.js'
-import type { CheckChange } from '../access/types.js'
+import type { CheckChange, SurveyChange } from '../access/types.js'
 import type { Platform } from '../feature.js'
 import type { TreeCompiler } from './compile/types.js'
 import type { Publisher } from './publish/publisher.js'
@@ -12,6 +12,7 @@ export interface ConfigContext extends Platform {
   readonly push: Pick<ConfigPush, 'cluster' | 'readers' | 'maskOf'>
   readonly publisher: Publisher
   readonly checkChange?: CheckChange | undefined
+  readonly surveyChange?: SurveyChange | undefined
   readonly compiler: TreeCompiler
   /** Directories that this member watches. */
   sources(): readonly SourceState[]

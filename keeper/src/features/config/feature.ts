@@ -10,7 +10,7 @@ import { labelsOfPath } from '../../model/selector.js'
 import { watchRecords } from '../../runtime/record-watch.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { Masking } from '../../session/wire/free-text.js'
-import type { CheckChange } from '../access/types.js'
+import type { CheckChange, SurveyChange } from '../access/types.js'
 import type { ProcessSecrets } from '../deploy/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { ProblemSources } from '../problems/types.js'
@@ -45,6 +45,7 @@ export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOption
   readonly compiler?: TreeCompiler | undefined
   readonly onRefused: NonNullable<ConfigPushOptions['onRefused']>
   readonly checkChange?: CheckChange | undefined
+  readonly surveyChange?: SurveyChange | undefined
   readonly sealingKeys?: SealingKeys | undefined
   /** Labels that every process of this cluster has, e.g. `env`. */
   readonly labels?: Readonly<Record<string, string>> | undefined
@@ -82,12 +83,13 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
   const compiler = new CompileWorker({ labels })
   // The watched directory has its own, because an `apply` of other files would replace what is compiled.
   const watchedCompiler = new CompileWorker({ labels, cacheFile: join(options.dataDir, 'compiled.cache') })
-  const { hub, sealingKeys, onRefused, refusedHere, checkChange } = options
+  const { hub, sealingKeys, onRefused, refusedHere, checkChange, surveyChange } = options
   const push = new ConfigPush({ ...platform, hub, onRefused, ...(sealingKeys && { sealingKeys }) })
   const publisher = new Publisher({
     ...platform,
     refusedHere,
     checkChange,
+    surveyChange,
     onPublished: (one) => published.call(one),
     readers: () => push.cluster.readers(),
   })
@@ -99,6 +101,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     publisher,
     compiler: options.compiler ?? compiler,
     checkChange,
+    surveyChange,
     sources: () => (source ? [source.state()] : []),
   }
   const http = new ConfigsHttp(context)

@@ -3,15 +3,15 @@
 import type { Socket } from 'node:net'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { AdmissionQueue } from '../../session/hub/admission-queue.js'
 import { permits } from '../../store/tree/acl.js'
 import { type Attached, Code, type NodeEvent, Permission, type RequestOutcome } from '../../store/tree/types.js'
 import { Credentials, type CredentialsOptions } from './credentials.js'
-import { wordOf } from './four-letters.js'
-import { type ConnectRequest, grantSession, type HandshakeContext, readConnect, writeConnected } from './handshake.js'
+import { type ConnectionFigures, wordOf } from './four-letters.js'
+import { admit, type ConnectRequest, type HandshakeContext, readConnect, writeConnected } from './handshake.js'
 import { isOverdue, type Lease, mayAnswer, type Renewals } from './liveness.js'
 import { proposeTree } from './propose.js'
 import { answerRead } from './reads.js'
+import { Meter, type Traffic } from './traffic.js'
 import type { Watcher, Watches } from './watches.js'
 import { Frames, type JuteReader, JuteWriter, Malformed, Op } from './wire.js'
 import { knownCode, readWrite, type WriteRequest, writeAnswer, writeTypes } from './writes.js'
@@ -24,9 +24,7 @@ export interface ConnectionHost extends HandshakeContext, CredentialsOptions {
   readonly watches: Watches
   readonly renewals: Renewals
   readonly bySession: Map<bigint, Connection>
-  /** Frames since the start. */
-  readonly counts: { received: number; sent: number }
-  readonly queue: AdmissionQueue
+  readonly traffic: Traffic
   answerWord(word: string, client: Credentials): string
   /** A connection ends for a reason that the protocol cannot tell its client. */
   report(error: KeeperError, socket: Socket): void
@@ -37,17 +35,22 @@ type Session = Attached & Lease
 /** A request begins with its length, xid and type. */
 const HEADER_BYTES = 8
 const TYPE_OFFSET = 8
+/** Types of requests; undefined while the type has not arrived. */
+const needNoRights: ReadonlySet<number | undefined> = new Set([Op.auth, Op.sasl, Op.closeSession, undefined])
 const TURN_MS = 8
 const TLS_HANDSHAKE = 0x1603
 
 export class Connection implements Watcher {
   readonly socket: Socket
+  readonly client: Credentials
   readonly #host: ConnectionHost
-  readonly #client: Credentials
+  readonly #meter: Meter
   readonly #input = new Frames()
   readonly #output = new JuteWriter()
   readonly #openedAt: number
   #session: Session | undefined
+  /** From this time on, the next request first checks that the client may still write its ephemeral nodes. */
+  #checkOwnedAt: number | undefined
   /** A request waits for the cluster, or the connection for its next turn. */
   #isWaiting = false
   /** `closeSession` is under way. */
@@ -57,8 +60,9 @@ export class Connection implements Watcher {
   constructor(socket: Socket, host: ConnectionHost) {
     this.socket = socket
     this.#host = host
+    this.#meter = new Meter(host.traffic)
     this.#openedAt = host.clock.monotonic()
-    this.#client = new Credentials(host, { socket, mutual: host.mutual }, () => this.#checkRights())
+    this.client = new Credentials(host, { socket, mutual: host.mutual }, () => this.#checkRights())
     socket.on('data', (chunk: Buffer) => this.#receive(chunk))
     socket.on('drain', () => this.#serve())
     socket.on('end', () => this.#serve())
@@ -66,15 +70,20 @@ export class Connection implements Watcher {
     socket.on('close', () => this.close())
   }
 
+  figures(): ConnectionFigures {
+    const queued = this.#meter.inFlight + (this.#session ? this.#input.count() : 0)
+    return { socket: this.socket, meter: this.#meter, session: this.#session, openedAt: this.#openedAt, queued }
+  }
+
   maySee({ path, acl }: NodeEvent): boolean {
-    return this.#client.may('read', path) && permits(acl, Permission.read, this.#client.identities)
+    return this.client.may('read', path) && permits(acl, Permission.read, this.client.identities)
   }
 
   notify(frame: Buffer): void {
     if (this.#isClosed) return
     if (this.#output.length === 0) setImmediate(() => this.#flush())
     this.#output.raw(frame)
-    this.#host.counts.sent++
+    this.#meter.notified()
     if (this.socket.writableLength + this.#output.length > limits.zkUnreadBytesMax)
       this.#fail(new KeeperError('E_TOO_LARGE', `the client has ${limits.zkUnreadBytesMax} bytes unread`))
   }
@@ -94,7 +103,7 @@ export class Connection implements Watcher {
     const { watches, renewals, bySession, clock } = this.#host
     this.#flush()
     this.#isClosed = true
-    this.#client.close()
+    this.client.close()
     watches.forget(this)
     if (this.#session) {
       renewals.forget(this.#session)
@@ -114,14 +123,30 @@ export class Connection implements Watcher {
   }
 
   #checkRights(): void {
-    const paths = this.#host.watches.pathsOf(this)
-    if (paths.some((path) => !this.#client.may('read', path))) this.close()
-    else this.#client.identify().catch((thrown: unknown) => this.#fail(thrown))
+    this.#checkOwnedAt ??= 0
+    const lost = this.#host.watches.pathsOf(this).find((path) => !this.client.may('read', path))
+    if (lost === undefined) this.client.identify().catch((thrown: unknown) => this.#fail(thrown))
+    else {
+      this.client.refuse('read', lost)
+      this.close()
+    }
+  }
+
+  /** A client that may not release its lock must not keep it. The session expires as a silent one does. Throws E_PERMISSION. */
+  #checkOwned(session: bigint): void {
+    this.#checkOwnedAt = undefined
+    if (this.client.may('write', '/')) return
+    const lost = this.#host.member.store.tree.ephemerals(session).find((path) => !this.client.may('write', path))
+    if (lost === undefined) return
+    this.#host.barred.add(session)
+    this.client.refuse('write', lost)
+    throw new KeeperError('E_PERMISSION', `${this.client.name} may not write its ephemeral nodes, so its session ends`)
   }
 
   #receive(chunk: Buffer): void {
     if (this.#isClosed) return
     this.#input.push(chunk)
+    this.#meter.arrived(chunk.length, this.#host.clock.monotonic())
     if (this.#input.bytes > this.#host.requestBytesMax + 4) this.socket.pause()
     this.#serve()
   }
@@ -136,6 +161,7 @@ export class Connection implements Watcher {
     work.then(
       () => {
         this.#isWaiting = false
+        this.#countAnswers()
         this.#serve()
       },
       (thrown: unknown) => this.#fail(thrown),
@@ -145,7 +171,8 @@ export class Connection implements Watcher {
   #serve(): void {
     if (this.#isClosed) return
     try {
-      if (this.#session) this.#serveRequests(this.#session)
+      if (this.#session && this.#host.member.store.tree.isWhollyClosed()) this.#serveClosed(this.#session)
+      else if (this.#session) this.#serveRequests(this.#session)
       else if (!this.#isWaiting) this.#greet()
       this.#flush()
       if (this.socket.isPaused() && this.#input.bytes <= this.#host.requestBytesMax + 4) this.socket.resume()
@@ -166,33 +193,16 @@ export class Connection implements Watcher {
   }
 
   async #answerWord(word: string): Promise<void> {
-    await this.#client.identify()
-    this.#output.raw(Buffer.from(this.#host.answerWord(word, this.#client)))
+    await this.client.identify()
+    this.#output.raw(Buffer.from(this.#host.answerWord(word, this.client)))
     this.close()
-  }
-
-  /** Each session costs a write. The protocol cannot tell a client when to come back, so connections queue for long. */
-  #admitted(request: ConnectRequest): ReturnType<typeof grantSession> {
-    return new Promise((resolve, reject) => {
-      this.#host.queue.add({
-        isReturning: request.session !== 0n,
-        patienceMs: 0.8 * limits.zkConnectMs,
-        // A client that has given up may have resumed its session elsewhere.
-        hasGivenUp: () => this.#isClosed || this.socket.readableEnded,
-        enter: () => {
-          const granted = grantSession(this.#host, request)
-          resolve(granted)
-          return granted.then(Boolean, () => false)
-        },
-        sendAway: () => reject(new KeeperError('E_TOO_MANY', 'more clients connect at once than are taken in')),
-      })
-    })
   }
 
   async #connect(request: ConnectRequest): Promise<void> {
     const host = this.#host
-    await this.#client.identify()
-    const granted = await this.#admitted(request)
+    await this.client.identify()
+    // A client that has given up may have resumed its session elsewhere.
+    const granted = await admit(host, request, () => this.#isClosed || this.socket.readableEnded)
     if (this.#isClosed) return
     if (!granted) {
       writeConnected(this.#output, request, undefined)
@@ -201,6 +211,8 @@ export class Connection implements Watcher {
     const { session, attachment, timeoutMs, renewedAt } = granted
     if (host.member.store.tree.session(session)?.attachment !== attachment) return this.close()
     this.#session = { session, attachment, timeoutMs, renewedAt, dueSince: undefined, onRenewed: () => this.#serve() }
+    // The credentials follow the session.
+    this.#checkOwnedAt = request.session === 0n ? undefined : host.clock.monotonic() + limits.zkLoginMs
     host.bySession.set(session, this)
     host.renewals.touch(this.#session, host.clock.monotonic())
     writeConnected(this.#output, request, granted)
@@ -214,15 +226,29 @@ export class Connection implements Watcher {
   }
 
   #takeRequest(): JuteReader {
-    this.#host.counts.received++
-    this.#host.counts.sent++
-    return this.#input.take()
+    const [xid = 0, type = 0] = [this.#input.peekInt(4), this.#input.peekInt(TYPE_OFFSET)]
+    const request = this.#input.take()
+    this.#meter.taken(xid, type, this.#input.bytes)
+    return request
+  }
+
+  #countAnswers(): void {
+    this.#meter.answered(this.#host.clock.monotonic(), this.#host.member.store.tree.zxid)
+  }
+
+  /** While the whole tree is closed for a move, no lease is renewed, and a client can only end its session. */
+  #serveClosed(session: Session): void {
+    if (this.#isWaiting || !this.#hasRequest()) return
+    if (this.#input.peekInt(TYPE_OFFSET) !== Op.closeSession) this.#host.member.store.tree.expectOpen('/')
+    this.#answer(session, this.#takeRequest())
   }
 
   #serveRequests(session: Session): void {
     if (this.#input.bytes === 0) return
     const { clock, renewals } = this.#host
     const now = clock.monotonic()
+    const isCheckDue = this.#checkOwnedAt !== undefined && now >= this.#checkOwnedAt && !this.#isWaiting
+    if (isCheckDue && !needNoRights.has(this.#input.peekInt(TYPE_OFFSET))) this.#checkOwned(session.session)
     renewals.touch(session, now)
     if (!mayAnswer(session, now)) {
       const isOnlyPing = this.#input.bytes === 4 + HEADER_BYTES && this.#input.peekInt(TYPE_OFFSET) === Op.ping
@@ -243,18 +269,20 @@ export class Connection implements Watcher {
     try {
       if (type === Op.sync) this.#waitFor(this.#sync(xid, from.text()))
       else if (type === Op.closeSession) this.#waitFor(this.#leave(xid, attached))
+      else if (type === Op.sasl) this.#waitFor(this.#sasl(xid, from.buffer() ?? Buffer.alloc(0)))
       else if (type === Op.auth) {
         const [, scheme, secret] = [from.int(), from.text(), from.buffer()]
         this.#waitFor(this.#authenticate(xid, scheme, secret ?? Buffer.alloc(0)))
       } else {
         const { session } = attached
-        const context = { tree: member.store.tree, session, client: this.#client, watches, watcher: this }
+        const context = { tree: member.store.tree, session, client: this.client, watches, watcher: this }
         answerRead(xid, type, from, this.#output, context)
       }
     } catch (thrown) {
       if (!(thrown instanceof Malformed)) throw thrown
       this.#reply(xid, Code.marshalling).end()
     }
+    if (!this.#isWaiting) this.#countAnswers()
   }
 
   #reply(xid: number, code: number): JuteWriter {
@@ -269,7 +297,7 @@ export class Connection implements Watcher {
     const writes: WriteRequest[] = []
     const enough = this.#input.bytes - limits.zkTurnBytes
     while (writes.length < limits.zkTurnRequests && this.#input.bytes > enough && this.#isWriteNext())
-      writes.push(readWrite(this.#takeRequest(), this.#client))
+      writes.push(readWrite(this.#takeRequest(), this.client))
     return writes
   }
 
@@ -281,7 +309,7 @@ export class Connection implements Watcher {
         writeAnswer(this.#output, write, { zxid, code: knownCode(write) as number, written: [] })
       return nextTurn()
     }
-    const { principal, identities } = this.#client
+    const { principal, identities } = this.client
     const requests = writes.map(({ operations }) => operations)
     const action = { kind: 'write', session, attachment, identities, requests } as const
     const { outcomes = [] } = await proposeTree(this.#host, principal, action)
@@ -294,15 +322,29 @@ export class Connection implements Watcher {
   }
 
   async #authenticate(xid: number, scheme: string, secret: Buffer): Promise<void> {
-    const isAccepted = await this.#client.add(scheme, secret)
+    const isAccepted = await this.client.add(scheme, secret)
     this.#output.reply(xid, 0, isAccepted ? Code.ok : Code.authFailed).end()
-    if (isAccepted) await nextTurn()
-    else this.close()
+    await this.#afterLogin(isAccepted)
+  }
+
+  /** Java's client reads a token whatever the code, and reports AuthFailed for a null token. */
+  async #sasl(xid: number, token: Buffer): Promise<void> {
+    const answer = await this.client.sasl(token)
+    const code = answer ? Code.ok : Code.authFailed
+    this.#output.reply(xid, 0, code).buffer(answer).end()
+    await this.#afterLogin(answer !== null)
+  }
+
+  async #afterLogin(isAccepted: boolean): Promise<void> {
+    if (isAccepted) return await nextTurn()
+    // Some clients retry for ever, and each new connection renews the session.
+    if (this.#session) this.#checkOwned(this.#session.session)
+    this.close()
   }
 
   async #leave(xid: number, { session, attachment }: Attached): Promise<void> {
     this.#isLeaving = true
-    await proposeTree(this.#host, this.#client.principal, { kind: 'close', session, attachment })
+    await proposeTree(this.#host, this.client.principal, { kind: 'close', session, attachment })
     this.#reply(xid, Code.ok).end()
     this.close()
   }

@@ -4,16 +4,20 @@ import { createHash, timingSafeEqual, X509Certificate } from 'node:crypto'
 import { TLSSocket } from 'node:tls'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { Random } from '../../base/random.js'
+import { visible } from '../../base/safe-text.js'
 import { notTaken } from '../../base/tls.js'
+import { AT_PORT, withoutHash } from '../../model/port-principals.js'
 import { ANONYMOUS, type Gate, type Proof, type Rights } from '../../session/rights.js'
 import { parseNetwork } from '../../store/tree/acl.js'
 import { folderOf } from '../../store/tree/tree.js'
 import { type Acl, type AclEntry, Code, type Identity } from '../../store/tree/types.js'
+import { SaslLogin } from './sasl.js'
+import type { ZooKeeperOptions } from './types.js'
 
-export interface CredentialsOptions {
+export interface CredentialsOptions extends Pick<ZooKeeperOptions, 'superDigest' | 'users' | 'superUsers'> {
   readonly access: Gate
-  /** `user:base64(sha1(user:password))` of the user that passes every ACL. */
-  readonly superDigest?: string | undefined
+  readonly random: Random
 }
 
 /** The schemes that an ACL may name, each with the form of its ids. */
@@ -21,6 +25,7 @@ const schemes = new Map<string, (id: string) => boolean>([
   ['world', (id) => id === 'anyone'],
   ['digest', (id) => /^[^:]*:[^:]+$/.test(id)],
   ['ip', (id) => parseNetwork(id) !== undefined],
+  ['sasl', (id) => id !== ''],
   ['x509', (id) => id.includes('=')],
 ])
 
@@ -37,6 +42,9 @@ export class Credentials {
   readonly identities: Identity[]
   readonly #options: CredentialsOptions
   readonly #onChange: () => void
+  readonly #sasl: SaslLogin
+  /** The last path below each top-level node. */
+  readonly #used = { read: new Map<string, string>(), write: new Map<string, string>() }
   #proof: Proof
   /** Undefined until `identify` has resolved. */
   #rights: Rights | undefined
@@ -45,10 +53,12 @@ export class Credentials {
   /** `onChange` is called when the client may have lost a right. */
   constructor(options: CredentialsOptions, proof: Proof, onChange: () => void) {
     this.#options = options
-    this.#proof = proof
+    this.#sasl = new SaslLogin(options.users, options.random)
     this.#onChange = onChange
     const { socket } = proof
-    this.identities = [{ scheme: 'ip', id: (socket.remoteAddress ?? '').replace(/^::ffff:/, '') }]
+    const address = (socket.remoteAddress ?? '').replace(/^::ffff:|%.*/g, '')
+    this.identities = [{ scheme: 'ip', id: address }]
+    this.#proof = { ...proof, atPort: [AT_PORT + address] }
     if (socket instanceof TLSSocket && notTaken(socket) === undefined) {
       // `getPeerX509Certificate` would take the CAs off the socket, and revocation needs them.
       const { subject = '' } = new X509Certificate(socket.getPeerCertificate().raw)
@@ -56,18 +66,50 @@ export class Credentials {
     }
   }
 
+  /** For the log of the cluster. Clients without a token or certificate share one part of the store's reserve. */
   get principal(): string {
-    return this.#rights?.principal ?? ANONYMOUS
+    const principal = this.#rights?.principal ?? ANONYMOUS
+    return principal.startsWith(AT_PORT) ? ANONYMOUS : principal
+  }
+
+  /** What an access file is compared with. None for a client with a token that only an open cluster overlooks. */
+  get principals(): readonly string[] {
+    const hasBadToken = this.#proof.token !== undefined && !/^(?:token|role):/.test(this.principal)
+    return hasBadToken ? [] : (this.#rights?.principals ?? [])
+  }
+
+  /** Its principals, for people. */
+  get name(): string {
+    return visible([...new Set(this.#rights?.principals.map(withoutHash))].join(' + ').slice(0, 200))
   }
 
   /** Asks the access file. Curator reads the empty `/zookeeper/config` at each connection, so all may. */
-  may(permission: 'read' | 'write', path: string): boolean {
-    return this.#rights?.may(permission, `zk:${path}`) || (permission === 'read' && path === '/zookeeper/config')
+  may(permission: 'read' | 'write', path: string, rights = this.#rights): boolean {
+    return rights?.may(permission, `zk:${path}`) || (permission === 'read' && path === '/zookeeper/config')
+  }
+
+  /** Has it a permission on any node? */
+  mayAnything(rights = this.#rights): boolean {
+    return (['read', 'write'] as const).some((one) => rights?.may(one, 'zk:/') || rights?.mayBelow(one, 'zk:'))
+  }
+
+  /** Remembers a request, so that a plan can tell what the client needs. */
+  noteUse(permission: 'read' | 'write', path: string): void {
+    if (path.length > limits.nameBytesMax) return
+    const [used, end] = [this.#used[permission], path.indexOf('/', 1)]
+    used.set(end < 0 ? path : path.slice(0, end), path)
+    if (used.size > limits.zkUsedPathsMax) used.delete(used.keys().next().value as string)
+  }
+
+  used(permission: 'read' | 'write'): string[] {
+    return [...this.#used[permission].values()]
   }
 
   /** Logs and counts a request that `may` has refused. Gives the code of its answer. */
   refuse(permission: 'read' | 'write', path: string): number {
-    const message = `${this.principal} lacks the permission ${permission} on zk:${path.slice(0, 200)}`
+    const isUnsure = this.identities.some(({ scheme }) => scheme === 'digest')
+    const step = `${isUnsure ? 'check its password, or ' : ''}give it a line in _keeper/access.yaml`
+    const message = `${this.name} lacks the permission ${permission} on zk:${path.slice(0, 200)}: ${step}`
     this.#rights?.refused(new KeeperError('E_PERMISSION', message))
     return Code.noAuth
   }
@@ -77,7 +119,7 @@ export class Credentials {
     return this.#rights?.mayBelow('read', `zk:${folderOf(path)}`) ?? false
   }
 
-  /** Finds the rights of the certificate and token. Rejects as `Gate.identify`. */
+  /** Finds the rights of all that the client has shown. Rejects as `Gate.identify`. */
   async identify(): Promise<void> {
     const proof = this.#proof
     const rights = await this.#options.access.identify(proof)
@@ -89,7 +131,7 @@ export class Credentials {
 
   /** `addauth`. Resolves false for wrong credentials, and rejects when the keeper cannot tell. */
   async add(scheme: string, secret: Buffer): Promise<boolean> {
-    if (scheme === 'digest') return this.#addDigest(secret)
+    if (scheme === 'digest') return await this.#addDigest(secret)
     if (scheme !== 'keeper') return this.identities.some((identity) => identity.scheme === scheme)
     this.#proof = { ...this.#proof, token: secret.toString().trim() }
     try {
@@ -99,6 +141,18 @@ export class Credentials {
       if (asKeeperError(thrown).kind.retry) throw thrown
       return false
     }
+  }
+
+  /** One step of SASL. Resolves with the token for the client, or with null when the login has failed. */
+  async sasl(token: Buffer): Promise<Buffer | null> {
+    const step = this.#sasl.step(token)
+    if ('failure' in step) {
+      this.#rights?.refused(new KeeperError('E_UNAUTHENTICATED', `a SASL login failed: ${visible(step.failure)}`))
+      return null
+    }
+    if (step.user === undefined) return step.token
+    const isSuper = this.#options.superUsers?.includes(step.user) ?? false
+    return (await this.#addIdentity({ scheme: 'sasl', id: step.user }, isSuper)) ? step.token : null
   }
 
   /** An ACL as it is stored: `auth` becomes this client's identities. Undefined if it is invalid. */
@@ -120,16 +174,27 @@ export class Credentials {
   }
 
   #proven(): Identity[] {
-    return this.identities.filter(({ scheme }) => scheme === 'digest' || scheme === 'x509')
+    return this.identities.filter(({ scheme }) => scheme === 'digest' || scheme === 'sasl' || scheme === 'x509')
   }
 
-  #addDigest(secret: Buffer): boolean {
-    const id = `${secret.toString().split(':', 1)[0]}:${sha1(secret).toString('base64')}`
-    if (this.identities.some((identity) => identity.id === id)) return true
+  /** Any password is accepted, as in ZooKeeper. So the name alone is a principal only with the password of the JAAS file. */
+  #addDigest(secret: Buffer): Promise<boolean> {
+    const { users, superDigest = '' } = this.#options
+    const [user = ''] = secret.toString().split(':', 1)
+    const id = `${user}:${sha1(secret).toString('base64')}`
+    const isUser = users?.has(user) && timingSafeEqual(sha1(secret), sha1(`${user}:${users.get(user)}`))
+    const isSuper = timingSafeEqual(sha1(id), sha1(superDigest))
+    return this.#addIdentity({ scheme: 'digest', id }, isSuper, isUser ? [`digest:${user}`] : [])
+  }
+
+  /** False beyond the limit. */
+  async #addIdentity({ scheme, id }: Identity, isSuper: boolean, aliases: readonly string[] = []): Promise<boolean> {
+    if (this.identities.some((identity) => identity.scheme === scheme && identity.id === id)) return true
     if (charsOf(this.identities) + id.length > limits.zkIdentitiesChars) return false
-    if (timingSafeEqual(sha1(id), sha1(this.#options.superDigest ?? '')))
-      this.identities.push({ scheme: 'super', id: '' })
-    this.identities.push({ scheme: 'digest', id })
+    if (isSuper) this.identities.push({ scheme: 'super', id: '' })
+    this.identities.push({ scheme, id })
+    this.#proof = { ...this.#proof, atPort: [...(this.#proof.atPort ?? []), `${scheme}:${id}`, ...aliases] }
+    await this.identify()
     return true
   }
 }

@@ -4,23 +4,28 @@ import { hostPortOf } from '../../base/address.js'
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import type { Reading } from '../../http/metrics.js'
+import type { AccessLine } from '../../model/records/access.js'
 import type { Controller } from '../../runtime/controller.js'
 import { isExpired } from '../../store/tree/operations.js'
 import type { Feature, Platform } from '../feature.js'
 import { importService } from './import-service.js'
 import { type PortOptions, ZooKeeperPort } from './port.js'
 import { proposeTree } from './propose.js'
+import { ShutOutSurvey } from './shut-out.js'
 
 export interface ZooKeeperFeature extends Feature {
   /** Opens the port, if there is one, and gives its `host:port`. Rejects E_ADDRESS_IN_USE. */
   listen(): Promise<string | undefined>
   /** Serves a connection that did not come through the port. */
   accept(socket: Socket): void
+  /** Warnings that name the connected clients, at all members, that this access file would shut out. */
+  shutOutBy(lines: readonly AccessLine[]): Promise<string[]>
 }
 
 /** ZooKeeper's protocol. A member without the port still takes imports, and reaps nodes while it leads. */
 export function zooKeeperFeature(platform: Platform, options: PortOptions | undefined): ZooKeeperFeature {
   const port = options && new ZooKeeperPort(platform, options)
+  const survey = new ShutOutSurvey(platform, port)
   return {
     services: [{ definition: services.zookeeper, handlers: (calls) => importService(platform, calls) }],
     metrics: port ? readings(platform, port) : [],
@@ -32,6 +37,8 @@ export function zooKeeperFeature(platform: Platform, options: PortOptions | unde
     controllers: [reaper(platform)],
     start: () => port?.start(),
     stop: () => port?.close(),
+    shutOutBy: (lines) => survey.warnings(lines),
+    close: () => survey.close(),
   }
 }
 

@@ -3,14 +3,30 @@
 import type { Socket } from 'node:net'
 import { limits } from '../../base/limits.js'
 import type { Platform } from '../feature.js'
+import type { Credentials } from './credentials.js'
+import type { Lease } from './liveness.js'
+import type { Meter, Traffic } from './traffic.js'
 import type { Watches } from './watches.js'
+import { hexOf, Op } from './wire.js'
+
+export interface ConnectionFigures {
+  readonly socket: Socket
+  readonly meter: Meter
+  readonly session: Lease | undefined
+  /** Monotonic. */
+  readonly openedAt: number
+  /** Requests that have arrived and have no answer yet. */
+  readonly queued: number
+}
 
 export interface WordContext extends Pick<Platform, 'member' | 'clock' | 'version' | 'startedUnixMs'> {
   readonly port: number
   readonly timeoutMsMax: number
-  readonly sockets: readonly Socket[]
+  readonly isTls: boolean
+  readonly requestBytesMax: number
   readonly watches: Watches
-  readonly counts: { readonly received: number; readonly sent: number }
+  readonly traffic: Traffic
+  connections(): readonly ConnectionFigures[]
 }
 
 /** The word that stands in place of a connection's first length, if it is one. */
@@ -30,33 +46,94 @@ function modeOf({ member }: WordContext): string {
   return members.some(({ id, voter }) => id === identity.memberId && voter) ? 'follower' : 'observer'
 }
 
-/** Latency and outstanding requests are not measured, but parsers expect their lines. */
-const summary = (context: WordContext): string[] => [
-  'Latency min/avg/max: 0/0/0',
-  `Received: ${context.counts.received}`,
-  `Sent: ${context.counts.sent}`,
-  `Connections: ${context.sockets.length}`,
-  'Outstanding: 0',
-  `Zxid: 0x${context.member.store.tree.zxid.toString(16)}`,
+/** Parsers expect whole milliseconds, except for the average. */
+const latencyOf = ({ latency: { min, avg, max } }: Traffic): [min: number, avg: number, max: number] => [
+  Math.floor(min),
+  Number(avg.toFixed(4)),
+  Math.ceil(max),
+]
+
+const outstanding = (connections: readonly ConnectionFigures[]): number =>
+  connections.reduce((sum, { queued }) => sum + queued, 0)
+
+const summary = (context: WordContext, connections = context.connections()): string[] => [
+  `Latency min/avg/max: ${latencyOf(context.traffic).join('/')}`,
+  `Received: ${context.traffic.received}`,
+  `Sent: ${context.traffic.sent}`,
+  `Connections: ${connections.length}`,
+  `Outstanding: ${outstanding(connections)}`,
+  `Zxid: ${hexOf(context.member.store.tree.zxid)}`,
   `Mode: ${modeOf(context)}`,
   `Node count: ${context.member.store.tree.size().nodes}`,
 ]
 
+const assignments = (values: object): string[] => Object.entries(values).map(([name, value]) => `${name}=${value}`)
+
+/** The number in brackets is 1 while the keeper reads from the socket. */
+function clientLine({ socket, meter: { own }, queued }: ConnectionFigures, more: object = {}): string {
+  const values = assignments({ queued, recved: own.received, sent: own.sent, ...more })
+  return ` /${socket.remoteAddress ?? '0.0.0.0'}:${socket.remotePort ?? 0}[${socket.isPaused() ? 0 : 1}](${values.join()})`
+}
+
+const typeNames = new Map<number, string>(Object.entries(Op).map(([name, type]) => [type, name.toUpperCase()]))
+
+/** What `cons` adds to the line of a client. */
+function sessionFigures(
+  { session, meter: { own, last }, openedAt }: ConnectionFigures,
+  { clock }: WordContext,
+): object {
+  if (!session) return {}
+  const wallOf = (at: number): number => Math.round(clock.wall() - clock.monotonic() + at)
+  const [minlat, avg, maxlat] = latencyOf(own)
+  return {
+    sid: hexOf(session.session),
+    lop: typeNames.get(last.type) ?? 'NA',
+    est: wallOf(openedAt),
+    to: session.timeoutMs,
+    lcxid: hexOf(last.xid),
+    lzxid: hexOf(last.zxid),
+    lresp: wallOf(last.answeredAt || openedAt),
+    llat: Math.round(own.latency.last),
+    minlat,
+    avglat: Math.round(avg),
+    maxlat,
+  }
+}
+
+/** Only the leader knows them. `followers` includes learners, because Solr compares it with all other servers. */
+function followers({ member }: WordContext): object {
+  const others = member.memberList().filter(({ leads, active }) => active && !leads)
+  const synced = others.filter(({ state }) => state === 'replicate')
+  return {
+    learners: others.length,
+    followers: others.length,
+    synced_followers: synced.filter(({ voter }) => voter).length,
+    synced_observers: synced.filter(({ voter }) => !voter).length,
+  }
+}
+
 function monitoring(context: WordContext): string[] {
   const { tree } = context.member.store
   const { nodes, bytes, sessions } = tree.size()
+  const connections = context.connections()
+  const [min, avg, max] = latencyOf(context.traffic)
   return Object.entries({
     version: versionOf(context),
     server_state: modeOf(context),
     uptime: context.clock.wall() - context.startedUnixMs,
-    packets_received: context.counts.received,
-    packets_sent: context.counts.sent,
-    num_alive_connections: context.sockets.length,
+    avg_latency: avg,
+    max_latency: max,
+    min_latency: min,
+    packets_received: context.traffic.received,
+    packets_sent: context.traffic.sent,
+    num_alive_connections: connections.length,
+    outstanding_requests: outstanding(connections),
     global_sessions: sessions,
     znode_count: nodes,
     ephemerals_count: tree.ephemeralCount(),
     watch_count: context.watches.count(),
     approximate_data_size: bytes,
+    ...(modeOf(context) === 'leader' && followers(context)),
   }).map(([name, value]) => `zk_${name}\t${value}`)
 }
 
@@ -66,28 +143,39 @@ const reports: Readonly<Record<string, (context: WordContext) => string[]>> = {
   stat: (context) => [
     `Zookeeper version: ${versionOf(context)}`,
     'Clients:',
-    ...context.sockets.map(({ remoteAddress, remotePort }) => ` /${remoteAddress}:${remotePort}`),
+    ...context.connections().map((one) => clientLine(one)),
     '',
     ...summary(context),
   ],
   mntr: monitoring,
-  conf: ({ port, timeoutMsMax }) => [
-    `clientPort=${port}`,
-    `tickTime=${limits.zkTimeoutMsMin / 2}`,
-    'maxClientCnxns=0',
-    `minSessionTimeout=${limits.zkTimeoutMsMin}`,
-    `maxSessionTimeout=${timeoutMsMax}`,
-  ],
+  cons: (context) => [...context.connections().map((one) => clientLine(one, sessionFigures(one, context))), ''],
+  conf: ({ member, port, isTls, timeoutMsMax, requestBytesMax }) =>
+    assignments({
+      clientPort: port,
+      secureClientPort: isTls ? port : -1,
+      tickTime: limits.zkTimeoutMsMin / 2,
+      maxClientCnxns: 0,
+      minSessionTimeout: limits.zkTimeoutMsMin,
+      maxSessionTimeout: timeoutMsMax,
+      serverId: member.status().identity.memberId,
+      'jute.maxbuffer': requestBytesMax,
+    }),
 }
 
-/** Probes and client libraries send `ruok`, `isro` and `envi` without credentials. The others need `mayRead`. */
-export function answerWord(word: string, context: WordContext, mayRead: boolean): string {
+/** Monitoring needs `read` on this path, which has no data of applications. */
+const MONITORED = '/zookeeper'
+
+/** Probes and client libraries send `ruok`, `isro` and `envi` without credentials. */
+export function answerWord(word: string, context: WordContext, client: Credentials): string {
   const serves = context.member.status().leader !== 0
   if (word === 'ruok') return 'imok'
   if (word === 'isro') return serves ? 'rw' : 'null'
   const report = reports[word]
   if (!report) return `${word} is not executed because it is not in the whitelist.\n`
-  if (word !== 'envi' && !mayRead) return `${word} is not executed because it needs the permission read on zk:/.\n`
+  if (word !== 'envi' && !client.may('read', MONITORED)) {
+    client.refuse('read', MONITORED)
+    return `${word} is not executed because it needs the permission read on zk:${MONITORED}.\n`
+  }
   if (word !== 'envi' && !serves) return 'This ZooKeeper instance is not currently serving requests\n'
   return `${report(context).join('\n')}\n`
 }

@@ -3,6 +3,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { AdmissionQueue } from '../../session/hub/admission-queue.js'
 import type { Attached } from '../../store/tree/types.js'
 import type { Platform } from '../feature.js'
 import { leaseSecondsOf } from './liveness.js'
@@ -30,6 +31,9 @@ export interface Granted extends Attached {
 
 export interface HandshakeContext extends Pick<Platform, 'member' | 'clock' | 'random'> {
   readonly timeoutMsMax: number
+  readonly queue: AdmissionQueue
+  /** Sessions that this member lets expire, because their clients may no longer delete their ephemeral nodes. */
+  readonly barred: Set<bigint>
 }
 
 export function readConnect(from: JuteReader): ConnectRequest {
@@ -53,16 +57,38 @@ export function writeConnected(to: JuteWriter, request: ConnectRequest, granted:
 
 const hashOf = (password: Uint8Array): Buffer => createHash('sha256').update(password).digest()
 
+/** Queues for `grantSession`, which costs a write. The protocol cannot tell a client when to come back, so the wait is long. */
+export function admit(
+  context: HandshakeContext,
+  request: ConnectRequest,
+  hasGivenUp: () => boolean,
+): Promise<Granted | undefined> {
+  return new Promise((resolve, reject) => {
+    context.queue.add({
+      isReturning: request.session !== 0n,
+      patienceMs: 0.8 * limits.zkConnectMs,
+      hasGivenUp,
+      enter: () => {
+        const granted = grantSession(context, request)
+        resolve(granted)
+        return granted.then(Boolean, () => false)
+      },
+      sendAway: () => reject(new KeeperError('E_TOO_MANY', 'more clients connect at once than are taken in')),
+    })
+  })
+}
+
 /**
  * Resolves undefined when the session has ended or the password is wrong. Rejects when the client should try another
- * server: E_FUTURE_REVISION, E_TOO_MANY, and as a proposal does.
+ * server: E_FUTURE_REVISION, E_TOO_MANY, E_TREE_CLOSED, and as a proposal does.
  */
-export async function grantSession(context: HandshakeContext, request: ConnectRequest): Promise<Granted | undefined> {
+async function grantSession(context: HandshakeContext, request: ConnectRequest): Promise<Granted | undefined> {
   const { member } = context
   if (member.status().leader === 0) throw new KeeperError('E_UNAVAILABLE', 'there is no leader')
   await beginTree(context)
   // The client may come from a member that is ahead of this one.
   if (request.session !== 0n || request.lastZxid > member.store.tree.zxid) await member.linearizableRead()
+  if (member.store.tree.isWhollyClosed()) member.store.tree.expectOpen('/')
   if (request.lastZxid > member.store.tree.zxid)
     throw new KeeperError(
       'E_FUTURE_REVISION',
@@ -89,7 +115,7 @@ async function open(context: HandshakeContext, request: ConnectRequest): Promise
 async function resume(context: HandshakeContext, { session, password }: ConnectRequest): Promise<Granted | undefined> {
   const { member, clock } = context
   const known = member.store.tree.session(session)
-  if (!known || !timingSafeEqual(hashOf(password), known.passwordHash)) return undefined
+  if (!known || context.barred.has(session) || !timingSafeEqual(hashOf(password), known.passwordHash)) return undefined
   const renewedAt = clock.monotonic()
   if ((await member.renewLeases('system', [session])).length > 0) return undefined
   const { attached } = await proposeTree(context, 'system', { kind: 'attach', session })

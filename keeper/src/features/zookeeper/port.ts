@@ -12,9 +12,11 @@ import { AdmissionQueue } from '../../session/hub/admission-queue.js'
 import type { TreeEvent } from '../../store/tree/types.js'
 import type { Platform } from '../feature.js'
 import { Connection, type ConnectionHost } from './connection.js'
-import { answerWord } from './four-letters.js'
+import { answerWord, type ConnectionFigures } from './four-letters.js'
 import { newListener } from './listener.js'
 import { Renewals } from './liveness.js'
+import type { ConnectedClient } from './shut-out.js'
+import { Traffic } from './traffic.js'
 import type { ZooKeeperOptions } from './types.js'
 import { Watches } from './watches.js'
 
@@ -55,15 +57,20 @@ export class ZooKeeperPort {
       mutual,
       requestBytesMax: options.requestBytesMax ?? limits.zkFrameBytesMax - 1,
       superDigest: options.superDigest,
+      users: options.users,
+      superUsers: options.superUsers,
       timeoutMsMax: options.timeoutMsMax ?? limits.zkTimeoutMsMax,
       watches: new Watches(),
       renewals: new Renewals(platform),
       bySession: new Map(),
-      counts: { received: 0, sent: 0 },
+      barred: new Set(),
+      traffic: new Traffic(),
       queue: new AdmissionQueue(platform.clock, limits),
       answerWord: (word, client) => {
-        const context = { ...platform, ...this.#host, port: this.address.port, sockets: [...this.#sockets] }
-        return answerWord(word, context, client.may('read', '/'))
+        const connections = (): ConnectionFigures[] =>
+          [...this.#connections].filter(({ socket }) => socket.writable).map((one) => one.figures())
+        const port = { port: this.address.port, isTls: tls !== undefined, connections }
+        return answerWord(word, { ...platform, ...this.#host, ...port }, client)
       },
       report,
     }
@@ -74,8 +81,18 @@ export class ZooKeeperPort {
   }
 
   stats(): { readonly connections: number; readonly watches: number; readonly requests: number } {
-    const { watches, counts } = this.#host
-    return { connections: this.#connections.size, watches: watches.count(), requests: counts.received }
+    const { watches, traffic } = this.#host
+    return { connections: this.#connections.size, watches: watches.count(), requests: traffic.received }
+  }
+
+  /** The clients that have a session. */
+  *clients(): Iterable<ConnectedClient> {
+    for (const [session, connection] of this.#host.bySession)
+      yield { session, client: connection.client, watched: this.#host.watches.pathsOf(connection) }
+  }
+
+  hasUser(name: string): boolean {
+    return this.#options.users?.has(name) ?? false
   }
 
   /** Rejects E_ADDRESS_IN_USE, E_INVALID_ARGUMENT. */
@@ -147,7 +164,8 @@ export class ZooKeeperPort {
   }
 
   #sweep(): void {
-    const { clock } = this.#platform
+    const { clock, member } = this.#platform
+    for (const session of this.#host.barred) if (!member.store.tree.session(session)) this.#host.barred.delete(session)
     const now = clock.monotonic()
     for (const connection of this.#connections) connection.closeIfOverdue(now)
     this.#cancelSweep = clock.setTimer(SWEEP_MS, () => this.#sweep())

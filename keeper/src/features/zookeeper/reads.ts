@@ -47,21 +47,33 @@ export function answerRead(xid: number, type: number, from: JuteReader, to: Jute
   to.end()
 }
 
+/** ClickHouse reads these to find out whether the server is its own, and tolerates no error but NoNode. */
+const probes = /^\/keeper(?:\/(?:api_version|feature_flags|availability_zone|config))?$/
+
+/** The answer to a read that the access file does not allow. */
+const refusal = (path: string, { tree, client }: ReadContext): number =>
+  probes.test(path) && !tree.node(path) ? Code.noNode : client.refuse('read', path)
+
 /** The node, or why the client does not get it. Sets a watch of the kind `watch`, unless that is 0. */
 function find(path: string, context: ReadContext, watch: number, needed: number = Permission.read): Znode | number {
   const { tree, client, watches, watcher } = context
-  if (!client.may('read', path)) return client.refuse('read', path)
+  if (!client.may('read', path)) return refusal(path, context)
+  tree.expectOpen(path)
   const node = tree.node(path)
   if (!node) return Code.noNode
+  client.noteUse('read', path)
   if (!permits(node.acl, needed, client.identities)) return Code.noAuth
   return watch === 0 || watches.add(watcher, path, watch) ? node : Code.badArguments
 }
 
 /** Asks no ACL, as in ZooKeeper 3.8.0, and also watches a node that is missing. */
-function exists(from: JuteReader, { tree, client, watches, watcher }: ReadContext): Answer {
+function exists(from: JuteReader, context: ReadContext): Answer {
+  const { tree, client, watches, watcher } = context
   const [path, isWatched] = [from.text(), from.boolean()]
   if (path.includes('\0')) return Code.badArguments
-  if (!client.may('read', path) && (isWatched || !client.mayPass(path))) return client.refuse('read', path)
+  if (!client.may('read', path) && (isWatched || !client.mayPass(path)))
+    return isWatched ? client.refuse('read', path) : refusal(path, context)
+  tree.expectOpen(path, true)
   if (isWatched && !watches.add(watcher, path, Watch.data)) return Code.badArguments
   const node = tree.node(path)
   return node ? (to) => to.stat(node) : Code.noNode
@@ -129,11 +141,12 @@ function whoAmI(_from: JuteReader, { client }: ReadContext): Answer {
     to.list(client.identities, ({ scheme, id }) => to.text(scheme).text(scheme === 'digest' ? userOf(id) : id))
 }
 
-function addWatch(from: JuteReader, { client, watches, watcher }: ReadContext): Answer {
+function addWatch(from: JuteReader, { tree, client, watches, watcher }: ReadContext): Answer {
   const path = from.text()
   const kind = [Watch.persistent, Watch.recursive][from.int()]
   if (kind === undefined || !isValidPath(path)) return Code.badArguments
   if (!client.may('read', path)) return client.refuse('read', path)
+  tree.expectOpen(path)
   return watches.add(watcher, path, kind) ? (to) => to.int(Code.ok) : Code.badArguments
 }
 
@@ -175,6 +188,7 @@ function setWatches(from: JuteReader, context: ReadContext, lists: readonly Watc
   const { tree, client, watches, watcher } = context
   const seen = from.long()
   const wanted = lists.flatMap((list) => from.list(() => ({ list, path: from.text() })))
+  for (const { path } of wanted) if (client.may('read', path)) tree.expectOpen(path)
   let code: number = Code.ok
   for (const { list, path } of wanted) {
     const missed = list.missed?.(tree.node(path), seen)

@@ -11,4 +11,8 @@ export interface ZooKeeperOptions {
   readonly timeoutMsMax?: number | undefined
   /** `user:base64(sha1(user:password))` of the user that passes every ACL. */
   readonly superDigest?: string | undefined
+  /** The passwords of SASL's users, by name. Without them SASL is off. */
+  readonly users?: ReadonlyMap<string, string> | undefined
+  /** The users of SASL that pass every ACL. */
+  readonly superUsers?: readonly string[] | undefined
 }

@@ -27,6 +27,7 @@ export const Op = {
   multiRead: 22,
   auth: 100,
   setWatches: 101,
+  sasl: 102,
   getEphemerals: 103,
   getAllChildrenNumber: 104,
   setWatches2: 105,
@@ -76,6 +77,15 @@ export class Frames {
     if (length < least || length >= below)
       throw new Malformed(`a frame of ${length} bytes; it must have ${least} to ${below - 1}`)
     return this.#gather(4 + length)
+  }
+
+  /** How many whole frames wait. */
+  count(): number {
+    for (let count = 0, at = 0; ; count++) {
+      const length = this.peekInt(at) ?? -1
+      at += 4 + length
+      if (length < 0 || at > this.#bytes) return count
+    }
   }
 
   /** The frame that `hasFrame` found. */
@@ -285,6 +295,9 @@ export class JuteWriter {
     this.#bytes = grown
   }
 }
+
+/** A session id, xid or zxid as ZooKeeper prints it. */
+export const hexOf = (id: bigint | number): string => `0x${BigInt.asUintN(64, BigInt(id)).toString(16)}`
 
 /** The notification of a watch. */
 export const eventFrame = (type: number, path: string): Buffer =>

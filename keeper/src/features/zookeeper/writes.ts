@@ -62,7 +62,9 @@ function readPermitted(type: number, from: JuteReader, client: Credentials): Tre
   // A sequential create of `/push` makes `/push0000000002`.
   const written = operation.kind === 'create' && operation.sequential ? `${path}0000000000` : path
   const permission = type === Op.check ? 'read' : 'write'
-  return client.may(permission, written) ? operation : refused(client.refuse(permission, written))
+  if (!client.may(permission, written)) return refused(client.refuse(permission, written))
+  client.noteUse(permission, written)
+  return operation
 }
 
 function readCreate(type: number, path: string, from: JuteReader, client: Credentials): TreeOperation {

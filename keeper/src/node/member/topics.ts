@@ -29,6 +29,7 @@ export const topicSince = {
   'telemetry.usage': 5,
   'controllers.failing': 7,
   'problems.report': 8,
+  'zookeeper.shut-out': 11,
 } as const
 
 export type Topic = keyof typeof topicSince

@@ -10,7 +10,7 @@ import type { Member } from '../../../node/types.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Rights } from '../../../session/rights.js'
 import type { Compare } from '../../../store/types.js'
-import type { CheckChange } from '../../access/types.js'
+import type { CheckChange, SurveyChange } from '../../access/types.js'
 import type { Diagnostic } from '../compile/types.js'
 import { planEdit, requireBase } from '../plan/edit.js'
 import { compileEdit } from '../plan/edit-scope.js'
@@ -58,6 +58,7 @@ export interface PublisherOptions {
   readonly random: Random
   /** Asked for each plan, before anything is written or shown. */
   readonly checkChange?: CheckChange | undefined
+  readonly surveyChange?: SurveyChange | undefined
   /** Called for each change set that changed something, after it is applied on this member. */
   readonly onPublished?: (published: Published) => void
   /** Why this member must not publish; undefined when it may. */
@@ -94,12 +95,12 @@ export class Publisher {
 
   constructor(options: PublisherOptions) {
     const { member, clock, random, refusedHere = () => undefined } = options
-    const { onPublished = () => {}, checkChange = () => [], readers = async () => [] } = options
+    const { onPublished = () => {}, checkChange = () => [], surveyChange, readers = async () => [] } = options
     this.#member = member
     this.#clock = clock
     this.#random = random
     this.refusedHere = refusedHere
-    this.#writer = new ChangeSetWriter({ member, clock, random, onPublished, checkChange, readers })
+    this.#writer = new ChangeSetWriter({ member, clock, random, onPublished, checkChange, surveyChange, readers })
   }
 
   /**

@@ -9,7 +9,7 @@ import type { Member } from '../../../node/types.js'
 import type { Blob } from '../../../node/writes/blob-pieces.js'
 import { BLOBS_IN_FLIGHT, proposeBody, putBlobs } from '../../../node/writes/propose.js'
 import type { Compare } from '../../../store/types.js'
-import type { Change, CheckChange } from '../../access/types.js'
+import type { Change, CheckChange, SurveyChange } from '../../access/types.js'
 import type { Parking } from '../plan/parking.js'
 import { changeSets, deltasOf } from '../plan/past.js'
 import { accessWarnings } from '../plan/plan.js'
@@ -25,6 +25,7 @@ export interface ChangeSetWriterOptions {
   readonly clock: Clock
   readonly random: Random
   readonly checkChange: CheckChange
+  readonly surveyChange: SurveyChange | undefined
   readonly onPublished: (published: Published) => void
   readonly readers: () => Promise<PublishView['readers']>
 }
@@ -136,6 +137,7 @@ export class ChangeSetWriter {
       plan.drafts.map(({ record }) => record),
       blob,
     )
+    const records = [...plan.drafts, ...(plan.heldDrafts ?? [])].map(({ record }) => record)
     const warnings = this.#options.checkChange({
       rights: step.rights,
       namespace: step.namespace,
@@ -143,12 +145,13 @@ export class ChangeSetWriter {
       permission: step.permission,
       isPlan: step.dryRun,
       operations: [...plan.puts, ...plan.deletes],
-      records: [...plan.drafts, ...(plan.heldDrafts ?? [])].map(({ record }) => record),
+      records,
       blob,
     })
     if (problem) throw problem
+    const surveyed = await this.#options.surveyChange?.({ records, blob })
     const result = await this.#carryOut(step, view, plan)
-    return result && { ...result, diagnostics: [...accessWarnings(warnings), ...resized] }
+    return result && { ...result, diagnostics: [...accessWarnings(warnings), ...accessWarnings(surveyed), ...resized] }
   }
 
   #carryOut(step: Step, view: PublishView, plan: ChangeSetPlan): PublishResult | Promise<PublishResult | undefined> {

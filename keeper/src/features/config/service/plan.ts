@@ -69,6 +69,7 @@ export async function plan(
     ...idleReleases(view, options.release),
     ...lostAudiences(view, review.records),
     ...accessWarnings(warnings),
+    ...accessWarnings(await context.surveyChange?.({ records, blob })),
     ...slotWarnings(view, review.records, blob),
     ...(await keyOrderNotes(view, output)),
   ]

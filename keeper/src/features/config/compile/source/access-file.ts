@@ -18,7 +18,10 @@ export const accessSchema: object = {
     additionalProperties: false,
     required: ['who', 'may'],
     properties: {
-      who: text('^(token|cert|role):\\S', 'token:NAME, cert:NAME or role:CLUSTER/ROLE; * stands for any text.'),
+      who: text(
+        '^((token|cert|role|digest|sasl|ip):\\S|anonymous$)',
+        'token:NAME, cert:NAME or role:CLUSTER/ROLE; * stands for any text. At the ZooKeeper port also digest:USER:HASH, sasl:USER, ip:NETWORK or anonymous.',
+      ),
       may: { type: 'array', items: { enum: permissions }, description: 'An empty list shuts the principal out.' },
       on: {
         type: 'array',

@@ -1,0 +1,26 @@
+/** The principals that only clients of the ZooKeeper port have: `digest:`, `sasl:`, `ip:` and `anonymous`. Pure. */
+
+import { parseNetwork } from '../store/tree/acl.js'
+
+/** Every client of the port has a principal that begins so, and no other client has. Alone it stands for any of them. */
+export const AT_PORT = 'ip:'
+
+export const isPortPrincipal = (who: string): boolean => /^(?:anonymous$|digest:|sasl:|ip:)/.test(who)
+
+/** For logs and plans, because a password can be guessed from its hash. */
+export const withoutHash = (principal: string): string => principal.replace(/^(digest:[^:]*):.*/s, '$1')
+
+/**
+ * The family and the fixed bits of an address or a network, as text. An address is in a network when its text begins with
+ * the network's. Undefined for anything else.
+ */
+export function networkBits(text: string): string | undefined {
+  const v4 = parseNetwork(text)
+  if (v4) return `4${(v4.address >>> 0).toString(2).padStart(32, '0').slice(0, v4.bits)}`
+  const [, address, bits = 128] = /^([\da-f:]+)(?:\/(\d{1,3}))?$/i.exec(text) ?? []
+  if (!address || Number(bits) > 128 || !URL.canParse(`http://[${address}]`)) return undefined
+  const [head = '', tail = ''] = address
+    .split('::')
+    .map((part) => part.replace(/(\w+):?/g, (_all, group) => Number(`0x${group}`).toString(2).padStart(16, '0')))
+  return `6${(head.padEnd(128 - tail.length, '0') + tail).slice(0, Number(bits))}`
+}
