@@ -134,8 +134,9 @@ describe.skipIf(!zooKeeperVersion())('beside a real ZooKeeper (skipped where the
     await zk.must(create('/dc/lock', '', Flag.ephemeral))
     expect((await run('/dc', '--auth', 'u:p', '--replace')).stderr).toContain('holds the ephemeral node /dc/lock')
     await zk.must(remove('/dc/lock'))
-    expect((await run('', '--auth', 'u:p', '--replace')).code).toBe(0)
-    for (const path of ['/', '/dc', '/dc/app/q']) expect(await zk.names(path)).toEqual(await old.names(path))
+    expect((await run('', '--auth', 'u:p', '--force')).code).toBe(0)
+    const later = await newClient(keeper)
+    for (const path of ['/', '/dc', '/dc/app/q']) expect(await later.names(path)).toEqual(await old.names(path))
   }, 90_000)
 
   test('random requests get the same answers and events, in the same order', async () => {

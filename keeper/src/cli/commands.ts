@@ -59,6 +59,7 @@ const entries: readonly Entry[] = [
   one('access', async () => (await import('./commands/access.js')).accessCommand()),
   one('token', async () => (await import('./commands/token.js')).tokenCommand()),
   one('import', async () => (await import('./commands/import.js')).importCommand()),
+  one('export', async () => (await import('./commands/export.js')).exportCommand()),
   one('kv', async () => (await import('./commands/kv.js')).kvCommand()),
   one('member', async () => (await import('./commands/member.js')).memberCommand()),
   one('leader', async () => (await import('./commands/leader.js')).leaderCommand()),

@@ -8572,6 +8572,203 @@ export const descriptor: object = {
         "Import": {
          "requestType": "ImportNodesRequest",
          "responseType": "ImportNodesResponse"
+        },
+        "Inspect": {
+         "requestType": "InspectTreeRequest",
+         "responseType": "InspectTreeResponse"
+        },
+        "ListNodes": {
+         "requestType": "ListNodesRequest",
+         "responseType": "ListNodesResponse"
+        },
+        "CloseSubtree": {
+         "requestType": "CloseSubtreeRequest",
+         "responseType": "TreeMove"
+        },
+        "OpenSubtree": {
+         "requestType": "OpenSubtreeRequest",
+         "responseType": "OpenSubtreeResponse"
+        }
+       }
+      },
+      "InspectTreeRequest": {
+       "fields": {
+        "root": {
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
+      "InspectTreeResponse": {
+       "fields": {
+        "moves": {
+         "rule": "repeated",
+         "type": "TreeMove",
+         "id": 1
+        },
+        "ephemerals": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 2
+        },
+        "zxid": {
+         "type": "uint64",
+         "id": 3
+        },
+        "nodeBytesMax": {
+         "type": "uint32",
+         "id": 4
+        },
+        "hasPort": {
+         "type": "bool",
+         "id": 5
+        }
+       }
+      },
+      "TreeMove": {
+       "fields": {
+        "root": {
+         "type": "string",
+         "id": 1
+        },
+        "hasMoved": {
+         "type": "bool",
+         "id": 2
+        },
+        "closedFor": {
+         "type": "string",
+         "id": 3
+        },
+        "excluded": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 4
+        },
+        "partial": {
+         "type": "bool",
+         "id": 5
+        }
+       }
+      },
+      "ListNodesRequest": {
+       "fields": {
+        "root": {
+         "type": "string",
+         "id": 1
+        },
+        "after": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "ListNodesResponse": {
+       "fields": {
+        "nodes": {
+         "rule": "repeated",
+         "type": "ListedNode",
+         "id": 1
+        }
+       }
+      },
+      "ListedNode": {
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        },
+        "origin": {
+         "type": "string",
+         "id": 2
+        },
+        "ephemeral": {
+         "type": "bool",
+         "id": 3
+        },
+        "czxid": {
+         "type": "uint64",
+         "id": 4
+        },
+        "mzxid": {
+         "type": "uint64",
+         "id": 5
+        },
+        "pzxid": {
+         "type": "uint64",
+         "id": 6
+        },
+        "ctime": {
+         "type": "uint64",
+         "id": 7
+        },
+        "aversion": {
+         "type": "int32",
+         "id": 8
+        },
+        "creates": {
+         "type": "uint32",
+         "id": 9
+        }
+       }
+      },
+      "CloseSubtreeRequest": {
+       "fields": {
+        "root": {
+         "type": "string",
+         "id": 1
+        },
+        "run": {
+         "type": "string",
+         "id": 2
+        },
+        "purpose": {
+         "type": "string",
+         "id": 3
+        },
+        "source": {
+         "type": "string",
+         "id": 4
+        },
+        "excluded": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 5
+        },
+        "author": {
+         "type": "string",
+         "id": 6
+        }
+       }
+      },
+      "OpenSubtreeRequest": {
+       "fields": {
+        "root": {
+         "type": "string",
+         "id": 1
+        },
+        "run": {
+         "type": "string",
+         "id": 2
+        },
+        "aborted": {
+         "type": "bool",
+         "id": 3
+        },
+        "nodes": {
+         "type": "uint32",
+         "id": 4
+        },
+        "discarded": {
+         "type": "uint32",
+         "id": 5
+        }
+       }
+      },
+      "OpenSubtreeResponse": {
+       "fields": {
+        "zxid": {
+         "type": "uint64",
+         "id": 1
         }
        }
       },
@@ -8609,6 +8806,19 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "ImportedNode",
          "id": 3
+        },
+        "run": {
+         "type": "string",
+         "id": 4
+        },
+        "step": {
+         "type": "uint32",
+         "id": 5
+        },
+        "deletes": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 6
         }
        }
       },
@@ -8670,6 +8880,10 @@ export const descriptor: object = {
         "creates": {
          "type": "uint32",
          "id": 12
+        },
+        "appends": {
+         "type": "bool",
+         "id": 13
         }
        }
       },

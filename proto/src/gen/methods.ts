@@ -113,6 +113,10 @@ export interface Methods {
   zookeeper: {
     PrepareImport: { kind: 'unary'; request: import('./keeper/v1/PrepareImportRequest.js').PrepareImportRequest; response: import('./keeper/v1/PrepareImportResponse.js').PrepareImportResponse__Output }
     Import: { kind: 'unary'; request: import('./keeper/v1/ImportNodesRequest.js').ImportNodesRequest; response: import('./keeper/v1/ImportNodesResponse.js').ImportNodesResponse__Output }
+    Inspect: { kind: 'unary'; request: import('./keeper/v1/InspectTreeRequest.js').InspectTreeRequest; response: import('./keeper/v1/InspectTreeResponse.js').InspectTreeResponse__Output }
+    ListNodes: { kind: 'unary'; request: import('./keeper/v1/ListNodesRequest.js').ListNodesRequest; response: import('./keeper/v1/ListNodesResponse.js').ListNodesResponse__Output }
+    CloseSubtree: { kind: 'unary'; request: import('./keeper/v1/CloseSubtreeRequest.js').CloseSubtreeRequest; response: import('./keeper/v1/TreeMove.js').TreeMove__Output }
+    OpenSubtree: { kind: 'unary'; request: import('./keeper/v1/OpenSubtreeRequest.js').OpenSubtreeRequest; response: import('./keeper/v1/OpenSubtreeResponse.js').OpenSubtreeResponse__Output }
   }
   health: {
     Check: { kind: 'unary'; request: import('./grpc/health/v1/HealthCheckRequest.js').HealthCheckRequest; response: import('./grpc/health/v1/HealthCheckResponse.js').HealthCheckResponse__Output }

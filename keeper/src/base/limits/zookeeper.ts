@@ -25,6 +25,12 @@ export const zookeeperLimits = {
   zkShutOutNamedMax: 50, // ZooKeeper clients that a plan names for each member; it counts the others
   /** Top-level nodes for which a connection remembers its last read and its last write. */
   zkUsedPathsMax: 8,
+  zkMovesMax: 2_000, // subtrees that have moved one by one, or are closed
+  zkExcludedChars: 256 * 1024, // paths that one import leaves out, together
+  zkSourceChars: 4_096, // servers of the source of an import
+  zkQuietMs: 2_000, // least time for which the source of a move must not change
+  /** The data of a larger node is imported in several requests. */
+  zkImportPieceBytes: 2 * 1024 * 1024,
   zkConnectBytesMax: 1_024,
   /** How long a closed connection is still read, so that the client gets the last answer and no reset. */
   zkLingerMs: 2_000,

@@ -14,17 +14,16 @@ import { type ImportSource, isSkipped, type Skipped } from '../import/item.js'
 import { openNacos } from '../import/nacos.js'
 import { parsePlace } from '../import/place.js'
 import { openZooKeeper } from '../import/zookeeper.js'
-import { importTree } from '../import/zookeeper-tree.js'
 import { type Output, paint } from '../output/output.js'
 import { printDiagnostics } from '../output/published.js'
+import type { TreeImportOptions } from '../zookeeper/import.js'
 
-interface Options extends Login {
+interface Options extends Login, TreeImportOptions {
   out: string
   cluster: string
   auth?: string
   env?: string
   tree?: boolean
-  replace?: boolean
 }
 
 type Open = (from: string, options: Options) => ImportSource | Promise<ImportSource>
@@ -57,8 +56,12 @@ const kinds: readonly Kind[] = [
     name: 'zookeeper',
     from: '<host[:port][,host…][/path]>',
     what: 'the znodes below a path; ephemeral ones are left out',
-    example:
-      'zk1:2181,zk2:2181/push --out ./config\n  keeper import zookeeper zk1:2181,zk2:2181 --tree --endpoints k1:7400',
+    example: [
+      'zk1:2181,zk2:2181/push --out ./config',
+      'zk1:2181,zk2:2181 --tree --endpoints k1:7400',
+      'zk1:2181,zk2:2181/billing --tree --replace --dry-run',
+      'zk1:2181,zk2:2181/billing --tree --replace',
+    ].join('\n  keeper import zookeeper '),
     open: (from, options) => openZooKeeper(parsePlace(from, 2181), digestOf(options)),
   },
   {
@@ -114,6 +117,30 @@ export function importCommand(): Command {
   return command
 }
 
+function addTreeOptions(command: Command): void {
+  const options = [
+    new Option('--tree', 'rehearse a move: copy the znodes into the keepers’ tree, for ZooKeeper’s clients'),
+    new Option(
+      '--replace',
+      'with --tree: move. Waits until the source is unused, and replaces the copy of a rehearsal',
+    ),
+    new Option('--dry-run', 'with --tree: list what would be lost or would not work, and change nothing'),
+    new Option('--force', 'with --tree: also replace nodes that clients wrote on Keeper'),
+    new Option('--exclude <path>', 'with --tree: leave this subtree as it is on both sides; may be repeated').argParser(
+      (path, before: string[] = []) => [...before, path],
+    ),
+    new Option(
+      '--timeout <duration>',
+      'with --replace: how long to wait for the source’s sessions to end (default: 60s)',
+    ),
+    new Option(
+      '--abort',
+      'with --tree: open the path of an unfinished import, and delete the part that it wrote',
+    ).conflicts('dryRun'),
+  ]
+  for (const option of options) command.addOption(option.conflicts('out'))
+}
+
 function kindCommand({ name, from, what, example, open }: Kind): Command {
   const command = new Command(name)
     .description(what)
@@ -124,15 +151,7 @@ function kindCommand({ name, from, what, example, open }: Kind): Command {
       ),
     )
     .option('--cluster <name>', 'folder for what lies in none', 'imported')
-  if (name === 'zookeeper')
-    command
-      .option('--auth <user:password>', 'for znodes with a digest ACL')
-      .addOption(
-        new Option('--tree', 'copy the znodes into the keepers’ tree, for ZooKeeper’s clients').conflicts('out'),
-      )
-      .addOption(
-        new Option('--replace', 'with --tree: first delete what the keepers have at this path').conflicts('out'),
-      )
+  if (name === 'zookeeper') addTreeOptions(command.option('--auth <user:password>', 'for znodes with a digest ACL'))
   if (name === 'zookeeper' || name === 'etcd' || name === 'consul')
     command
       .option('--user <name[:password]>', `the user to log in as${name === 'etcd' ? ' (env ETCDCTL_USER)' : ''}`)
@@ -142,7 +161,10 @@ function kindCommand({ name, from, what, example, open }: Kind): Command {
   if (name === 'apollo') command.option('--env <name>', 'the environment to take where the archive has several')
   return command.addHelpText('after', `\nExamples:\n  keeper import ${name} ${example}\n${rules}`).action(
     withContext<Options, [string]>(async (context, [place], options) => {
-      if (options.tree) return importTree(context, place, { auth: digestOf(options), replace: options.replace })
+      if (options.tree) {
+        const { importTree } = await import('../zookeeper/import.js')
+        return importTree(context, place, { ...options, auth: digestOf(options) })
+      }
       if (options.out === undefined)
         throw new KeeperError(
           'E_INVALID_ARGUMENT',

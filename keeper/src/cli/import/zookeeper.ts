@@ -1,10 +1,11 @@
 import { isUtf8 } from 'node:buffer'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
+import type { Stat } from '../../features/zookeeper/wire.js'
+import { Code } from '../../store/tree/types.js'
+import { NodeError, ZooKeeperReader } from '../zookeeper/reader.js'
 import { type ImportEntry, type ImportSource, nameless } from './item.js'
 import { type Place, startOf } from './place.js'
-import { NodeError, ZooKeeperReader } from './zookeeper-client.js'
-import { ErrorCode, type Stat } from './zookeeper-wire.js'
 
 interface Node {
   readonly path: readonly string[]
@@ -47,7 +48,7 @@ class Walk {
   async *#node(node: Node): AsyncIterable<ImportEntry> {
     const { path, data, stat } = node
     const shown = [...this.#shown, ...path.slice(this.#root.length)]
-    if (stat.isEphemeral) yield { path: absolute(path), reason: 'ephemeral: it belongs to a process that runs' }
+    if (stat.owner !== 0n) yield { path: absolute(path), reason: 'ephemeral: it belongs to a process that runs' }
     else if (shown.length > 0 && (data.length > 0 || stat.children === 0)) yield { path: shown, bytes: data }
     else if (data.length > 0) yield nameless(absolute(path))
     if (stat.children > 0) yield* this.#below(path)
@@ -97,6 +98,6 @@ const absolute = (path: readonly string[]): string => `/${path.join('/')}`
 /** What one node is left out for; what ends the import is thrown. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof NodeError)) throw error
-  if (error.code === ErrorCode.noAuth) return 'no permission to read it: give --auth user:password'
-  return error.code === ErrorCode.noNode ? 'there is no such node' : error.message
+  if (error.code === Code.noAuth) return 'no permission to read it: give --auth user:password'
+  return error.code === Code.noNode ? 'there is no such node' : error.message
 }

@@ -8,7 +8,7 @@ import type { AccessLine } from '../../model/records/access.js'
 import type { Controller } from '../../runtime/controller.js'
 import { isExpired } from '../../store/tree/operations.js'
 import type { Feature, Platform } from '../feature.js'
-import { importService } from './import-service.js'
+import { moveService } from './move/service.js'
 import { type PortOptions, ZooKeeperPort } from './port.js'
 import { proposeTree } from './propose.js'
 import { ShutOutSurvey } from './shut-out.js'
@@ -27,7 +27,7 @@ export function zooKeeperFeature(platform: Platform, options: PortOptions | unde
   const port = options && new ZooKeeperPort(platform, options)
   const survey = new ShutOutSurvey(platform, port)
   return {
-    services: [{ definition: services.zookeeper, handlers: (calls) => importService(platform, calls) }],
+    services: [{ definition: services.zookeeper, handlers: (calls) => moveService(platform, calls, options) }],
     metrics: port ? readings(platform, port) : [],
     async listen() {
       await port?.open()

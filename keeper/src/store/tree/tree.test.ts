@@ -3,6 +3,7 @@ import { PagedMap } from '../pages/paged-map.js'
 import { put, TestStore } from '../testing/memory-state.js'
 import { openAcl } from './acl.js'
 import { growsTree } from './actions.js'
+import { newZnode } from './operations.js'
 import { type Attached, Code, type Lifetime, type TreeAction, type TreeOperation } from './types.js'
 
 const create = (path: string, lifetime: Lifetime = 'persistent'): TreeOperation => ({
@@ -27,7 +28,8 @@ function withSession() {
     const result = act({ kind: 'write', ...attached, identities: [], requests })
     return result.ok ? result.tree?.outcomes?.map(({ code }) => code) : result.code
   }
-  return { test, act, write, session: attached.session }
+  const edit = (...edits) => test.run({ kind: 'treeTxn', txn: { compares: [], success: [], failure: [] }, edits })
+  return { test, act, edit, write, session: attached.session }
 }
 
 test('a store without a tree has the hash that a keeper of cluster version 4 computes', () => {
@@ -93,4 +95,71 @@ test('the ephemeral nodes of a session are counted once, and the count follows r
   await test.restart()
   write([remove('/b'), remove('/c'), ephemeral('/e'), remove('/none')])
   expect(test.store.tree.ephemeralCount(session)).toBe(2)
+})
+
+const bridgePut = (path, text = 'value') => ({
+  kind: 'bridgePut',
+  path,
+  data: Buffer.from(text),
+  acl: openAcl,
+  ephemeral: false,
+  sequential: false,
+})
+const importOf = (...paths) => ({
+  kind: 'import',
+  root: paths[0],
+  zxid: 0,
+  nodes: paths.map((path) => ({ path, data: null, node: { ...newZnode(1, 1, openAcl), origin: 'import' } })),
+})
+
+test('a closed subtree takes no write after a restart, and its neighbours and excluded parts do', async () => {
+  const { test, edit, write } = withSession()
+  write([create('/a'), create('/a/kept')])
+  edit({ kind: 'close', root: '/a', excluded: ['/a/kept'] })
+  await test.restart()
+  expect(write([create('/b')], [create('/a/x')])).toBe('E_TREE_CLOSED')
+  expect(write([{ ...create('/a/kept'), sequential: true }])).toBe('E_TREE_CLOSED')
+  expect(write([create('/b')], [create('/ab')], [create('/a')], [create('/a/kept/x')])).toEqual([
+    0,
+    0,
+    Code.nodeExists,
+    0,
+  ])
+  edit(bridgePut('/a/x'))
+  edit({ kind: 'open', root: '/a' })
+  expect(write([create('/a/x')])).toEqual([0])
+})
+
+test('edits of the tree commit together, and only if the compares hold', () => {
+  const { test, edit } = withSession()
+  const hash = test.store.hash()
+  const edits = [{ kind: 'close', root: '/a', excluded: [] }, bridgePut('/b')]
+  test.run({ kind: 'treeTxn', txn: { compares: [{ target: 'term', term: 99 }], success: [], failure: [] }, edits })
+  expect(edit(...edits, importOf('/no/parent'))).toMatchObject({ code: 'E_CONFLICT' })
+  expect([test.store.hash(), test.store.tree.isClosed('/a')]).toEqual([hash, false])
+})
+
+test('the bridge and the clients cannot change each other’s nodes', () => {
+  const { test, edit, write } = withSession()
+  const { tree } = test.store
+  write([create('/theirs'), create('/live', 'ephemeral')])
+  edit(...['/theirs', '/live/x', '/new/own', '/new/own'].map((path) => bridgePut(path)))
+  edit(
+    { kind: 'bridgeDelete', path: '/theirs' },
+    { kind: 'delete', path: '/new/own' },
+    { kind: 'delete', path: '/live' },
+  )
+  expect([tree.bridged(), tree.ephemerals()]).toEqual([['/new/own'], ['/live']])
+  expect([tree.node('/theirs').version, tree.node('/new/own').version]).toEqual([0, 0])
+  const change = { kind: 'setData', path: '/new/own', version: -1, data: null }
+  expect(write([change], [remove('/new/own')], [create('/new/own/x')])).toEqual(Array(3).fill(Code.noAuth))
+})
+
+test('an imported node counts as edited after a new ACL or a deleted child, and not after a lock', () => {
+  const { test, edit, write } = withSession()
+  const { tree } = test.store
+  edit(importOf('/a', '/a/acl', '/a/lock', '/a/queue', '/a/queue/1'))
+  write([{ kind: 'setAcl', path: '/a/acl', version: -1, acl: openAcl }, remove('/a/queue/1')])
+  write([create('/a/lock/1', 'ephemeral'), remove('/a/lock/1')])
+  expect(tree.below('/a', '/a', 9).map((path) => tree.node(path).origin)).toEqual(['edited', 'import', 'edited'])
 })

@@ -190,7 +190,8 @@ async function expectNothing(dataDir: string): Promise<void> {
   if (found.length > 0) throw new KeeperError('E_DATA_EXISTS', `${dataDir} is not empty`)
 }
 
-async function expectFile(file: string): Promise<void> {
+/** Rejects E_NOT_FOUND. */
+export async function expectFile(file: string): Promise<void> {
   await access(file).catch((error: NodeJS.ErrnoException) => {
     throw new KeeperError('E_NOT_FOUND', `cannot read ${file}: ${error.code}`)
   })

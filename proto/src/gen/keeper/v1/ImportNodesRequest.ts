@@ -7,10 +7,16 @@ export interface ImportNodesRequest {
   'root'?: (string);
   'zxid'?: (number | string | Long);
   'nodes'?: (_keeper_v1_ImportedNode)[];
+  'run'?: (string);
+  'step'?: (number);
+  'deletes'?: (string)[];
 }
 
 export interface ImportNodesRequest__Output {
   'root': (string);
   'zxid': (string);
   'nodes': (_keeper_v1_ImportedNode__Output)[];
+  'run': (string);
+  'step': (number);
+  'deletes': (string)[];
 }

@@ -16,6 +16,7 @@ export interface ImportedNode {
   'version'?: (number);
   'aversion'?: (number);
   'creates'?: (number);
+  'appends'?: (boolean);
 }
 
 export interface ImportedNode__Output {
@@ -31,4 +32,5 @@ export interface ImportedNode__Output {
   'version': (number);
   'aversion': (number);
   'creates': (number);
+  'appends': (boolean);
 }

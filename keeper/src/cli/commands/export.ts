@@ -1,0 +1,56 @@
+import { Command, Option } from 'commander'
+import { KeeperError } from '../../base/errors.js'
+import { isValidPath } from '../../features/zookeeper/paths.js'
+import { withContext } from '../client/context.js'
+import { parseDuration } from '../input/arguments.js'
+
+interface Flags {
+  out?: string
+  close?: boolean
+  abort?: boolean
+  snapshot?: string
+  timeout: string
+}
+
+const examples = `
+Examples:
+  keeper export zookeeper --out ./rehearsal
+  keeper export zookeeper --close --out ./back
+  keeper export zookeeper /billing --close --out ./back
+  keeper export zookeeper --snapshot keeper.snapshot --out ./back
+  keeper export zookeeper --abort`
+
+/** `keeper export`: the way back to another system. */
+export const exportCommand = (): Command =>
+  new Command('export')
+    .description('write data for another system to start from')
+    .addHelpText('after', examples)
+    .addCommand(zooKeeperCommand())
+
+const zooKeeperCommand = (): Command =>
+  new Command('zookeeper')
+    .description('the znodes as a snapshot that ZooKeeper starts from, with counters, versions, ACLs and zxids')
+    .argument('[path]', 'the subtree to export', '/')
+    .option('--out <dir>', 'gets the folder version-2, as in ZooKeeper’s dataDir')
+    .option('--close', 'go back: first stop serving the path, and wait until its sessions have ended')
+    .option('--timeout <duration>', 'with --close: how long to wait for the sessions', '60s')
+    .addOption(
+      new Option('--snapshot <file>', 'read a file of `keeper snapshot save`; no keeper needs to run').conflicts(
+        'close',
+      ),
+    )
+    .addOption(
+      new Option('--abort', 'serve a closed path again; stop ZooKeeper first').conflicts(['out', 'close', 'snapshot']),
+    )
+    .addHelpText('after', examples)
+    .action(
+      withContext<Flags, [string]>(async (context, [path], { out, timeout, ...flags }) => {
+        const root = path.replace(/(?<=.)\/$/, '')
+        if (!isValidPath(root))
+          throw new KeeperError('E_INVALID_ARGUMENT', `expected a path such as /billing, got ${path}`)
+        if (flags.abort) return (await import('../zookeeper/target.js')).abortMove(context, root)
+        if (out === undefined) throw new KeeperError('E_INVALID_ARGUMENT', 'give --out DIR for the snapshot')
+        const { exportTree } = await import('../zookeeper/export.js')
+        return exportTree(context, { ...flags, root, out, timeoutMs: parseDuration('--timeout', timeout) })
+      }),
+    )

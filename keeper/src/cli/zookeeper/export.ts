@@ -1,0 +1,135 @@
+/** `keeper export zookeeper`: writes the tree as a data directory of ZooKeeper. */
+
+import { createReadStream } from 'node:fs'
+import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { ExitCode, KeeperError } from '../../base/errors.js'
+import { few } from '../../base/few.js'
+import { limits } from '../../base/limits.js'
+import { syncFolder } from '../../base/platform.js'
+import { expectFile } from '../../features/members/snapshots/restore.js'
+import { readMoves } from '../../features/zookeeper/move/closure.js'
+import { builtInPaths } from '../../features/zookeeper/paths.js'
+import { closureText } from '../../model/records/tree-move.js'
+import { ancestorsOf, isInSubtree, isWithin, parentOf } from '../../store/tree/tree.js'
+import { type ImportedZnode, type Znode, ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Context } from '../client/context.js'
+import { type Finding, findingsOf, printWarnings } from './findings.js'
+import { encodeZooKeeperSnapshot, type SnapshotContent } from './snapshot-file.js'
+import { downloadStore, loadStore } from './store-copy.js'
+import { Target } from './target.js'
+
+export interface ExportOptions {
+  readonly root: string
+  readonly out: string
+  readonly close?: boolean
+  /** A file of `keeper snapshot save`, in place of running keepers. */
+  readonly snapshot?: string
+  readonly timeoutMs: number
+}
+
+const POLL_MS = 500
+
+export async function exportTree(context: Context, options: ExportOptions): Promise<number> {
+  const { output } = context
+  const { root, out, snapshot } = options
+  const folder = join(out, 'version-2')
+  if ((await readdir(folder).catch(() => [])).length > 0)
+    throw new KeeperError('E_DATA_EXISTS', `${folder} is not empty, and ZooKeeper would mix its files with the export`)
+  // A folder that cannot be written must fail before the subtree is closed.
+  const partial = await mkdir(out, { recursive: true })
+    .then(() => mkdtemp(`${folder}.`))
+    .catch((cause: NodeJS.ErrnoException) => {
+      throw new KeeperError('E_INVALID_ARGUMENT', `--out: cannot write to ${out}: ${cause.code}`)
+    })
+  try {
+    if (options.close) await closeAndWait(context, options)
+    const store = await (snapshot
+      ? expectFile(snapshot).then(() => loadStore(createReadStream(snapshot)))
+      : downloadStore(context))
+    const closed = store.tree.isClosed(root)
+    if (options.close && !closed)
+      throw new KeeperError('E_CONFLICT', `another command has opened ${root}: see keeper events`)
+    const { findings, ...content } = contentOf(store, root)
+    // Clients may see later zxids on Keeper, and ZooKeeper refuses a client that is ahead of it.
+    const epoch = Math.floor(store.tree.zxid / ZXIDS_PER_EPOCH) + 1
+    const zxid = (epoch * ZXIDS_PER_EPOCH).toString(16)
+    output.progress(`writing ${content.nodes.length} nodes`)
+    await writeFile(join(partial, `snapshot.${zxid}`), encodeZooKeeperSnapshot(content), { flush: true })
+    for (const name of ['acceptedEpoch', 'currentEpoch'])
+      await writeFile(join(partial, name), String(epoch), { flush: true })
+    await syncFolder(partial)
+    await rename(partial, folder)
+    await syncFolder(out)
+
+    const [file, nodes] = [join(folder, `snapshot.${zxid}`), content.nodes.length]
+    printWarnings(output, findings)
+    if (output.json) output.value({ root, file, nodes, zxid: `0x${zxid}`, closed, findings })
+    else {
+      output.line(`${file} · ${nodes} nodes · zxid 0x${zxid} · ${root} is ${closed ? 'closed' : 'open'} on Keeper`)
+      output.line(
+        `Copy ${folder} into the dataDir of each stopped server, in place of its own, and empty its dataLogDir.`,
+      )
+    }
+    return ExitCode.done
+  } finally {
+    await rm(partial, { recursive: true, force: true })
+  }
+}
+
+/** Closes the subtree, and waits until no session holds a node in it. Rejects E_TREE_IN_USE. */
+async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions): Promise<void> {
+  const { client, output, signal } = context
+  if ((await client.call('zookeeper', 'ListNodes', { root })).nodes.length === 0) throw missing(root)
+  await new Target(context, { root, excluded: [] }).close('export', '')
+  output.error(closureText(root, { purpose: 'export', source: '' }))
+  const deadline = performance.now() + timeoutMs
+  for (let polls = 0; ; polls++) {
+    const { ephemerals } = await client.call('zookeeper', 'Inspect', { root })
+    if (ephemerals.length === 0) return
+    const text = `live sessions hold ephemeral nodes on Keeper: ${few(ephemerals)}`
+    if (signal.aborted || performance.now() >= deadline) throw new KeeperError('E_TREE_IN_USE', text)
+    if (polls === 0) output.error(`waiting up to ${timeoutMs / 1000} s: ${text}`)
+    await sleep(POLL_MS)
+  }
+}
+
+const missing = (root: string): KeeperError => new KeeperError('E_NOT_FOUND', `Keeper's tree has no node ${root}`)
+
+function contentOf(store: StoreReader, root: string): SnapshotContent & { readonly findings: Finding[] } {
+  const { tree } = store
+  const moved: string[] = []
+  for (const { root: other, closure } of readMoves(store)) {
+    if (closure?.isPartial && (isWithin(other, root) || isInSubtree(root, { ...closure, root: other })))
+      throw new KeeperError('E_TREE_CLOSED', closureText(other, closure))
+    if (closure?.purpose === 'export' && other !== root && isWithin(other, root)) moved.push(other)
+  }
+  if (!tree.node(root)) throw missing(root)
+  const all = [...new Set([...builtInPaths, ...ancestorsOf(root), root, ...tree.below(root, root, Infinity)])]
+    .filter((path) => !moved.some((other) => isWithin(path, other)))
+    .map((path): ImportedZnode => {
+      const node = tree.node(path) as Znode
+      if (node.origin === 'bridge') node.acl = (tree.node(parentOf(path)) as Znode).acl
+      return { path, node, data: tree.data(path, node) }
+    })
+  const where = (test: (node: Znode) => boolean): string[] =>
+    all.filter(({ node }) => test(node)).map(({ path }) => path)
+  const isProcess = ({ origin, owner }: Znode): boolean => origin === 'bridge' && owner !== 0n
+  const owners = all.flatMap(({ node }) => (node.lifetime === 'ephemeral' ? [node.owner] : []))
+  return {
+    nodes: all.filter(({ node }) => !isProcess(node)),
+    // Their clients cannot resume them, but may trust their locks for one more timeout.
+    sessions: new Map(owners.map((id) => [id, tree.session(id)?.timeoutMs ?? limits.zkTimeoutMsMax])),
+    findings: findingsOf({
+      moved,
+      open: tree.isClosed(root) ? [] : [root],
+      'live-session': where(({ lifetime }) => lifetime === 'ephemeral'),
+      ttl: where(({ lifetime }) => lifetime === 'ttl'),
+      'max-buffer': where(({ dataLength }) => dataLength >= limits.zkFrameBytesMax),
+      'bridged-config': where((node) => node.origin === 'bridge' && !isProcess(node)),
+      'bridged-process': where(isProcess),
+    }),
+  }
+}

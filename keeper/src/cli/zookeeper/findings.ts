@@ -1,0 +1,93 @@
+/** What an import or export would lose, or what would not work after it. */
+
+import { type ErrorCode, KeeperError } from '../../base/errors.js'
+import { few } from '../../base/few.js'
+import { visible } from '../../base/safe-text.js'
+import type { Output } from '../output/output.js'
+
+interface Meaning {
+  /** Follows the paths. */
+  readonly text: string
+  /** The command refuses to run. */
+  readonly refusal?: ErrorCode
+}
+
+const meanings = {
+  hidden: {
+    text: 'the source hides its data or ACL; give --auth USER:PASSWORD of its admin or of the super user, or --exclude it',
+    refusal: 'E_INVALID_ARGUMENT',
+  },
+  'too-large': {
+    text: 'larger than the keepers take; raise --zookeeper-max-request of each keeper, or --exclude it',
+    refusal: 'E_TOO_LARGE',
+  },
+  held: { text: 'a client of Keeper holds the ephemeral node', refusal: 'E_TREE_EXISTS' },
+  exists: { text: 'in Keeper’s tree already', refusal: 'E_TREE_EXISTS' },
+  written: { text: 'written on Keeper; the import would discard these writes', refusal: 'E_TREE_WRITTEN' },
+  'below-bridge': {
+    text: 'its parent belongs to the bridge and takes no children; change _keeper/zookeeper.yaml, or --exclude it',
+    refusal: 'E_CONFLICT',
+  },
+  discarded: { text: 'written on Keeper; --force discards these writes' },
+  deleted: { text: 'only in the copy of an earlier import; this import deletes it' },
+  moved: { text: 'left out, because it has had a move of its own' },
+  bridged: { text: 'the bridge writes it on Keeper, so the source’s data and ACL are not copied' },
+  ephemeral: { text: 'ephemeral in the source, and not copied; a move waits until its session has ended' },
+  changed: { text: 'changed in the source while it was read, so the copy may be inconsistent; a move refuses this' },
+  'foreign-acl': { text: 'its ACL has an entry that matches no client of Keeper' },
+  'sasl-acl': {
+    text: 'its ACL names a SASL user, who needs DIGEST-MD5 and a password on the keepers; Kerberos does not work',
+  },
+  'curator-ttl': {
+    text: 'looks like a PersistentTtlNode of Curator, and would never expire on Keeper; let it expire in the source, or --exclude it',
+  },
+  quota: { text: 'has quotas in the source, which Keeper does not enforce' },
+  'ensemble-tracker': {
+    text: 'names the client ports of the old servers; Curator has replaced its connect string with them, so restart its clients',
+  },
+  'no-port': { text: 'the keeper that answered does not serve it; start each keeper with --listen-zookeeper' },
+  'older-keepers': {
+    text: 'a keeper is older than 0.10.0, so the path is not closed and clients can see half the import',
+  },
+  open: {
+    text: 'not closed on Keeper, so the snapshot lacks later writes and both sides can give the same lock; to go back, give --close',
+  },
+  'live-session': { text: 'ephemeral; ZooKeeper keeps it for one session timeout after its start' },
+  ttl: { text: 'has a TTL, so ZooKeeper needs extendedTypesEnabled=true in zoo.cfg before its first start' },
+  'max-buffer': { text: 'has 1 MiB or more, so ZooKeeper needs a larger -Djute.maxbuffer to start' },
+  'bridged-config': { text: 'a config of the bridge; it gets its parent’s ACL, and no further updates' },
+  'bridged-process': { text: 'a process with the SDK; it is left out, so clients of ZooKeeper do not find it' },
+} as const satisfies Record<string, Meaning>
+
+export interface Finding extends Meaning {
+  readonly kind: keyof typeof meanings
+  readonly paths: readonly string[]
+}
+
+/** One finding for each kind that has paths, refusals first. */
+export const findingsOf = (found: Partial<Record<Finding['kind'], readonly string[]>>): Finding[] =>
+  (Object.keys(meanings) as Finding['kind'][]).flatMap((kind) => {
+    const paths = found[kind] ?? []
+    return paths.length > 0 ? [{ kind, ...meanings[kind], paths }] : []
+  })
+
+const lineOf = ({ kind, paths, text }: Finding): string =>
+  visible(kind === 'held' ? `${text} ${few(paths)}` : `${few(paths)}: ${text}`)
+
+/** The error for the first finding that is a refusal. */
+export function refusalOf(findings: readonly Finding[]): KeeperError | undefined {
+  const found = findings.find(({ refusal }) => refusal)
+  return found?.refusal && new KeeperError(found.refusal, lineOf(found))
+}
+
+export function printWarnings(output: Output, findings: readonly Finding[]): void {
+  for (const finding of findings) output.error(`warning: ${lineOf(finding)}`)
+}
+
+/** Prints every path. */
+export function printAll(output: Output, findings: readonly Finding[]): void {
+  for (const { text, refusal, paths } of findings) {
+    output.line(`${refusal ? 'refused' : 'warning'} · ${text}`)
+    for (const path of paths) output.line(`  ${visible(path)}`)
+  }
+}

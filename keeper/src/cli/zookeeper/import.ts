@@ -1,0 +1,224 @@
+/** `keeper import zookeeper --tree`: the steps of a rehearsal and of a move. */
+
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { InspectTreeResponse__Output as Inspected, TreeMove__Output } from '@keeper/proto'
+import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
+import { few } from '../../base/few.js'
+import { limits } from '../../base/limits.js'
+import { listNodes } from '../../features/zookeeper/move/service.js'
+import { isValidPath } from '../../features/zookeeper/paths.js'
+import { closureText } from '../../model/records/tree-move.js'
+import { isWithin } from '../../store/tree/tree.js'
+import { type Subtree, ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
+import type { Context } from '../client/context.js'
+import { type Place, parsePlace } from '../import/place.js'
+import { parseDuration } from '../input/arguments.js'
+import { counted } from '../output/plan-view.js'
+import { type Finding, findingsOf, printAll, printWarnings, refusalOf } from './findings.js'
+import { type Plan, planImport } from './plan.js'
+import { ZooKeeperReader } from './reader.js'
+import { type Copy, Source } from './source.js'
+import { downloadStore } from './store-copy.js'
+import { abortMove, Target } from './target.js'
+
+export interface TreeImportOptions {
+  /** `user:password` for the source. */
+  readonly auth?: string | undefined
+  /** A move, not a rehearsal. */
+  readonly replace?: boolean
+  readonly force?: boolean
+  readonly dryRun?: boolean
+  readonly abort?: boolean
+  readonly exclude?: readonly string[]
+  readonly timeout?: string
+}
+
+interface Setup {
+  readonly context: Context
+  readonly options: TreeImportOptions
+  readonly place: Place
+  readonly subtree: Subtree
+  readonly timeoutMs: number
+  /** Undefined for keepers that cannot close a subtree. */
+  readonly inspected: Inspected | undefined
+  /** The state of this root before the command. */
+  readonly before: TreeMove__Output | undefined
+  /** What is known before the source is read. */
+  readonly findings: readonly Finding[]
+  readonly source: Source
+  readonly target: Target
+}
+
+interface Outcome {
+  readonly copy: Copy
+  readonly plan: Plan
+  readonly zxid: string
+}
+
+/** Each election of the old ensemble begins an epoch, and its clients may see some more before they move. */
+const EPOCHS_AHEAD = 100
+const POLL_MS = 500
+
+export async function importTree(context: Context, from: string, options: TreeImportOptions): Promise<number> {
+  const place = parsePlace(from, 2181)
+  const root = `/${place.path.join('/')}`
+  if (options.abort) return abortMove(context, root, place.hosts.join(','))
+  const timeoutMs = parseDuration('--timeout', options.timeout ?? '60s')
+  const excluded = options.exclude?.map((path) => excludedPath(path, root)) ?? []
+  const inspected = await context.client.call('zookeeper', 'Inspect', { root }).catch((thrown: unknown) => {
+    if (asKeeperError(thrown).code !== 'E_UNSUPPORTED' || excluded.length > 0) throw thrown
+    return undefined
+  })
+  const before = inspected?.moves.find((move) => move.root === root)
+  const below = inspected?.moves.filter((move) => move !== before && isWithin(move.root, root)) ?? []
+  // After an export the source has all that had moved.
+  const moved = before?.closedFor === 'export' ? [] : below.filter(({ hasMoved }) => hasMoved).map((move) => move.root)
+  const subtree = { root, excluded: [...new Set([...excluded, ...moved])] }
+  const findings = findingsOf({
+    moved,
+    'no-port': inspected?.hasPort === false ? [root] : [],
+    'older-keepers': inspected ? [] : [root],
+  })
+  const reader = new ZooKeeperReader(place.hosts, options.auth)
+  const [source, target] = [new Source(reader, subtree, context), new Target(context, subtree)]
+  const setup = { context, options, place, subtree, timeoutMs, inspected, before, findings, source, target }
+  try {
+    return await (options.dryRun ? dryRun(setup) : run(setup))
+  } finally {
+    reader.close()
+  }
+}
+
+function excludedPath(given: string, root: string): string {
+  const path = given.replace(/(?<=.)\/$/, '')
+  if (isValidPath(path) && path !== root && isWithin(path, root)) return path
+  throw new KeeperError('E_INVALID_ARGUMENT', `--exclude: expected a full path below ${root}, got ${given}`)
+}
+
+async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
+  const { context, subtree, options, inspected, before, source, target } = setup
+  const { replace = false, force = false } = options
+  // Older keepers cannot list their nodes.
+  const tree = inspected ? undefined : (await downloadStore(context)).tree
+  return planImport(copy, tree ? listNodes(tree, subtree.root, '', Infinity) : await target.list(), {
+    subtree,
+    force,
+    replaces: replace || force || Boolean(before?.closedFor),
+    nodeBytesMax: inspected?.nodeBytesMax ?? limits.zkFrameBytesMax,
+    isAhead: Number((inspected ?? tree)?.zxid) > source.zxid,
+  })
+}
+
+async function checkedPlanOf(setup: Setup, copy: Copy): Promise<Plan> {
+  const plan = await planOf(setup, copy)
+  const refusal = refusalOf(plan.findings)
+  if (refusal) throw refusal
+  return plan
+}
+
+async function dryRun(setup: Setup): Promise<number> {
+  const { context, source, place, subtree } = setup
+  const { output } = context
+  const copy = await source.read()
+  const plan = await planOf(setup, copy)
+  await sleep(limits.zkQuietMs)
+  const findings = [...plan.findings, ...findingsOf({ changed: await source.changedSince(copy) }), ...setup.findings]
+  const [nodes, refusal] = [plan.writes.length, refusalOf(findings)]
+  if (output.json)
+    output.value({ root: subtree.root, dryRun: true, nodes, ephemerals: copy.ephemerals.length, findings })
+  else {
+    printAll(output, findings)
+    const verdict = refusal ? `it would be refused (${refusal.code})` : `${counted(nodes, 'node')} would be copied`
+    output.line(`zookeeper ${place.text} · dry run · ${verdict}`)
+  }
+  return refusal?.kind.exit ?? ExitCode.done
+}
+
+async function run(setup: Setup): Promise<number> {
+  const { context, options, source, place } = setup
+  const [{ output }, { root }] = [context, setup.subtree]
+  // All is read and checked first, so that a refused import closes nothing.
+  const first = await source.read()
+  await checkedPlanOf(setup, first)
+  const changed = options.replace ? [] : await sleep(POLL_MS).then(() => source.changedSince(first))
+  const { copy, plan, ...written } = await (setup.inspected ? copyClosed(setup, first) : copyOpenly(setup, first))
+  const findings = [...plan.findings, ...findingsOf({ changed }), ...setup.findings]
+  const [nodes, ephemerals, zxid] = [
+    plan.writes.length,
+    copy.ephemerals.length,
+    `0x${BigInt(written.zxid).toString(16)}`,
+  ]
+  printWarnings(output, findings)
+  if (output.json) output.value({ root, nodes, ephemerals, zxid, moved: options.replace ?? false, findings })
+  else {
+    output.line(`zookeeper ${place.text} · ${nodes} nodes copied · ${ephemerals} ephemeral left out · zxid ${zxid}`)
+    output.error(
+      options.replace
+        ? `${root} has moved: point its clients at the keepers, and keep them away from the source. Each lock and election starts anew.`
+        : 'This is a rehearsal, for test instances only: both sides would give the same lock. Move with --replace.',
+    )
+  }
+  return ExitCode.done
+}
+
+async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
+  const { context, options, target, before, subtree } = setup
+  const closure = { purpose: options.replace ? 'move' : 'rehearsal', source: setup.place.hosts.join(',') } as const
+  const { partial } = await target.close(closure.purpose, closure.source)
+  try {
+    const copy = options.replace ? await readUnused(setup, first) : first
+    // Clients of Keeper could write until the subtree was closed.
+    const plan = await checkedPlanOf(setup, copy)
+    await target.write(plan, zxidAbove(setup.source))
+    if (options.replace) await expectUnchanged(setup, copy)
+    const discarded = plan.findings.find(({ kind }) => kind === 'discarded')?.paths.length ?? 0
+    return { copy, plan, zxid: await target.open({ nodes: plan.writes.length, discarded }) }
+  } catch (thrown) {
+    // A service that lives on Keeper gets its nodes back. Others stay closed, because their locks may be held in the source.
+    const { code } = asKeeperError(thrown)
+    const isUsedHere = before?.hasMoved || code === 'E_TREE_WRITTEN' || code === 'E_TREE_EXISTS'
+    const reopens = isUsedHere && !before?.closedFor && !partial && !target.hasWritten
+    const isOpen = reopens && (await target.open({ aborted: true }).then(Boolean, () => false))
+    if (!isOpen && code !== 'E_CONFLICT') context.output.error(closureText(subtree.root, closure))
+    throw thrown
+  }
+}
+
+async function copyOpenly(setup: Setup, first: Copy): Promise<Outcome> {
+  const { replace = false, force = false } = setup.options
+  const copy = replace ? await readUnused(setup, first) : first
+  const plan = await checkedPlanOf(setup, copy)
+  const zxid = await setup.target.writeOpenly(plan, zxidAbove(setup.source), replace || force)
+  if (replace) await expectUnchanged(setup, copy)
+  return { copy, plan, zxid }
+}
+
+const zxidAbove = ({ zxid }: Source): number => (Math.floor(zxid / ZXIDS_PER_EPOCH) + EPOCHS_AHEAD) * ZXIDS_PER_EPOCH
+
+/** A copy without ephemeral nodes, after which the source stayed unchanged for a while. Rejects E_TREE_IN_USE. */
+async function readUnused(setup: Setup, first: Copy): Promise<Copy> {
+  const { context, source, timeoutMs } = setup
+  const deadline = performance.now() + timeoutMs
+  let copy = first
+  if (copy.ephemerals.length > 0)
+    context.output.error(`waiting up to ${timeoutMs / 1000} s: ${sessionsText(copy.ephemerals)}`)
+  for (; copy.ephemerals.length > 0; copy = await source.read())
+    for (let live = copy.ephemerals; live.length > 0; live = await source.existing(live)) {
+      if (performance.now() >= deadline) throw new KeeperError('E_TREE_IN_USE', sessionsText(live))
+      await sleep(POLL_MS)
+    }
+  await sleep(limits.zkQuietMs)
+  await expectUnchanged(setup, copy)
+  return copy
+}
+
+function sessionsText(live: Copy['ephemerals']): string {
+  const sessions = [...new Set(live.map(({ session }) => `0x${BigInt.asUintN(64, session).toString(16)}`))]
+  const paths = few(live.map(({ path }) => path))
+  return `the source has ephemeral nodes of ${counted(sessions.length, 'live session')} (${few(sessions)}): ${paths}`
+}
+
+async function expectUnchanged({ source }: Setup, copy: Copy): Promise<void> {
+  const changed = await source.changedSince(copy)
+  if (changed.length > 0) throw new KeeperError('E_TREE_IN_USE', `the source changed during the move: ${few(changed)}`)
+}

@@ -1,0 +1,92 @@
+/** Compares a copy of the source with Keeper's tree: what an import writes, deletes and would lose. */
+
+import type { ListedNode__Output as Listed } from '@keeper/proto'
+import { isKnownIdentity } from '../../features/zookeeper/credentials.js'
+import { ancestorsOf, isInSubtree, parentOf } from '../../store/tree/tree.js'
+import type { Subtree } from '../../store/tree/types.js'
+import { type Finding, findingsOf } from './findings.js'
+import { bytesOf, type Copy, type SourceNode } from './source.js'
+
+export interface PlanOptions {
+  readonly subtree: Subtree
+  /** Nodes of an earlier import may be replaced. */
+  readonly replaces: boolean
+  /** So may nodes that clients wrote. */
+  readonly force: boolean
+  readonly nodeBytesMax: number
+  /** Keeper's zxid is above the source's, as after an import from it. */
+  readonly isAhead: boolean
+}
+
+export interface PlannedNode extends SourceNode {
+  /** The next sequence number. */
+  readonly creates: number
+}
+
+export interface Plan {
+  /** Parents first. */
+  readonly writes: readonly PlannedNode[]
+  /** Children first. */
+  readonly deletes: readonly string[]
+  readonly findings: readonly Finding[]
+}
+
+const pathsOf = (nodes: readonly { readonly path: string }[]): string[] => nodes.map(({ path }) => path)
+
+/** `listed` are Keeper's nodes at and below the root, parents first. */
+export function planImport(copy: Copy, listed: readonly Listed[], options: PlanOptions): Plan {
+  const { subtree, force } = options
+  const theirs = new Map(copy.nodes.map((node) => [node.path, node]))
+  const ours = new Map(listed.map((node) => [node.path, node]))
+  const isBridged = (path: string): boolean => ours.get(path)?.origin === 'bridge'
+  // The nodes of the bridge and of excluded subtrees stay, and need their ancestors.
+  const staying = [...pathsOf(listed).filter(isBridged), ...subtree.excluded.filter((path) => ours.has(path))]
+  const needed = new Set(staying.flatMap(ancestorsOf))
+  const replaced = listed.filter(
+    ({ path }) => isInSubtree(path, subtree) && !isBridged(path) && (theirs.has(path) || !needed.has(path)),
+  )
+  const lasting = replaced.filter(({ ephemeral }) => !ephemeral)
+  const written = new Set(pathsOf(lasting.filter((node) => isWritten(node, theirs.get(node.path), options.isAhead))))
+  const deletes = pathsOf(lasting).filter((path) => !theirs.has(path) && path !== '/')
+  const occupants = lasting.filter(({ path, origin }) => path !== '/' && origin !== 'ancestor' && !needed.has(path))
+
+  const writes = copy.nodes
+    .filter(({ path }) => !isBridged(path))
+    .map((node) => {
+      // Locks leave no node behind, but their numbers must not come again.
+      const used = force && !needed.has(node.path) ? 0 : (ours.get(node.path)?.creates ?? 0)
+      return { ...node, creates: Math.max((node.stat.cversion + node.stat.children) >>> 1, used) }
+    })
+  const where = (test: (node: SourceNode) => boolean): string[] => pathsOf(writes.filter(test))
+  const findings = findingsOf({
+    hidden: copy.hidden,
+    'too-large': where((node) => bytesOf(node) > options.nodeBytesMax),
+    held: pathsOf(replaced.filter(({ ephemeral }) => ephemeral)),
+    exists: options.replaces ? [] : pathsOf(occupants.slice(0, 1)),
+    [force ? 'discarded' : 'written']: [...written],
+    'below-bridge': where(({ path }) => isBridged(parentOf(path))),
+    deleted: copy.hidden.length > 0 ? [] : deletes.filter((path) => !written.has(path)),
+    bridged: pathsOf(copy.nodes).filter(isBridged),
+    ephemeral: pathsOf(copy.ephemerals),
+    'foreign-acl': where(({ acl }) => !acl.every(isKnownIdentity)),
+    'sasl-acl': where(({ acl }) => acl.some(({ scheme }) => scheme === 'sasl')),
+    'curator-ttl': where(({ path, stat }) => path.endsWith('/touch') && stat.children === 0).map(parentOf),
+    quota: copy.quotas,
+    'ensemble-tracker': copy.servers.length > 0 ? ['/zookeeper/config'] : [],
+  })
+  return { writes, deletes: deletes.reverse(), findings }
+}
+
+/** Does Keeper's node hold a client's write that the source lacks? */
+function isWritten(node: Listed, source: SourceNode | undefined, isAhead: boolean): boolean {
+  if (node.origin === 'import' || node.origin === 'ancestor') return false
+  const isRoot = node.path === '/' && node.origin === 'client'
+  if (isRoot && Number(node.mzxid) === 0 && node.aversion === 0) return false
+  if (!source) return true
+  // The node may have gone to the source by an export, or come from it by an import of a release that marked no nodes.
+  const { czxid, ctime, aversion, mzxid, pzxid } = source.stat
+  const isSameNode = Number(node.czxid) === czxid && Number(node.ctime) === ctime && node.aversion === aversion
+  if (!isSameNode || (isAhead && node.origin === 'edited')) return true
+  const lacks = (own: string, theirs: number): boolean => (isAhead ? Number(own) > theirs : Number(own) !== theirs)
+  return lacks(node.mzxid, mzxid) || (!isRoot && lacks(node.pzxid, pzxid))
+}

@@ -1,0 +1,162 @@
+/** Reads a subtree of the ensemble that an import copies, and finds out whether it is still in use. */
+
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { batchesOf } from '../../base/lists.js'
+import { isValidPath } from '../../features/zookeeper/paths.js'
+import { type JuteReader, Op, type Stat } from '../../features/zookeeper/wire.js'
+import { ancestorsOf, folderOf, isInSubtree, isWithin } from '../../store/tree/tree.js'
+import { type Acl, Code, type Subtree } from '../../store/tree/types.js'
+import type { Context } from '../client/context.js'
+import { NodeError, type ZooKeeperReader } from './reader.js'
+
+export interface SourceNode {
+  readonly path: string
+  readonly data: Buffer | null
+  readonly acl: Acl
+  readonly stat: Stat
+}
+
+/** One reading of the source. */
+export interface Copy {
+  /** The root with its ancestors and descendants, parents first. */
+  readonly nodes: SourceNode[]
+  readonly ephemerals: { readonly path: string; readonly session: bigint }[]
+  /** Nodes whose data or ACL the login may not read. */
+  readonly hidden: string[]
+  /** Of the source's `/zookeeper/config`: the `server.N` lines that name a client port. */
+  readonly servers: readonly string[]
+  /** The top paths that have a quota at or below them. */
+  readonly quotas: readonly string[]
+  bytes: number
+}
+
+/** About the size of a node in a request. */
+export const bytesOf = ({ path, data, acl }: SourceNode): number =>
+  acl.reduce((sum, { id }) => sum + id.length, path.length + (data?.length ?? 0))
+
+const changeFields = ['czxid', 'mzxid', 'pzxid', 'aversion'] as const
+
+export class Source {
+  readonly #reader: ZooKeeperReader
+  readonly #subtree: Subtree
+  readonly #context: Context
+
+  constructor(reader: ZooKeeperReader, subtree: Subtree, context: Context) {
+    this.#reader = reader
+    this.#subtree = subtree
+    this.#context = context
+  }
+
+  /** The highest that the source has shown. */
+  get zxid(): number {
+    return this.#reader.zxid
+  }
+
+  /** Rejects E_NOT_FOUND, E_TOO_LARGE, E_CONNECTION, E_STOPPED. */
+  async read(): Promise<Copy> {
+    const { root } = this.#subtree
+    await this.#ask(Op.sync, '/')
+    const copy: Copy = { nodes: [], ephemerals: [], hidden: [], bytes: 0, ...(await this.#settings()) }
+    const progress = (): string => `${copy.nodes.length} nodes read`
+    for (const path of ancestorsOf(root).slice(1)) await this.#addNode(copy, path)
+    for (let level = [root]; level.length > 0; )
+      level = await this.#each(level, progress, async (path) => {
+        const children = (await this.#addNode(copy, path))?.children ? await this.#children(path) : []
+        return children.filter((child) => isInSubtree(child, this.#subtree))
+      })
+    if (copy.hidden.length === 0 && !copy.nodes.some(({ path }) => path === root))
+      throw new KeeperError('E_NOT_FOUND', `the source has no persistent node ${root}`)
+    return copy
+  }
+
+  /** The paths of the subtree whose data, ACL or children have changed since the reading. */
+  async changedSince({ nodes }: Copy): Promise<string[]> {
+    await this.#ask(Op.sync, '/')
+    const own = nodes.filter(({ path }) => isWithin(path, this.#subtree.root))
+    const progress = (done: number): string => `${done} of ${own.length} nodes compared with the source`
+    return this.#each(own, progress, async ({ path, stat }) => {
+      const now = await this.#stat(path)
+      return changeFields.every((field) => now?.[field] === stat[field]) ? [] : [path]
+    })
+  }
+
+  /** Those of the nodes that still exist. */
+  existing<Node extends { readonly path: string }>(nodes: readonly Node[]): Promise<Node[]> {
+    const progress = (): string => `${nodes.length} ephemeral nodes left in the source`
+    return this.#each(nodes, progress, async (node) => ((await this.#stat(node.path)) ? [node] : []))
+  }
+
+  async #each<Item, Found>(
+    items: readonly Item[],
+    progress: (done: number) => string,
+    read: (item: Item) => Promise<Found[]>,
+  ): Promise<Found[]> {
+    const found: Found[][] = []
+    for (const batch of batchesOf(items, limits.importRequestsAtOnce)) {
+      if (this.#context.signal.aborted) throw new KeeperError('E_STOPPED', 'stopped')
+      found.push(...(await Promise.all(batch.map(read))))
+      this.#context.output.progress(progress(found.length))
+    }
+    return found.flat()
+  }
+
+  async #settings(): Promise<Pick<Copy, 'servers' | 'quotas'>> {
+    const { root } = this.#subtree
+    const config = String((await this.#ask(Op.getData, '/zookeeper/config'))?.buffer() ?? '')
+    const quotas = (await this.#children('/zookeeper/quota')).map((path) => path.slice('/zookeeper/quota'.length))
+    return {
+      servers: config.match(/^server\.\d+=.*;.*$/gm) ?? [],
+      quotas: quotas.filter((path) => isWithin(root, path) || isInSubtree(path, this.#subtree)),
+    }
+  }
+
+  async #children(path: string): Promise<string[]> {
+    const from = await this.#ask(Op.getChildren, path)
+    return from?.list(() => folderOf(path) + from.text()).sort() ?? []
+  }
+
+  async #stat(path: string): Promise<Stat | undefined> {
+    return (await this.#ask(Op.exists, path))?.stat()
+  }
+
+  /** Undefined for a node that is ephemeral, hidden or has just been deleted. */
+  async #addNode(copy: Copy, path: string): Promise<Stat | undefined> {
+    if (!isValidPath(path)) throw new KeeperError('E_INVALID_ARGUMENT', `${path.slice(0, 200)} is no valid path`)
+    // The stat is read before the ACL and the children, so it also shows a change between these requests.
+    const [value, rules] = await Promise.all([this.#ask(Op.getData, path), this.#ask(Op.getAcl, path)])
+    if (value === undefined || rules === undefined) return undefined
+    const [data = null, acl] = [value?.buffer(), rules?.acl()]
+    const stat = value?.stat() ?? (await this.#stat(path))
+    if (stat?.owner) copy.ephemerals.push({ path, session: stat.owner })
+    else if (!value || !stat || !acl || acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x')))
+      copy.hidden.push(path)
+    else {
+      this.#keep(copy, { path, data, acl, stat })
+      return stat
+    }
+    return undefined
+  }
+
+  #keep(copy: Copy, node: SourceNode): void {
+    const { zkImportNodesMax, zkImportBytesMax } = limits
+    copy.bytes += bytesOf(node)
+    if (copy.nodes.push(node) > zkImportNodesMax || copy.bytes > zkImportBytesMax)
+      throw new KeeperError(
+        'E_TOO_LARGE',
+        `${this.#subtree.root} has over ${zkImportNodesMax} nodes or ${zkImportBytesMax} bytes: import its subtrees one by one`,
+      )
+  }
+
+  /** The body of the answer; undefined for NoNode, null for NoAuth. */
+  async #ask(type: number, path: string): Promise<JuteReader | null | undefined> {
+    try {
+      return await this.#reader.ask(type, path)
+    } catch (thrown) {
+      if (!(thrown instanceof NodeError)) throw thrown
+      if (thrown.code === Code.noNode) return undefined
+      if (thrown.code === Code.noAuth) return null
+      throw new KeeperError('E_CONNECTION', `${path}: ${thrown.message}`)
+    }
+  }
+}

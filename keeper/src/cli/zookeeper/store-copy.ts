@@ -1,0 +1,37 @@
+/** A copy of the keepers' store in the memory of a command. */
+
+import { KeeperError } from '../../base/errors.js'
+import { decodeSnapshot } from '../../node/snapshots/format.js'
+import { createStore } from '../../store/store.js'
+import type { StateReader, StoreReader } from '../../store/types.js'
+import type { Context } from '../client/context.js'
+import { untilAnswered } from '../client/repeating.js'
+
+/** A snapshot of the store holds the tree at one moment, and does not pause the keeper. */
+export function downloadStore({ client, output, signal }: Context): Promise<StoreReader> {
+  async function* pieces(reached: () => void): AsyncGenerator<Uint8Array> {
+    const call = await client.watch('snapshots', 'Save', {})
+    reached()
+    try {
+      for await (const { bytes, records } of call) {
+        if (signal.aborted) throw new KeeperError('E_STOPPED', 'stopped')
+        output.progress(`${records} records read`)
+        yield bytes
+      }
+    } finally {
+      call.cancel()
+    }
+  }
+  return untilAnswered((reached) => loadStore(pieces(reached)), { client, signal })
+}
+
+/** A store reads only blobs and history from its disk, and the tree needs neither. */
+const noDisk: StateReader = { generation: 0, get: async () => undefined, getSync: () => undefined, async *iterate() {} }
+
+/** Reads the bytes of a snapshot file. Rejects E_BAD_SNAPSHOT, E_DATA_VERSION. */
+export async function loadStore(pieces: AsyncIterable<Uint8Array>): Promise<StoreReader> {
+  const { header, records } = await decodeSnapshot(pieces)
+  const store = createStore({ reader: noDisk })
+  await store.load(header.index, header.term, records)
+  return store
+}

@@ -1,0 +1,134 @@
+/** One run of an import or export at a subtree of the keepers' tree. */
+
+import { randomUUID } from 'node:crypto'
+import type { ImportedNode, ListedNode__Output, TreeMove__Output } from '@keeper/proto'
+import { ExitCode, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import type { MovePurpose } from '../../model/records/tree-move.js'
+import { isInSubtree } from '../../store/tree/tree.js'
+import type { Subtree } from '../../store/tree/types.js'
+import type { Context } from '../client/context.js'
+import { authorOf } from '../input/author.js'
+import type { Plan, PlannedNode } from './plan.js'
+import { bytesOf } from './source.js'
+
+export class Target {
+  readonly #context: Context
+  readonly #subtree: Subtree
+  readonly #run = randomUUID()
+  #step = 0
+
+  constructor(context: Context, subtree: Subtree) {
+    this.#context = context
+    this.#subtree = subtree
+  }
+
+  /** Has a write been sent? */
+  get hasWritten(): boolean {
+    return this.#step > 0
+  }
+
+  get #client(): Context['client'] {
+    if (this.#context.signal.aborted) throw new KeeperError('E_STOPPED', 'stopped')
+    return this.#context.client
+  }
+
+  /** The nodes at and below the root, parents first. */
+  async list(): Promise<ListedNode__Output[]> {
+    const listed: ListedNode__Output[] = []
+    for (;;) {
+      const request = { root: this.#subtree.root, after: listed.at(-1)?.path ?? '' }
+      const { nodes } = await this.#client.call('zookeeper', 'ListNodes', request)
+      if (nodes.length === 0) return listed
+      this.#context.output.progress(`${listed.push(...nodes)} nodes listed in Keeper`)
+    }
+  }
+
+  async close(purpose: MovePurpose, source: string): Promise<TreeMove__Output> {
+    const { root, excluded } = this.#subtree
+    const request = { root, run: this.#run, purpose, source, excluded: [...excluded], author: await authorOf() }
+    return this.#client.call('zookeeper', 'CloseSubtree', request)
+  }
+
+  /** Raises the tree's zxid to `zxid`, too. */
+  async write({ writes, deletes }: Pick<Plan, 'writes' | 'deletes'>, zxid: number): Promise<void> {
+    let done = 0
+    const send = async (nodes: ImportedNode[], paths: string[]): Promise<void> => {
+      const request = { root: this.#subtree.root, run: this.#run, step: ++this.#step, zxid, nodes, deletes: paths }
+      await this.#client.call('zookeeper', 'Import', request)
+      done += paths.length + nodes.filter(({ appends }) => !appends).length
+      this.#context.output.progress(`${done} of ${writes.length + deletes.length} nodes written`)
+    }
+    for (const paths of stepsOf(deletes, (path) => path.length)) await send([], paths)
+    for (const nodes of requestsOf(writes)) await send(nodes, [])
+  }
+
+  /** Gives the tree's zxid. */
+  async open(outcome: { aborted: true } | { nodes: number; discarded: number }): Promise<string> {
+    const request = { root: this.#subtree.root, run: this.#run, ...outcome }
+    return (await this.#context.client.call('zookeeper', 'OpenSubtree', request)).zxid
+  }
+
+  /** For keepers before 0.10.0, which cannot close a subtree. Gives the tree's zxid. */
+  async writeOpenly({ writes }: Plan, zxid: number, replace: boolean): Promise<string> {
+    const { root } = this.#subtree
+    while (!(await this.#client.call('zookeeper', 'PrepareImport', { root, replace })).ready)
+      this.#context.output.progress(`deleting ${root} in Keeper`)
+    for (const nodes of requestsOf(writes)) await this.#client.call('zookeeper', 'Import', { root, nodes })
+    // Last of all, because running clients of the old ensemble are let in from here on.
+    return (await this.#client.call('zookeeper', 'Import', { root, zxid })).zxid
+  }
+}
+
+/** `--abort`: opens a closed subtree, and first deletes what an import wrote. An export has no `source`. */
+export async function abortMove(context: Context, root: string, source?: string): Promise<number> {
+  const { client, output } = context
+  const { moves } = await client.call('zookeeper', 'Inspect', { root })
+  const move = moves.find((one) => one.root === root && one.closedFor !== '')
+  if (!move || (move.closedFor === 'export') !== (source === undefined)) {
+    const command = source === undefined ? 'export' : 'import'
+    throw new KeeperError('E_NOT_FOUND', `no ${command} has closed ${root}: keeper status lists the closed paths`)
+  }
+  const target = new Target(context, move)
+  const { partial } = await target.close(move.closedFor as MovePurpose, source ?? '')
+  const imported = partial ? (await target.list()).filter(({ origin }) => origin === 'import') : []
+  const deletes = imported.map(({ path }) => path).filter((path) => isInSubtree(path, move))
+  await target.write({ writes: [], deletes: deletes.reverse() }, 0)
+  await target.open({ aborted: true })
+  if (output.json) output.value({ root, aborted: move.closedFor, deleted: partial })
+  else
+    output.line(
+      `${root} is open on Keeper · ${partial ? 'the imported nodes were deleted' : 'its nodes are unchanged'}`,
+    )
+  return ExitCode.done
+}
+
+function* stepsOf<Item>(items: readonly Item[], sizeOf: (item: Item) => number): Generator<Item[]> {
+  let batch: Item[] = []
+  let size = 0
+  for (const item of items) {
+    size += sizeOf(item)
+    if (batch.push(item) < limits.zkStepNodes && size < limits.zkTurnBytes) continue
+    yield batch
+    batch = []
+    size = 0
+  }
+  if (batch.length > 0) yield batch
+}
+
+function* requestsOf(writes: readonly PlannedNode[]): Generator<ImportedNode[]> {
+  for (const batch of stepsOf(writes, bytesOf)) {
+    yield batch.map((node) => pieceOf(node, 0))
+    for (const node of batch)
+      for (let at = limits.zkImportPieceBytes; at < (node.data?.length ?? 0); at += limits.zkImportPieceBytes)
+        yield [pieceOf(node, at)]
+  }
+}
+
+function pieceOf({ path, data, acl, stat, creates }: PlannedNode, offset: number): ImportedNode {
+  const { czxid, mzxid, pzxid, ctime, mtime, version, aversion } = stat
+  const content = data
+    ? { data: data.subarray(offset, offset + limits.zkImportPieceBytes), appends: offset > 0 }
+    : { nullData: true }
+  return { path, acl: [...acl], czxid, mzxid, pzxid, ctime, mtime, version, aversion, creates, ...content }
+}

@@ -1,0 +1,171 @@
+/** keeper.v1.ZooKeeper: the keeper's side of `keeper import zookeeper --tree` and `keeper export zookeeper`. */
+
+import type { ImportedNode__Output, ListedNode__Output, TreeMove, ZooKeeperHandlers } from '@keeper/proto'
+import { KeeperError } from '../../../base/errors.js'
+import { limits } from '../../../base/limits.js'
+import { movePurposes, type TreeMoveRecord } from '../../../model/records/tree-move.js'
+import { transact } from '../../../runtime/transact.js'
+import type { Calls } from '../../../session/grpc/calls.js'
+import { treeEditsSince, versionTooLow } from '../../../store/commands/cluster-version.js'
+import { newZnode } from '../../../store/tree/operations.js'
+import { folderOf, isWithin } from '../../../store/tree/tree.js'
+import type { ImportedZnode, TreeReader } from '../../../store/tree/types.js'
+import type { StoreReader } from '../../../store/types.js'
+import type { Platform } from '../../feature.js'
+import { isValidPath } from '../paths.js'
+import { beginTree, proposeTree } from '../propose.js'
+import type { ZooKeeperOptions } from '../types.js'
+import { closeSubtree, importStep, openSubtree, readMoves } from './closure.js'
+
+/** Leaves room to count on among the safe integers. */
+const NUMBER_MAX = 2 ** 52
+
+/** Every method may be repeated. */
+export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOptions | undefined): ZooKeeperHandlers {
+  const { member } = platform
+  const { store } = member
+  const newestTree = async (root: string): Promise<TreeReader> => {
+    expectPath(root)
+    await beginTree(platform)
+    await member.linearizableRead()
+    return store.tree
+  }
+  return {
+    Inspect: calls.unary(async ({ root }) => {
+      const tree = await newestTree(root)
+      if (store.clusterVersion() < treeEditsSince) throw versionTooLow(store.clusterVersion(), treeEditsSince)
+      return {
+        moves: readMoves(store).map(moveOf),
+        ephemerals: tree
+          .ephemerals()
+          .filter((path) => isWithin(path, root))
+          .slice(0, limits.zkStepNodes),
+        zxid: tree.zxid,
+        nodeBytesMax: port?.requestBytesMax ?? limits.zkFrameBytesMax,
+        hasPort: port !== undefined,
+      }
+    }),
+    ListNodes: calls.unary(async ({ root, after }) => {
+      const tree = await newestTree(root)
+      if (after && !isWithin(after, root)) throw invalid(`after: expected a path below ${root}`)
+      return { nodes: listNodes(tree, root, after, limits.zkStepNodes) }
+    }),
+    CloseSubtree: calls.unary(async ({ root, run, source, excluded, author, ...given }, caller) => {
+      const purpose = movePurposes.find((known) => known === given.purpose)
+      if (!purpose) throw invalid(`purpose: expected ${movePurposes.join(', ')}`)
+      if (!/^[\w-]{1,64}$/.test(run)) throw invalid('run: expected 1 to 64 letters, digits and dashes')
+      expectLength('the servers of the source', source, limits.zkSourceChars)
+      expectLength('the excluded paths', excluded.join(''), limits.zkExcludedChars)
+      excluded.forEach(expectPath)
+      await newestTree(root)
+      const closing = { run, purpose, source, excluded, author: author || caller.principal }
+      return moveOf(await transact(platform, caller, (tx) => closeSubtree(tx, root, closing)))
+    }),
+    Import: calls.unary(async ({ root, run, step, deletes, ...given }, { principal }) => {
+      const count = given.nodes.length + deletes.length
+      if (count > limits.zkStepNodes)
+        throw new KeeperError('E_TOO_MANY', `${count} nodes in one request, limit ${limits.zkStepNodes}`)
+      if (!run && (step > 0 || deletes.length > 0 || given.nodes.some(({ appends }) => appends)))
+        throw invalid('step, deletes and appends need a run')
+      const tree = await newestTree(root)
+      const [zxid, nodes] = [numberOf(given.zxid), given.nodes.map((node) => importedOf(node, root, tree))]
+      if (run)
+        await transact(platform, { principal, skipsBarrier: true }, (tx) =>
+          importStep(tx, { root, run, step, zxid, nodes, deletes }),
+        )
+      else {
+        expectNoMove(store, root)
+        await proposeTree(platform, principal, { kind: 'import', root, zxid, nodes })
+      }
+      return { zxid: store.tree.zxid }
+    }),
+    OpenSubtree: calls.unary(async (request, caller) => {
+      expectPath(request.root)
+      await transact(platform, caller, (tx) => openSubtree(tx, request))
+      return { zxid: store.tree.zxid }
+    }),
+    PrepareImport: calls.unary(async ({ root, replace }, { principal }) => {
+      const tree = await newestTree(root)
+      expectNoMove(store, root)
+      const paths = occupants(tree, root)
+      if (paths.length === 0) return { ready: true }
+      const live = tree.ephemerals().find((path) => isWithin(path, root))
+      if (live !== undefined)
+        throw new KeeperError('E_TREE_EXISTS', `a client of Keeper holds the ephemeral node ${live}`)
+      if (!replace) throw new KeeperError('E_TREE_EXISTS', `Keeper's tree has ${paths[0]} already`)
+      await proposeTree(platform, principal, { kind: 'clear', paths })
+      return { ready: false }
+    }),
+  }
+}
+
+const moveOf = ({ root, hasMoved, closure }: TreeMoveRecord): TreeMove => ({
+  root,
+  hasMoved,
+  closedFor: closure?.purpose ?? '',
+  excluded: [...(closure?.excluded ?? [])],
+  partial: closure?.isPartial ?? false,
+})
+
+/** The nodes at and below `root` that follow the path `after`, which may be empty. */
+export const listNodes = (tree: TreeReader, root: string, after: string, limit: number): ListedNode__Output[] =>
+  [...(after ? [] : [root]), ...tree.below(root, after || root, limit)].flatMap((path) => {
+    const node = tree.node(path)
+    if (!node) return []
+    const { origin, lifetime, aversion, creates } = node
+    const zxids = { czxid: String(node.czxid), mzxid: String(node.mzxid), pzxid: String(node.pzxid) }
+    return { path, origin, ephemeral: lifetime === 'ephemeral', ctime: String(node.ctime), aversion, creates, ...zxids }
+  })
+
+/** An import without a run checks nothing, so it must stay away from moves and from the bridge. */
+function expectNoMove(store: StoreReader, root: string): void {
+  const taken = [...readMoves(store).map((move) => move.root), ...store.tree.bridged()]
+  const found = taken.find((path) => isWithin(path, root) || isWithin(root, path))
+  if (found === undefined) return
+  throw new KeeperError('E_CONFLICT', `${found} belongs to a move or to the bridge: import with keeper 0.10.0 or later`)
+}
+
+/** The first subtrees that an import of `root` would replace. */
+function occupants(tree: TreeReader, root: string): string[] {
+  if (root !== '/') return tree.node(root) ? [root] : []
+  const paths: string[] = []
+  tree.eachChild(root, (name) => {
+    if (paths.length < limits.zkStepNodes) paths.push(`${folderOf(root)}${name}`)
+  })
+  return paths.filter((path) => path !== '/zookeeper')
+}
+
+const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+
+function expectPath(path: string): void {
+  if (!isValidPath(path)) throw invalid(`${JSON.stringify(path.slice(0, 200))} is no valid path`)
+  if (isWithin(path, '/zookeeper')) throw invalid('/zookeeper belongs to the server and cannot move')
+}
+
+function expectLength(what: string, { length }: string, most: number): void {
+  if (length > most) throw new KeeperError('E_TOO_LARGE', `${what} have ${length} characters, limit ${most}`)
+}
+
+function numberOf(text: string): number {
+  if (Number(text) > NUMBER_MAX) throw invalid(`the zxid or time ${text} is above 2^52`)
+  return Number(text)
+}
+
+function importedOf(given: ImportedNode__Output, root: string, tree: TreeReader): ImportedZnode {
+  const { path, acl, version, aversion, creates } = given
+  expectPath(path)
+  if (!isWithin(path, root) && !isWithin(root, path)) throw invalid(`${path} is neither below ${root} nor above it`)
+  if (acl.length === 0) throw invalid(`${path} has no ACL`)
+  const node = {
+    ...newZnode(numberOf(given.czxid), numberOf(given.ctime), acl),
+    mzxid: numberOf(given.mzxid),
+    pzxid: numberOf(given.pzxid),
+    mtime: numberOf(given.mtime),
+    version,
+    aversion,
+    creates,
+  }
+  const old = given.appends ? tree.node(path) : undefined
+  const head = old && tree.data(path, old)
+  return { path, node, data: given.nullData ? null : head ? Buffer.concat([head, given.data]) : given.data }
+}

@@ -1,0 +1,20 @@
+// Original file: proto/keeper/v1/zookeeper.proto
+
+
+export interface CloseSubtreeRequest {
+  'root'?: (string);
+  'run'?: (string);
+  'purpose'?: (string);
+  'source'?: (string);
+  'excluded'?: (string)[];
+  'author'?: (string);
+}
+
+export interface CloseSubtreeRequest__Output {
+  'root': (string);
+  'run': (string);
+  'purpose': (string);
+  'source': (string);
+  'excluded': (string)[];
+  'author': (string);
+}
