@@ -19,6 +19,7 @@ test.each([
   'cluster/torture.ts',
   'bench/main.ts',
   'conformance/main.ts',
+  'interop/main.ts',
   'sim/porcupine/main.ts',
 ])('%s has a --help with examples, and no stack trace for a slip', { timeout: 60_000 }, async (file) => {
   const [help, slip] = await Promise.all([run(file, '--help'), run(file, '--slip')])

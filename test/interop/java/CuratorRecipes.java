@@ -1,3 +1,4 @@
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -8,6 +9,8 @@ import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 
 /** Runs Curator's recipes against the server at args[0], and prints what each one gave. */
 public class CuratorRecipes {
@@ -23,6 +26,12 @@ public class CuratorRecipes {
     String initial = values.take();
     first.setData().forPath("/app/config", "two".getBytes());
     System.out.println("cache " + initial + " " + values.take());
+
+    List<OpResult> read = second.getZookeeperClient().getZooKeeper()
+        .multi(List.of(Op.getData("/app/config"), Op.getData("/missing"), Op.getChildren("/app")));
+    System.out.println("multiRead " + new String(((OpResult.GetDataResult) read.get(0)).getData())
+        + " " + ((OpResult.ErrorResult) read.get(1)).getErr()
+        + " " + ((OpResult.GetChildrenResult) read.get(2)).getChildren());
 
     System.out.println("counter " + increment(first) + " " + increment(second));
 

@@ -1,0 +1,77 @@
+/** A Kafka broker keeps its metadata in the keepers, while its clients make topics and send messages. */
+
+import assert from 'node:assert/strict'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
+import type { Argv, Program } from './program.js'
+import { javaWith } from './set-up.js'
+import type { Scenario, Site } from './site.js'
+
+/** Kafka's default. */
+const sessionTimeoutMs = 18_000
+
+export const kafka: Scenario = async () => {
+  const java = await javaWith('kafka', 'KafkaClient')
+  return async (site) => {
+    await site.startKeepers()
+    return surviveKill(site, java)
+  }
+}
+
+async function surviveKill(site: Site, java: Argv, ...extraSettings: string[]): Promise<string> {
+  const address = await freeAddress()
+  const settings = [
+    'broker.id=1',
+    `listeners=PLAINTEXT://${address}`,
+    'log.dirs=kafka',
+    'auto.create.topics.enable=false',
+    `zookeeper.connect=${site.addresses.join()}`,
+    ...extraSettings,
+  ]
+  await writeFile(join(site.folder, 'server.properties'), settings.join('\n'))
+  const startBroker = async (): Promise<Program> => {
+    console.log('  starting the broker')
+    const broker = site.start('broker', [...java, 'kafka.Kafka', 'server.properties'])
+    await broker.until('its start', () => broker.log.includes('[KafkaServer id=1] started'))
+    return broker
+  }
+  const broker = await startBroker()
+  await site.leadAtClient()
+  const admin = site.start('admin', [...java, 'KafkaClient', address])
+  const producer = site.start('producer', [...java, 'KafkaClient', address])
+  assert.equal(await admin.ask('create orders'), 'ok')
+  const registration = (): Promise<unknown> => site.nodes('/brokers/ids/1', '/controller', '/controller_epoch')
+  const before = await registration()
+
+  const topics = ['orders']
+  const messages: string[] = []
+  const makeTopic = async (): Promise<void> => {
+    const topic = `topic-${topics.length}`
+    await admin.ask(`create ${topic}`)
+    topics.push(topic)
+    assert.equal(await admin.ask(`send ${topic} first`), '0')
+  }
+  const send = async (): Promise<void> => {
+    const message = `message-${messages.length}`
+    await producer.ask(`send orders ${message}`)
+    messages.push(message)
+  }
+  await site.killLeaderDuring([makeTopic, send], sessionTimeoutMs)
+  assert.deepEqual(await registration(), before, 'the broker lost its session, or the controller was elected again')
+  await admin.ask(`delete ${topics.pop()}`)
+  await broker.until('the deletion of a topic', () =>
+    site.withClient(async (client) => (await client.names('/admin/delete_topics')).length === 0),
+  )
+
+  // A restarted broker knows only the topics that the keepers have.
+  await broker.kill('SIGTERM')
+  await startBroker()
+  assert.deepEqual((await producer.ask('read orders')).split(' '), messages)
+  assert.deepEqual((await admin.ask('topics')).split(' '), topics.sort())
+  assert.equal(await admin.ask('create afterwards'), 'ok')
+  await producer.ask('send afterwards hello')
+  assert.equal(await producer.ask('read afterwards'), 'hello')
+  console.log(`  ${topics.length} topics and ${messages.length} messages survived; a new topic works`)
+  return admin.ask('version')
+}
