@@ -3,19 +3,46 @@
 import assert from 'node:assert/strict'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { Op } from '../../keeper/src/features/zookeeper/wire.js'
 import { freeAddress } from '../../keeper/src/transport/testing/free-address.js'
+import { set } from '../zookeeper/client.js'
 import type { Argv, Program } from './program.js'
 import { javaWith } from './set-up.js'
 import type { Scenario, Site } from './site.js'
 
 /** Kafka's default. */
 const sessionTimeoutMs = 18_000
+const noAuth = -102
 
 export const kafka: Scenario = async () => {
   const java = await javaWith('kafka', 'KafkaClient')
   return async (site) => {
     await site.startKeepers()
     return surviveKill(site, java)
+  }
+}
+
+export const kafkaWithSasl: Scenario = async () => {
+  const java = await javaWith('kafka', 'KafkaClient')
+  return async (site) => {
+    const jaas = join(site.folder, 'jaas.conf')
+    const module = 'org.apache.zookeeper.server.auth.DigestLoginModule required'
+    await writeFile(
+      jaas,
+      `Server { ${module} user_kafka="secret"; };\nClient { ${module} username="kafka" password="secret"; };\n`,
+    )
+    await site.startKeepers('--zookeeper-jaas-file', jaas)
+    const login = `-Djava.security.auth.login.config=${jaas}`
+    const version = await surviveKill(site, [...java, login], 'zookeeper.set.acl=true')
+    await site.withClient(async (anonymous) => {
+      for (const path of ['/brokers/topics/orders', '/brokers/topics/afterwards']) {
+        const acl = (await anonymous.must([Op.getAcl, (to) => to.text(path)])).acl()
+        assert.deepEqual(acl.map(({ scheme, id }) => `${scheme}:${id}`).sort(), ['sasl:kafka', 'world:anyone'])
+        assert.deepEqual(await anonymous.codes(set(path, '')), [noAuth])
+      }
+    })
+    console.log('  the topics belong to sasl:kafka, and an anonymous client cannot write them')
+    return version
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { withFolder } from '../harness/keeper-process.js'
 import { toolOptions, wrongUsage } from '../harness/tool-options.js'
-import { kafka } from './kafka.js'
+import { kafka, kafkaWithSasl } from './kafka.js'
 import { curator, goZookeeper, kazoo } from './libraries.js'
 import { patroni } from './patroni.js'
 import { type Scenario, Site } from './site.js'
@@ -18,8 +18,9 @@ The first run installs pinned versions into node_modules/.cache/keeper-interop. 
   go-zookeeper   Go
   patroni        Python with venv, PostgreSQL's server
   kafka          a JDK, Maven
+  kafka-sasl     the same; the broker has a JAAS login and zookeeper.set.acl=true
 
-  --quick        does not work on past the session timeout; without a NAME, runs only the first three
+  --quick        neither waits out the session timeout nor restarts the killed keeper; by default runs the first three
   --set-up       only installs
 
 Examples:
@@ -28,7 +29,7 @@ Examples:
   npm run interop -- patroni kafka`
 
 const libraries = { kazoo, curator, 'go-zookeeper': goZookeeper }
-const scenarios: Record<string, Scenario> = { ...libraries, patroni, kafka }
+const scenarios: Record<string, Scenario> = { ...libraries, patroni, kafka, 'kafka-sasl': kafkaWithSasl }
 
 const { values, positionals } = toolOptions({
   name: 'interop',

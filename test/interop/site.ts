@@ -79,7 +79,7 @@ export class Site {
 
   /**
    * Repeats each of `steps` in a loop of its own, and kills the leader meanwhile. Each step must finish five times
-   * before the kill, and five times after it. The killed keeper is started again at the end.
+   * before the kill, and five times after it. A quick run leaves the killed keeper down.
    */
   async killLeaderDuring(steps: readonly (() => Promise<void>)[], sessionTimeoutMs: number): Promise<void> {
     const loops = steps.map((step) => ({ step, count: 0 }))
@@ -105,7 +105,8 @@ export class Site {
       }
       isWorking = false
       await work
-      await this.#cluster.start(leader)
+      if (this.#isQuick) this.#ports.delete(leader)
+      else await this.#cluster.start(leader)
     } finally {
       isWorking = false
     }

@@ -13,6 +13,13 @@ locks = {path: client.Lock(path) for path in ("/held", "/busy")}
 values: "Queue[bytes]" = Queue()
 
 
+def lock(path: str) -> str:
+    # The recipe gives up after a connection loss.
+    while not locks[path].acquire():
+        pass
+    return "ok"
+
+
 def append(value: str) -> str:
     try:
         return client.create("/log/entry-", value.encode(), sequence=True)
@@ -28,7 +35,7 @@ def watch(path: str) -> str:
 requests = {
     "version": lambda: f"kazoo {__version__}",
     "session": lambda: client.client_id[0],
-    "lock": lambda path: locks[path].acquire() and "ok",
+    "lock": lock,
     "unlock": lambda path: client.retry(locks[path].release) and "ok",
     "append": append,
     "watch": watch,
