@@ -8,14 +8,15 @@ import { afterAll, beforeAll, describe, expect, onTestFinished } from 'vitest'
 import { type Ended, keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
 import { type BuiltRelease, buildRelease, isInClone, type Release, releases } from '../harness/older-keeper.js'
+import { isShortRun } from '../harness/system.js'
 import { writeTree } from '../harness/tree.js'
 import { listenFlags } from '../zookeeper/servers.js'
 
 export const eventually = { timeout: 30_000 }
 
-/** Declares the tests of `suite` once for each release. Only tests may call `built`. */
+/** Declares the tests of `suite` for each release, and in a short run for the last one. Only tests may call `built`. */
 export function describeReleases(suite: (release: Release, built: () => BuiltRelease) => void, which = releases): void {
-  for (const release of which)
+  for (const release of isShortRun ? which.slice(-1) : which)
     describe.runIf(process.platform === 'linux' && isInClone(release))(release.version, { timeout: 180_000 }, () => {
       let folder: string
       let built: BuiltRelease
