@@ -6,6 +6,7 @@ import { type Timings, timed } from './base/durations.js'
 import type { Parts } from './base/opened-parts.js'
 import { version } from './base/version.js'
 import { type AccessFeature, accessFeature } from './features/access/feature.js'
+import { printPart } from './features/config/compile/formats/print.js'
 import type { TreeCompiler } from './features/config/compile/types.js'
 import { type ConfigFeature, configFeature } from './features/config/feature.js'
 import { consoleFeature } from './features/console/feature.js'
@@ -25,6 +26,7 @@ import { telemetryFeature } from './features/telemetry/feature.js'
 import { timelineFeature } from './features/timeline/feature.js'
 import type { ProcessRefusal } from './features/timeline/refusals.js'
 import { surplusEvents } from './features/timeline/timeline.js'
+import { bridgeFeature } from './features/zookeeper/bridge/feature.js'
 import { type ZooKeeperFeature, zooKeeperFeature } from './features/zookeeper/feature.js'
 import type { MemberSettings } from './model/member-settings.js'
 import { readMemberName } from './model/read.js'
@@ -87,18 +89,20 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
   const configsOf = (session: Session): readonly LedgerEntry[] => hub.configsOf(session)
 
   const timeline = timelineFeature(platform)
+  const bridge = bridgeFeature(platform, printPart, options.zookeeper?.requestBytesMax)
   const config = configFeature(platform, {
     ...options,
     hub,
     compiler: host.compiler,
     surplusEvents,
     checkChange(change): readonly string[] {
-      return [...access.checkChange(change), ...deploy.checkChange(change)]
+      return [...access.checkChange(change), ...deploy.checkChange(change), ...bridge.checkChange(change)]
     },
     async surveyChange(change): Promise<readonly string[]> {
       const lines = access.linesAfter(change)
       return lines ? await zooKeeper.shutOutBy(lines) : []
     },
+    unbridged: bridge.unbridged,
     refusedHere: () => agreement.notCommon(),
     onRefused: (row, namespace) => timeline.refused(refusalOf(row, namespace)),
   })
@@ -112,7 +116,11 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     hostRule: access.hostRule,
     sealingKeys: options.sealingKeys,
   })
-  const control = controlFeature(platform, (author, reason): Promise<void> => rollout.liftBrakes(author, reason))
+  const control = controlFeature(
+    platform,
+    (author, reason): Promise<void> => rollout.liftBrakes(author, reason),
+    bridge.registry,
+  )
   const rollout = rolloutFeature(platform, {
     configs: config.forRollouts,
     configsOf,
@@ -150,6 +158,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     errorsOf: control.errorsOf,
     slow: telemetry.slowHere,
     rollouts: rollout.progress,
+    bridgeFaults: bridge.faults,
     accessDoubts: access.doubts,
     vacantSlots: (role) => vacantSlotsOf(member.store, role),
     keeperState: () => ({
@@ -167,6 +176,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     deploy,
     kvFeature(platform),
     zooKeeper,
+    bridge,
     secrets,
     members,
     consoleFeature(platform, localCalls),

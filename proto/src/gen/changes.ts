@@ -220,6 +220,7 @@ import type { TransferLeadershipRequest as _keeper_v1_TransferLeadershipRequest,
 import type { TxnRequest as _keeper_v1_TxnRequest, TxnRequest__Output as _keeper_v1_TxnRequest__Output } from './keeper/v1/TxnRequest.js';
 import type { TxnResponse as _keeper_v1_TxnResponse, TxnResponse__Output as _keeper_v1_TxnResponse__Output } from './keeper/v1/TxnResponse.js';
 import type { TypeChange as _keeper_v1_TypeChange, TypeChange__Output as _keeper_v1_TypeChange__Output } from './keeper/v1/TypeChange.js';
+import type { UnbridgedNode as _keeper_v1_UnbridgedNode, UnbridgedNode__Output as _keeper_v1_UnbridgedNode__Output } from './keeper/v1/UnbridgedNode.js';
 import type { UndoRequest as _keeper_v1_UndoRequest, UndoRequest__Output as _keeper_v1_UndoRequest__Output } from './keeper/v1/UndoRequest.js';
 import type { UnsettledProcess as _keeper_v1_UnsettledProcess, UnsettledProcess__Output as _keeper_v1_UnsettledProcess__Output } from './keeper/v1/UnsettledProcess.js';
 import type { VerdictRequest as _keeper_v1_VerdictRequest, VerdictRequest__Output as _keeper_v1_VerdictRequest__Output } from './keeper/v1/VerdictRequest.js';
@@ -457,6 +458,7 @@ export interface ProtoGrpcType {
       TxnRequest: MessageTypeDefinition<_keeper_v1_TxnRequest, _keeper_v1_TxnRequest__Output>
       TxnResponse: MessageTypeDefinition<_keeper_v1_TxnResponse, _keeper_v1_TxnResponse__Output>
       TypeChange: MessageTypeDefinition<_keeper_v1_TypeChange, _keeper_v1_TypeChange__Output>
+      UnbridgedNode: MessageTypeDefinition<_keeper_v1_UnbridgedNode, _keeper_v1_UnbridgedNode__Output>
       UndoRequest: MessageTypeDefinition<_keeper_v1_UndoRequest, _keeper_v1_UndoRequest__Output>
       UnsettledProcess: MessageTypeDefinition<_keeper_v1_UnsettledProcess, _keeper_v1_UnsettledProcess__Output>
       VerdictRequest: MessageTypeDefinition<_keeper_v1_VerdictRequest, _keeper_v1_VerdictRequest__Output>

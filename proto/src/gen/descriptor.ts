@@ -4572,6 +4572,11 @@ export const descriptor: object = {
         "joining": {
          "type": "uint32",
          "id": 11
+        },
+        "unbridged": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 12
         }
        }
       },
@@ -5937,6 +5942,31 @@ export const descriptor: object = {
         "joining": {
          "type": "uint32",
          "id": 32
+        },
+        "unbridged": {
+         "rule": "repeated",
+         "type": "UnbridgedNode",
+         "id": 33
+        }
+       }
+      },
+      "UnbridgedNode": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "path": {
+         "type": "string",
+         "id": 2
+        },
+        "reason": {
+         "type": "string",
+         "id": 3
+        },
+        "failed": {
+         "type": "bool",
+         "id": 4
         }
        }
       },

@@ -31,6 +31,20 @@ export const zookeeperLimits = {
   zkQuietMs: 2_000, // least time for which the source of a move must not change
   /** The data of a larger node is imported in several requests. */
   zkImportPieceBytes: 2 * 1024 * 1024,
+  bridgeLinesMax: 2_000, // lines of `_keeper/zookeeper.yaml`
+  bridgeReadersMax: 32, // `readers` of such a line
+  bridgePayloadBytesMax: 4 * 1024, // its `payload`
+  bridgeChildBytesMax: 64 * 1024, // data of a child that the bridge reads
+  bridgeConfigBytesMax: 4 * 1024 * 1024, // a config that the bridge reads, unless the largest request is larger
+  bridgeYamlBytesMax: 64 * 1024, // a bridged value in YAML's block style; a larger one has JSON's syntax
+  /** A client's limit for an answer also covers its header and the node's stat. */
+  bridgeReplyHeadBytes: 128,
+  bridgeEditsPerTxn: 200,
+  /** Between two rounds a keeper does other work, and roles come first again. */
+  bridgeConfigsPerRound: 8,
+  bridgeLookMs: 1_000,
+  /** Time between two looks of a request that waits for a node. */
+  bridgeWaitMs: 100,
   zkConnectBytesMax: 1_024,
   /** How long a closed connection is still read, so that the client gets the last answer and no reset. */
   zkLingerMs: 2_000,

@@ -4,6 +4,7 @@ import type { PublishResult__Output, RolloutView__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { nameOf } from '../../features/config/compile/source/naming.js'
 import type { SourceTree } from '../../features/config/compile/types.js'
+import { BRIDGE_CONFIG } from '../../model/bridge.js'
 import type { Output } from '../output/output.js'
 import { printRollouts, rolloutLine } from '../output/rollout-view.js'
 import type { Context } from './context.js'
@@ -44,9 +45,10 @@ export async function waitForUnchanged(context: Context, { files }: SourceTree, 
 async function unappliedConfigs({ client, namespace }: Context, files: SourceTree['files']): Promise<string[]> {
   const own = new Set(files.map(({ path }) => nameOf(path)).flatMap((one) => (one.kind === 'base' ? [one.name] : [])))
   try {
-    const { rows, joining } = await client.call('configs', 'Ledger', { namespace })
+    const { rows, joining, unbridged } = await client.call('configs', 'Ledger', { namespace })
     const unapplied = rows.filter(({ current, standing }) => !current && standing !== 'fenced')
-    return joining > 0 ? [...own] : unapplied.map(({ name }) => name).filter((name) => own.has(name))
+    const ofBridge = unbridged.length > 0 ? [BRIDGE_CONFIG, ...unbridged] : []
+    return joining > 0 ? [...own] : [...unapplied.map(({ name }) => name), ...ofBridge].filter((name) => own.has(name))
   } catch (thrown) {
     if (asKeeperError(thrown).code !== 'E_PERMISSION') throw thrown
     return []

@@ -199,8 +199,9 @@ export function summary(view: Omit<FollowView__Output, 'missing' | 'unreachableM
     [view.settling?.skippedCount ?? 0, 'skipped'],
   ] as const
   const words = rest.filter(([count]) => count > 0).map(([count, what]) => `, ${count} ${what}`)
+  const nodes = view.unbridged.length > 0 ? `, ${view.unbridged.length} not bridged` : ''
   const crowd = view.joining > 0 ? `, at least ${view.joining} still joining` : ''
-  return `${takenSummary(view)}${words.join('')}${crowd}`
+  return `${takenSummary(view)}${words.join('')}${crowd}${nodes}`
 }
 
 const missingShown = 50
@@ -211,7 +212,9 @@ function verdict(output: Output, view: FollowView__Output, all: FollowView__Outp
   if (output.json) output.value(plain({ ...view, missing, ...(all && { allProcesses: all.processes }) }))
   else
     output.line(
-      view.processes + view.joining === 0 && !view.settling?.skippedCount ? 'no process concerned' : summary(view),
+      view.processes + view.joining + view.unbridged.length === 0 && !view.settling?.skippedCount
+        ? 'no process concerned'
+        : summary(view),
     )
   if (!output.json) for (const line of takenAdvice(view)) output.line(line)
   if (!output.json && view.settling?.unchecked)
@@ -221,6 +224,7 @@ function verdict(output: Output, view: FollowView__Output, all: FollowView__Outp
   if (view.enough) return ExitCode.done
   if (!output.json)
     for (const line of [...unsettledLines(output, view), ...missingLines(output, view)]) output.error(line)
+  if (view.unbridged.some(({ failed }) => failed)) return ExitCode.rejected
   return view.rejected + view.failed + (view.settling?.unhealthy ?? 0) > 0 ? ExitCode.rejected : ExitCode.timedOut
 }
 
@@ -269,6 +273,9 @@ function missingLines(output: Output, { settling, unreachableMembers, ...view }:
       return `  ${row.instance}  ${row.name}  ${state}${why ? `: ${why}` : ''}${runs}`
     }),
     ...(more > 0 ? [`  and ${more} more: keeper ledger NAME`] : []),
+    ...view.unbridged.map(({ path, name, reason }) =>
+      oneLine(`ZooKeeper's clients lack ${name} at ${path}: ${reason}`),
+    ),
     ...unreachableMembers.map((member) => `  keeper ${member} does not answer: what its processes run is unknown`),
     ...(view.joining > 0
       ? ['  a crowd is joining, and may run on old values: wait again, with a longer --timeout']

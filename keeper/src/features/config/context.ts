@@ -1,3 +1,4 @@
+import type { Unbridged } from '../../model/bridge.js'
 import type { SessionHub } from '../../session/hub/hub.js'
 import type { CheckChange, SurveyChange } from '../access/types.js'
 import type { Platform } from '../feature.js'
@@ -13,6 +14,8 @@ export interface ConfigContext extends Platform {
   readonly publisher: Publisher
   readonly checkChange?: CheckChange | undefined
   readonly surveyChange?: SurveyChange | undefined
+  /** The nodes of the ZooKeeper bridge that lack the value of one of these configs. */
+  readonly unbridged?: ((namespace: string, names: readonly string[]) => Unbridged[]) | undefined
   readonly compiler: TreeCompiler
   /** Directories that this member watches. */
   sources(): readonly SourceState[]

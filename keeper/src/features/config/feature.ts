@@ -46,6 +46,7 @@ export interface ConfigFeatureOptions extends WatchedOptions, Pick<SweeperOption
   readonly onRefused: NonNullable<ConfigPushOptions['onRefused']>
   readonly checkChange?: CheckChange | undefined
   readonly surveyChange?: SurveyChange | undefined
+  readonly unbridged?: ConfigContext['unbridged']
   readonly sealingKeys?: SealingKeys | undefined
   /** Labels that every process of this cluster has, e.g. `env`. */
   readonly labels?: Readonly<Record<string, string>> | undefined
@@ -102,6 +103,7 @@ export function configFeature(platform: Platform, options: ConfigFeatureOptions)
     compiler: options.compiler ?? compiler,
     checkChange,
     surveyChange,
+    unbridged: options.unbridged,
     sources: () => (source ? [source.state()] : []),
   }
   const http = new ConfigsHttp(context)

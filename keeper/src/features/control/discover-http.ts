@@ -15,6 +15,7 @@ import {
 import type { Route } from '../../http/listener.js'
 import { LongPolls } from '../../http/long-polls.js'
 import { checkParameters, decodePath, invalid, readWait } from '../../http/query.js'
+import type { Registry } from '../../model/presence.js'
 import { readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { roleFileName } from '../../model/role.js'
@@ -40,9 +41,15 @@ export class DiscoverHttp implements Route {
   readonly paths = ['/v1/discover/ROLE']
   readonly #platform: Platform
   readonly #find: (question: DiscoverQuestion) => Promise<readonly Instance[]>
+  readonly #registry: Registry
   readonly #polls: LongPolls<Version>
 
-  constructor(platform: Platform, find: (question: DiscoverQuestion) => Promise<readonly Instance[]>) {
+  constructor(
+    platform: Platform,
+    find: (question: DiscoverQuestion) => Promise<readonly Instance[]>,
+    registry: Registry,
+  ) {
+    this.#registry = registry
     this.#platform = platform
     this.#find = find
     this.#polls = new LongPolls(platform.clock, limits.httpWaitersMax)
@@ -111,12 +118,18 @@ export class DiscoverHttp implements Route {
           ...readRecords(member.store, DEFAULT_NAMESPACE, 'instance', ...path),
           ...readRecords(member.store, DEFAULT_NAMESPACE, 'life', ...path),
         ]
-        return `${records.length} ${Math.max(0, ...records.map(({ kv }) => kv.modRevision))}`
+        return `${this.#registry.version} ${records.length} ${Math.max(0, ...records.map(({ kv }) => kv.modRevision))}`
       },
-      listen: (changed: () => void) =>
-        watchRecords(member, DEFAULT_NAMESPACE, ['instance', 'life', 'config'], (change) => {
+      listen: (changed: () => void) => {
+        const unlisten = this.#registry.onChange((name) => name === role && changed())
+        const unwatch = watchRecords(member, DEFAULT_NAMESPACE, ['instance', 'life', 'config'], (change) => {
           if (change.kind === '' || change.path.startsWith(`${role}/`) || change.path === roleFileName(role)) changed()
-        }),
+        })
+        return (): void => {
+          unlisten()
+          unwatch()
+        }
+      },
     }
   }
 }

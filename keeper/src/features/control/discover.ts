@@ -1,7 +1,7 @@
 import { choosable, chooseAmong, type Instance } from '@keeper/sdk'
 import type { Clock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
-import type { Presence } from './followed-role.js'
+import type { Presence } from '../../model/presence.js'
 import type { PresenceFeed } from './presence.js'
 import type { DiscoverQuestion } from './service.js'
 

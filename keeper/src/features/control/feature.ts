@@ -3,6 +3,7 @@ import { Serves, services, sparseQuestion } from '@keeper/proto'
 import type { Instance } from '@keeper/sdk'
 import { delay } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
+import { noRegistry, type Registry } from '../../model/presence.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Session } from '../../session/stream/session.js'
 import type { Feature, Platform } from '../feature.js'
@@ -31,10 +32,14 @@ export interface ControlFeature extends Feature {
 }
 
 /** What processes do for their roles: lifecycle, slots, discovery and commands. */
-export function controlFeature(platform: Platform, onResume?: OperationsContext['onResume']): ControlFeature {
+export function controlFeature(
+  platform: Platform,
+  onResume?: OperationsContext['onResume'],
+  registry: Registry = noRegistry,
+): ControlFeature {
   const { member, clock } = platform
   const lives = new Lives(platform)
-  const presence = new PresenceFeed(platform, lives)
+  const presence = new PresenceFeed(platform, lives, registry)
   const ends = new SessionEnds(platform)
   const locks = new Locks(platform, ends)
   const { delivery, ...commands } = connectCommands(platform, lives)
@@ -62,7 +67,7 @@ export function controlFeature(platform: Platform, onResume?: OperationsContext[
       ...[ends, lives, presence, presence.batches, serving, ...commands.controllers],
       ...[slotController(platform, ends), lockReaper(platform, ends), eventQueue(platform)],
     ],
-    routes: [new DiscoverHttp(platform, find)],
+    routes: [new DiscoverHttp(platform, find, registry)],
     services: [{ definition: services.operations, handlers: (calls) => operationsService(context, calls) }],
     metrics: [
       {

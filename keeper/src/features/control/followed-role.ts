@@ -1,26 +1,11 @@
 import type { Peer as PeerView } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { batchesOf } from '../../base/lists.js'
-import type { LifeStateName } from '../../model/records/control.js'
+import type { Presence } from '../../model/presence.js'
 import type { Session } from '../../session/stream/session.js'
 import type { EncodedFrame } from '../../session/types.js'
 import { encodeFrame } from '../../session/wire/frames.js'
 import { wireStateOf } from './lives.js'
-
-/** An instance of a role as discovery tells it. */
-export interface Presence {
-  readonly name: string
-  readonly labels: Readonly<Record<string, string>>
-  readonly addresses: Readonly<Record<string, string>>
-  readonly state: LifeStateName
-  /** It seems bad: its connection is lost, or it is unhealthy. Clients leave it out, unless most of the role seems so. */
-  readonly away: boolean
-  /** 1 + steps of 5 %; 0: it does not say. */
-  readonly load: number
-  readonly slot: number
-  /** 0: no slot. */
-  readonly epoch: number
-}
 
 /** Which fields of a Peer a frame brings. */
 const Fields = { state: 1, load: 2, all: 4, gone: 8 } as const

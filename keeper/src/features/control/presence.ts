@@ -1,16 +1,16 @@
 import type { Discover__Output } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { readHealth } from '../../model/health.js'
-import type { LiveProcess } from '../../model/process.js'
-import { heldSlotOf, instanceOf, lifeStateOf, readLive, readProcess, roleOf } from '../../model/process.js'
+import type { Presence, Registration, Registry, RosterSources } from '../../model/presence.js'
+import { presenceOf, Roster } from '../../model/presence.js'
+import { instanceOf, readLive, readProcess, roleOf } from '../../model/process.js'
 import { roleOfFile } from '../../model/role.js'
-import type { Controller, Reconciler } from '../../runtime/controller.js'
+import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import type { Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
-import { FollowedRole, type Presence } from './followed-role.js'
+import { FollowedRole } from './followed-role.js'
 import type { Lives } from './lives.js'
 import { PresenceBatches } from './presence-batches.js'
 import { slotsInForce } from './slots.js'
@@ -21,29 +21,38 @@ type Loads = Readonly<Record<string, number>>
 export class PresenceFeed implements Controller {
   readonly name = 'discovery'
   readonly runsOn = 'every-member'
-  readonly watches = ['instance', 'life', 'run', 'config', 'paused'] as const
+  readonly watches = ['instance', 'life', 'run', 'config', 'paused', 'stopped'] as const
   readonly batches: PresenceBatches
   readonly #store: StoreReader
   readonly #lives: Lives
   readonly #loads: MemberCall<string, Loads>
   readonly #roles = new Map<string, FollowedRole>()
-  readonly #quorum: Platform['quorum']
+  /** Of the followed roles that take registrations. */
+  readonly #rosters = new WeakMap<FollowedRole, Roster>()
+  readonly #sources: RosterSources
   #numbers = 0
 
-  constructor({ member, clock, quorum }: Pick<Platform, 'member' | 'clock' | 'quorum'>, lives: Lives) {
+  constructor(
+    { member, clock, quorum }: Pick<Platform, 'member' | 'clock' | 'quorum'>,
+    lives: Lives,
+    registry: Registry,
+  ) {
     this.batches = new PresenceBatches(clock)
-    this.#quorum = quorum
+    this.#sources = { store: member.store, registry, moment: () => quorum.moment() }
     this.#store = member.store
     this.#lives = lives
     this.#loads = new MemberCall(member, 'control.loads', (role) => this.#ownLoads(role), { isText: true })
   }
 
   /** Its rounds gather the loads that processes follow. */
-  open(): Reconciler {
+  open({ signal }: Scope): Reconciler {
+    const stop = this.#sources.registry.onChange((role, address) => this.#lookAtAddress(role, address))
+    signal.addEventListener('abort', stop, { once: true })
     this.#lookAtAll()
     return {
       changed: ({ kind, path }) => {
         if (kind === 'instance' || kind === 'life' || kind === 'run') this.#look(path)
+        else if (kind === 'stopped') this.#lookAtStop(path)
         else if (kind === 'paused' || roleOfFile(path) !== undefined) this.#lookAtAll()
         return false
       },
@@ -60,7 +69,13 @@ export class PresenceFeed implements Controller {
 
   /** Everybody alive in a role; without load. */
   list(role: string): Presence[] {
-    return readLive(this.#store, role).map((process) => this.#presenceOf(process))
+    return this.#listOf(role, this.#rosterOf(role))
+  }
+
+  /** The listed instances that came through ZooKeeper's protocol, of one role or of all. */
+  registrations(only: string | undefined): (Registration & { role: string })[] {
+    const roles = only === undefined ? [...this.#sources.registry.roles()] : [only]
+    return roles.flatMap((role) => (this.#rosterOf(role)?.registrations() ?? []).map((one) => ({ ...one, role })))
   }
 
   slotsOf(role: string): number {
@@ -87,16 +102,13 @@ export class PresenceFeed implements Controller {
     for (const role of [...this.#roles.values()]) this.#leave(role, session)
   }
 
-  #presenceOf(process: LiveProcess): Presence {
-    const { live, life, run } = process
-    const { instance: name, labels, addresses } = live.identity
-    const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
-    // Nobody else serves the keys of a slot's holder, so it stays listed. What is known counts also without a quorum.
-    const isInDoubt = epoch === 0 && (life?.probeFault !== undefined || (run?.restarts ?? 0) > 0)
-    const isUnhealthy =
-      isInDoubt && readHealth(this.#store, process, { ...this.#quorum.moment(), ledSinceMs: 0 }).state === 'unhealthy'
-    const away = life?.away === true || isUnhealthy
-    return { name, labels, addresses, state: lifeStateOf(process), away, load: 0, slot, epoch }
+  #rosterOf(role: string): Roster | undefined {
+    return this.#sources.registry.roles().has(role) ? new Roster(this.#sources, role) : undefined
+  }
+
+  #listOf(role: string, roster: Roster | undefined): Presence[] {
+    const { store, moment } = this.#sources
+    return roster?.list() ?? readLive(store, role).map((process) => presenceOf(store, process, moment))
   }
 
   #count(session: Session): number {
@@ -104,7 +116,9 @@ export class PresenceFeed implements Controller {
   }
 
   #open(name: string): FollowedRole {
-    const role = new FollowedRole(name, this.list(name), this.slotsOf(name), () => ++this.#numbers)
+    const roster = this.#rosterOf(name)
+    const role = new FollowedRole(name, this.#listOf(name, roster), this.slotsOf(name), () => ++this.#numbers)
+    if (roster) this.#rosters.set(role, roster)
     this.#roles.set(name, role)
     return role
   }
@@ -115,21 +129,54 @@ export class PresenceFeed implements Controller {
   }
 
   #lookAtAll(): void {
-    for (const role of this.#roles.values()) {
-      const names = new Set([...role.list, ...this.list(role.name)].map(({ name }) => name))
-      for (const name of names) this.#look(`${role.name}/${name}`)
-      role.setSlots(this.slotsOf(role.name))
-      this.batches.note(role)
-    }
+    for (const role of this.#roles.values()) this.#lookAtRole(role)
+  }
+
+  #lookAtRole(role: FollowedRole): void {
+    const roster = this.#rosterOf(role.name)
+    if (roster) this.#rosters.set(role, roster)
+    else this.#rosters.delete(role)
+    const listed = new Map(this.#listOf(role.name, roster).map((one) => [one.name, one]))
+    role.setSlots(this.slotsOf(role.name))
+    this.#show(role, new Set([...role.list.map(({ name }) => name), ...listed.keys()]), (name) => listed.get(name))
   }
 
   /** A record of an instance was written or deleted. */
   #look(path: string): void {
-    const role = this.#roles.get(roleOf(path))
+    const [role, name] = [this.#roles.get(roleOf(path)), instanceOf(path)]
     if (!role) return
-    const { live, ...process } = readProcess(this.#store, path)
-    if (live) role.set(this.#presenceOf({ ...process, live }))
-    else role.delete(instanceOf(path))
+    const roster = this.#rosters.get(role)
+    if (roster) {
+      const others = roster.read(name).flatMap((address) => roster.namesAt(address))
+      this.#show(role, new Set([name, ...others]), (one) => roster.shown(one))
+    } else {
+      const { live, ...process } = readProcess(this.#store, path)
+      this.#show(role, [name], () => live && presenceOf(this.#store, { ...process, live }, this.#sources.moment))
+    }
+  }
+
+  /** A stopped process hides the registration of its address. */
+  #lookAtStop(path: string): void {
+    const role = this.#roles.get(roleOf(path))
+    if (!role || !this.#rosters.has(role)) return
+    if (path === role.name) this.#lookAtRole(role)
+    else this.#look(path)
+  }
+
+  #lookAtAddress(name: string, address: string | undefined): void {
+    const role = this.#roles.get(name)
+    if (!role) return
+    const roster = this.#rosters.get(role)
+    if (address === undefined) this.#lookAtRole(role)
+    else if (roster) this.#show(role, roster.namesAt(address), (one) => roster.shown(one))
+  }
+
+  #show(role: FollowedRole, names: Iterable<string>, find: (name: string) => Presence | undefined): void {
+    for (const name of names) {
+      const presence = find(name)
+      if (presence) role.set(presence)
+      else role.delete(name)
+    }
     this.batches.note(role)
   }
 

@@ -8,7 +8,7 @@ import { readPaths, readRecords } from '../../model/read.js'
 import type { AnswerEntry, CommandRecord } from '../../model/records/control.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRole, roleFileName } from '../../model/role.js'
-import { parseSelector, selectLive, selectPaths } from '../../model/selector.js'
+import { labelsOfPath, parseSelector, selectLive, selectPaths, selects } from '../../model/selector.js'
 import type { Tx } from '../../runtime/transact.js'
 import { commit, transact } from '../../runtime/transact.js'
 import type { Calls } from '../../session/grpc/calls.js'
@@ -29,7 +29,7 @@ export interface OperationsContext extends Platform {
   readonly servedCommands: (target: string) => Promise<{ served: ServedCommand[]; unreachableMembers: string[] }>
   /** Those that may be picked, best first. */
   readonly discover: (request: DiscoverQuestion) => Promise<readonly Instance[]>
-  readonly presence: Pick<PresenceFeed, 'loadsOf'>
+  readonly presence: Pick<PresenceFeed, 'loadsOf' | 'registrations'>
 }
 
 export interface DiscoverQuestion {
@@ -177,7 +177,23 @@ export async function processViews(
       addresses,
     }
   })
-  return { processes, unreachableMembers: [...new Set([...loads.values()].flatMap(({ unreachable }) => unreachable))] }
+  return {
+    processes: [...processes, ...registeredViews(presence, target)],
+    unreachableMembers: [...new Set([...loads.values()].flatMap(({ unreachable }) => unreachable))],
+  }
+}
+
+/** The instances of a target that came through ZooKeeper's protocol. */
+function registeredViews(feed: OperationsContext['presence'], target: string): ProcessView[] {
+  const selector = target === '' ? undefined : parseSelector(target)
+  return feed
+    .registrations(selector?.path && roleOf(selector.path))
+    .flatMap(({ role, presence, node, host, sinceMs }) => {
+      const { name, labels, addresses, state } = presence
+      if (selector && !selects(selector, { ...labels, ...labelsOfPath(`${role}/${name}`) })) return []
+      const reason = `ZooKeeper node ${node}`
+      return { role, name, state: wireStateOf(state), reason, host, startedMs: sinceMs, labels, addresses }
+    })
 }
 
 interface StopRequest {

@@ -1,6 +1,7 @@
 /** The symptoms of keepers, hosts, rollouts, handlers and pauses that the leader sees. */
 
 import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
@@ -24,14 +25,14 @@ const ofAccessFile = { kind: 'warning', subject: ACCESS_CONFIG, role: '' } as co
 
 export class ClusterSymptoms {
   readonly #actor: Actor
-  readonly #sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts'>
+  readonly #sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts' | 'bridgeFaults'>
   /** The hosts that are not up, and the tasks that failed or cannot be handled. */
   readonly #hosts = new Map<string, HostRecord>()
   readonly #tasks = new Map<string, TaskRecord>()
   /** Undefined after a change, until they are read again. */
   #reverted: Symptom[] | undefined
 
-  constructor(actor: Actor, sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts'>) {
+  constructor(actor: Actor, sources: Pick<ProblemSources, 'rollouts' | 'accessDoubts' | 'bridgeFaults'>) {
     this.#actor = actor
     this.#sources = sources
     for (const kind of ['host', 'task'] as const)
@@ -60,8 +61,21 @@ export class ClusterSymptoms {
       ...this.#ofTasks(),
       ...this.#ofStuck(),
       ...this.#reverted,
+      ...this.#ofBridge(),
       ...this.#sources.accessDoubts().map((reason) => ({ ...ofAccessFile, item: reason, reason })),
     ]
+  }
+
+  /** The subject is the path as the access file names it. */
+  #ofBridge(): Symptom[] {
+    const byPath = groupBy(this.#sources.bridgeFaults(), ({ path }) => `zk:${path}`)
+    return Array.from(byPath, ([subject, all]) => ({
+      kind: 'bridge',
+      subject,
+      role: '',
+      reason: all[0].reason,
+      count: all.length,
+    }))
   }
 
   #ofPauses(): Symptom[] {

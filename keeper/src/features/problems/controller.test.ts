@@ -19,7 +19,7 @@ function lead(shop = makeShop()) {
   const platform = { member, memberName: 'n1', clock, quorum: { moment: () => ({ nowMs, ledSinceMs: 0 }) } }
   const controller = problemsController({
     platform,
-    sources: { vacantSlots: () => [], rollouts: () => ({}), accessDoubts: () => [] },
+    sources: { vacantSlots: () => [], rollouts: () => ({}), accessDoubts: () => [], bridgeFaults: () => [] },
     reports: { all: async () => ({ answers: [], unreachable: [] }) },
   })
   const reconciler = controller.open(scopeOf(member, member.status().term, clock))

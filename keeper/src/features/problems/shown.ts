@@ -42,7 +42,11 @@ export function shownProblems({ member, memberName }: Platform, own: readonly Pr
 export function shownTo(rights: Rights, store: StoreReader, problem: Problem): Problem[] {
   const mayRead = (name: string): boolean => rights.may('read', name)
   const { kind, role, subject, config } = problem
-  if ((role !== '' && !mayRead(role)) || ((config || subject === ACCESS_CONFIG) && !mayRead(subject))) return []
+  if (
+    (role !== '' && !mayRead(role)) ||
+    ((config || kind === 'bridge' || subject === ACCESS_CONFIG) && !mayRead(subject))
+  )
+    return []
   if (kind === 'source-refused' && !mayRead('')) {
     // The errors of a source may quote any of its files.
     const prefixes = Object.keys(readRecord(store, DEFAULT_NAMESPACE, 'source', subject)?.record.since ?? {})

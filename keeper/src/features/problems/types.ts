@@ -1,5 +1,6 @@
 /** What the list of problems needs of other features. */
 
+import type { BridgeFault } from '../../model/bridge.js'
 import type { KeeperState } from '../../model/problems/keeper.js'
 import type { Problem, ProblemFacts } from '../../model/records/problem.js'
 import type { Session } from '../../session/stream/session.js'
@@ -49,6 +50,8 @@ export interface MemberSources {
 export interface ProblemSources extends MemberSources {
   /** The parts of the live access file that have no effect. */
   accessDoubts(): readonly string[]
+  /** On the leader: what the ZooKeeper bridge cannot do. */
+  bridgeFaults(): readonly BridgeFault[]
   /** The numbers of a role's slots that nobody holds. */
   vacantSlots(role: string): readonly number[]
   /** On the leader: by `id role`, what each rollout waits for, and for how long that has needed a repair. */

@@ -10,7 +10,8 @@ import type {
   ProcessView,
 } from '@keeper/proto'
 import { services } from '@keeper/proto'
-import { type Moment, readHealth, runsWantedProgram } from '../../model/health.js'
+import { type Moment, NOT_CHECKED, readHealth, runsWantedProgram } from '../../model/health.js'
+import { registeredLabels } from '../../model/presence.js'
 import { readProcess, roleOf } from '../../model/process.js'
 import { joinProcesses } from '../../model/process-list.js'
 import type { FinalStateRecord, ProcessIdentity } from '../../model/records/process.js'
@@ -86,7 +87,7 @@ async function list(
   return {
     processes: processes.map((entry) =>
       isWhole && (entry.session || entry.life || entry.placement)
-        ? { ...entry, health: healthView(platform.member.store, `${entry.role}/${entry.name}`, moment) }
+        ? { ...entry, health: healthView(platform.member.store, `${entry.role}/${entry.name}`, entry.life, moment) }
         : entry,
     ),
     unreachableMembers,
@@ -94,8 +95,18 @@ async function list(
   }
 }
 
-function healthView(store: StoreReader, path: string, moment: Moment): ProcessHealth {
+function healthView(store: StoreReader, path: string, life: ProcessView | null, moment: Moment): ProcessHealth {
   const [process, role] = [readProcess(store, path), readRole(store, roleOf(path))]
+  if (!process.live && life?.labels?.via === registeredLabels.via) {
+    const withoutQuorum = moment.ledSinceMs > moment.nowMs ? readHealth(store, process, moment, role) : undefined
+    return {
+      state: 'healthy',
+      reason: NOT_CHECKED,
+      sinceMs: life.startedMs ?? 0,
+      ...withoutQuorum,
+      wantedProgram: true,
+    }
+  }
   return { ...readHealth(store, process, moment, role), wantedProgram: runsWantedProgram(process, role) }
 }
 

@@ -270,6 +270,15 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     advice: [['Look for a callback that does not return, or a program that sends no ack:']],
     command: ['keeper', 'ledger', problem.subject],
   }),
+  bridge: ({ subject, reason, count }) => ({
+    title: [
+      'The ZooKeeper bridge has a fault at {1}|The ZooKeeper bridge has {0} faults at {1}',
+      count,
+      subject.replace(/^zk:/, ''),
+    ],
+    detail: [verbatim(reason)],
+    advice: [['Take the step named above. The bridge then catches up by itself. Its other lines are not affected.']],
+  }),
   handler: ({ subject, reason, count }) => ({
     title: ['A handler of {1} does not finish {0} event|Handlers of {1} do not finish {0} events', count, subject],
     detail: [verbatim(reason)],

@@ -27,6 +27,7 @@ export const problemKinds = [
   'away',
   'unknown',
   'behind',
+  'bridge',
   'handler',
   'paused',
   'source-refused',

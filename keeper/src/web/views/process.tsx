@@ -80,7 +80,8 @@ function configTable({ instance, role, labels }: ProcessRow, configs: readonly L
   )
 }
 
-export function Process({ name, data: { matches, problems, configs, summary } }: ViewProps<'process'>): VNode {
+export function Process({ name, data }: ViewProps<'process'>): VNode {
+  const { matches, problems, summary } = data
   const [process] = matches
   if (!process)
     return (
@@ -102,7 +103,8 @@ export function Process({ name, data: { matches, problems, configs, summary } }:
         ))}
       </>
     )
-  const { path, health, host, member, deployed } = process
+  const { health, host, member } = process
+  const isZooKeeperNode = !member && process.labels.via === 'zookeeper'
   const facts = [
     [t('Role'), process.role],
     [t('State'), health !== 'unknown' && stateWord(process.state)],
@@ -136,6 +138,21 @@ export function Process({ name, data: { matches, problems, configs, summary } }:
         )}
       </dl>
       <Problems problems={problems} />
+      {isZooKeeperNode ? (
+        <p class="dim">
+          {t('It is registered through the ZooKeeper port. It reports nothing, and takes no commands.')}
+        </p>
+      ) : (
+        details(process, data)
+      )}
+    </>
+  )
+}
+
+function details(process: ProcessRow, { configs, summary }: ViewProps<'process'>['data']): VNode {
+  const { path, health, host, deployed } = process
+  return (
+    <>
       {health !== 'unknown' && <LastHour path={path} lastChange={summary.lastChange} />}
       <div class="two">
         <section>

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto'
 import { few } from '../../../base/few.js'
 import { hashFor } from '../../../model/audience.js'
+import { BRIDGE_CONFIG } from '../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../model/records/access.js'
 import type { ConfigRecord, Guard } from '../../../model/records/config.js'
 import type { Draft } from '../../../model/rollout/staging.js'
@@ -40,11 +41,16 @@ function removals(drafts: readonly Draft[], processes: readonly Labels[]): Guard
   return [{ kind: 'removes', message: `removes what live processes hold: ${few(words)}` }]
 }
 
-/** For change sets of a source, where a forgotten file must not open the cluster. */
-export const accessGuards = (drafts: readonly Draft[]): Guard[] =>
-  drafts.some(({ record }) => record.name === ACCESS_CONFIG && record.removed)
-    ? [{ kind: 'removes', message: `removes ${ACCESS_CONFIG}: every client may do everything afterwards` }]
-    : []
+const afterRemoval: ReadonlyMap<string, string> = new Map([
+  [ACCESS_CONFIG, 'every client may do everything afterwards'],
+  [BRIDGE_CONFIG, 'the bridge deletes all its nodes (a command line before 0.10.0 does not send this file)'],
+])
+
+/** For change sets of a source, where a forgotten file must not open the cluster or end the bridge. */
+export const clusterFileGuards = (drafts: readonly Draft[]): Guard[] =>
+  drafts
+    .filter(({ record }) => record.removed && afterRemoval.has(record.name))
+    .map(({ record: { name } }) => ({ kind: 'removes', message: `removes ${name}: ${afterRemoval.get(name)}` }))
 
 const sameAudience = (a: ConfigRecord, b: ConfigRecord): boolean =>
   JSON.stringify(a.audience) === JSON.stringify(b.audience)

@@ -24,7 +24,7 @@ import { WHOLESALE_CONFIGS, writeDrafts } from '../records/writes.js'
 import type { ChangeSetPlan, HeldName, PublishOptions, PublishView } from '../types.js'
 import { deltaOf } from './deltas.js'
 import { withDependents } from './dependents.js'
-import { accessGuards, everybody, guardsOf } from './guards.js'
+import { clusterFileGuards, everybody, guardsOf } from './guards.js'
 import { carryRevisions } from './variants.js'
 
 /**
@@ -303,7 +303,7 @@ function checked(
   const staged = new Set(staging.roles.map(({ role }) => role))
   const guards = approved
     ? []
-    : [...guardsOf(drafts, processes, affected, staged), ...accessGuards(drafts), ...staging.guards]
+    : [...guardsOf(drafts, processes, affected, staged), ...clusterFileGuards(drafts), ...staging.guards]
   const later = guards.some(({ behind }) => behind) ? heldDrafts : []
   const kept = [...drafts, ...later]
   return {

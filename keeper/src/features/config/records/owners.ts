@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto'
 import { KeeperError } from '../../../base/errors.js'
 import { few } from '../../../base/few.js'
 import { limits } from '../../../base/limits.js'
+import { BRIDGE_CONFIG } from '../../../model/bridge.js'
 import type { Stored } from '../../../model/read.js'
 import { ACCESS_CONFIG, principalOf } from '../../../model/records/access.js'
 import type { PublishedTree, SourceRecord } from '../../../model/records/config.js'
@@ -54,7 +55,9 @@ export function sourceFinder(view: PublishView): (name: string) => string | unde
 export function losesAll({ published }: SourceRecord, prefixes: ReadonlySet<string>): boolean {
   const configs = Object.keys(published).filter((name) => !isOwnFile(name))
   const isLost = (name: string): boolean => prefixes.has(prefixOf(name))
-  return configs.some(isLost) && configs.every((name) => isLost(name) || name === ACCESS_CONFIG)
+  return (
+    configs.some(isLost) && configs.every((name) => isLost(name) || name === ACCESS_CONFIG || name === BRIDGE_CONFIG)
+  )
 }
 
 export function rivalsOf(view: PublishView, names: readonly string[], source: string): readonly Rival[] {

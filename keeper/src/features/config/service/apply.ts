@@ -175,14 +175,16 @@ async function follow(
       const rows = entries.rows.map((row) =>
         rollout?.hasTurn(`${row.cluster}/${row.role}`, row.instance) === false ? { ...row, current: false } : row,
       )
-      const progress = ledgerView(context, { ...entries, rows })
+      const nodes = context.unbridged?.(namespace, names) ?? []
+      const progress = { ...ledgerView(context, { ...entries, rows }), unbridged: nodes.map(({ name }) => name) }
       sink.send({ progress })
       const { processes = 0, current = 0, rejected = 0, failed = 0 } = progress
       const wanted = Math.ceil(processes * waitShare)
       isRestarting = bringsProgram(rollout)
-      if (!isRestarting && (current >= wanted || processes - rejected - failed < wanted)) return
+      const isBridging = nodes.some((node) => !node.failed)
+      if (!isRestarting && !isBridging && (current >= wanted || processes - rejected - failed < wanted)) return
       await sink.writable()
-      await changes.wait()
+      await changes.waitAtMost(context.clock, isBridging ? limits.bridgeWaitMs : undefined)
     }
   } catch (error) {
     // After the timeout the call ends normally: the last view shows the missing processes.

@@ -14,6 +14,7 @@ import { inTurns } from '../../../base/in-turns.js'
 import { limits } from '../../../base/limits.js'
 import { Shares } from '../../../base/shares.js'
 import { audienceLabels } from '../../../model/audience.js'
+import { BRIDGE_CONFIG } from '../../../model/bridge.js'
 import { historyAt, historyRevisions } from '../../../model/history.js'
 import { readConfigs, readRecord } from '../../../model/read.js'
 import type { HistoryRecord } from '../../../model/records/config.js'
@@ -64,7 +65,9 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
     }),
     Ledger: calls.unary(async (request, caller) => {
       const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
-      return { ...(await ledger(context, request)), oldSinceMs }
+      const nodes = context.unbridged?.(request.namespace || DEFAULT_NAMESPACE, [request.name || BRIDGE_CONFIG]) ?? []
+      const unbridged = nodes.map(({ name }) => name).filter((name) => caller.rights.may('read', name))
+      return { ...(await ledger(context, request)), oldSinceMs, unbridged }
     }),
     WatchLedger: calls.serverStream(async (request, sink, caller) => {
       await watchLedger(context, request, sink, caller)

@@ -4,6 +4,7 @@ import type { FollowRequest__Output, FollowView, LedgerRow, Settling, UnsettledP
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
 import { inAudience, matches, variantFor } from '../../../model/audience.js'
+import type { Unbridged } from '../../../model/bridge.js'
 import { NOT_CHECKED } from '../../../model/health.js'
 import { instanceOf, pathOf, roleOf } from '../../../model/process.js'
 import { readRecord, type Stored } from '../../../model/read.js'
@@ -60,7 +61,8 @@ export async function followChange(
       if (over) return
       await sink.writable()
       // Health changes with time, too, and a crowd ends by time.
-      const pauseMs = settling?.pauseMs ?? (view.joining > 0 ? limits.crowdOverMs : undefined)
+      const healthMs = settling?.pauseMs ?? (view.joining > 0 ? limits.crowdOverMs : undefined)
+      const pauseMs = view.unbridged.length > 0 ? limits.bridgeWaitMs : healthMs
       // After the timeout one last view shows the missing processes.
       await changes.waitAtMost(context.clock, pauseMs).catch(() => {})
       if (signal.aborted) return
@@ -117,6 +119,7 @@ interface Look extends Pick<Ledger, 'missing' | 'unreachable' | 'joining'> {
   readonly unchecked: number
   /** One for each applied process that is not known to run the change. */
   readonly taken: readonly Taken[]
+  readonly unbridged: readonly Unbridged[]
   readonly enough: boolean
   /** So many processes refused it that the goal is out of reach. */
   readonly hopeless: boolean
@@ -172,7 +175,9 @@ function look(
   const taken = [...ledger.weakest].flatMap(([path, word]) => (all.get(path) === 'applied' ? [word] : []))
   const unchecked = [...judged.values()].filter(({ is, reason }) => is === 'settled' && reason === NOT_CHECKED).length
   const { unreachable, joining } = ledger
-  const seen = { unchecked, processes, taken, missing, unreachable, joining, unsettled, unknownRoles }
+  const isForAll = Object.keys(wanted.selector).length === 0
+  const unbridged = (isForAll && context.unbridged?.(wanted.namespace, wanted.names)) || []
+  const seen = { unchecked, processes, taken, missing, unreachable, joining, unsettled, unknownRoles, unbridged }
   // After a rollout went back every process has what is live, but not the change.
   const rollout = readRollouts(context.member.store, wanted.namespace).find(
     ({ revision }) => revision === wanted.revision,
@@ -180,9 +185,9 @@ function look(
   if (rollout?.record.ended?.as === 'reverted') return { ...seen, enough: false, hopeless: true }
   const { enough, hopeless } = verdict(wanted, processes, joining)
   // The other roles are waited for first.
-  return unknownRoles.length > 0
+  return unknownRoles.length > 0 || unbridged.some(({ failed }) => failed)
     ? { ...seen, enough: false, hopeless: enough || hopeless }
-    : { ...seen, enough, hopeless }
+    : { ...seen, enough: enough && unbridged.length === 0, hopeless }
 }
 
 /** The roles with an unknown process, and none that counts. */
@@ -253,7 +258,7 @@ const ownLabels = ({ cluster, role, instance }: LedgerEntry): Labels => ({ clust
 
 function wireView(
   context: ConfigContext,
-  { processes, taken, missing, unreachable, joining, enough }: Look,
+  { processes, taken, missing, unreachable, joining, enough, unbridged }: Look,
   ended: boolean,
 ): FollowView {
   const count = (standing: Standing) => processes.filter((one) => one === standing).length
@@ -272,6 +277,7 @@ function wireView(
     joining,
     ended,
     enough,
+    unbridged: unbridged.slice(0, limits.followMissingMax),
     missing: ended ? missing.slice(0, limits.followMissingMax).map((row) => wireRow(context, row)) : [],
     unreachableMembers: unreachable.map((member) => context.hub.nameOf(member)),
     revision: context.member.store.revision('system'),

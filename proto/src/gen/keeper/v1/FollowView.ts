@@ -2,6 +2,7 @@
 
 import type { LedgerRow as _keeper_v1_LedgerRow, LedgerRow__Output as _keeper_v1_LedgerRow__Output } from '../../keeper/v1/LedgerRow.js';
 import type { Settling as _keeper_v1_Settling, Settling__Output as _keeper_v1_Settling__Output } from '../../keeper/v1/Settling.js';
+import type { UnbridgedNode as _keeper_v1_UnbridgedNode, UnbridgedNode__Output as _keeper_v1_UnbridgedNode__Output } from '../../keeper/v1/UnbridgedNode.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface FollowView {
@@ -22,6 +23,7 @@ export interface FollowView {
   'written'?: (number);
   'signalled'?: (number);
   'joining'?: (number);
+  'unbridged'?: (_keeper_v1_UnbridgedNode)[];
 }
 
 export interface FollowView__Output {
@@ -42,4 +44,5 @@ export interface FollowView__Output {
   'written': (number);
   'signalled': (number);
   'joining': (number);
+  'unbridged': (_keeper_v1_UnbridgedNode__Output)[];
 }

@@ -13,6 +13,7 @@ export interface LedgerView {
   'failed'?: (number);
   'oldSinceMs'?: (number | string | Long);
   'joining'?: (number);
+  'unbridged'?: (string)[];
 }
 
 export interface LedgerView__Output {
@@ -25,4 +26,5 @@ export interface LedgerView__Output {
   'failed': (number);
   'oldSinceMs': (string);
   'joining': (number);
+  'unbridged': (string)[];
 }

@@ -2,6 +2,7 @@ import { nobody } from '../../../../model/audience.js'
 import { SETTINGS_CONFIG } from '../../../../model/sources.js'
 import { locate } from '../formats/locate.js'
 import { SchemaCompiler } from '../schema/schema.js'
+import { bridgedSecrets } from '../source/bridge-file.js'
 import type { ConfigGroup } from '../source/group.js'
 import { settingsPath } from '../source/naming.js'
 import { defaultSettings, readSettings, type Settings } from '../source/settings.js'
@@ -72,6 +73,7 @@ export class IncrementalCompiler {
       ...locate(findings, () => undefined),
       ...diagnostics,
       ...context.settings.problemsWith(names),
+      ...bridgedSecrets(this.#units),
       ...results.flatMap((result) => result.diagnostics),
     ])
   }

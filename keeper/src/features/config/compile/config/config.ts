@@ -1,6 +1,7 @@
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
 import { within } from '../../../../model/audience.js'
+import { BRIDGE_CONFIG } from '../../../../model/bridge.js'
 import type { ConfigOverlay, Selector } from '../../../../model/records/config.js'
 import { locate } from '../formats/locate.js'
 import { audienceText } from '../overlays/audience.js'
@@ -10,8 +11,10 @@ import { isCertain, secretsOf } from '../refs/placeholders.js'
 import type { BoundRefs, Resolved } from '../refs/resolve.js'
 import type { SchemaFault } from '../schema/messages.js'
 import type { ConfigSchema, SchemaCompiler } from '../schema/schema.js'
+import { isForeignToBridge } from '../source/bridge-file.js'
 import { deployFaults } from '../source/deploy-schema.js'
 import { filesOf, ignoredNote } from '../source/group.js'
+import { bridgePath } from '../source/naming.js'
 import { isForeignToRoles } from '../source/role-files.js'
 import type { Settings } from '../source/settings.js'
 import { canonicalText, hashOf, sha256 } from '../text/canonical.js'
@@ -41,6 +44,13 @@ export function compileConfig(reader: ConfigReader, context: ConfigContext, refe
   if (reader.base && isForeignToRoles(reader.group.name, reader.base.value)) {
     const why = 'ignored: it has no key of a role file, such as slots, deploy or rollout'
     return { isIgnored: true, blobs: new Map(), diagnostics: [ignoredNote(reader.base.file.path, why)] }
+  }
+  if (
+    reader.group.name === BRIDGE_CONFIG &&
+    isForeignToBridge(reader.textOf(bridgePath)?.text ?? '', reader.base?.value)
+  ) {
+    const why = 'ignored: it is no list of lines such as `- { config: push/room, to: /push/room, format: json }`'
+    return { isIgnored: true, blobs: new Map(), diagnostics: [ignoredNote(bridgePath, why)] }
   }
   const findings: Finding[] = [...reader.findings]
   const { refs, isBlocked } = bindRefs(reader, context, referenced, findings)

@@ -1,4 +1,5 @@
 import { decodeText, encodeText } from '../../../../base/codec.js'
+import { BRIDGE_CONFIG } from '../../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import type { Parsed } from '../formats/json.js'
 import type { LocatableText } from '../formats/locate.js'
@@ -14,6 +15,7 @@ import { letterCaseRemarks } from '../schema/letter-case.js'
 import type { ConfigSchema, SchemaResult } from '../schema/schema.js'
 import { schemasAt } from '../schema/walk.js'
 import { accessProblems } from '../source/access-checks.js'
+import { bridgeProblems } from '../source/bridge-file.js'
 import { type ConfigGroup, filesOf, type GroupFile, groupProblems } from '../source/group.js'
 import { builtInSchema, rolesFolder } from '../source/role-files.js'
 import { parseFile } from '../source/role-literals.js'
@@ -73,6 +75,8 @@ export class ConfigReader {
     this.base = this.#readBase()
     if (this.base && group.name === ACCESS_CONFIG)
       this.findings.push(...inFile(this.base.file.path, accessProblems(this.base.value)))
+    if (this.base && group.name === BRIDGE_CONFIG)
+      this.findings.push(...inFile(this.base.file.path, bridgeProblems(this.base.value)))
     const overlays = this.#readOverlays()
     this.labels = overlays.length === 0 ? noLabels : new Set(overlays.flatMap(({ when }) => Object.keys(when)))
     this.overlays = this.#matchable(overlays)

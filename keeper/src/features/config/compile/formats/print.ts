@@ -1,8 +1,11 @@
 /** Writes values as files, for programs that read files. */
 
 import type { ScalarTag } from 'yaml'
+import { decodeText } from '../../../../base/codec.js'
 import { KeeperError } from '../../../../base/errors.js'
-import { child, isArray, isObject, type Json } from '../text/json.js'
+import { limits } from '../../../../base/limits.js'
+import type { PrintPart } from '../../../../model/bridge.js'
+import { child, isArray, isObject, type Json, at as valueAt } from '../text/json.js'
 import { toml, yaml } from '../text/libraries.js'
 
 export type PrintFormat = 'json' | 'yaml' | 'toml' | 'properties' | 'env' | 'text'
@@ -24,6 +27,23 @@ export const printFormatOf = (file: string): PrintFormat =>
 export function printValue(format: PrintFormat, value: Json): string {
   return printers[format](value)
 }
+
+/** For a node of the bridge. JSON is compact there. A large value has its syntax in YAML, too, whose printer would stall a keeper. */
+export const printPart: PrintPart = (format, bytes, pointer) => {
+  const value = valueAt(JSON.parse(decodeText(bytes)), pointer)
+  if (value === undefined) return undefined
+  const json = JSON.stringify(value)
+  if (format === 'json' || (format === 'text' && typeof value !== 'string')) return json
+  if (format === 'yaml' && json.length > limits.bridgeYamlBytesMax) return flowYaml(json)
+  return printValue(format, value)
+}
+
+/** Readers of YAML 1.1 need a space after `:`, and a dot in a number with an exponent. */
+const flowYaml = (json: string): string =>
+  json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|[\d.]+e|:/g, (token) => {
+    if (token.startsWith('"')) return token.replace(unprintable, unicodeEscape)
+    return token === ':' ? ': ' : token.replace(/^(\d)e/, '$1.0e')
+  })
 
 const printers: Readonly<Record<PrintFormat, (value: Json) => string>> = {
   json: (value) => `${JSON.stringify(value, null, 2)}\n`,

@@ -3,7 +3,7 @@ import { compareText } from '../overlays/overlays.js'
 import type { Finding } from '../text/finding.js'
 import { inFile } from '../text/finding.js'
 import type { SourceFile } from '../types.js'
-import { likeRoleFiles, type Naming, nameOf } from './naming.js'
+import { likeBridgeFile, likeRoleFiles, type Naming, nameOf } from './naming.js'
 
 export interface GroupFile {
   readonly file: SourceFile
@@ -74,7 +74,7 @@ function add(
 }
 
 export const ignoredNote = (file: string, why: string): Finding => ({
-  severity: likeRoleFiles.test(file) ? 'warning' : 'note',
+  severity: likeRoleFiles.test(file) || likeBridgeFile.test(file) ? 'warning' : 'note',
   rule: 'name/ignored',
   file,
   message: `no config: ${why}`,

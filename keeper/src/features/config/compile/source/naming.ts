@@ -1,4 +1,5 @@
 import { limits } from '../../../../base/limits.js'
+import { BRIDGE_CONFIG } from '../../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import { type Format, formatOf, formats } from '../formats/parse.js'
 import type { Remark } from '../text/finding.js'
@@ -37,6 +38,9 @@ export function whyIgnored(segment: string, isTop: boolean): string | undefined 
 /** Where everything lives that is not data. */
 export const keeperFolder = '_keeper'
 export const settingsPath = `${keeperFolder}/settings.yaml`
+export const bridgePath = `${BRIDGE_CONFIG}.yaml`
+/** An ignored file here gets a warning, because it looks like the file of the bridge. */
+export const likeBridgeFile = /^_keeper\/zookeeper(?:@.*|\.overlays)?\.(?:ya?ml|json)$/i
 /** An ignored file here gets a warning, because it looks as if it had an effect. */
 export const likeRoleFiles = /^_keeper\/(?:roles|rules|deployments|roles\.yaml|profiling\.yaml)(?:\/|$)/
 
@@ -65,6 +69,7 @@ const extensions = [...formats.keys()].map((extension) => `.${extension}`).join(
 
 function nameOfKeeper(path: string, segment: string): Naming {
   if (path === settingsPath) return { kind: 'settings' }
+  if (path === bridgePath) return { kind: 'base', name: BRIDGE_CONFIG, format: 'yaml' }
   if (segment === 'tests') return { kind: 'other' }
   const role = segment === 'roles' ? nameOfRole(path) : undefined
   if (role) return role
@@ -73,7 +78,7 @@ function nameOfKeeper(path: string, segment: string): Naming {
   if (/^access[.@]/i.test(segment) && !aboutAccess.test(segment)) return nameOfAccess(path)
   return {
     kind: 'ignored',
-    why: `${keeperFolder} has settings.yaml, access.yaml, roles, tests`,
+    why: `${keeperFolder} has settings.yaml, access.yaml, zookeeper.yaml, roles, tests`,
   }
 }
 

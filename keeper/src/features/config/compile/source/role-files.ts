@@ -2,10 +2,12 @@
 
 import { encodeText } from '../../../../base/codec.js'
 import { limits } from '../../../../base/limits.js'
+import { BRIDGE_CONFIG } from '../../../../model/bridge.js'
 import { ACCESS_CONFIG } from '../../../../model/records/access.js'
 import { rolloutSchema } from '../../../../model/rollout/schema.js'
 import type { Json } from '../text/json.js'
 import { accessSchema } from './access-file.js'
+import { bridgeSchema } from './bridge-file.js'
 import { deployProperties } from './deploy-schema.js'
 import type { GroupFile } from './group.js'
 
@@ -51,11 +53,14 @@ const schemaFile = (path: string, content: object): GroupFile => ({
   format: 'json',
 })
 const ofRoles = schemaFile(`${rolesFolder}role.schema.json`, schema)
-const ofAccess = schemaFile(`${ACCESS_CONFIG}.schema.json`, accessSchema)
+const ofCluster: ReadonlyMap<string, GroupFile> = new Map([
+  [ACCESS_CONFIG, schemaFile(`${ACCESS_CONFIG}.schema.json`, accessSchema)],
+  [BRIDGE_CONFIG, schemaFile(`${BRIDGE_CONFIG}.schema.json`, bridgeSchema)],
+])
 
 /** The schema of a config that comes with the keeper; undefined for the users' own. */
 export const builtInSchema = (name: string): GroupFile | undefined =>
-  name.startsWith(rolesFolder) ? ofRoles : name === ACCESS_CONFIG ? ofAccess : undefined
+  name.startsWith(rolesFolder) ? ofRoles : ofCluster.get(name)
 
 /** The word, and the word without each of its letters. Two words with one typing error between them share a form. */
 const formsOf = (word: string): string[] => [word, ...[...word].map((_, at) => word.slice(0, at) + word.slice(at + 1))]

@@ -1,0 +1,82 @@
+/** What `plan` and `apply` say of a change set that concerns the bridge. */
+
+import { KeeperError } from '../../../base/errors.js'
+import type { BridgeLine, ConfigLine } from '../../../model/bridge.js'
+import {
+  BRIDGE_CONFIG,
+  configOfLine,
+  decodeLines,
+  isConfigLine,
+  isFromLine,
+  pathOfLine,
+} from '../../../model/bridge.js'
+import { readOlderMembers, readRecord } from '../../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../../model/records.js'
+import { readRole } from '../../../model/role.js'
+import { treeEditsSince } from '../../../store/commands/cluster-version.js'
+import type { StoreReader } from '../../../store/types.js'
+import type { Change } from '../../access/types.js'
+import { Children } from './children.js'
+import { obstacleAt } from './nodes.js'
+import { RoleNodes } from './role-nodes.js'
+import type { WriterParts } from './writer.js'
+
+/** Gives warnings. Throws for a file that would have no effect. */
+export function checkChange(parts: WriterParts, { namespace, records, blob }: Change): string[] {
+  const { platform, registry, configs } = parts
+  const { store } = platform.member
+  const file = records.find(({ name }) => name === BRIDGE_CONFIG)
+  if (file && !file.removed) requireEffect(store, namespace)
+  if (namespace !== DEFAULT_NAMESPACE || (!file && registry.lines.length === 0)) return []
+  const changed = new Map(records.map((record) => [record.name, record]))
+  const lines = file ? decodeLines(file, blob) : registry.lines
+  const known = new Set(registry.lines.map((line) => JSON.stringify(line)))
+  const ofConfig = (line: ConfigLine, isNew: boolean): string[] => {
+    const { name } = configOfLine(line)
+    if (!isNew && !changed.has(name)) return []
+    const live = readRecord(store, namespace, 'config', name)?.record
+    const record = changed.get(name) ?? live
+    const result = obstacleAt(store.tree, line.to) ?? configs.render(line, record, blob)
+    if (typeof result === 'string') return [`the bridge cannot write ${line.to}: ${result}`]
+    const missesOverlays = !line.labels && record?.overlays.some(({ when }) => Object.keys(when).length > 0)
+    return missesOverlays && (isNew || live?.overlays.length === 0)
+      ? [`${line.to} gets ${name} without its overlays: choose them by \`labels\` in the bridge's line`]
+      : []
+  }
+  const warnings = lines.flatMap((line) => {
+    const isNew = !known.has(JSON.stringify(line))
+    if (isConfigLine(line)) return ofConfig(line, isNew)
+    return isNew ? ofInstances(parts, line).map((fault) => `the bridge at ${pathOfLine(line)}: ${fault}`) : []
+  })
+  return [...warnings, ...removals(registry.lines, lines)]
+}
+
+function requireEffect(store: StoreReader, namespace: string): void {
+  if (namespace !== DEFAULT_NAMESPACE)
+    throw new KeeperError('E_INVALID_ARGUMENT', `${BRIDGE_CONFIG} counts only in the namespace ${DEFAULT_NAMESPACE}`)
+  if (store.clusterVersion() >= treeEditsSince) return
+  const older = readOlderMembers(store, treeEditsSince)
+  throw older.length > 0
+    ? new KeeperError('E_UNSUPPORTED', `${older.join(', ')} would ignore ${BRIDGE_CONFIG}: upgrade every member first`)
+    : new KeeperError('E_UNAVAILABLE', `${BRIDGE_CONFIG} waits until every member has said that it knows this file`)
+}
+
+function ofInstances({ platform, registry }: WriterParts, line: Exclude<BridgeLine, ConfigLine>): string[] {
+  const { store } = platform.member
+  if (!isFromLine(line))
+    return new RoleNodes({ store, registry, moment: () => platform.quorum.moment() }, line).faults().slice(0, 1)
+  const faults = [...new Children(store.tree, line.from, line.format).faults.values()].slice(0, 1)
+  if (readRole(store, line.role).slots === undefined) return faults
+  return [...faults, `${line.role} has slots, and a child holds none: a pick by key never gives a child`]
+}
+
+function removals(before: readonly BridgeLine[], after: readonly BridgeLine[]): string[] {
+  const keyOf = (line: BridgeLine): string => `${isFromLine(line)} ${isConfigLine(line)} ${pathOfLine(line)}`
+  const kept = new Set(after.map(keyOf))
+  return before
+    .filter((line) => !kept.has(keyOf(line)))
+    .map((line) => {
+      if (isFromLine(line)) return `the children of ${line.from} leave the role ${line.role}`
+      return `the bridge deletes what it wrote ${isConfigLine(line) ? 'at' : 'below'} ${line.to}`
+    })
+}

@@ -1,0 +1,76 @@
+/** The children of one bridged path, by the address that each stands for. */
+
+import { limits } from '../../../base/limits.js'
+import type { InstanceFormat } from '../../../model/bridge.js'
+import type { TreeReader } from '../../../store/tree/types.js'
+import { childFormats, type ParsedChild, parseChild } from './formats.js'
+
+/** The address of the bridge's own children that have another format. */
+const NO_ADDRESS = ''
+
+export interface Child extends ParsedChild {
+  readonly path: string
+  readonly owner: 'bridge' | 'session' | 'nobody'
+  readonly sinceMs: number
+}
+
+export class Children {
+  readonly path: string
+  readonly format: InstanceFormat
+  /** By path: why a `from` line leaves a child out. */
+  readonly faults = new Map<string, string>()
+  readonly #byPath = new Map<string, Child>()
+  readonly #byAddress = new Map<string, Set<Child>>()
+
+  constructor(tree: TreeReader, path: string, format: InstanceFormat) {
+    this.path = path
+    this.format = format
+    const names: string[] = []
+    tree.eachChild(path, (name) => names.push(name.toString()))
+    for (const name of names) this.read(tree, `${path}/${name}`)
+  }
+
+  addresses(): string[] {
+    return [...this.#byAddress.keys()]
+  }
+
+  /** By path, so that all members agree on the first. */
+  at(address: string): Child[] {
+    return [...(this.#byAddress.get(address) ?? [])].sort((a, b) => (a.path < b.path ? -1 : 1))
+  }
+
+  /** Reads a child again. Gives the addresses that it had or has. */
+  read(tree: TreeReader, path: string): string[] {
+    this.faults.delete(path)
+    const [before, after] = [this.#byPath.get(path), this.#parse(tree, path)]
+    if (before) {
+      const all = this.#byAddress.get(before.address)
+      if (all?.delete(before) && all.size === 0) this.#byAddress.delete(before.address)
+      this.#byPath.delete(path)
+    }
+    if (after) {
+      this.#byAddress.set(after.address, (this.#byAddress.get(after.address) ?? new Set()).add(after))
+      this.#byPath.set(path, after)
+    }
+    return [before, after].flatMap((child) => child?.address ?? [])
+  }
+
+  #parse(tree: TreeReader, path: string): Child | undefined {
+    const node = tree.node(path)
+    if (!node) return undefined
+    const name = path.slice(this.path.length + 1)
+    const isLarge = node.dataLength > limits.bridgeChildBytesMax
+    const parsed = parseChild(this.format, name, isLarge ? null : tree.data(path, node))
+    const sinceMs = node.ctime
+    if (node.origin === 'bridge')
+      return { address: (node.owner !== 0n && parsed?.address) || NO_ADDRESS, path, owner: 'bridge', sinceMs }
+    const owner = node.lifetime === 'ephemeral' ? 'session' : 'nobody'
+    const leftOut = `the child ${name.slice(0, 80)} is left out`
+    const expected = isLarge ? `at most ${limits.bridgeChildBytesMax} bytes` : childFormats[this.format].expected
+    if (!parsed && owner === 'session')
+      this.faults.set(path, `${leftOut}, because it needs ${expected}: correct its writer, or the line's \`format\``)
+    if (parsed && owner === 'nobody')
+      this.faults.set(path, `${leftOut}, because it is not ephemeral: delete it, or register it as an ephemeral node`)
+    return parsed && !parsed.isDisabled ? { ...parsed, path, owner, sinceMs } : undefined
+  }
+}

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest'
+import { parseHostPort } from '../../../base/address.js'
+import { seededRandom } from '../../../base/testing/seeded-random.js'
+import { instanceFormats } from '../../../model/bridge.js'
+import type { RosterProcess } from '../../../model/presence.js'
+import { childFormats, parseChild } from './formats.js'
+
+test.each([
+  ['room-1', '\ufeffHost-1:80\r\n', 'host-1:80'],
+  ['room-1', '"h:80"', 'h:80'],
+  ['room-1', 'http://[::1]:80/api', '[::1]:80'],
+  ['10.0.0.1:80', '10.0.0.1', '10.0.0.1:80'],
+  ['h:800000000007', '', 'h:80'],
+  ['_c_123e4567-e89b-12d3-a456-426614174000-h:80-0000000007', '', 'h:80'],
+  ['dubbo%3A%2F%2Fh%3A20880%2Fa.B%3Fx%3D1', '', 'h:20880'],
+  ['%zz', 'h:70000', undefined],
+  ['room-1', 'h:80,h:81', undefined],
+  ['room-1', '\u001b[2J:80', undefined],
+])('the child %j with %j has the address %j', (name, data, address) => {
+  expect(parseChild('address', name, Buffer.from(data))?.address).toBe(address)
+})
+
+test.each([
+  ['curator', { address: 'h', port: null, sslPort: 443, enabled: false }],
+  ['serverset', { serviceEndpoint: { host: 'h', port: 443 }, status: 'STOPPING' }],
+] as const)('a child in the format %s can be disabled', (format, data) => {
+  expect(parseChild(format, 'a', Buffer.from(JSON.stringify(data)))).toMatchObject({
+    address: 'h:443',
+    isDisabled: true,
+  })
+})
+
+test.each(instanceFormats)('%s reads what it writes, and gives a valid address or none for any data', (format) => {
+  const random = seededRandom(1)
+  const oneOf = (all) => all[random.below(all.length)]
+  for (let round = 0; round < 300; round++) {
+    const host = oneOf([random.bytes(4).join('.'), `h-${round}.example`, `[fd00::${round}]`])
+    const port = 1 + random.below(65_535)
+    const text = Array.from({ length: random.below(8) }, () => oneOf('[]:./%a01 ')).join('')
+    const any = oneOf([text, text, null, -1, 0.5, 1e21, [text], { [text]: { host: text, port } }])
+    const address = `${host}:${port}`
+    const process = { startedMs: 1, presence: { addresses: { tcp: address } } } as unknown as RosterProcess
+    const { name, data } = childFormats[format].print(address, process, { role: 'a/b', to: '/a', format })
+    expect(parseChild(format, name, Buffer.from(data))?.address).toBe(address)
+    for (const odd of [any, { address: any, port, serviceEndpoint: { host, port: any }, additionalEndpoints: any }]) {
+      const parsed = parseChild(format, JSON.stringify(any), Buffer.from(JSON.stringify(odd)))
+      if (parsed) expect(parseHostPort(parsed.address).port).toBeGreaterThan(0)
+    }
+  }
+})

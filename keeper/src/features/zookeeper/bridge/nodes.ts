@@ -1,0 +1,39 @@
+/** Where the bridge may write, and who may read what it writes. */
+
+import { isDeepStrictEqual } from 'node:util'
+import { ancestorsOf } from '../../../store/tree/tree.js'
+import { type Acl, type BridgePut, Permission, type TreeReader } from '../../../store/tree/types.js'
+
+/** Lets `readers` read a node, or else the readers of its nearest ancestor that exists. */
+export function aclFor(tree: TreeReader, path: string, readers: readonly string[] | undefined): Acl {
+  if (readers)
+    return readers.map((reader) => {
+      const [scheme = '', id = ''] = reader.split(/:(.*)/s)
+      return { scheme, id, permissions: Permission.read }
+    })
+  // An ancestor that the bridge made has only a copy of an ACL, until a client sets one.
+  const nearest = ['/', ...ancestorsOf(path)]
+    .map((above) => tree.node(above))
+    .findLast((node) => node && (node.origin !== 'ancestor' || node.aversion > 0))
+  return (nearest?.acl ?? []).map((entry) => ({ ...entry, permissions: entry.permissions & Permission.read }))
+}
+
+/** Why no node of the bridge can be at the path. */
+export function obstacleAt(tree: TreeReader, path: string): string | undefined {
+  const node = tree.node(path)
+  if (node && node.origin !== 'bridge')
+    return `${path} exists, and the bridge changes only its own nodes: delete that node, or choose another path`
+  const ephemeral = ancestorsOf(path).find((above) => tree.node(above)?.lifetime === 'ephemeral')
+  return ephemeral && `${ephemeral} is ephemeral, so it takes no child: delete that node, or choose another path`
+}
+
+/** Does a move keep the bridge from the path, or from an ancestor that it would have to make? */
+export const isClosedAt = (tree: TreeReader, path: string): boolean =>
+  tree.isClosed(path) || ancestorsOf(path).some((above) => tree.isClosed(above) && !tree.node(above))
+
+/** Would the edit change nothing? */
+export function isWritten(tree: TreeReader, { path, data, acl }: BridgePut): boolean {
+  const node = tree.node(path)
+  if (node?.origin !== 'bridge' || node.dataLength !== data.length || !isDeepStrictEqual(node.acl, acl)) return false
+  return Buffer.compare(tree.data(path, node) as Uint8Array, data) === 0
+}

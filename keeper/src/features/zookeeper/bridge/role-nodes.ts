@@ -1,0 +1,154 @@
+/** The children that a `role` line shall have. */
+
+import { isDeepStrictEqual } from 'node:util'
+import { choosable } from '@keeper/sdk'
+import { isAnyAddress, parseHostPort } from '../../../base/address.js'
+import { encodeText } from '../../../base/codec.js'
+import { limits } from '../../../base/limits.js'
+import type { RoleLine } from '../../../model/bridge.js'
+import { type Presence, plainAddress, Roster, type RosterProcess, type RosterSources } from '../../../model/presence.js'
+import type { Acl, BridgePut, TreeEdit, TreeReader } from '../../../store/tree/types.js'
+import type { Child, Children } from './children.js'
+import { childFormats, DEFAULT_ADDRESS } from './formats.js'
+import { aclFor, isClosedAt, isWritten, obstacleAt } from './nodes.js'
+
+export class RoleNodes {
+  readonly line: RoleLine
+  readonly #roster: Roster
+  /** Processes to read again, and addresses whose child may be wrong. */
+  readonly #names = new Set<string>()
+  readonly #addresses = new Set<string>()
+  /** Addresses to plan again at the next look: their edit may have failed, or a foreign node is in the way. */
+  readonly #unsettled = new Map<string, string | undefined>()
+  /** Active processes that seem bad, and those without a usable address. */
+  readonly #away = new Set<string>()
+  readonly #unreachable = new Set<string>()
+  /** Most of the role seems bad, so discovery hands out all of it. */
+  #picksAway = false
+  #acl: Acl | undefined
+
+  constructor(sources: RosterSources, line: RoleLine) {
+    this.line = line
+    this.#roster = new Roster(sources, line.role)
+    for (const name of this.#roster.processes.keys()) this.#classify(name)
+  }
+
+  /** Some edit is not yet seen in the tree. */
+  get isWriting(): boolean {
+    return [...this.#unsettled.values()].includes(undefined)
+  }
+
+  /** Without a name, every process may have changed. */
+  processChanged(name?: string): void {
+    for (const one of name === undefined ? this.#roster.processes.keys() : [name]) this.#names.add(one)
+  }
+
+  childChanged(address: string): void {
+    this.#addresses.add(address)
+  }
+
+  /** For what changes without an event. A process that crashed again and again becomes healthy by time alone. */
+  lookAgain(): void {
+    for (const name of this.#away) this.#names.add(name)
+    for (const address of this.#unsettled.keys()) this.#addresses.add(address)
+  }
+
+  faults(): string[] {
+    const key = this.line.address ?? DEFAULT_ADDRESS
+    const advice = `has no host:port that others can reach: join with \`addresses: { ${key}: … }\`, or set the line's \`address\``
+    const unreachable = Array.from(this.#unreachable, (name) => `${this.line.role}/${name} ${advice}`)
+    return [...new Set([...this.#unsettled.values()].flatMap((fault) => fault ?? [])), ...unreachable]
+  }
+
+  /** The edits for what has changed. With `hasMore` the next round goes on. */
+  plan(tree: TreeReader, children: Children): { edits: TreeEdit[]; hasMore: boolean } {
+    const anyChild = `${this.line.to}/-`
+    const acl = aclFor(tree, anyChild, this.line.readers)
+    if (!isDeepStrictEqual(acl, this.#acl)) {
+      this.#acl = acl
+      this.#mark(this.#roster.processes.keys())
+      for (const address of children.addresses()) this.#addresses.add(address)
+    }
+    this.#readProcesses()
+    if (this.#addresses.size === 0 || isClosedAt(tree, anyChild)) return { edits: [], hasMore: false }
+    const edits = [...this.#addresses].slice(0, limits.zkStepNodes).flatMap((address) => {
+      this.#addresses.delete(address)
+      return this.#planAddress(tree, address, children.at(address), acl)
+    })
+    return { edits, hasMore: this.#addresses.size > 0 }
+  }
+
+  #readProcesses(): void {
+    if (this.#names.size + this.#addresses.size === 0) return
+    for (const name of this.#names) {
+      for (const address of this.#roster.read(name)) this.#addresses.add(address)
+      this.#classify(name)
+    }
+    this.#names.clear()
+    const listed = this.#away.size > 0 ? this.#roster.list() : []
+    const known = listed.map(({ slot: _, away, ...one }) => ({ instance: { ...one, role: this.line.role }, away }))
+    const picksAway = choosable(known).some(({ name }) => this.#away.has(name))
+    if (picksAway !== this.#picksAway) this.#mark(this.#away)
+    this.#picksAway = picksAway
+  }
+
+  #mark(names: Iterable<string>): void {
+    for (const name of names)
+      for (const address of this.#roster.processes.get(name)?.addresses ?? []) this.#addresses.add(address)
+  }
+
+  #classify(name: string): void {
+    const presence = this.#roster.processes.get(name)?.presence
+    this.#away.delete(name)
+    this.#unreachable.delete(name)
+    if (presence?.state !== 'active') return
+    if (presence.away) this.#away.add(name)
+    if (this.#addressOf(presence) === undefined) this.#unreachable.add(name)
+  }
+
+  #addressOf({ addresses }: Presence): string | undefined {
+    const { address: name } = this.line
+    const text = name === undefined ? (addresses[DEFAULT_ADDRESS] ?? Object.values(addresses)[0]) : addresses[name]
+    const address = plainAddress(text ?? '')
+    return address === undefined || isAnyAddress(parseHostPort(address).host) ? undefined : address
+  }
+
+  /** The newest process that may be picked at an address. */
+  #pickedAt(address: string): RosterProcess | undefined {
+    const isPicked = ({ presence }: RosterProcess): boolean =>
+      presence.state === 'active' && (!presence.away || this.#picksAway) && this.#addressOf(presence) === address
+    return this.#roster
+      .processesAt(address)
+      .filter(isPicked)
+      .sort((a, b) => b.startedMs - a.startedMs || (a.presence.name < b.presence.name ? -1 : 1))[0]
+  }
+
+  #planAddress(tree: TreeReader, address: string, present: readonly Child[], acl: Acl): TreeEdit[] {
+    const own = present.filter(({ owner }) => owner === 'bridge').map(({ path }) => path)
+    // A client's child stands for the address already.
+    const process = own.length === present.length ? this.#pickedAt(address) : undefined
+    const put = process && this.#putOf(address, process, own, acl)
+    const isDue = put && !isWritten(tree, put)
+    const fault = isDue ? obstacleAt(tree, put.path) : undefined
+    const edits: TreeEdit[] = own.filter((path) => path !== put?.path).map((path) => ({ kind: 'bridgeDelete', path }))
+    if (isDue && !fault) edits.push(put)
+    if (fault || edits.length > 0) this.#unsettled.set(address, fault)
+    else this.#unsettled.delete(address)
+    return edits
+  }
+
+  #putOf(address: string, process: RosterProcess, own: readonly string[], acl: Acl): BridgePut {
+    const { print, sequential } = childFormats[this.line.format]
+    const { name, data } = print(address, process, this.line)
+    const numbered = sequential ? own[0] : undefined
+    const path = numbered ?? `${this.line.to}/${name}`
+    return {
+      kind: 'bridgePut',
+      path,
+      data: encodeText(data),
+      acl,
+      ephemeral: true,
+      sequential: sequential && !numbered,
+    }
+  }
+}

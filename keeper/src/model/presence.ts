@@ -1,0 +1,169 @@
+/** The instances of a role as discovery tells them: its processes, and those that registered through ZooKeeper's protocol. */
+
+import type { StoreReader } from '../store/types.js'
+import { type Moment, readHealth } from './health.js'
+import { heldSlotOf, type LiveProcess, lifeStateOf, readProcess } from './process.js'
+import { readPaths } from './read.js'
+import type { LifeStateName } from './records/control.js'
+import { DEFAULT_NAMESPACE } from './records.js'
+
+export interface Presence {
+  readonly name: string
+  readonly labels: Readonly<Record<string, string>>
+  readonly addresses: Readonly<Record<string, string>>
+  readonly state: LifeStateName
+  /** It seems bad: its connection is lost, or it is unhealthy. Clients leave it out, unless most of the role seems so. */
+  readonly away: boolean
+  /** 1 + steps of 5 %; 0: it does not say. */
+  readonly load: number
+  readonly slot: number
+  /** 0: no slot. */
+  readonly epoch: number
+}
+
+/** An instance that is only an ephemeral node. It has no session, so nothing waits for it. */
+export interface Registration {
+  readonly presence: Presence
+  readonly node: string
+  readonly host: string
+  readonly sinceMs: number
+}
+
+/** The registrations that this member has applied. An address is `host:port` in lower case. */
+export interface Registry {
+  /** The roles that take registrations. */
+  roles(): ReadonlySet<string>
+  addresses(role: string): readonly string[]
+  get(role: string, address: string): Registration | undefined
+  /** Grows with each change. */
+  readonly version: number
+  /** Called inside apply; without an address if all may have changed. Returns how to stop it. */
+  onChange(listener: (role: string, address?: string) => void): () => void
+}
+
+export const noRegistry: Registry = {
+  roles: () => new Set(),
+  addresses: () => [],
+  get: () => undefined,
+  version: 0,
+  onChange: () => () => {},
+}
+
+export const REGISTERED_PREFIX = 'zk-'
+export const registeredLabels = { via: 'zookeeper' } as const
+
+/** `Host:80` and `http://host:80/path` give `host:80`; undefined for a text without host and port. */
+export function plainAddress(text: string): string | undefined {
+  const [, host, port] =
+    /^(?:[a-z][\w+.-]*:\/\/)?(\[[\da-f:.]{2,45}\]|[\w.-]{1,240}):(\d{1,5})(?:$|[/?])/i.exec(text) ?? []
+  return host && Number(port) > 0 && Number(port) <= 65_535 ? `${host.toLowerCase()}:${Number(port)}` : undefined
+}
+
+export function presenceOf(store: StoreReader, process: LiveProcess, moment: () => Moment): Presence {
+  const { live, life, run } = process
+  const { instance: name, labels, addresses } = live.identity
+  const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
+  // Nobody else serves the keys of a slot's holder, so it stays listed. What is known counts also without a quorum.
+  const isInDoubt = epoch === 0 && (life?.probeFault !== undefined || (run?.restarts ?? 0) > 0)
+  const isUnhealthy = isInDoubt && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
+  const away = life?.away === true || isUnhealthy
+  return { name, labels, addresses, state: lifeStateOf(process), away, load: 0, slot, epoch }
+}
+
+/** A process that has not started, or has lost its connection, knows less of its address than a registration does. */
+const outranksRegistration = (process: LiveProcess): boolean =>
+  !process.life?.away &&
+  (process.stopped !== undefined || ['active', 'draining', 'stopping'].includes(lifeStateOf(process)))
+
+export interface RosterProcess {
+  readonly presence: Presence
+  readonly startedMs: number
+  readonly addresses: readonly string[]
+  readonly outranks: boolean
+}
+
+export interface RosterSources {
+  readonly store: StoreReader
+  readonly registry: Registry
+  readonly moment: () => Moment
+}
+
+/** The list of one role. Of a process and a registration with the same address, it shows one. */
+export class Roster {
+  readonly #sources: RosterSources
+  readonly #role: string
+  readonly #processes = new Map<string, RosterProcess>()
+  readonly #byAddress = new Map<string, Set<RosterProcess>>()
+
+  constructor(sources: RosterSources, role: string) {
+    this.#sources = sources
+    this.#role = role
+    for (const path of readPaths(sources.store, DEFAULT_NAMESPACE, 'instance', role))
+      this.read(path.slice(role.length + 1))
+  }
+
+  get processes(): ReadonlyMap<string, RosterProcess> {
+    return this.#processes
+  }
+
+  /** Reads a process again. Gives the addresses that it had or has. */
+  read(name: string): string[] {
+    const { store, moment } = this.#sources
+    const before = this.#processes.get(name)
+    if (before) this.#forget(before)
+    const { live, ...rest } = readProcess(store, `${this.#role}/${name}`)
+    if (!live) return [...(before?.addresses ?? [])]
+    const process = { ...rest, live }
+    const entry = {
+      presence: presenceOf(store, process, moment),
+      startedMs: live.startedWallMs,
+      addresses: Object.values(live.identity.addresses).flatMap((address) => plainAddress(address) ?? []),
+      outranks: outranksRegistration(process),
+    }
+    this.#processes.set(name, entry)
+    for (const address of entry.addresses)
+      this.#byAddress.set(address, (this.#byAddress.get(address) ?? new Set()).add(entry))
+    return [...(before?.addresses ?? []), ...entry.addresses]
+  }
+
+  processesAt(address: string): RosterProcess[] {
+    return [...(this.#byAddress.get(address) ?? [])]
+  }
+
+  /** The names whose place in the list depends on an address. */
+  namesAt(address: string): string[] {
+    return [REGISTERED_PREFIX + address, ...this.processesAt(address).map(({ presence }) => presence.name)]
+  }
+
+  /** Undefined for a name that is not in the list. */
+  shown(name: string): Presence | undefined {
+    const process = this.#processes.get(name)
+    if (process)
+      return process.addresses.some((address) => this.#registrationAt(address)) ? undefined : process.presence
+    if (!name.startsWith(REGISTERED_PREFIX)) return undefined
+    return this.#registrationAt(name.slice(REGISTERED_PREFIX.length))?.presence
+  }
+
+  /** Those that are in the list. */
+  registrations(): Registration[] {
+    return this.#sources.registry.addresses(this.#role).flatMap((address) => this.#registrationAt(address) ?? [])
+  }
+
+  list(): Presence[] {
+    const own = [...this.#processes.keys()].flatMap((name) => this.shown(name) ?? [])
+    return [...own, ...this.registrations().map(({ presence }) => presence)]
+  }
+
+  #registrationAt(address: string): Registration | undefined {
+    const found = this.#sources.registry.get(this.#role, address)
+    return found && !this.processesAt(address).some(({ outranks }) => outranks) ? found : undefined
+  }
+
+  #forget(process: RosterProcess): void {
+    this.#processes.delete(process.presence.name)
+    for (const address of process.addresses) {
+      const all = this.#byAddress.get(address)
+      if (all?.delete(process) && all.size === 0) this.#byAddress.delete(address)
+    }
+  }
+}
