@@ -10,7 +10,7 @@ import { newClient, newFolder, newKeeper, portOf } from './servers.js'
 
 const { noAuth } = Code
 
-test('beyond loopback the port needs TLS or --insecure', async () => {
+test('beyond loopback the port needs TLS or an explicit choice', async () => {
   // The keeper does not know this short form as loopback, and a failing test opens no port to the network.
   await expect(newKeeper(await newFolder(), '--listen-zookeeper', '127.1:0')).rejects.toThrow('E_INSECURE_LISTEN')
 })
@@ -81,4 +81,26 @@ test.skipIf(noCertificates())(
     await run('token', 'revoke', 'app')
     await expect.poll(() => app.socket.destroyed, { timeout: 5_000 }).toBe(true)
   },
+)
+
+test.skipIf(noCertificates())(
+  'the port is plain, or asks for no certificate, beside a mutual gRPC port',
+  async () => {
+    const folder = await newFolder()
+    const authority = new TestAuthority(folder, 'ca')
+    const { cert, key } = authority.sign('n1')
+    const flags = ['--cert-file', cert, '--key-file', key, '--trusted-ca-file', authority.ca, '--client-cert-auth']
+    const [plain, secure] = await Promise.all([
+      newKeeper(join(folder, 'off'), ...flags, '--zookeeper-tls', 'off', '--listen-zookeeper', '127.1:0'),
+      newKeeper(join(folder, 'on'), ...flags, '--zookeeper-tls', 'on'),
+    ])
+    const tls = { ca: readFileSync(authority.ca) }
+    for (const zk of [await newClient(plain), await newClient(secure, { tls })])
+      expect(await zk.codes(create('/a'))).toEqual([0])
+    await expect(ZkClient.connect(portOf(secure))).rejects.toThrow('connection lost')
+    await expect.poll(() => secure.errorOutput).toMatch(/"127\.0\.0\.1:\d+".*--zookeeper-tls off/)
+    await expect(ZkClient.connect(portOf(plain), { tls })).rejects.toThrow('connection lost')
+    await expect.poll(() => plain.errorOutput).toContain('TLS to a plain port')
+  },
+  60_000,
 )

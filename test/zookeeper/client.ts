@@ -1,6 +1,7 @@
 /** One connection that speaks ZooKeeper's protocol. It never reconnects or pings by itself, so that tests decide. */
 
 import { connect, type Socket } from 'node:net'
+import { text } from 'node:stream/consumers'
 import { type ConnectionOptions, connect as connectTls } from 'node:tls'
 import { parseHostPort } from '../../keeper/src/base/address.js'
 import { Frames, type JuteReader, JuteWriter, Op } from '../../keeper/src/features/zookeeper/wire.js'
@@ -50,6 +51,11 @@ export const multi = (...requests: Request[]): Request => [
   },
 ]
 export const multiRead = (...requests: Request[]): Request => [Op.multiRead, (to) => multi(...requests)[1]?.(to)]
+export const sasl = (token: Data): Request => [Op.sasl, (to) => to.buffer(bytesOf(token))]
+
+/** The answer to a four-letter word. */
+export const askWord = (endpoint: string, word: string): Promise<string> =>
+  text(connect(parseHostPort(endpoint)).end(word))
 
 export interface Reply {
   readonly zxid: number

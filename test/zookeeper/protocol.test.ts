@@ -12,6 +12,7 @@ import { JuteWriter, Op } from '../../keeper/src/features/zookeeper/wire.js'
 import { Code } from '../../keeper/src/store/tree/types.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
 import {
+  askWord,
   auth,
   children,
   create,
@@ -19,10 +20,12 @@ import {
   Flag,
   get,
   multi,
+  multiRead,
   numbered,
   ping,
   type Request,
   remove,
+  sasl,
   set,
   ZkClient,
 } from './client.js'
@@ -42,7 +45,7 @@ afterAll(async () => {
 })
 
 const newSocket = () => connect(parseHostPort(portOf(keeper)))
-const word = async (letters: string) => String(await buffer(newSocket().end(letters)))
+const word = (letters: string) => askWord(portOf(keeper), letters)
 
 test('a new keeper takes its first client at once, and keeps timeouts within bounds', async () => {
   const granted = []
@@ -152,6 +155,7 @@ test('the largest frame is stored and read many times over, and one more byte cl
   const bodies = await Promise.all(Array.from({ length: 20 }, () => zk.must(get('/big'))))
   expect(new Set(bodies.map((body) => body.buffer()?.length))).toEqual(new Set([most]))
   await expect(zk.ask(set('/big', Buffer.alloc(most + 1)))).rejects.toThrow('connection lost')
+  await expect.poll(() => keeper.errorOutput).toContain('raise --zookeeper-max-request')
 })
 
 test('four-letter words are answered, also to a client that has ended its side', async () => {
@@ -160,4 +164,50 @@ test('four-letter words are answered, also to a client that has ended its side',
   for (const letters of ['srvr', 'stat']) expect(await word(letters)).toContain('Mode: standalone\n')
   expect(await word('conf')).toContain('maxSessionTimeout=90000')
   expect(await word('crst')).toContain('is not executed')
+})
+
+test('a multiRead with too large an answer or too many operations closes the connection', async () => {
+  const [zk, other] = [await newClient(keeper), await newClient(keeper)]
+  await zk.must(create('/wide', Buffer.alloc(1e6)))
+  const reads = (path: string, count: number): Request => [
+    Op.multiRead,
+    (to) => {
+      for (let at = 0; at < count; at++) to.int(Op.getData).boolean(false).int(-1).text(path).boolean(false)
+      to.int(-1).boolean(true).int(-1)
+    },
+  ]
+  const most = Math.floor(limits.zkMultiReadBytesMax / 1e6)
+  expect(
+    await zk.codes(reads('/wide', most), reads('x', limits.zkMultiOperationsMax), multiRead(remove('/wide'))),
+  ).toEqual([0, 0, -5])
+  await expect(zk.ask(reads('/wide', most + 1))).rejects.toThrow('connection lost')
+  await expect(other.ask(reads('x', limits.zkMultiOperationsMax + 1))).rejects.toThrow('connection lost')
+})
+
+test.each([
+  ['', 'give --zookeeper-jaas-file'],
+  ['\x60\x0b\x06', 'no Kerberos'],
+])('SASL with the token %j gets AuthFailed and a null token, and the log says: %s', async (token, words) => {
+  const zk = await newClient(keeper)
+  const { code, body } = await zk.ask(sasl(token))
+  expect([code, body.buffer()]).toEqual([Code.authFailed, null])
+  await zk.closed
+  await expect.poll(() => keeper.errorOutput).toContain(words)
+})
+
+test('stat, cons and mntr count the requests, events and backlog of each client', async () => {
+  const zk = await newClient(keeper)
+  await zk.codes(exists('/counted', true), create('/counted', Buffer.alloc(1e6)), ping)
+  const line = ` /127.0.0.1:${zk.socket.localPort}[1](queued=0,recved=3,sent=4`
+  expect(await word('stat')).toContain(`${line})\n`)
+  expect(await word('cons')).toContain(`${line},sid=0x${zk.session.toString(16)},lop=PING,`)
+  const figure = async (name: string) => Number(new RegExp(`zk_${name}\t(.*)`).exec(await word('mntr'))?.[1])
+  expect(await figure('avg_latency')).toBeGreaterThan(0)
+  expect(await figure('max_latency')).toBeGreaterThan(await figure('avg_latency'))
+  zk.socket.pause()
+  const unread = zk.codes(...Array.from({ length: 60 }, () => get('/counted')))
+  await expect.poll(() => figure('outstanding_requests')).toBeGreaterThan(0)
+  zk.socket.resume()
+  await unread
+  expect(await figure('outstanding_requests')).toBe(0)
 })

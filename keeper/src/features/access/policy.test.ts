@@ -63,3 +63,18 @@ test('the name of a range is a prefix of every key in it', () => {
     Array(3).fill('kv:jobs/'),
   )
 })
+
+test.each([
+  ['anonymous', 'ip:10.0.0.1', true],
+  ['anonymous', 'anonymous', false],
+  ['ip:0.0.0.0/0', 'token:a', false],
+  ['ip:0.0.0.0/0', 'ip:::1', false],
+  ['ip:10.0.0.1', 'ip:10.0.0.11', false],
+  ['ip:192.168.0.0/23', 'ip:192.168.1.255', true],
+  ['ip:192.168.0.0/23', 'ip:192.168.2.0', false],
+  ['ip:FC00::/7', 'ip:fd12:3::4', true],
+  ['ip:fd00::/8', 'ip:fd::', false],
+  ['ip:0:0:0:0:0:0:0:1', 'ip:::1', true],
+])('a line for %s admits %s: %s', (who, principal, admits) => {
+  expect(new Grants([{ who, may: ['read'], on: ['zk:/'] }], [principal]).hasSome('read')).toBe(admits)
+})

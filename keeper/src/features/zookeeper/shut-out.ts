@@ -50,7 +50,7 @@ export class ShutOutSurvey {
     if (this.#platform.member.store.tree.size().sessions === 0 && !lines.some(userOf)) return []
     if (Buffer.byteLength(JSON.stringify(lines)) > limits.peerAnswerBytesMax)
       return ['the access file is too large to find the ZooKeeper clients that it shuts out']
-    const { answers, unreachable } = await this.#call.all(lines)
+    const { answers, unreachable } = await this.#call.all(lines, limits.peerAskTimeoutMs)
     const unknown = (name: string): string =>
       `${name} did not answer, or is still to be upgraded: this change may shut out its ZooKeeper clients`
     return [...answers.flat(), ...unreachable.map(unknown)]

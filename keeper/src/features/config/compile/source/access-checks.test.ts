@@ -1,19 +1,16 @@
 import { expect, test } from 'vitest'
-import { compiled, told } from '../testing/effective.js'
-
-const access = { '_keeper/access.yaml': "- { who: 'token:admin', may: [all] }" }
-
-test('the access file is a config for nobody', () => {
-  expect(compiled(access).configs).toMatchObject([{ name: '_keeper/access', audience: { nobody: true } }])
-})
+import { compiled } from '../../testing/shop.js'
 
 test.each([
-  ['_keeper/access.yaml', "- { who: 'token:a', may: [all], on: [push/] }", 'nobody could change this file'],
-  ['_keeper/access.yaml', "- { who: 'token:${secret:a}', may: [all] }", 'takes no ${ref'],
-  ['_keeper/access@env=dev.yaml', '[]', 'has no overlays'],
-  ['_keeper/access.schema.json', '{}', 'no schema file'],
-  ['_keeper/settings.yaml', 'audiences: { _keeper/*: everyone }', 'no process may get'],
-  ['_shared/a.yaml', 'a: ${ref:_keeper/access#/0}', 'no config may take'],
-])('%s with %s is refused', (path, text, message) => {
-  expect(told({ ...access, [path]: text }).join()).toContain(message)
+  ['who: anonymous, may: [read]', 'add `on`'],
+  ['who: anonymous, may: []', 'every client'],
+  ["who: 'sasl:a', may: [all], on: ['zk:/']", 'read or write'],
+  ["who: 'ip:10.0.0.1', may: [read], on: ['zk:/', 'kv:']", 'such as zk:/app'],
+  ["who: 'ip:10.*', may: [read], on: ['zk:/']", 'a network'],
+  ["who: 'ip:1::2::3', may: [read], on: ['zk:/']", 'a network'],
+  ["who: 'digest:app*', may: [read], on: ['zk:/']", 'without *'],
+  ["who: 'digest:app:password', may: [read], on: ['zk:/']", 'SHA-1'],
+])('{ %s } is an error at its line', (line, words) => {
+  const { diagnostics } = compiled({ '_keeper/access.yaml': `- { who: 'token:a', may: [all] }\n- { ${line} }` })
+  expect(diagnostics).toMatchObject([{ severity: 'error', line: 2, message: expect.stringContaining(words) }])
 })
