@@ -55,7 +55,9 @@ test('a source with a live session or a writer does not move, and the path stays
   expect(await during(copy('/busy', '--replace'), old, set('/busy/count', 'x'))).toMatchObject(
     refused(4, 'changed during the move: /busy/count'),
   )
-  await expect.poll(async () => (await run('status')).stdout, { timeout: 15_000 }).toContain('/busy --tree --abort')
+  await expect
+    .poll(async () => (await run('status')).stdout, { timeout: 15_000 })
+    .toMatch(/\/busy has not finished.*\/busy --tree --abort/s)
   expect((await copy('/busy', '--abort')).code).toBe(0)
   expect(await (await newClient(keeper)).codes(create('/busy'))).toEqual([0])
 })
@@ -126,6 +128,7 @@ test('the way back waits for the holders of locks, can be aborted, and also read
   const out = join(folder, 'back')
   expect(await back('--out', out, '--close', '--timeout', '1ms')).toMatchObject(refused(4, '/back/lock'))
   await expectClosed(set('/back', 'late'))
+  expect((await run('status')).stdout).toContain('keeper export zookeeper /back --abort')
   expect((await back('--abort')).code).toBe(0)
   await zk.must(set('/back', 'open'))
   const live = JSON.parse((await back('--out', out, '--output', 'json')).stdout)

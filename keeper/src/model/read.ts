@@ -4,6 +4,7 @@ import { encodeText } from '../base/codec.js'
 import type { KeyValue, StoreReader } from '../store/types.js'
 import type { ConfigRecord } from './records/config.js'
 import type { InstanceRecord } from './records/process.js'
+import type { TreeMoveRecord } from './records/tree-move.js'
 import {
   DEFAULT_NAMESPACE,
   decodeRecord,
@@ -87,3 +88,7 @@ export const readOlderMembers = (store: StoreReader, since: number): string[] =>
   readRecords(store, DEFAULT_NAMESPACE, 'member').flatMap(({ record: { name, version, format, wanted } }) =>
     wanted !== 'removed' && version !== '' && format < since ? [name] : [],
   )
+
+/** The subtrees of ZooKeeper's tree that are closed or have moved. */
+export const readMoves = (store: StoreReader): TreeMoveRecord[] =>
+  readRecords(store, DEFAULT_NAMESPACE, 'tree-move').map(({ record }) => record)

@@ -4823,6 +4823,11 @@ export const descriptor: object = {
         "zxid": {
          "type": "uint64",
          "id": 4
+        },
+        "closed": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 5
         }
        }
       },

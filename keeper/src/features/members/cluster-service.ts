@@ -1,10 +1,12 @@
 import type { ClusterHandlers, StatusResponse } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import { readRecords } from '../../model/read.js'
+import { readMoves, readRecords } from '../../model/read.js'
+import { closureText } from '../../model/records/tree-move.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Calls } from '../../session/grpc/calls.js'
 import { wireStatus } from '../../session/grpc/wire-status.js'
 import type { HubStats, SessionHub } from '../../session/hub/hub.js'
+import type { Rights } from '../../session/rights.js'
 import type { ConfigStatus } from '../config/types.js'
 import type { Platform } from '../feature.js'
 import type { Agreement } from './agreement.js'
@@ -22,16 +24,24 @@ export interface ClusterContext extends Platform {
 /** keeper.v1.Cluster: what this member is. */
 export function clusterService(context: ClusterContext, calls: Calls): Pick<ClusterHandlers, 'Status'> {
   return {
-    Status: calls.unary(async (request) => {
+    Status: calls.unary(async (request, { rights }) => {
       const failing = await context.controllers.warnings()
-      return status(context, request.namespace || DEFAULT_NAMESPACE, failing)
+      return status(context, request.namespace || DEFAULT_NAMESPACE, failing, rights)
     }),
   }
 }
 
-function status(context: ClusterContext, namespace: string, failing: readonly string[]): StatusResponse {
+function status(
+  context: ClusterContext,
+  namespace: string,
+  failing: readonly string[],
+  rights: Rights,
+): StatusResponse {
   const { store } = context.member
   const { identity, ...raft } = context.member.status()
+  const closed = readMoves(store).flatMap(({ root, closure }) =>
+    closure && rights.may('read', `zk:${root}`) ? closureText(root, closure) : [],
+  )
   return {
     version: context.version,
     clusterId: identity.clusterId,
@@ -63,7 +73,7 @@ function status(context: ClusterContext, namespace: string, failing: readonly st
         reason,
         wallMs,
       })),
-    zookeeper: store.tree.zxid > 0 ? { ...store.tree.size(), zxid: store.tree.zxid } : null,
+    zookeeper: store.tree.zxid > 0 ? { ...store.tree.size(), zxid: store.tree.zxid, closed } : null,
     logBytes: raft.logBytes,
     bytesInUse: store.bytesInUse(),
     startedUnixMs: context.startedUnixMs,

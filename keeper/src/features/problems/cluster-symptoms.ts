@@ -3,12 +3,13 @@
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { pathOf, roleOf } from '../../model/process.js'
-import { readRecord, readRecords } from '../../model/read.js'
+import { readMoves, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
 import type { TaskRecord } from '../../model/records/control.js'
 import { taskTitle } from '../../model/records/control.js'
 import { AGENT_ROLE, type HostRecord } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
+import { closureText } from '../../model/records/tree-move.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import { readRollouts } from '../../model/rollout/record.js'
 import type { RecordChange } from '../../runtime/record-watch.js'
@@ -62,6 +63,7 @@ export class ClusterSymptoms {
       ...this.#ofStuck(),
       ...this.#reverted,
       ...this.#ofBridge(),
+      ...this.#ofImports(),
       ...this.#sources.accessDoubts().map((reason) => ({ ...ofAccessFile, item: reason, reason })),
     ]
   }
@@ -76,6 +78,15 @@ export class ClusterSymptoms {
       reason: all[0].reason,
       count: all.length,
     }))
+  }
+
+  /** A path that has gone back to ZooKeeper is meant to stay closed. */
+  #ofImports(): Symptom[] {
+    return readMoves(this.#actor.member.store).flatMap(({ root, closure }): Symptom[] => {
+      if (!closure || closure.purpose === 'export') return []
+      const about = { subject: `zk:${root}`, role: '', reason: closureText(root, closure), count: 0 }
+      return [{ kind: 'tree-closed', ...about, sinceMs: closure.wallMs }]
+    })
   }
 
   #ofPauses(): Symptom[] {

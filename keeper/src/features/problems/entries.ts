@@ -34,7 +34,7 @@ function entryOf(problem: ProblemRecord, kind: TimelineEntry['kind'], when: stri
     names: [subject, ...(role === '' ? [] : processes.map(instanceOf))].filter((name) => name !== ''),
     // The errors of a source may quote any of its files, and a refusal may quote its config.
     ...((role !== '' || problem.kind === 'source-refused') && { about: role }),
-    ...((subject === ACCESS_CONFIG || problem.kind === 'bridge') && { about: subject }),
+    ...((subject === ACCESS_CONFIG || subject.startsWith('zk:/')) && { about: subject }),
     ...(kind === 'problem' && reason !== '' && !config && { reason }),
   }
 }

@@ -44,7 +44,7 @@ export function shownTo(rights: Rights, store: StoreReader, problem: Problem): P
   const { kind, role, subject, config } = problem
   if (
     (role !== '' && !mayRead(role)) ||
-    ((config || kind === 'bridge' || subject === ACCESS_CONFIG) && !mayRead(subject))
+    ((config || subject.startsWith('zk:/') || subject === ACCESS_CONFIG) && !mayRead(subject))
   )
     return []
   if (kind === 'source-refused' && !mayRead('')) {

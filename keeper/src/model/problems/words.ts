@@ -270,6 +270,11 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     advice: [['Look for a callback that does not return, or a program that sends no ack:']],
     command: ['keeper', 'ledger', problem.subject],
   }),
+  'tree-closed': ({ subject, reason }) => ({
+    title: ['The import of the ZooKeeper path {0} has not finished', subject.replace(/^zk:/, '')],
+    detail: [verbatim(reason)],
+    advice: [['Its clients are not served until the path opens.']],
+  }),
   bridge: ({ subject, reason, count }) => ({
     title: [
       'The ZooKeeper bridge has a fault at {1}|The ZooKeeper bridge has {0} faults at {1}',

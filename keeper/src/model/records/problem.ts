@@ -20,6 +20,7 @@ export const problemKinds = [
   'job-overdue',
   'reverted',
   'rollout-stuck',
+  'tree-closed',
   'keeper-silent',
   'host-silent',
   'not-running',

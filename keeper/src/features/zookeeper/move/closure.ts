@@ -4,13 +4,10 @@ import { createHash } from 'node:crypto'
 import { KeeperError } from '../../../base/errors.js'
 import { few } from '../../../base/few.js'
 import { limits } from '../../../base/limits.js'
-import { readRecords } from '../../../model/read.js'
 import { type Closure, closureText, type TreeMoveRecord } from '../../../model/records/tree-move.js'
-import { DEFAULT_NAMESPACE } from '../../../model/records.js'
 import type { Tx } from '../../../runtime/transact.js'
 import { isInSubtree, isWithin } from '../../../store/tree/tree.js'
 import type { ImportedZnode } from '../../../store/tree/types.js'
-import type { StoreReader } from '../../../store/types.js'
 
 type Closing = Omit<Closure, 'step' | 'wallMs' | 'isPartial'>
 
@@ -34,9 +31,6 @@ interface Opening extends Run {
 
 /** A path may be longer than a key. */
 const keyOf = (root: string): string => createHash('sha256').update(root).digest('hex').slice(0, 32)
-
-export const readMoves = (store: StoreReader): TreeMoveRecord[] =>
-  readRecords(store, DEFAULT_NAMESPACE, 'tree-move').map(({ record }) => record)
 
 /** Closes a subtree, or takes it over from an earlier run. Throws E_TREE_CLOSED, E_TOO_MANY. */
 export function closeSubtree(tx: Tx, root: string, closing: Closing): TreeMoveRecord {

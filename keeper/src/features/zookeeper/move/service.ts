@@ -3,6 +3,7 @@
 import type { ImportedNode__Output, ListedNode__Output, TreeMove, ZooKeeperHandlers } from '@keeper/proto'
 import { KeeperError } from '../../../base/errors.js'
 import { limits } from '../../../base/limits.js'
+import { readMoves } from '../../../model/read.js'
 import { movePurposes, type TreeMoveRecord } from '../../../model/records/tree-move.js'
 import { transact } from '../../../runtime/transact.js'
 import type { Calls } from '../../../session/grpc/calls.js'
@@ -15,7 +16,7 @@ import type { Platform } from '../../feature.js'
 import { isValidPath } from '../paths.js'
 import { beginTree, proposeTree } from '../propose.js'
 import type { ZooKeeperOptions } from '../types.js'
-import { closeSubtree, importStep, openSubtree, readMoves } from './closure.js'
+import { closeSubtree, importStep, openSubtree } from './closure.js'
 
 /** Leaves room to count on among the safe integers. */
 const NUMBER_MAX = 2 ** 52

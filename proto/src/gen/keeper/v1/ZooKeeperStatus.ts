@@ -7,6 +7,7 @@ export interface ZooKeeperStatus {
   'nodes'?: (number | string | Long);
   'bytes'?: (number | string | Long);
   'zxid'?: (number | string | Long);
+  'closed'?: (string)[];
 }
 
 export interface ZooKeeperStatus__Output {
@@ -14,4 +15,5 @@ export interface ZooKeeperStatus__Output {
   'nodes': (string);
   'bytes': (string);
   'zxid': (string);
+  'closed': (string)[];
 }
