@@ -13,7 +13,7 @@ import { builtInPaths } from '../../features/zookeeper/paths.js'
 import { readMoves } from '../../model/read.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { ancestorsOf, isInSubtree, isWithin, parentOf } from '../../store/tree/tree.js'
-import { type ImportedZnode, type Znode, ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
+import { type Acl, type ImportedZnode, type Znode, ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Context } from '../client/context.js'
 import { type Finding, findingsOf, printWarnings } from './findings.js'
@@ -98,7 +98,17 @@ async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions
 
 const missing = (root: string): KeeperError => new KeeperError('E_NOT_FOUND', `Keeper's tree has no node ${root}`)
 
-function contentOf(store: StoreReader, root: string): SnapshotContent & { readonly findings: Finding[] } {
+/** A node of the bridge is read-only. In ZooKeeper its readers get the rights that they have on its parent. */
+const editableAcl = (node: Znode, parent: Znode): Acl =>
+  node.acl.map((entry) => {
+    const above = parent.acl.filter(
+      ({ scheme, id }) => scheme === 'world' || (scheme === entry.scheme && id === entry.id),
+    )
+    return { ...entry, permissions: above.reduce((all, { permissions }) => all | permissions, entry.permissions) }
+  })
+
+/** What an export of `root` holds. Throws E_TREE_CLOSED for half an import, E_NOT_FOUND. */
+export function contentOf(store: StoreReader, root: string): SnapshotContent & { readonly findings: Finding[] } {
   const { tree } = store
   const moved: string[] = []
   for (const { root: other, closure } of readMoves(store)) {
@@ -111,7 +121,7 @@ function contentOf(store: StoreReader, root: string): SnapshotContent & { readon
     .filter((path) => !moved.some((other) => isWithin(path, other)))
     .map((path): ImportedZnode => {
       const node = tree.node(path) as Znode
-      if (node.origin === 'bridge') node.acl = (tree.node(parentOf(path)) as Znode).acl
+      if (node.origin === 'bridge') node.acl = editableAcl(node, tree.node(parentOf(path)) as Znode)
       return { path, node, data: tree.data(path, node) }
     })
   const where = (test: (node: Znode) => boolean): string[] =>

@@ -55,7 +55,7 @@ const meanings = {
   'live-session': { text: 'ephemeral; ZooKeeper keeps it for one session timeout after its start' },
   ttl: { text: 'has a TTL, so ZooKeeper needs extendedTypesEnabled=true in zoo.cfg before its first start' },
   'max-buffer': { text: 'has 1 MiB or more, so ZooKeeper needs a larger -Djute.maxbuffer to start' },
-  'bridged-config': { text: 'a config of the bridge; it gets its parent’s ACL, and no further updates' },
+  'bridged-config': { text: 'a config of the bridge; it becomes a plain node, and gets no further updates' },
   'bridged-process': { text: 'a process with the SDK; it is left out, so clients of ZooKeeper do not find it' },
 } as const satisfies Record<string, Meaning>
 
