@@ -83,26 +83,31 @@ const byLoad = (instances: readonly Instance[]): readonly Instance[] =>
 /** Adds to `chosen` until there are `count`: each time the one that shares the least with those chosen before. */
 function scatter(ranked: readonly Instance[], count: number, chosen: readonly Instance[]): readonly Instance[] {
   const all = [...chosen]
-  const left = new Set(ranked)
-  const taken = new Map<string, number>()
-  const take = (instance: Instance) => {
-    for (const place of placesOf(instance)) taken.set(place, (taken.get(place) ?? 0) + 1)
-  }
-  for (const instance of chosen) take(instance)
-  while (all.length < count && left.size > 0) {
-    let best: Instance | undefined
+  const places = new Map<string, { taken: number }>()
+  const countersOf = (instance: Instance): { taken: number }[] =>
+    placesOf(instance).map((place) => {
+      const counter = places.get(place) ?? { taken: 0 }
+      places.set(place, counter)
+      return counter
+    })
+  for (const counter of chosen.flatMap(countersOf)) counter.taken++
+  // Each round may look at every instance, so each finds its counters once.
+  const left = ranked.map((instance) => ({ instance, counters: undefined as { taken: number }[] | undefined }))
+  while (all.length < count) {
+    let best: (typeof left)[number] | undefined
     let bestShared = Number.POSITIVE_INFINITY
-    for (const instance of left) {
-      const shared = placesOf(instance).reduce((sum, place) => sum + (taken.get(place) ?? 0), 0)
+    for (const one of left) {
+      one.counters ??= countersOf(one.instance)
+      const shared = one.counters.reduce((sum, { taken }) => sum + taken, 0)
       if (shared >= bestShared) continue
-      best = instance
+      best = one
       bestShared = shared
       if (shared === 0) break
     }
-    if (!best) break
-    left.delete(best)
-    take(best)
-    all.push(best)
+    if (!best?.counters) break
+    left.splice(left.indexOf(best), 1)
+    for (const counter of best.counters) counter.taken++
+    all.push(best.instance)
   }
   return all
 }
