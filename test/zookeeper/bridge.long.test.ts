@@ -15,7 +15,7 @@ import { KeeperProcess } from '../harness/keeper-process.js'
 import { hasPrometheus, startPrometheus } from '../harness/prometheus.js'
 import { writeTree } from '../harness/tree.js'
 import { create, Flag, get, multi, remove, set, type ZkClient } from './client.js'
-import { listenFlags, newClient, portOf } from './servers.js'
+import { listenFlags, newClient, newKeeper, portOf } from './servers.js'
 
 const timeout = 60_000
 const folder = mkdtempSync(join(tmpdir(), 'keeper-bridge-'))
@@ -165,6 +165,20 @@ test('a long poll and the SDK follow 3,000 children', { timeout }, async () => {
   await soon(() => rooms.all.length).toBe(3_000)
   await zk.must([Op.closeSession])
   await soon(() => rooms.all.length).toBe(0)
+})
+
+test('an import keeps the nodes of the bridge, and they take the readers of an imported parent', {
+  timeout,
+}, async () => {
+  const source = await newKeeper(join(folder, 'source'))
+  const acl = [{ scheme: 'ip', id: '127.0.0.1', permissions: Permission.all }]
+  await (await newClient(source)).codes(create('/m', '', 0, acl), create('/m/config', 'old'), create('/m/other'))
+  const files = { 'm/room.yaml': 'a: 1', ...fileOf('config: m/room, to: /m/config, format: json') }
+  await apply('bridge', files, 0, '--wait', '100%')
+  await run(0, 'import', 'zookeeper', `${portOf(source)}/m`, '--tree', '--replace')
+  expect([await zk.names('/m'), await textAt('/m/config')]).toEqual([['config', 'other'], '{"a":1}'])
+  const readers = async () => (await zk.must([Op.getAcl, (to) => to.text('/m/config')])).acl()
+  await soon(readers).toEqual([{ ...acl[0], permissions: Permission.read }])
 })
 
 const jars = [
