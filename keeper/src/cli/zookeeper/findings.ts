@@ -36,7 +36,7 @@ const meanings = {
   changed: { text: 'changed in the source while it was read, so the copy may be inconsistent; a move refuses this' },
   'foreign-acl': { text: 'its ACL has an entry that matches no client of Keeper' },
   'sasl-acl': {
-    text: 'its ACL names a SASL user, who needs DIGEST-MD5 and a password on the keepers; Kerberos does not work',
+    text: 'its ACL names a SASL user, who needs DIGEST-MD5 and a password in --zookeeper-jaas-file; Kerberos does not work',
   },
   'curator-ttl': {
     text: 'looks like a PersistentTtlNode of Curator, and would never expire on Keeper; let it expire in the source, or --exclude it',
