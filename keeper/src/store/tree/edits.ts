@@ -6,9 +6,9 @@ import { addChild, deleteLeaf, newZnode, type Step, sequenceOf, setAcl, setData 
 import { ancestorsOf, parentOf } from './tree.js'
 import { BRIDGE_OWNER, type BridgePut, EventType, type ImportedZnode, type TreeEdit, type Znode } from './types.js'
 
-/** May the edit make the store larger? */
+/** Does the edit count against the quota? The child of a process does not, because old clients must follow a failover. */
 export const isGrowingEdit = (edit: TreeEdit): boolean =>
-  edit.kind === 'bridgePut' || (edit.kind === 'import' && edit.nodes.length > 0)
+  (edit.kind === 'bridgePut' && !edit.ephemeral) || (edit.kind === 'import' && edit.nodes.length > 0)
 
 /** A session or the bridge owns it, so it takes no child and no import replaces it. */
 const isOwned = ({ lifetime, origin }: Znode): boolean => lifetime === 'ephemeral' || origin === 'bridge'

@@ -33,11 +33,6 @@ export class RoleNodes {
     for (const name of this.#roster.processes.keys()) this.#classify(name)
   }
 
-  /** Some edit is not yet seen in the tree. */
-  get isWriting(): boolean {
-    return [...this.#unsettled.values()].includes(undefined)
-  }
-
   /** Without a name, every process may have changed. */
   processChanged(name?: string): void {
     for (const one of name === undefined ? this.#roster.processes.keys() : [name]) this.#names.add(one)

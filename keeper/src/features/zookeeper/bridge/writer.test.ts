@@ -84,10 +84,15 @@ test('a new format or path replaces the children, once the subtree is open', asy
   expect(await settle()).toEqual(['/new/h1:1'])
 })
 
-test('while the store refuses to grow, a child is still deleted, and a new one is a fault', async () => {
+test('while the store refuses to grow, children follow their processes, and a config is a fault', async () => {
   const { shop, bridge, publish, start, report, settle } = lead()
   start(1)
   await publish('address').then(settle)
+  await shop.publish({
+    'push/room.yaml': 'a: 1',
+    '_keeper/zookeeper.yaml':
+      '[{ role: push/room, to: /rooms, format: address }, { config: push/room, to: /config, format: json }]',
+  })
   const propose = shop.log.propose.bind(shop.log)
   const full = vi.spyOn(shop.log, 'propose').mockImplementation(async (command) => {
     if (command.body.edits.some(isGrowingEdit)) throw new KeeperError('E_NO_SPACE', 'over the quota')
@@ -95,9 +100,12 @@ test('while the store refuses to grow, a child is still deleted, and a new one i
   })
   start(2)
   report(1, { state: 'draining' })
-  expect([await settle(), bridge.faults()]).toEqual([[], [{ path: '/rooms', reason: expect.stringMatching(/quota/) }]])
+  expect([await settle(), bridge.faults()]).toEqual([
+    ['/rooms/h2:1'],
+    [{ path: '/config', reason: expect.stringMatching(/quota/) }],
+  ])
   full.mockRestore()
-  expect([await settle(), bridge.faults()]).toEqual([['/rooms/h2:1'], []])
+  expect([await settle(), bridge.faults()]).toEqual([['/config', '/rooms/h2:1'], []])
 })
 
 test('the file is refused while a member would ignore it', () => {

@@ -165,20 +165,18 @@ export class BridgeWriter implements Reconciler {
     if (!children) return
     const { edits, hasMore } = nodes.plan(platform.member.store.tree, children)
     if (hasMore) this.#due.add(nodes)
-    if (!nodes.isWriting) this.#refusals.delete(nodes.line.to)
-    await this.#write(nodes.line.to, edits)
+    await this.#commit(edits)
   }
 
-  /** A full store refuses the puts of a line, but not its deletes. */
+  /** A full store refuses the node of a config. */
   async #write(path: string, edits: readonly TreeEdit[]): Promise<void> {
     try {
       await this.#commit(edits)
-      if (edits.some(({ kind }) => kind === 'bridgePut')) this.#refusals.delete(path)
+      if (edits.length > 0) this.#refusals.delete(path)
     } catch (thrown) {
       const { code, message } = asKeeperError(thrown)
       if (code !== 'E_NO_SPACE' && code !== 'E_TOO_LARGE') throw thrown
       this.#refusals.set(path, `the store refuses the write, and the bridge tries again: ${message}`)
-      await this.#commit(edits.filter(({ kind }) => kind === 'bridgeDelete'))
     }
   }
 
