@@ -32,6 +32,9 @@ const meanings = {
   deleted: { text: 'only in the copy of an earlier import; this import deletes it' },
   moved: { text: 'left out, because it has had a move of its own' },
   bridged: { text: 'the bridge writes it on Keeper, so the source’s data and ACL are not copied' },
+  'bridged-acl': {
+    text: 'has another ACL than its parent in the source; give its line of the bridge `readers`, or it gets those of its parent',
+  },
   ephemeral: { text: 'ephemeral in the source, and not copied; a move waits until its session has ended' },
   changed: { text: 'changed in the source while it was read, so the copy may be inconsistent; a move refuses this' },
   'foreign-acl': { text: 'its ACL has an entry that matches no client of Keeper' },

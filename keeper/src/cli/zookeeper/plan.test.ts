@@ -68,7 +68,13 @@ test('the plan names what would not work on Keeper', () => {
     withAcl('own'),
     { ...theirs('/a/big'), data: Buffer.alloc(100) },
   ]
-  expect(plan(nodes, [], { copy: { servers: ['server.1=zk1:2888:3888;2181'] } }).found).toEqual({
+  expect(
+    plan([...nodes, withAcl('digest')], [ours('/a/digest', 'bridge')], {
+      copy: { servers: ['server.1=zk1:2888:3888;2181'] },
+    }).found,
+  ).toEqual({
+    bridged: ['/a/digest'],
+    'bridged-acl': ['/a/digest'],
     'too-large': ['/a/big'],
     'foreign-acl': ['/a/own'],
     'sasl-acl': ['/a/sasl'],

@@ -1,5 +1,6 @@
 /** Compares a copy of the source with Keeper's tree: what an import writes, deletes and would lose. */
 
+import { isDeepStrictEqual } from 'node:util'
 import type { ListedNode__Output as Listed } from '@keeper/proto'
 import { isKnownIdentity } from '../../features/zookeeper/credentials.js'
 import { ancestorsOf, isInSubtree, parentOf } from '../../store/tree/tree.js'
@@ -57,6 +58,7 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
       const used = force && !needed.has(node.path) ? 0 : (ours.get(node.path)?.creates ?? 0)
       return { ...node, creates: Math.max((node.stat.cversion + node.stat.children) >>> 1, used) }
     })
+  const bridged = copy.nodes.filter(({ path }) => isBridged(path))
   const where = (test: (node: SourceNode) => boolean): string[] => pathsOf(writes.filter(test))
   const findings = findingsOf({
     hidden: copy.hidden,
@@ -66,7 +68,8 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
     [force ? 'discarded' : 'written']: [...written],
     'below-bridge': where(({ path }) => isBridged(parentOf(path))),
     deleted: copy.hidden.length > 0 ? [] : deletes.filter((path) => !written.has(path)),
-    bridged: pathsOf(copy.nodes).filter(isBridged),
+    bridged: pathsOf(bridged),
+    'bridged-acl': pathsOf(bridged.filter(({ path, acl }) => !isDeepStrictEqual(acl, theirs.get(parentOf(path))?.acl))),
     ephemeral: pathsOf(copy.ephemerals),
     'foreign-acl': where(({ acl }) => !acl.every(isKnownIdentity)),
     'sasl-acl': where(({ acl }) => acl.some(({ scheme }) => scheme === 'sasl')),
