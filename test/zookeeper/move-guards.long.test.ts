@@ -81,8 +81,19 @@ test('writes on Keeper are replaced only with force, and a service that has move
   expect([await zk.names('/dc/a'), (await zk.must(get('/dc/a/n'))).text()]).toEqual([['n'], 'old'])
 
   await zk.codes(set('/dc/a/n', 'live'), create('/dc/a/lock', '', Flag.ephemeral))
+  await old.must(create('/dc/a/late'))
+  const mistakes = [
+    copy('/dc/a', '--force'),
+    copy('/dc', '--exclude', '/dc/typo'),
+    run('import', 'zookeeper', portOf(keeper), '--tree', '--replace'),
+  ]
+  expect(await Promise.all(mistakes)).toMatchObject([
+    refused(4, 'E_TREE_MOVED'),
+    refused(2, 'neither side'),
+    refused(2, 'this cluster itself'),
+  ])
   expect(await during(copy('/dc', '--replace', '--force'), zk, get('/dc/a/n'))).toMatchObject(
-    refused(0, '/dc/a: left out'),
+    refused(0, 'warning: /dc/a/late: written in the source after its move'),
   )
   expect([await zk.names('/dc'), (await zk.must(get('/dc/a/n'))).text()]).toEqual([['a', 'b'], 'live'])
   await expect(call('PrepareImport', { root: '/dc/b', replace: true })).rejects.toMatchObject({ code: 'E_CONFLICT' })

@@ -231,6 +231,7 @@ export const errorKinds = {
     'The outcome is not known: look before you repeat it, or repeat it with the same request id.',
     { retry: true },
   ),
+  E_INTERRUPTED: kind('cancelled', 'A signal stopped the command: run it again to finish its work.'),
   E_STOPPED: kind('unavailable', 'This keeper stops: use another endpoint.', { retry: true }),
   E_MEMBER_UNKNOWN: kind(
     'failedPrecondition',
@@ -293,6 +294,11 @@ export const errorKinds = {
   E_TREE_WRITTEN: kind(
     'failedPrecondition',
     'Clients wrote these nodes on Keeper: keep them with `--exclude PATH`, or discard them with `--force`. `--dry-run` lists all.',
+    { exit: 'conflict' },
+  ),
+  E_TREE_MOVED: kind(
+    'failedPrecondition',
+    'These ZooKeeper nodes have moved, so Keeper has the live data: check the path. `--replace --force` discards all writes since the move.',
     { exit: 'conflict' },
   ),
   E_TREE_IN_USE: kind(

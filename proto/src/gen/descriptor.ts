@@ -8631,6 +8631,10 @@ export const descriptor: object = {
         "root": {
          "type": "string",
          "id": 1
+        },
+        "sourceSession": {
+         "type": "int64",
+         "id": 2
         }
        }
       },
@@ -8682,6 +8686,10 @@ export const descriptor: object = {
         "partial": {
          "type": "bool",
          "id": 5
+        },
+        "sourceZxid": {
+         "type": "uint64",
+         "id": 6
         }
        }
       },
@@ -8796,6 +8804,10 @@ export const descriptor: object = {
         "discarded": {
          "type": "uint32",
          "id": 5
+        },
+        "sourceZxid": {
+         "type": "uint64",
+         "id": 6
         }
        }
       },

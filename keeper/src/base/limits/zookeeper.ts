@@ -29,6 +29,8 @@ export const zookeeperLimits = {
   zkExcludedChars: 256 * 1024, // paths that one import leaves out, together
   zkSourceChars: 4_096, // servers of the source of an import
   zkQuietMs: 2_000, // least time for which the source of a move must not change
+  /** Nodes for which an import has requests in flight at the source. */
+  zkImportNodesAtOnce: 250,
   /** The data of a larger node is imported in several requests. */
   zkImportPieceBytes: 2 * 1024 * 1024,
   bridgeLinesMax: 2_000, // lines of `_keeper/zookeeper.yaml`

@@ -13,6 +13,8 @@ interface Meaning {
 }
 
 const meanings = {
+  absent: { text: 'given to --exclude, and exists on neither side', refusal: 'E_INVALID_ARGUMENT' },
+  'has-moved': { text: 'has moved already; the import would overwrite what its clients use', refusal: 'E_TREE_MOVED' },
   hidden: {
     text: 'the source hides its data or ACL; give --auth USER:PASSWORD of its admin or of the super user, or --exclude it',
     refusal: 'E_INVALID_ARGUMENT',
@@ -31,6 +33,7 @@ const meanings = {
   discarded: { text: 'written on Keeper; --force discards these writes' },
   deleted: { text: 'only in the copy of an earlier import; this import deletes it' },
   moved: { text: 'left out, because it has had a move of its own' },
+  'late-write': { text: 'written in the source after its move, and not copied; a client was not cut off' },
   bridged: { text: 'the bridge writes it on Keeper, so the source’s data and ACL are not copied' },
   'bridged-acl': {
     text: 'has another ACL than its parent in the source; give its line of the bridge `readers`, or it gets those of its parent',
@@ -77,10 +80,10 @@ export const findingsOf = (found: Partial<Record<Finding['kind'], readonly strin
 const lineOf = ({ kind, paths, text }: Finding): string =>
   visible(kind === 'held' ? `${text} ${few(paths)}` : `${few(paths)}: ${text}`)
 
-/** The error for the first finding that is a refusal. */
+/** One error for all refusals, with the code of the first. */
 export function refusalOf(findings: readonly Finding[]): KeeperError | undefined {
-  const found = findings.find(({ refusal }) => refusal)
-  return found?.refusal && new KeeperError(found.refusal, lineOf(found))
+  const refusals = findings.filter(({ refusal }) => refusal)
+  return refusals[0]?.refusal && new KeeperError(refusals[0].refusal, [...new Set(refusals.map(lineOf))].join('\n        '))
 }
 
 export function printWarnings(output: Output, findings: readonly Finding[]): void {

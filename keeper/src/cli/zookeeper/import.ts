@@ -7,6 +7,7 @@ import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import { listNodes } from '../../features/zookeeper/move/service.js'
 import { isValidPath } from '../../features/zookeeper/paths.js'
+import { Op } from '../../features/zookeeper/wire.js'
 import { closureText } from '../../model/records/tree-move.js'
 import { isWithin } from '../../store/tree/tree.js'
 import { type Subtree, ZXIDS_PER_EPOCH } from '../../store/tree/types.js'
@@ -38,6 +39,9 @@ interface Setup {
   readonly options: TreeImportOptions
   readonly place: Place
   readonly subtree: Subtree
+  readonly exclude: readonly string[]
+  /** The subtrees that are left out because they have moved. */
+  readonly moved: readonly TreeMove__Output[]
   readonly timeoutMs: number
   /** Undefined for keepers that cannot close a subtree. */
   readonly inspected: Inspected | undefined
@@ -63,30 +67,39 @@ export async function importTree(context: Context, from: string, options: TreeIm
   const place = parsePlace(from, 2181)
   const root = `/${place.path.join('/')}`
   if (options.abort) return abortMove(context, root, place.hosts.join(','))
+  const reader = new ZooKeeperReader(place.hosts, options.auth)
+  try {
+    const setup = await setUp({ context, options, place }, root, reader)
+    return await (options.dryRun ? dryRun(setup) : run(setup))
+  } finally {
+    reader.close()
+  }
+}
+
+async function setUp(given: Pick<Setup, 'context' | 'options' | 'place'>, root: string, reader: ZooKeeperReader): Promise<Setup> {
+  const { context, options } = given
   const timeoutMs = parseDuration('--timeout', options.timeout ?? '60s')
   const excluded = options.exclude?.map((path) => excludedPath(path, root)) ?? []
-  const inspected = await context.client.call('zookeeper', 'Inspect', { root }).catch((thrown: unknown) => {
+  await reader.ask(Op.sync, '/')
+  const request = { root, sourceSession: String(reader.session) }
+  const inspected = await context.client.call('zookeeper', 'Inspect', request).catch((thrown: unknown) => {
     if (asKeeperError(thrown).code !== 'E_UNSUPPORTED' || excluded.length > 0) throw thrown
     return undefined
   })
   const before = inspected?.moves.find((move) => move.root === root)
   const below = inspected?.moves.filter((move) => move !== before && isWithin(move.root, root)) ?? []
   // After an export the source has all that had moved.
-  const moved = before?.closedFor === 'export' ? [] : below.filter(({ hasMoved }) => hasMoved).map((move) => move.root)
-  const subtree = { root, excluded: [...new Set([...excluded, ...moved])] }
+  const moved = before?.closedFor === 'export' ? [] : below.filter(({ hasMoved }) => hasMoved)
+  const movedPaths = moved.map((move) => move.root)
+  const subtree = { root, excluded: [...new Set([...excluded, ...movedPaths])] }
   const findings = findingsOf({
-    moved,
+    'has-moved': before?.hasMoved && !options.replace ? [root] : [],
+    moved: movedPaths,
     'no-port': inspected?.hasPort === false ? [root] : [],
     'older-keepers': inspected ? [] : [root],
   })
-  const reader = new ZooKeeperReader(place.hosts, options.auth)
   const [source, target] = [new Source(reader, subtree, context), new Target(context, subtree)]
-  const setup = { context, options, place, subtree, timeoutMs, inspected, before, findings, source, target }
-  try {
-    return await (options.dryRun ? dryRun(setup) : run(setup))
-  } finally {
-    reader.close()
-  }
+  return { ...given, subtree, exclude: excluded, timeoutMs, inspected, before, moved, findings, source, target }
 }
 
 function excludedPath(given: string, root: string): string {
@@ -103,6 +116,8 @@ async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
   return planImport(copy, tree ? listNodes(tree, subtree.root, '', Infinity) : await target.list(), {
     subtree,
     force,
+    exclude: setup.exclude,
+    hasMoved: inspected?.moves.some((move) => move.hasMoved && !move.closedFor && isWithin(subtree.root, move.root)) ?? false,
     replaces: replace || force || Boolean(before?.closedFor),
     nodeBytesMax: inspected?.nodeBytesMax ?? limits.zkFrameBytesMax,
     isAhead: Number((inspected ?? tree)?.zxid) > source.zxid,
@@ -111,9 +126,21 @@ async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
 
 async function checkedPlanOf(setup: Setup, copy: Copy): Promise<Plan> {
   const plan = await planOf(setup, copy)
-  const refusal = refusalOf(plan.findings)
+  const refusal = refusalOf([...setup.findings, ...plan.findings])
   if (refusal) throw refusal
   return plan
+}
+
+/** Also looks for forgotten writers of earlier moves. That may follow a finished move, so it must not fail the command. */
+async function allFindings({ context, source, moved, findings }: Setup, plan: Plan, changed: string[]): Promise<Finding[]> {
+  const late: string[][] = []
+  try {
+    for (const { root, sourceZxid } of moved) late.push(await source.writtenAfter(root, Number(sourceZxid)))
+  } catch (thrown) {
+    context.output.error(`warning: cannot look for late writes in the source: ${asKeeperError(thrown).message}`)
+  }
+  const known = Object.fromEntries([...findings, ...plan.findings].map(({ kind, paths }) => [kind, paths]))
+  return findingsOf({ ...known, changed, 'late-write': late.flat() })
 }
 
 async function dryRun(setup: Setup): Promise<number> {
@@ -122,7 +149,7 @@ async function dryRun(setup: Setup): Promise<number> {
   const copy = await source.read()
   const plan = await planOf(setup, copy)
   await sleep(limits.zkQuietMs)
-  const findings = [...plan.findings, ...findingsOf({ changed: await source.changedSince(copy) }), ...setup.findings]
+  const findings = await allFindings(setup, plan, await source.changedSince(copy))
   const [nodes, refusal] = [plan.writes.length, refusalOf(findings)]
   if (output.json)
     output.value({ root: subtree.root, dryRun: true, nodes, ephemerals: copy.ephemerals.length, findings })
@@ -142,7 +169,7 @@ async function run(setup: Setup): Promise<number> {
   await checkedPlanOf(setup, first)
   const changed = options.replace ? [] : await sleep(POLL_MS).then(() => source.changedSince(first))
   const { copy, plan, ...written } = await (setup.inspected ? copyClosed(setup, first) : copyOpenly(setup, first))
-  const findings = [...plan.findings, ...findingsOf({ changed }), ...setup.findings]
+  const findings = await allFindings(setup, plan, changed)
   const [nodes, ephemerals, zxid] = [
     plan.writes.length,
     copy.ephemerals.length,
@@ -172,11 +199,11 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     await target.write(plan, zxidAbove(setup.source))
     if (options.replace) await expectUnchanged(setup, copy)
     const discarded = plan.findings.find(({ kind }) => kind === 'discarded')?.paths.length ?? 0
-    return { copy, plan, zxid: await target.open({ nodes: plan.writes.length, discarded }) }
+    return { copy, plan, zxid: await target.open({ nodes: plan.writes.length, discarded, sourceZxid: setup.source.zxid }) }
   } catch (thrown) {
     // A service that lives on Keeper gets its nodes back. Others stay closed, because their locks may be held in the source.
     const { code } = asKeeperError(thrown)
-    const isUsedHere = before?.hasMoved || code === 'E_TREE_WRITTEN' || code === 'E_TREE_EXISTS'
+    const isUsedHere = before?.hasMoved || ['E_TREE_WRITTEN', 'E_TREE_EXISTS', 'E_TREE_MOVED'].includes(code)
     const reopens = isUsedHere && !before?.closedFor && !partial && !target.hasWritten
     const isOpen = reopens && (await target.open({ aborted: true }).then(Boolean, () => false))
     if (!isOpen && code !== 'E_CONFLICT') context.output.error(closureText(subtree.root, closure))

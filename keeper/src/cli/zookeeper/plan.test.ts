@@ -8,7 +8,7 @@ const ours = (path, origin, own = {}) => ({ path, origin, ephemeral: false, crea
 
 function plan(nodes, listed, { excluded = [], copy = {}, ...options } = {}) {
   const { findings, ...rest } = planImport(
-    { nodes, ephemerals: [], hidden: [], servers: [], quotas: [], ...copy },
+    { nodes, ephemerals: [], hidden: [], servers: [], quotas: [], absent: [], ...copy },
     listed,
     {
       subtree: { root: '/a', excluded },
@@ -81,4 +81,10 @@ test('the plan names what would not work on Keeper', () => {
     'curator-ttl': ['/a'],
     'ensemble-tracker': ['/zookeeper/config'],
   })
+})
+
+test('a move writes only the nodes that differ from the rehearsal', () => {
+  const nodes = [theirs('/a'), theirs('/a/data', { mzxid: 6 }), theirs('/a/acl', { aversion: 1 }), theirs('/a/edited')]
+  const listed = nodes.map(({ path }) => ours(path, path === '/a/edited' ? 'edited' : 'import'))
+  expect(plan(nodes, listed).writes.map(({ isCopied }) => isCopied)).toEqual([true, false, false, false])
 })

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { ListedNode__Output as Listed } from '@keeper/proto'
+import { limits } from '../../base/limits.js'
 import { isKnownIdentity } from '../../features/zookeeper/credentials.js'
 import { ancestorsOf, isInSubtree, parentOf } from '../../store/tree/tree.js'
 import type { Subtree } from '../../store/tree/types.js'
@@ -14,6 +15,10 @@ export interface PlanOptions {
   readonly replaces: boolean
   /** So may nodes that clients wrote. */
   readonly force: boolean
+  /** The root, or a path above it, has moved. */
+  readonly hasMoved: boolean
+  /** The paths of `--exclude`. */
+  readonly exclude: readonly string[]
   readonly nodeBytesMax: number
   /** Keeper's zxid is above the source's, as after an import from it. */
   readonly isAhead: boolean
@@ -22,6 +27,8 @@ export interface PlanOptions {
 export interface PlannedNode extends SourceNode {
   /** The next sequence number. */
   readonly creates: number
+  /** Keeper has this node from an earlier import. */
+  readonly isCopied: boolean
 }
 
 export interface Plan {
@@ -56,11 +63,14 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
     .map((node) => {
       // Locks leave no node behind, but their numbers must not come again.
       const used = force && !needed.has(node.path) ? 0 : (ours.get(node.path)?.creates ?? 0)
-      return { ...node, creates: Math.max((node.stat.cversion + node.stat.children) >>> 1, used) }
+      const creates = Math.max((node.stat.cversion + node.stat.children) >>> 1, used)
+      return { ...node, creates, isCopied: isCopyOf(ours.get(node.path), node, creates) }
     })
   const bridged = copy.nodes.filter(({ path }) => isBridged(path))
   const where = (test: (node: SourceNode) => boolean): string[] => pathsOf(writes.filter(test))
   const findings = findingsOf({
+    absent: copy.absent.filter((path) => options.exclude.includes(path) && !ours.has(path)),
+    'has-moved': options.hasMoved && !force && (options.replaces ? written.size : occupants.length) > 0 ? [subtree.root] : [],
     hidden: copy.hidden,
     'too-large': where((node) => bytesOf(node) > options.nodeBytesMax),
     held: pathsOf(replaced.filter(({ ephemeral }) => ephemeral)),
@@ -79,6 +89,15 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
   })
   return { writes, deletes: deletes.reverse(), findings }
 }
+
+const copyFields = ['czxid', 'mzxid', 'pzxid', 'ctime', 'aversion'] as const
+
+/** A node of several pieces may be a part that a dead run has left. */
+const isCopyOf = (own: Listed | undefined, { stat, data }: SourceNode, creates: number): boolean =>
+  own?.origin === 'import' &&
+  own.creates === creates &&
+  (data?.length ?? 0) <= limits.zkImportPieceBytes &&
+  copyFields.every((field) => Number(own[field]) === stat[field])
 
 /** Does Keeper's node hold a client's write that the source lacks? */
 function isWritten(node: Listed, source: SourceNode | undefined, isAhead: boolean): boolean {

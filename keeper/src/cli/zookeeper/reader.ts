@@ -34,6 +34,8 @@ interface Waiter {
 export class ZooKeeperReader {
   /** The highest that an answer had. A server that is behind it refuses the next connection. */
   zxid = 0
+  /** Of the last connection. */
+  session = 0n
   readonly #servers: readonly string[]
   readonly #credentials: string | undefined
   readonly #waiting = new Map<number, Waiter>()
@@ -83,7 +85,12 @@ export class ZooKeeperReader {
       const to = request(++this.#xid, type).text(path)
       const frame = (withoutWatch.includes(type) ? to : to.boolean(false)).end().take()
       this.#waiting.set(this.#xid, { frame, resolve, reject })
-      if (this.#state === 'open') this.#socket?.write(frame)
+      const socket = this.#socket
+      if (this.#state !== 'open' || !socket) return
+      // The requests of one batch share a packet.
+      socket.cork()
+      socket.write(frame)
+      process.nextTick(() => socket.uncork())
     })
   }
 
@@ -152,6 +159,7 @@ export class ZooKeeperReader {
   #welcomed(from: JuteReader): void {
     const [, timeoutMs] = [from.int(), from.int()]
     if (timeoutMs <= 0) throw new Error('the session was refused')
+    this.session = from.id()
     this.#state = 'open'
     if (this.#credentials !== undefined)
       this.#write(request(Xid.auth, Op.auth).int(0).text('digest').text(this.#credentials))

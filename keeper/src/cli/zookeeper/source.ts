@@ -28,6 +28,8 @@ export interface Copy {
   readonly servers: readonly string[]
   /** The top paths that have a quota at or below them. */
   readonly quotas: readonly string[]
+  /** The excluded paths that the source lacks. */
+  readonly absent: readonly string[]
   bytes: number
 }
 
@@ -81,6 +83,19 @@ export class Source {
     })
   }
 
+  /** The paths at or below `root` whose data was written after `zxid`. */
+  async writtenAfter(root: string, zxid: number): Promise<string[]> {
+    const written: string[] = []
+    const progress = (): string => `looking for late writes below ${root}`
+    for (let level = [root]; level.length > 0; )
+      level = await this.#each(level, progress, async (path) => {
+        const stat = await this.#stat(path)
+        if (stat && stat.mzxid > zxid) written.push(path)
+        return stat?.children ? await this.#children(path) : []
+      })
+    return written
+  }
+
   /** Those of the nodes that still exist. */
   existing<Node extends { readonly path: string }>(nodes: readonly Node[]): Promise<Node[]> {
     const progress = (): string => `${nodes.length} ephemeral nodes left in the source`
@@ -93,19 +108,21 @@ export class Source {
     read: (item: Item) => Promise<Found[]>,
   ): Promise<Found[]> {
     const found: Found[][] = []
-    for (const batch of batchesOf(items, limits.importRequestsAtOnce)) {
-      if (this.#context.signal.aborted) throw new KeeperError('E_STOPPED', 'stopped')
+    for (const batch of batchesOf(items, limits.zkImportNodesAtOnce)) {
+      if (this.#context.signal.aborted) throw new KeeperError('E_INTERRUPTED', 'stopped')
       found.push(...(await Promise.all(batch.map(read))))
       this.#context.output.progress(progress(found.length))
     }
     return found.flat()
   }
 
-  async #settings(): Promise<Pick<Copy, 'servers' | 'quotas'>> {
-    const { root } = this.#subtree
+  async #settings(): Promise<Pick<Copy, 'servers' | 'quotas' | 'absent'>> {
+    const { root, excluded } = this.#subtree
     const config = String((await this.#ask(Op.getData, '/zookeeper/config'))?.buffer() ?? '')
     const quotas = (await this.#children('/zookeeper/quota')).map((path) => path.slice('/zookeeper/quota'.length))
+    const answers = await Promise.all(excluded.map((path) => this.#ask(Op.exists, path)))
     return {
+      absent: excluded.filter((_, at) => answers[at] === undefined),
       servers: config.match(/^server\.\d+=.*;.*$/gm) ?? [],
       quotas: quotas.filter((path) => isWithin(root, path) || isInSubtree(path, this.#subtree)),
     }

@@ -14,7 +14,7 @@ export function downloadStore({ client, output, signal }: Context): Promise<Stor
     reached()
     try {
       for await (const { bytes, records } of call) {
-        if (signal.aborted) throw new KeeperError('E_STOPPED', 'stopped')
+        if (signal.aborted) throw new KeeperError('E_INTERRUPTED', 'stopped')
         output.progress(`${records} records read`)
         yield bytes
       }

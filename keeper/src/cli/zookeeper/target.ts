@@ -29,7 +29,7 @@ export class Target {
   }
 
   get #client(): Context['client'] {
-    if (this.#context.signal.aborted) throw new KeeperError('E_STOPPED', 'stopped')
+    if (this.#context.signal.aborted) throw new KeeperError('E_INTERRUPTED', 'stopped')
     return this.#context.client
   }
 
@@ -51,7 +51,9 @@ export class Target {
   }
 
   /** Raises the tree's zxid to `zxid`, too. */
-  async write({ writes, deletes }: Pick<Plan, 'writes' | 'deletes'>, zxid: number): Promise<void> {
+  async write({ deletes, ...plan }: Pick<Plan, 'writes' | 'deletes'>, zxid: number): Promise<void> {
+    // The root is always written, because a request must carry the zxid.
+    const writes = plan.writes.filter(({ path, isCopied }) => !isCopied || path === this.#subtree.root)
     let done = 0
     const send = async (nodes: ImportedNode[], paths: string[]): Promise<void> => {
       const request = { root: this.#subtree.root, run: this.#run, step: ++this.#step, zxid, nodes, deletes: paths }
@@ -64,7 +66,7 @@ export class Target {
   }
 
   /** Gives the tree's zxid. */
-  async open(outcome: { aborted: true } | { nodes: number; discarded: number }): Promise<string> {
+  async open(outcome: { aborted: true } | { nodes: number; discarded: number; sourceZxid: number }): Promise<string> {
     const request = { root: this.#subtree.root, run: this.#run, ...outcome }
     return (await this.#context.client.call('zookeeper', 'OpenSubtree', request)).zxid
   }

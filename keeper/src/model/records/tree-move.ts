@@ -27,6 +27,8 @@ export interface TreeMoveRecord {
   readonly root: string
   /** A move of this subtree has completed. An import of a path above it leaves it out. */
   readonly hasMoved: boolean
+  /** The source's zxid at that move. A later one on a node of the source shows a forgotten writer. */
+  readonly sourceZxid: number
   readonly closure?: Closure | undefined
 }
 

@@ -27,6 +27,7 @@ interface Opening extends Run {
   readonly aborted: boolean
   readonly nodes: number
   readonly discarded: number
+  readonly sourceZxid: number
 }
 
 /** A path may be longer than a key. */
@@ -48,7 +49,7 @@ export function closeSubtree(tx: Tx, root: string, closing: Closing): TreeMoveRe
     if (!closure && isInSubtree(other, { ...closing, root })) tx.set('tree-move', keyOf(other), undefined)
 
   const closure = { ...closing, step: 0, wallMs: tx.wallMs, isPartial: before?.closure?.isPartial ?? false }
-  const record = { v: 1, root, hasMoved: !returns && (before?.hasMoved ?? false), closure } as const
+  const record = { v: 1, root, hasMoved: !returns && (before?.hasMoved ?? false), sourceZxid: before?.sourceZxid ?? 0, closure } as const
   tx.set('tree-move', keyOf(root), record)
   tx.treeEdits.push({ kind: 'close', root, excluded: closing.excluded })
   const why = closing.purpose === 'export' ? 'the way back to ZooKeeper' : `a ${closing.purpose} from ${closing.source}`
@@ -88,12 +89,12 @@ export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: Im
 }
 
 /** Throws E_CONFLICT when the run is over. */
-export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded }: Opening): void {
+export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sourceZxid }: Opening): void {
   const [record, closure] = runOf(tx, { root, run })
   const { purpose, source, excluded, isPartial } = closure
   const isUndone = aborted || purpose === 'export'
   const hasMoved = isUndone ? record.hasMoved && !isPartial : purpose === 'move'
-  tx.set('tree-move', keyOf(root), hasMoved ? { v: 1, root, hasMoved } : undefined)
+  tx.set('tree-move', keyOf(root), hasMoved ? { v: 1, root, hasMoved, sourceZxid: isUndone ? record.sourceZxid : sourceZxid } : undefined)
   tx.treeEdits.push({ kind: 'open', root })
   const facts = isUndone
     ? [`is open again: the ${purpose} was aborted`, isPartial && 'its nodes were deleted']

@@ -32,8 +32,9 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
     return store.tree
   }
   return {
-    Inspect: calls.unary(async ({ root }) => {
+    Inspect: calls.unary(async ({ root, sourceSession }) => {
       const tree = await newestTree(root)
+      if (tree.session(BigInt(sourceSession))) throw invalid('the source is this cluster itself: give the addresses of ZooKeeper’s own servers')
       if (store.clusterVersion() < treeEditsSince) throw versionTooLow(store.clusterVersion(), treeEditsSince)
       return {
         moves: readMoves(store).map(moveOf),
@@ -82,7 +83,7 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
     }),
     OpenSubtree: calls.unary(async (request, caller) => {
       expectPath(request.root)
-      await transact(platform, caller, (tx) => openSubtree(tx, request))
+      await transact(platform, caller, (tx) => openSubtree(tx, { ...request, sourceZxid: numberOf(request.sourceZxid) }))
       return { zxid: store.tree.zxid }
     }),
     PrepareImport: calls.unary(async ({ root, replace }, { principal }) => {
@@ -100,9 +101,10 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
   }
 }
 
-const moveOf = ({ root, hasMoved, closure }: TreeMoveRecord): TreeMove => ({
+const moveOf = ({ root, hasMoved, sourceZxid, closure }: TreeMoveRecord): TreeMove => ({
   root,
   hasMoved,
+  sourceZxid,
   closedFor: closure?.purpose ?? '',
   excluded: [...(closure?.excluded ?? [])],
   partial: closure?.isPartial ?? false,

@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/zookeeper.proto
 
+import type { Long } from '@grpc/proto-loader';
 
 export interface OpenSubtreeRequest {
   'root'?: (string);
@@ -7,6 +8,7 @@ export interface OpenSubtreeRequest {
   'aborted'?: (boolean);
   'nodes'?: (number);
   'discarded'?: (number);
+  'sourceZxid'?: (number | string | Long);
 }
 
 export interface OpenSubtreeRequest__Output {
@@ -15,4 +17,5 @@ export interface OpenSubtreeRequest__Output {
   'aborted': (boolean);
   'nodes': (number);
   'discarded': (number);
+  'sourceZxid': (string);
 }

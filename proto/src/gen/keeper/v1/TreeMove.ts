@@ -1,5 +1,6 @@
 // Original file: proto/keeper/v1/zookeeper.proto
 
+import type { Long } from '@grpc/proto-loader';
 
 export interface TreeMove {
   'root'?: (string);
@@ -7,6 +8,7 @@ export interface TreeMove {
   'closedFor'?: (string);
   'excluded'?: (string)[];
   'partial'?: (boolean);
+  'sourceZxid'?: (number | string | Long);
 }
 
 export interface TreeMove__Output {
@@ -15,4 +17,5 @@ export interface TreeMove__Output {
   'closedFor': (string);
   'excluded': (string)[];
   'partial': (boolean);
+  'sourceZxid': (string);
 }
