@@ -45,7 +45,9 @@ export function withContext<Options, Args extends unknown[]>(
   return async (...received) => {
     const command = received.at(-1) as Command
     // A command may have an option of the same name as one for all commands: `discover --key`.
-    const options = { ...command.optsWithGlobals<Options & GlobalOptions>(), ...(command.opts() as Options) }
+    const globals = command.optsWithGlobals<Options & GlobalOptions>()
+    for (const own of command.options) Reflect.deleteProperty(globals, own.attributeName())
+    const options = { ...globals, ...(command.opts() as Options) }
     const abort = new AbortController()
     const stop = () => abort.abort()
     process.once('SIGINT', stop)

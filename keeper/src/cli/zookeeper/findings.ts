@@ -83,7 +83,9 @@ const lineOf = ({ kind, paths, text }: Finding): string =>
 /** One error for all refusals, with the code of the first. */
 export function refusalOf(findings: readonly Finding[]): KeeperError | undefined {
   const refusals = findings.filter(({ refusal }) => refusal)
-  return refusals[0]?.refusal && new KeeperError(refusals[0].refusal, [...new Set(refusals.map(lineOf))].join('\n        '))
+  return (
+    refusals[0]?.refusal && new KeeperError(refusals[0].refusal, [...new Set(refusals.map(lineOf))].join('\n        '))
+  )
 }
 
 export function printWarnings(output: Output, findings: readonly Finding[]): void {

@@ -76,7 +76,11 @@ export async function importTree(context: Context, from: string, options: TreeIm
   }
 }
 
-async function setUp(given: Pick<Setup, 'context' | 'options' | 'place'>, root: string, reader: ZooKeeperReader): Promise<Setup> {
+async function setUp(
+  given: Pick<Setup, 'context' | 'options' | 'place'>,
+  root: string,
+  reader: ZooKeeperReader,
+): Promise<Setup> {
   const { context, options } = given
   const timeoutMs = parseDuration('--timeout', options.timeout ?? '60s')
   const excluded = options.exclude?.map((path) => excludedPath(path, root)) ?? []
@@ -117,7 +121,8 @@ async function planOf(setup: Setup, copy: Copy): Promise<Plan> {
     subtree,
     force,
     exclude: setup.exclude,
-    hasMoved: inspected?.moves.some((move) => move.hasMoved && !move.closedFor && isWithin(subtree.root, move.root)) ?? false,
+    hasMoved:
+      inspected?.moves.some((move) => move.hasMoved && !move.closedFor && isWithin(subtree.root, move.root)) ?? false,
     replaces: replace || force || Boolean(before?.closedFor),
     nodeBytesMax: inspected?.nodeBytesMax ?? limits.zkFrameBytesMax,
     isAhead: Number((inspected ?? tree)?.zxid) > source.zxid,
@@ -132,7 +137,11 @@ async function checkedPlanOf(setup: Setup, copy: Copy): Promise<Plan> {
 }
 
 /** Also looks for forgotten writers of earlier moves. That may follow a finished move, so it must not fail the command. */
-async function allFindings({ context, source, moved, findings }: Setup, plan: Plan, changed: string[]): Promise<Finding[]> {
+async function allFindings(
+  { context, source, moved, findings }: Setup,
+  plan: Plan,
+  changed: string[],
+): Promise<Finding[]> {
   const late: string[][] = []
   try {
     for (const { root, sourceZxid } of moved) late.push(await source.writtenAfter(root, Number(sourceZxid)))
@@ -199,7 +208,11 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     await target.write(plan, zxidAbove(setup.source))
     if (options.replace) await expectUnchanged(setup, copy)
     const discarded = plan.findings.find(({ kind }) => kind === 'discarded')?.paths.length ?? 0
-    return { copy, plan, zxid: await target.open({ nodes: plan.writes.length, discarded, sourceZxid: setup.source.zxid }) }
+    return {
+      copy,
+      plan,
+      zxid: await target.open({ nodes: plan.writes.length, discarded, sourceZxid: setup.source.zxid }),
+    }
   } catch (thrown) {
     // A service that lives on Keeper gets its nodes back. Others stay closed, because their locks may be held in the source.
     const { code } = asKeeperError(thrown)

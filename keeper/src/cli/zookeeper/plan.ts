@@ -70,7 +70,8 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
   const where = (test: (node: SourceNode) => boolean): string[] => pathsOf(writes.filter(test))
   const findings = findingsOf({
     absent: copy.absent.filter((path) => options.exclude.includes(path) && !ours.has(path)),
-    'has-moved': options.hasMoved && !force && (options.replaces ? written.size : occupants.length) > 0 ? [subtree.root] : [],
+    'has-moved':
+      options.hasMoved && !force && (options.replaces ? written.size : occupants.length) > 0 ? [subtree.root] : [],
     hidden: copy.hidden,
     'too-large': where((node) => bytesOf(node) > options.nodeBytesMax),
     held: pathsOf(replaced.filter(({ ephemeral }) => ephemeral)),
