@@ -49,7 +49,13 @@ export function closeSubtree(tx: Tx, root: string, closing: Closing): TreeMoveRe
     if (!closure && isInSubtree(other, { ...closing, root })) tx.set('tree-move', keyOf(other), undefined)
 
   const closure = { ...closing, step: 0, wallMs: tx.wallMs, isPartial: before?.closure?.isPartial ?? false }
-  const record = { v: 1, root, hasMoved: !returns && (before?.hasMoved ?? false), sourceZxid: before?.sourceZxid ?? 0, closure } as const
+  const record = {
+    v: 1,
+    root,
+    hasMoved: !returns && (before?.hasMoved ?? false),
+    sourceZxid: before?.sourceZxid ?? 0,
+    closure,
+  } as const
   tx.set('tree-move', keyOf(root), record)
   tx.treeEdits.push({ kind: 'close', root, excluded: closing.excluded })
   const why = closing.purpose === 'export' ? 'the way back to ZooKeeper' : `a ${closing.purpose} from ${closing.source}`
@@ -94,7 +100,11 @@ export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sour
   const { purpose, source, excluded, isPartial } = closure
   const isUndone = aborted || purpose === 'export'
   const hasMoved = isUndone ? record.hasMoved && !isPartial : purpose === 'move'
-  tx.set('tree-move', keyOf(root), hasMoved ? { v: 1, root, hasMoved, sourceZxid: isUndone ? record.sourceZxid : sourceZxid } : undefined)
+  tx.set(
+    'tree-move',
+    keyOf(root),
+    hasMoved ? { v: 1, root, hasMoved, sourceZxid: isUndone ? record.sourceZxid : sourceZxid } : undefined,
+  )
   tx.treeEdits.push({ kind: 'open', root })
   const facts = isUndone
     ? [`is open again: the ${purpose} was aborted`, isPartial && 'its nodes were deleted']

@@ -34,7 +34,8 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
   return {
     Inspect: calls.unary(async ({ root, sourceSession }) => {
       const tree = await newestTree(root)
-      if (tree.session(BigInt(sourceSession))) throw invalid('the source is this cluster itself: give the addresses of ZooKeeper’s own servers')
+      if (tree.session(BigInt(sourceSession)))
+        throw invalid('the source is this cluster itself: give the addresses of ZooKeeper’s own servers')
       if (store.clusterVersion() < treeEditsSince) throw versionTooLow(store.clusterVersion(), treeEditsSince)
       return {
         moves: readMoves(store).map(moveOf),
@@ -83,7 +84,9 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
     }),
     OpenSubtree: calls.unary(async (request, caller) => {
       expectPath(request.root)
-      await transact(platform, caller, (tx) => openSubtree(tx, { ...request, sourceZxid: numberOf(request.sourceZxid) }))
+      await transact(platform, caller, (tx) =>
+        openSubtree(tx, { ...request, sourceZxid: numberOf(request.sourceZxid) }),
+      )
       return { zxid: store.tree.zxid }
     }),
     PrepareImport: calls.unary(async ({ root, replace }, { principal }) => {
