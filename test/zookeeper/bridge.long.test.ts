@@ -111,6 +111,7 @@ test('each fault is reported and stops nothing else, and a removed line spares f
   )
   const foreseen = ['there is no config c/missing', '/c/taken exists', 'g1 has no host:port', 'child bad is left out']
   for (const words of foreseen) expect(said).toContain(words)
+  expect(said).toContain('nodes that are no instances (/c/all/bad, /c/all/notes)')
   const bad = { 'c/large.yaml': `a: ${'x'.repeat(2 ** 20)}`, 'c/db.yaml': 'a: ${secret:db}' }
   await run(0, 'secret', 'put', 'db', '--from-file', join(folder, 'c/c/fine.yaml'))
   for (const attempt of ['changed', 'unchanged'])

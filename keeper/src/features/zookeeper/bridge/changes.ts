@@ -1,6 +1,7 @@
 /** What `plan` and `apply` say of a change set that concerns the bridge. */
 
 import { KeeperError } from '../../../base/errors.js'
+import { few } from '../../../base/few.js'
 import type { BridgeLine, ConfigLine } from '../../../model/bridge.js'
 import {
   BRIDGE_CONFIG,
@@ -63,9 +64,17 @@ function requireEffect(store: StoreReader, namespace: string): void {
 
 function ofInstances({ platform, registry }: WriterParts, line: Exclude<BridgeLine, ConfigLine>): string[] {
   const { store } = platform.member
-  if (!isFromLine(line))
-    return new RoleNodes({ store, registry, moment: () => platform.quorum.moment() }, line).faults().slice(0, 1)
-  const faults = [...new Children(store.tree, line.from, line.format).faults.values()].slice(0, 1)
+  const children = new Children(store.tree, pathOfLine(line), line.format)
+  if (!isFromLine(line)) {
+    const faults = new RoleNodes({ store, registry, moment: () => platform.quorum.moment() }, line).faults().slice(0, 1)
+    if (children.others.size === 0) return faults
+    const others = few([...children.others], 3)
+    return [
+      ...faults,
+      `it holds nodes that are no instances (${others}): their readers will also find the children of ${line.role}`,
+    ]
+  }
+  const faults = [...children.faults.values()].slice(0, 1)
   if (readRole(store, line.role).slots === undefined) return faults
   return [...faults, `${line.role} has slots, and a child holds none: a pick by key never gives a child`]
 }

@@ -19,6 +19,8 @@ export class Children {
   readonly format: InstanceFormat
   /** By path: why a `from` line leaves a child out. */
   readonly faults = new Map<string, string>()
+  /** The paths of clients' children that are not in the format. */
+  readonly others = new Set<string>()
   readonly #byPath = new Map<string, Child>()
   readonly #byAddress = new Map<string, Set<Child>>()
 
@@ -42,6 +44,7 @@ export class Children {
   /** Reads a child again. Gives the addresses that it had or has. */
   read(tree: TreeReader, path: string): string[] {
     this.faults.delete(path)
+    this.others.delete(path)
     const [before, after] = [this.#byPath.get(path), this.#parse(tree, path)]
     if (before) {
       const all = this.#byAddress.get(before.address)
@@ -67,6 +70,7 @@ export class Children {
     const owner = node.lifetime === 'ephemeral' ? 'session' : 'nobody'
     const leftOut = `the child ${name.slice(0, 80)} is left out`
     const expected = isLarge ? `at most ${limits.bridgeChildBytesMax} bytes` : childFormats[this.format].expected
+    if (!parsed) this.others.add(path)
     if (!parsed && owner === 'session')
       this.faults.set(path, `${leftOut}, because it needs ${expected}: correct its writer, or the line's \`format\``)
     if (parsed && owner === 'nobody')
