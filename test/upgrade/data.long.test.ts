@@ -8,7 +8,7 @@ import { loadSealingKeys } from '../../keeper/src/cli/input/sealing-keys.js'
 import { startKeeper } from '../../keeper/src/main.js'
 import type { RunningKeeper } from '../../keeper/src/types.js'
 import { keeperCommand } from '../harness/command-line.js'
-import { recordKindsOf } from '../harness/older-keeper.js'
+import { recordKindsOf, releases } from '../harness/older-keeper.js'
 import { writeTree } from '../harness/tree.js'
 import { describeReleases, keyFileOf, listWith, outputOf, Site } from './site.js'
 import { keysOf, leaseId, nodesOf, storeConfigsAndKeys, storeControlAndTree } from './stored-data.js'
@@ -112,4 +112,4 @@ describeReleases((release, built) => {
     outputOf(await keeperCommand(['snapshot', ...restore, site.path('restored')]))
     await expectWhole('restored', await open(site, built().startKeeper, 'restored by the release'))
   })
-})
+}, releases)

@@ -3,8 +3,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { Counting } from '../cluster/counting.js'
-import { releases } from '../harness/older-keeper.js'
-import { isShortRun } from '../harness/system.js'
 import { Holders, ttlMs } from './holders.js'
 import { describeReleases, eventually, listWith, Site } from './site.js'
 
@@ -25,8 +23,6 @@ const makeLeader = (site: Site, name: string): Promise<void> =>
     await site.run('leader transfer', name)
     expect(await site.deployment.cluster.leader()).toBe(name)
   }, eventually)
-
-const upgraded = isShortRun ? releases.slice(-1) : releases
 
 describeReleases((release, built) => {
   test('an upgrade that is slower than a TTL, leader last, loses no lease, session, slot or write', async () => {
@@ -90,4 +86,4 @@ describeReleases((release, built) => {
       expect(await site.run(`get shop/common --revision ~${at + 1} --path /30000`)).toBe(`"${word}"\n`)
     expect(writers.wrong).toEqual([])
   })
-}, upgraded)
+})

@@ -14,9 +14,12 @@ import { listenFlags } from '../zookeeper/servers.js'
 
 export const eventually = { timeout: 30_000 }
 
-/** Declares the tests of `suite` for each release, and in a short run for the last one. Only tests may call `built`. */
-export function describeReleases(suite: (release: Release, built: () => BuiltRelease) => void, which = releases): void {
-  for (const release of isShortRun ? which.slice(-1) : which)
+/** A short run takes only the newest release, unless a suite names its own. */
+const usual = isShortRun ? releases.slice(-1) : releases
+
+/** Declares the tests of `suite` once for each release. Only tests may call `built`. */
+export function describeReleases(suite: (release: Release, built: () => BuiltRelease) => void, which = usual): void {
+  for (const release of which)
     describe.runIf(process.platform === 'linux' && isInClone(release))(release.version, { timeout: 180_000 }, () => {
       let folder: string
       let built: BuiltRelease
