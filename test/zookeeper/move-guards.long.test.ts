@@ -149,3 +149,29 @@ test('the way back waits for the holders of locks, can be aborted, and also read
   const saved = JSON.parse((await back('--out', `${out}2`, '--snapshot', `${out}.snapshot`, '--output', 'json')).stdout)
   expect(await readFile(saved.file)).toEqual(await readFile(live.file))
 })
+
+test('what has gone back stays closed after an aborted move, and returns part by part', async () => {
+  const paths = ['/re', '/re/a', '/re/a/left', '/re/b', '/re/own']
+  for (const server of [source, keeper]) await (await newClient(server)).codes(...paths.map((path) => create(path)))
+  await call('CloseSubtree', { root: '/re/own', run: 'failed', purpose: 'export' })
+  const { file } = JSON.parse(
+    (await run('export', 'zookeeper', '/re', '--close', '--out', join(folder, 're'), '--output', 'json')).stdout,
+  )
+  expect((await readFile(file)).includes('/re/own')).toBe(true)
+  await call('CloseSubtree', { root: '/re', run: 'failed', purpose: 'move', excluded: ['/re/own'] })
+  expect((await copy('/re', '--abort')).stdout).toContain('stays closed')
+  const served = () =>
+    Promise.all(
+      paths.map(async (path) =>
+        (await newClient(keeper)).must(get(path)).then(
+          () => true,
+          () => false,
+        ),
+      ),
+    )
+  expect(await served()).not.toContain(true)
+  await copy('/re/a', '--replace', '--force', '--exclude', '/re/a/left')
+  expect(await served()).toEqual([false, true, false, false, false])
+  expect((await copy('/re', '--replace', '--force')).stderr).toMatch(/\/re\/a\/left.*: not copied/)
+  expect(await served()).toEqual([true, true, false, true, false])
+})

@@ -8690,6 +8690,11 @@ export const descriptor: object = {
         "sourceZxid": {
          "type": "uint64",
          "id": 6
+        },
+        "leftOut": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 7
         }
        }
       },
@@ -8816,6 +8821,10 @@ export const descriptor: object = {
         "zxid": {
          "type": "uint64",
          "id": 1
+        },
+        "stillClosed": {
+         "type": "bool",
+         "id": 2
         }
        }
       },

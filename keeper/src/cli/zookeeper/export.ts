@@ -84,7 +84,7 @@ async function closeAndWait(context: Context, { root, timeoutMs }: ExportOptions
   const { client, output, signal } = context
   if ((await client.call('zookeeper', 'ListNodes', { root })).nodes.length === 0) throw missing(root)
   await new Target(context, { root, excluded: [] }).close('export', '')
-  output.error(closureText(root, { purpose: 'export', source: '' }))
+  output.error(closureText(root, { purpose: 'export', source: '', excluded: [] }))
   const deadline = performance.now() + timeoutMs
   for (let polls = 0; ; polls++) {
     const { ephemerals } = await client.call('zookeeper', 'Inspect', { root })
@@ -110,20 +110,22 @@ const editableAcl = (node: Znode, parent: Znode): Acl =>
 /** What an export of `root` holds. Throws E_TREE_CLOSED for half an import, E_NOT_FOUND. */
 export function contentOf(store: StoreReader, root: string): SnapshotContent & { readonly findings: Finding[] } {
   const { tree } = store
-  const moved: string[] = []
+  const exported: string[] = []
+  const parts = [root]
   for (const { root: other, closure } of readMoves(store)) {
     if (closure?.isPartial && (isWithin(other, root) || isInSubtree(root, { ...closure, root: other })))
       throw new KeeperError('E_TREE_CLOSED', closureText(other, closure))
-    if (closure?.purpose === 'export' && other !== root && isWithin(other, root)) moved.push(other)
+    if (closure?.purpose === 'export' && other !== root && isWithin(other, root)) exported.push(other)
+    parts.push(...(closure?.excluded.filter((path) => isWithin(path, root)) ?? []))
   }
   if (!tree.node(root)) throw missing(root)
-  const all = [...new Set([...builtInPaths, ...ancestorsOf(root), root, ...tree.below(root, root, Infinity)])]
-    .filter((path) => !moved.some((other) => isWithin(path, other)))
-    .map((path): ImportedZnode => {
+  const all = [...new Set([...builtInPaths, ...ancestorsOf(root), root, ...tree.below(root, root, Infinity)])].map(
+    (path): ImportedZnode => {
       const node = tree.node(path) as Znode
       if (node.origin === 'bridge') node.acl = editableAcl(node, tree.node(parentOf(path)) as Znode)
       return { path, node, data: tree.data(path, node) }
-    })
+    },
+  )
   const where = (test: (node: Znode) => boolean): string[] =>
     all.filter(({ node }) => test(node)).map(({ path }) => path)
   const isProcess = ({ origin, owner }: Znode): boolean => origin === 'bridge' && owner !== 0n
@@ -133,8 +135,8 @@ export function contentOf(store: StoreReader, root: string): SnapshotContent & {
     // Their clients cannot resume them, but may trust their locks for one more timeout.
     sessions: new Map(owners.map((id) => [id, tree.session(id)?.timeoutMs ?? limits.zkTimeoutMsMax])),
     findings: findingsOf({
-      moved,
-      open: tree.isClosed(root) ? [] : [root],
+      'exported-before': exported,
+      open: parts.filter((path) => !tree.isClosed(path)),
       'live-session': where(({ lifetime }) => lifetime === 'ephemeral'),
       ttl: where(({ lifetime }) => lifetime === 'ttl'),
       'max-buffer': where(({ dataLength }) => dataLength >= limits.zkFrameBytesMax),

@@ -33,6 +33,12 @@ const meanings = {
   discarded: { text: 'written on Keeper; --force discards these writes' },
   deleted: { text: 'only in the copy of an earlier import; this import deletes it' },
   moved: { text: 'left out, because it has had a move of its own' },
+  'left-behind': {
+    text: 'not copied, because an earlier move excluded it or it has gone back to ZooKeeper; move it by its own path',
+  },
+  'exported-before': {
+    text: 'closed by an earlier export; the snapshot lacks what its clients wrote in ZooKeeper since',
+  },
   'late-write': { text: 'written in the source after its move, and not copied; a client was not cut off' },
   bridged: { text: 'the bridge writes it on Keeper, so the source’s data and ACL are not copied' },
   'bridged-acl': {

@@ -90,15 +90,19 @@ async function setUp(
     if (asKeeperError(thrown).code !== 'E_UNSUPPORTED' || excluded.length > 0) throw thrown
     return undefined
   })
-  const before = inspected?.moves.find((move) => move.root === root)
-  const below = inspected?.moves.filter((move) => move !== before && isWithin(move.root, root)) ?? []
-  // After an export the source has all that had moved.
-  const moved = before?.closedFor === 'export' ? [] : below.filter(({ hasMoved }) => hasMoved)
+  const before = inspected?.moves.find((move) => move.root === root && move.closedFor !== 'export')
+  const below = inspected?.moves.filter((move) => move.root !== root && isWithin(move.root, root)) ?? []
+  const moved = below.filter(({ hasMoved }) => hasMoved)
   const movedPaths = moved.map((move) => move.root)
-  const subtree = { root, excluded: [...new Set([...excluded, ...movedPaths])] }
+  const exported = below.filter(({ closedFor }) => closedFor === 'export').map((move) => move.root)
+  const subtree = { root, excluded: [...new Set([...excluded, ...movedPaths, ...exported])] }
   const findings = findingsOf({
     'has-moved': before?.hasMoved && !options.replace ? [root] : [],
     moved: movedPaths,
+    'left-behind': [
+      ...exported,
+      ...moved.flatMap(({ leftOut }) => leftOut).filter((path) => !subtree.excluded.includes(path)),
+    ],
     'no-port': inspected?.hasPort === false ? [root] : [],
     'older-keepers': inspected ? [] : [root],
   })
@@ -199,7 +203,11 @@ async function run(setup: Setup): Promise<number> {
 
 async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
   const { context, options, target, before, subtree } = setup
-  const closure = { purpose: options.replace ? 'move' : 'rehearsal', source: setup.place.hosts.join(',') } as const
+  const closure = {
+    purpose: options.replace ? 'move' : 'rehearsal',
+    source: setup.place.hosts.join(','),
+    excluded: subtree.excluded,
+  } as const
   const { partial } = await target.close(closure.purpose, closure.source)
   try {
     const copy = options.replace ? await readUnused(setup, first) : first
@@ -208,11 +216,8 @@ async function copyClosed(setup: Setup, first: Copy): Promise<Outcome> {
     await target.write(plan, zxidAbove(setup.source))
     if (options.replace) await expectUnchanged(setup, copy)
     const discarded = plan.findings.find(({ kind }) => kind === 'discarded')?.paths.length ?? 0
-    return {
-      copy,
-      plan,
-      zxid: await target.open({ nodes: plan.writes.length, discarded, sourceZxid: setup.source.zxid }),
-    }
+    const { zxid } = await target.open({ nodes: plan.writes.length, discarded, sourceZxid: setup.source.zxid })
+    return { copy, plan, zxid }
   } catch (thrown) {
     // A service that lives on Keeper gets its nodes back. Others stay closed, because their locks may be held in the source.
     const { code } = asKeeperError(thrown)

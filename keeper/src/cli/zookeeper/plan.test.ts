@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { openAcl } from '../../store/tree/acl.js'
 import { planImport } from './plan.js'
+import { isUnchanged } from './source.js'
 
 const stat = { czxid: 5, mzxid: 5, pzxid: 5, ctime: 1, aversion: 0, cversion: 0, children: 0 }
 const theirs = (path, own = {}, acl = openAcl) => ({ path, data: null, acl, stat: { ...stat, ...own } })
@@ -87,4 +88,10 @@ test('a move writes only the nodes that differ from the rehearsal', () => {
   const nodes = [theirs('/a'), theirs('/a/data', { mzxid: 6 }), theirs('/a/acl', { aversion: 1 }), theirs('/a/edited')]
   const listed = nodes.map(({ path }) => ours(path, path === '/a/edited' ? 'edited' : 'import'))
   expect(plan(nodes, listed).writes.map(({ isCopied }) => isCopied)).toEqual([true, false, false, false])
+})
+
+test('a session that expires during the reading is no change of the source, and a new lock is one', () => {
+  const held = { ...stat, cversion: 1, children: 1 }
+  const [expired, lockedAgain] = [2, 4].map((cversion) => ({ ...stat, pzxid: 9, cversion }))
+  expect([expired, lockedAgain, undefined].map((now) => isUnchanged(held, now))).toEqual([true, false, false])
 })

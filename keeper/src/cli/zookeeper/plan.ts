@@ -7,7 +7,7 @@ import { isKnownIdentity } from '../../features/zookeeper/credentials.js'
 import { ancestorsOf, isInSubtree, parentOf } from '../../store/tree/tree.js'
 import type { Subtree } from '../../store/tree/types.js'
 import { type Finding, findingsOf } from './findings.js'
-import { bytesOf, type Copy, type SourceNode } from './source.js'
+import { bytesOf, type Copy, createsOf, type SourceNode } from './source.js'
 
 export interface PlanOptions {
   readonly subtree: Subtree
@@ -63,7 +63,7 @@ export function planImport(copy: Copy, listed: readonly Listed[], options: PlanO
     .map((node) => {
       // Locks leave no node behind, but their numbers must not come again.
       const used = force && !needed.has(node.path) ? 0 : (ours.get(node.path)?.creates ?? 0)
-      const creates = Math.max((node.stat.cversion + node.stat.children) >>> 1, used)
+      const creates = Math.max(createsOf(node.stat), used)
       return { ...node, creates, isCopied: isCopyOf(ours.get(node.path), node, creates) }
     })
   const bridged = copy.nodes.filter(({ path }) => isBridged(path))

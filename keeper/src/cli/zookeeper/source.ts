@@ -37,7 +37,12 @@ export interface Copy {
 export const bytesOf = ({ path, data, acl }: SourceNode): number =>
   acl.reduce((sum, { id }) => sum + id.length, path.length + (data?.length ?? 0))
 
-const changeFields = ['czxid', 'mzxid', 'pzxid', 'aversion'] as const
+/** The children that a node ever had. ZooKeeper's `cversion` counts their deletes too. */
+export const createsOf = ({ cversion, children }: Stat): number => (cversion + children) >>> 1
+
+/** An ephemeral child that has ended is no change, and any other deleted child shows at its own path. */
+export const isUnchanged = (before: Stat, now: Stat | undefined): boolean =>
+  now?.mzxid === before.mzxid && now.aversion === before.aversion && createsOf(now) === createsOf(before)
 
 export class Source {
   readonly #reader: ZooKeeperReader
@@ -79,7 +84,7 @@ export class Source {
     const progress = (done: number): string => `${done} of ${own.length} nodes compared with the source`
     return this.#each(own, progress, async ({ path, stat }) => {
       const now = await this.#stat(path)
-      return changeFields.every((field) => now?.[field] === stat[field]) ? [] : [path]
+      return isUnchanged(stat, now) ? [] : [path]
     })
   }
 

@@ -1,7 +1,7 @@
 /** One run of an import or export at a subtree of the keepers' tree. */
 
 import { randomUUID } from 'node:crypto'
-import type { ImportedNode, ListedNode__Output, TreeMove__Output } from '@keeper/proto'
+import type { ImportedNode, ListedNode__Output, OpenSubtreeResponse__Output, TreeMove__Output } from '@keeper/proto'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { MovePurpose } from '../../model/records/tree-move.js'
@@ -65,10 +65,11 @@ export class Target {
     for (const nodes of requestsOf(writes)) await send(nodes, [])
   }
 
-  /** Gives the tree's zxid. */
-  async open(outcome: { aborted: true } | { nodes: number; discarded: number; sourceZxid: number }): Promise<string> {
+  open(
+    outcome: { aborted: true } | { nodes: number; discarded: number; sourceZxid: number },
+  ): Promise<OpenSubtreeResponse__Output> {
     const request = { root: this.#subtree.root, run: this.#run, ...outcome }
-    return (await this.#context.client.call('zookeeper', 'OpenSubtree', request)).zxid
+    return this.#context.client.call('zookeeper', 'OpenSubtree', request)
   }
 
   /** For keepers before 0.10.0, which cannot close a subtree. Gives the tree's zxid. */
@@ -86,8 +87,10 @@ export class Target {
 export async function abortMove(context: Context, root: string, source?: string): Promise<number> {
   const { client, output } = context
   const { moves } = await client.call('zookeeper', 'Inspect', { root })
-  const move = moves.find((one) => one.root === root && one.closedFor !== '')
-  if (!move || (move.closedFor === 'export') !== (source === undefined)) {
+  const move = moves.find(
+    (one) => one.root === root && one.closedFor !== '' && (one.closedFor === 'export') === (source === undefined),
+  )
+  if (!move) {
     const command = source === undefined ? 'export' : 'import'
     throw new KeeperError('E_NOT_FOUND', `no ${command} has closed ${root}: keeper status lists the closed paths`)
   }
@@ -96,12 +99,10 @@ export async function abortMove(context: Context, root: string, source?: string)
   const imported = partial ? (await target.list()).filter(({ origin }) => origin === 'import') : []
   const deletes = imported.map(({ path }) => path).filter((path) => isInSubtree(path, move))
   await target.write({ writes: [], deletes: deletes.reverse() }, 0)
-  await target.open({ aborted: true })
-  if (output.json) output.value({ root, aborted: move.closedFor, deleted: partial })
-  else
-    output.line(
-      `${root} is open on Keeper · ${partial ? 'the imported nodes were deleted' : 'its nodes are unchanged'}`,
-    )
+  const { stillClosed } = await target.open({ aborted: true })
+  const state = stillClosed ? 'stays closed for the way back to ZooKeeper' : 'is open on Keeper'
+  if (output.json) output.value({ root, aborted: move.closedFor, deleted: partial, closed: stillClosed })
+  else output.line(`${root} ${state} · ${partial ? 'the imported nodes were deleted' : 'its nodes are unchanged'}`)
   return ExitCode.done
 }
 

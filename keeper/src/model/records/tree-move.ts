@@ -1,5 +1,6 @@
 /** Records of moves between ZooKeeper and Keeper. Times are Unix milliseconds. */
 
+import { few } from '../../base/few.js'
 import { shellWord } from '../../base/safe-text.js'
 
 export const movePurposes = ['rehearsal', 'move', 'export'] as const
@@ -21,20 +22,29 @@ export interface Closure {
   readonly isPartial: boolean
 }
 
-/** `/<ns>/tree-move/<hash of root>`: a subtree of ZooKeeper's tree that is closed, or has moved to Keeper. */
+/** A move that has completed. An import of a path above it leaves its subtree out. */
+export interface Moved {
+  /** A later zxid on a node of the source shows a forgotten writer. */
+  readonly sourceZxid: number
+  readonly excluded: readonly string[]
+}
+
+/**
+ * `/<ns>/tree-move/<import or export>/<hash of root>`: a subtree of ZooKeeper's tree that is closed, or has moved to Keeper.
+ * An export has a record of its own, so that it outlasts a later import that fails.
+ */
 export interface TreeMoveRecord {
   readonly v: 1
   readonly root: string
-  /** A move of this subtree has completed. An import of a path above it leaves it out. */
-  readonly hasMoved: boolean
-  /** The source's zxid at that move. A later one on a node of the source shows a forgotten writer. */
-  readonly sourceZxid: number
+  readonly moved?: Moved | undefined
   readonly closure?: Closure | undefined
 }
 
 /** Says why a subtree is closed, and how it opens. */
-export function closureText(root: string, { purpose, source }: Pick<Closure, 'purpose' | 'source'>): string {
+export function closureText(root: string, closure: Pick<Closure, 'purpose' | 'source' | 'excluded'>): string {
+  const { purpose, source, excluded } = closure
+  const what = excluded.length > 0 ? `${root} without ${few(excluded)}` : root
   if (purpose === 'export')
-    return `${root} is closed for the way back to ZooKeeper. To serve it here again: keeper export zookeeper ${shellWord(root)} --abort`
-  return `${root} is closed for a ${purpose}. If that command has ended, run it again, or give up: keeper import zookeeper ${shellWord(source + root)} --tree --abort`
+    return `${what} is closed for the way back to ZooKeeper. If no client uses it there, serve it here again with: keeper export zookeeper ${shellWord(root)} --abort`
+  return `${what} is closed for a ${purpose}. If that command has ended, run it again, or give up: keeper import zookeeper ${shellWord(source + root)} --tree --abort`
 }

@@ -194,8 +194,8 @@ export const writeTreeEdits = (to: ByteWriter, list: readonly TreeEdit[]): ByteW
 function writeTreeEdit(to: ByteWriter, edit: TreeEdit): ByteWriter {
   to.byte(edits.indexOf(edit.kind))
   if (edit.kind === 'import') return writeImport(to, edit)
-  if (edit.kind === 'close') return writeSubtree(to, edit)
-  if (edit.kind === 'open') return to.text(edit.root)
+  if (edit.kind === 'close') return writeSubtree(to, edit).boolean(edit.byExport ?? false)
+  if (edit.kind === 'open') return to.text(edit.root).boolean(edit.byExport ?? false)
   if (edit.kind !== 'bridgePut') return to.text(edit.path)
   return writeAcl(to.text(edit.path).bytes(edit.data), edit.acl).boolean(edit.ephemeral).boolean(edit.sequential)
 }
@@ -204,8 +204,8 @@ function writeTreeEdit(to: ByteWriter, edit: TreeEdit): ByteWriter {
 export function readTreeEdit(from: ByteReader): TreeEdit {
   const kind = readCode(from, edits, 'tree edit')
   if (kind === 'import') return readImport(from)
-  if (kind === 'close') return { kind, ...readSubtree(from) }
-  if (kind === 'open') return { kind, root: from.text() }
+  if (kind === 'close') return { kind, ...readSubtree(from), byExport: from.boolean() }
+  if (kind === 'open') return { kind, root: from.text(), byExport: from.boolean() }
   const path = from.text()
   if (kind !== 'bridgePut') return { kind, path }
   return { kind, path, data: from.bytes(), acl: readAcl(from), ephemeral: from.boolean(), sequential: from.boolean() }

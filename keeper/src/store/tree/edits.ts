@@ -15,8 +15,8 @@ const isOwned = ({ lifetime, origin }: Znode): boolean => lifetime === 'ephemera
 
 export function applyEdit(edit: TreeEdit, step: Step): void {
   const { tree } = step
-  if (edit.kind === 'close') tree.setClosed(edit.root, edit.excluded)
-  else if (edit.kind === 'open') tree.setClosed(edit.root, undefined)
+  if (edit.kind === 'close') tree.setClosed(edit.root, edit.excluded, edit.byExport)
+  else if (edit.kind === 'open') tree.setClosed(edit.root, undefined, edit.byExport)
   else if (edit.kind === 'import') importNodes(edit.nodes, edit.root, step)
   else if (edit.kind === 'bridgePut') putBridged(edit, step)
   else {

@@ -145,10 +145,11 @@ export class Tree implements TreeReader {
   }
 
   /** Closes the subtree at `root`. Without `excluded` it opens it. */
-  setClosed(root: string, excluded: readonly string[] | undefined): void {
+  setClosed(root: string, excluded: readonly string[] | undefined, byExport = false): void {
     const table = this.#tables.treeClosed
-    if (excluded) table.put(Buffer.from(root), writeSubtree(this.#scratch.truncate(0), { root, excluded }).finish())
-    else table.delete(Buffer.from(root))
+    const key = Buffer.from(`${Number(byExport)}${root}`)
+    if (excluded) table.put(key, writeSubtree(this.#scratch.truncate(0), { root, excluded }).finish())
+    else table.delete(key)
     const forget = (): void => {
       this.#closed = undefined
     }
@@ -171,9 +172,11 @@ export class Tree implements TreeReader {
   }
 
   expectOpen(path: string, passes = false): void {
-    const closed = this.#closedSubtrees().find((subtree) => isInSubtree(path, subtree))
-    if (!closed || (passes && closed.excluded.some((open) => isWithin(open, path)) && this.node(path))) return
-    throw new KeeperError('E_TREE_CLOSED', `${closed.root} is closed for a move: see keeper status`)
+    for (const closed of this.#closedSubtrees()) {
+      if (!isInSubtree(path, closed)) continue
+      if (passes && closed.excluded.some((open) => isWithin(open, path)) && this.node(path)) continue
+      throw new KeeperError('E_TREE_CLOSED', `${closed.root} is closed for a move: see keeper status`)
+    }
   }
 
   /** A node without children below `path`, or `path` itself if it has none. */

@@ -153,8 +153,9 @@ export type TreeEdit =
   | BridgePut
   /** `delete` spares a node with children, an ephemeral node and a node of the bridge. */
   | { readonly kind: 'bridgeDelete' | 'delete'; readonly path: string }
-  | ({ readonly kind: 'close' } & Subtree)
-  | { readonly kind: 'open'; readonly root: string }
+  /** An import and an export close a root independently. */
+  | ({ readonly kind: 'close'; readonly byExport?: boolean } & Subtree)
+  | { readonly kind: 'open'; readonly byExport?: boolean; readonly root: string }
   | Extract<TreeAction, { kind: 'import' }>
 
 /** A node as an operation left it. */

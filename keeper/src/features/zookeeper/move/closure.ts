@@ -4,10 +4,10 @@ import { createHash } from 'node:crypto'
 import { KeeperError } from '../../../base/errors.js'
 import { few } from '../../../base/few.js'
 import { limits } from '../../../base/limits.js'
-import { type Closure, closureText, type TreeMoveRecord } from '../../../model/records/tree-move.js'
+import { type Closure, closureText, type MovePurpose, type TreeMoveRecord } from '../../../model/records/tree-move.js'
 import type { Tx } from '../../../runtime/transact.js'
 import { isInSubtree, isWithin } from '../../../store/tree/tree.js'
-import type { ImportedZnode } from '../../../store/tree/types.js'
+import type { ImportedZnode, Subtree } from '../../../store/tree/types.js'
 
 type Closing = Omit<Closure, 'step' | 'wallMs' | 'isPartial'>
 
@@ -31,33 +31,37 @@ interface Opening extends Run {
 }
 
 /** A path may be longer than a key. */
-const keyOf = (root: string): string => createHash('sha256').update(root).digest('hex').slice(0, 32)
+const keyOf = (root: string, purpose: MovePurpose): string =>
+  `${purpose === 'export' ? 'export' : 'import'}/${createHash('sha256').update(root).digest('hex').slice(0, 32)}`
+
+/** Writes a record, and closes or opens its subtree to match. */
+function save(tx: Tx, purpose: MovePurpose, record: TreeMoveRecord): void {
+  const { root, moved, closure } = record
+  const byExport = purpose === 'export'
+  tx.set('tree-move', keyOf(root, purpose), moved || closure ? record : undefined)
+  tx.treeEdits.push(
+    closure ? { kind: 'close', root, byExport, excluded: closure.excluded } : { kind: 'open', root, byExport },
+  )
+}
+
+/** Has this record closed the path for the way back? */
+export const isExportedBy = ({ root, closure }: TreeMoveRecord, path: string): boolean =>
+  closure?.purpose === 'export' && isInSubtree(path, { ...closure, root })
 
 /** Closes a subtree, or takes it over from an earlier run. Throws E_TREE_CLOSED, E_TOO_MANY. */
 export function closeSubtree(tx: Tx, root: string, closing: Closing): TreeMoveRecord {
-  const moves = tx.list('tree-move').map(({ record }) => record)
-  const before = tx.get('tree-move', keyOf(root))
+  const [moves, key] = [tx.list('tree-move'), keyOf(root, closing.purpose)]
+  const before = tx.get('tree-move', key)
   if (!before && moves.length >= limits.zkMovesMax)
     throw new KeeperError('E_TOO_MANY', `${limits.zkMovesMax} subtrees have moved or are closed, which is the limit`)
-  for (const { root: other, closure } of moves)
-    if (closure && (other === root ? !mayTakeOver(closure, closing) : collides(other, closure, root, closing)))
+  for (const { path, record } of moves) {
+    const { root: other, closure } = record
+    if (closure && (path === key ? !mayTakeOver(closure, closing) : collides(other, closure, root, closing)))
       throw new KeeperError('E_TREE_CLOSED', closureText(other, closure))
-
-  // What has gone back to ZooKeeper moves anew as a whole.
-  const returns = before?.closure?.purpose === 'export' && closing.purpose === 'move'
-  for (const { root: other, closure } of returns ? moves : [])
-    if (!closure && isInSubtree(other, { ...closing, root })) tx.set('tree-move', keyOf(other), undefined)
-
+  }
   const closure = { ...closing, step: 0, wallMs: tx.wallMs, isPartial: before?.closure?.isPartial ?? false }
-  const record = {
-    v: 1,
-    root,
-    hasMoved: !returns && (before?.hasMoved ?? false),
-    sourceZxid: before?.sourceZxid ?? 0,
-    closure,
-  } as const
-  tx.set('tree-move', keyOf(root), record)
-  tx.treeEdits.push({ kind: 'close', root, excluded: closing.excluded })
+  const record = { v: 1, root, moved: before?.moved, closure } as const
+  save(tx, closing.purpose, record)
   const why = closing.purpose === 'export' ? 'the way back to ZooKeeper' : `a ${closing.purpose} from ${closing.source}`
   if (before?.closure?.purpose !== closing.purpose) note(tx, root, closure, `is closed for ${why}`)
   return record
@@ -68,10 +72,12 @@ const mayTakeOver = (old: Closure, { purpose, excluded }: Closing): boolean =>
   (purpose === old.purpose || purpose === 'move') &&
   (!old.isPartial || excluded.every((path) => old.excluded.some((other) => isWithin(path, other))))
 
-/** Exports write nothing, so they may overlap. */
-const collides = (otherRoot: string, other: Closure, root: string, own: Closing): boolean =>
-  (other.purpose !== 'export' || own.purpose !== 'export') &&
-  (isInSubtree(root, { ...other, root: otherRoot }) || isInSubtree(otherRoot, { ...own, root }))
+/** Exports write nothing, so they may overlap. A move may bring back an exported subtree, or a part of it. */
+function collides(otherRoot: string, other: Closure, root: string, own: Closing): boolean {
+  const isInside = isInSubtree(root, { ...other, root: otherRoot })
+  if (other.purpose === 'export' && (own.purpose === 'export' || (own.purpose === 'move' && isInside))) return false
+  return isInside || isInSubtree(otherRoot, { ...own, root })
+}
 
 /** Throws E_CONFLICT when the run is over, E_INVALID_ARGUMENT, E_TOO_LARGE. */
 export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: ImportStep): void {
@@ -88,7 +94,7 @@ export function importStep(tx: Tx, { root, run, step, zxid, nodes, deletes }: Im
   const large = nodes.find(({ data }) => (data?.length ?? 0) > limits.zkRequestBytesMax)
   if (large) throw new KeeperError('E_TOO_LARGE', `${large.path} has over ${limits.zkRequestBytesMax} bytes`)
 
-  tx.set('tree-move', keyOf(root), { ...record, closure: { ...closure, step, isPartial: true } })
+  tx.set('tree-move', keyOf(root, closure.purpose), { ...record, closure: { ...closure, step, isPartial: true } })
   for (const path of deletes) tx.treeEdits.push({ kind: 'delete', path })
   const marked = nodes.map((one): ImportedZnode => ({ ...one, node: { ...one.node, origin: 'import' } }))
   tx.treeEdits.push({ kind: 'import', root, zxid, nodes: marked })
@@ -99,15 +105,12 @@ export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sour
   const [record, closure] = runOf(tx, { root, run })
   const { purpose, source, excluded, isPartial } = closure
   const isUndone = aborted || purpose === 'export'
-  const hasMoved = isUndone ? record.hasMoved && !isPartial : purpose === 'move'
-  tx.set(
-    'tree-move',
-    keyOf(root),
-    hasMoved ? { v: 1, root, hasMoved, sourceZxid: isUndone ? record.sourceZxid : sourceZxid } : undefined,
-  )
-  tx.treeEdits.push({ kind: 'open', root })
+  const hasMoved = !isUndone && purpose === 'move'
+  if (hasMoved) endExports(tx, { root, excluded })
+  const earlier = isPartial ? undefined : record.moved
+  save(tx, purpose, { v: 1, root, moved: hasMoved ? { sourceZxid, excluded } : earlier })
   const facts = isUndone
-    ? [`is open again: the ${purpose} was aborted`, isPartial && 'its nodes were deleted']
+    ? [`has had its ${purpose} aborted`, isPartial && 'its nodes were deleted']
     : [
         `${hasMoved ? 'has moved' : 'is copied for a rehearsal'} from ${source} and is open: ${nodes} nodes`,
         excluded.length > 0 && `without ${few(excluded)}`,
@@ -116,9 +119,26 @@ export function openSubtree(tx: Tx, { root, run, aborted, nodes, discarded, sour
   note(tx, root, closure, facts.filter(Boolean).join(', '))
 }
 
+/** Opens the exported nodes that a move has brought back. Those that it left out stay closed. */
+function endExports(tx: Tx, back: Subtree): void {
+  const staying = new Map<string, Closure>()
+  for (const { path, record } of tx.list('tree-move')) {
+    const { root, closure } = record
+    if (!closure && isInSubtree(root, back)) tx.set('tree-move', path, undefined)
+    if (!closure || !isExportedBy(record, back.root)) continue
+    const rest = root === back.root ? undefined : { ...closure, excluded: [...closure.excluded, back.root] }
+    save(tx, 'export', { v: 1, root, closure: rest })
+    for (const left of back.excluded.filter((one) => isExportedBy(record, one)))
+      staying.set(left, { ...closure, excluded: closure.excluded.filter((open) => isWithin(open, left)) })
+  }
+  for (const [root, closure] of staying) save(tx, 'export', { v: 1, root, closure })
+}
+
 function runOf(tx: Tx, { root, run }: Run): [TreeMoveRecord, Closure] {
-  const record = tx.get('tree-move', keyOf(root))
-  if (record?.closure?.run === run) return [record, record.closure]
+  for (const purpose of ['move', 'export'] as const) {
+    const record = tx.get('tree-move', keyOf(root, purpose))
+    if (record?.closure?.run === run) return [record, record.closure]
+  }
   throw new KeeperError('E_CONFLICT', `another command has taken over the move of ${root}: see keeper events`)
 }
 

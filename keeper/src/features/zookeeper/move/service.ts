@@ -16,7 +16,7 @@ import type { Platform } from '../../feature.js'
 import { isValidPath } from '../paths.js'
 import { beginTree, proposeTree } from '../propose.js'
 import type { ZooKeeperOptions } from '../types.js'
-import { closeSubtree, importStep, openSubtree } from './closure.js'
+import { closeSubtree, importStep, isExportedBy, openSubtree } from './closure.js'
 
 /** Leaves room to count on among the safe integers. */
 const NUMBER_MAX = 2 ** 52
@@ -37,8 +37,10 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
       if (tree.session(BigInt(sourceSession)))
         throw invalid('the source is this cluster itself: give the addresses of ZooKeeper’s own servers')
       if (store.clusterVersion() < treeEditsSince) throw versionTooLow(store.clusterVersion(), treeEditsSince)
+      const moves = readMoves(store)
+      const hasGoneBack = (path: string): boolean => moves.some((one) => isExportedBy(one, path))
       return {
-        moves: readMoves(store).map(moveOf),
+        moves: moves.map((one) => moveOf(hasGoneBack(one.root) ? { ...one, moved: undefined } : one)),
         ephemerals: tree
           .ephemerals()
           .filter((path) => isWithin(path, root))
@@ -60,6 +62,8 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
       expectLength('the servers of the source', source, limits.zkSourceChars)
       expectLength('the excluded paths', excluded.join(''), limits.zkExcludedChars)
       excluded.forEach(expectPath)
+      if (excluded.some((path) => path === root || !isWithin(path, root)))
+        throw invalid(`excluded: expected paths below ${root}`)
       await newestTree(root)
       const closing = { run, purpose, source, excluded, author: author || caller.principal }
       return moveOf(await transact(platform, caller, (tx) => closeSubtree(tx, root, closing)))
@@ -87,7 +91,7 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
       await transact(platform, caller, (tx) =>
         openSubtree(tx, { ...request, sourceZxid: numberOf(request.sourceZxid) }),
       )
-      return { zxid: store.tree.zxid }
+      return { zxid: store.tree.zxid, stillClosed: store.tree.isClosed(request.root) }
     }),
     PrepareImport: calls.unary(async ({ root, replace }, { principal }) => {
       const tree = await newestTree(root)
@@ -104,10 +108,11 @@ export function moveService(platform: Platform, calls: Calls, port: ZooKeeperOpt
   }
 }
 
-const moveOf = ({ root, hasMoved, sourceZxid, closure }: TreeMoveRecord): TreeMove => ({
+const moveOf = ({ root, moved, closure }: TreeMoveRecord): TreeMove => ({
   root,
-  hasMoved,
-  sourceZxid,
+  hasMoved: moved !== undefined,
+  sourceZxid: moved?.sourceZxid ?? 0,
+  leftOut: [...(moved?.excluded ?? [])],
   closedFor: closure?.purpose ?? '',
   excluded: [...(closure?.excluded ?? [])],
   partial: closure?.isPartial ?? false,

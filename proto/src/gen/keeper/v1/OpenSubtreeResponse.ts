@@ -4,8 +4,10 @@ import type { Long } from '@grpc/proto-loader';
 
 export interface OpenSubtreeResponse {
   'zxid'?: (number | string | Long);
+  'stillClosed'?: (boolean);
 }
 
 export interface OpenSubtreeResponse__Output {
   'zxid': (string);
+  'stillClosed': (boolean);
 }

@@ -9,6 +9,7 @@ export interface TreeMove {
   'excluded'?: (string)[];
   'partial'?: (boolean);
   'sourceZxid'?: (number | string | Long);
+  'leftOut'?: (string)[];
 }
 
 export interface TreeMove__Output {
@@ -18,4 +19,5 @@ export interface TreeMove__Output {
   'excluded': (string)[];
   'partial': (boolean);
   'sourceZxid': (string);
+  'leftOut': (string)[];
 }
