@@ -7,3 +7,10 @@ test('a change far into a long text shows the part that differs', () => {
     '/conf …tion / { return 200 two; }" → …tion / { return 200 six; }"',
   )
 })
+
+test('a long list of objects shows the item that it gains', () => {
+  const list = (...names) => JSON.stringify(names.map((name) => ({ role: `push/${name}`, to: `/services/${name}` })))
+  expect(pathChange({ pointer: '', beforeJson: list('room', 'gate'), afterJson: list('room', 'gate', 'saver') })).toBe(
+    '/ + {"role":"push/saver","to":"/services/saver"}',
+  )
+})

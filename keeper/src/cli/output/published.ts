@@ -1,7 +1,8 @@
 import type { Diagnostic__Output, LedgerRow__Output, LedgerView__Output, PublishResult__Output } from '@keeper/proto'
 import { ExitCode, errorKinds, isErrorCode } from '../../base/errors.js'
+import { few } from '../../base/few.js'
 import { oneLine } from '../../base/one-line.js'
-import { shownValue } from '../../base/safe-text.js'
+import { shownValue, visible } from '../../base/safe-text.js'
 import { type Output, paint } from './output.js'
 import { plain, stateWord } from './plain.js'
 import { wayOf } from './rollout-view.js'
@@ -39,9 +40,28 @@ export function pathChange(change: { pointer: string; beforeJson: string; afterJ
   let same = 0
   while (same < before.length && before[same] === after[same]) same++
   const isHidden = before !== after && cut(before) === cut(after)
+  const items = isHidden ? changedItems(before, after) : []
+  if (items.length > 0) return `${pointer || '/'} ${few(items)}`
   const shown = (text: string): string =>
     cut(isHidden ? `…${text.slice(same - 20).replace(/^[\udc00-\udfff]/, '')}` : text)
   return `${pointer || '/'} ${shown(before) || '(none)'} → ${shown(after) || '(gone)'}`
+}
+
+/** The objects that a list has lost and gained, such as lines of the access file. None for other values. */
+function changedItems(...texts: [before: string, after: string]): string[] {
+  if (!texts.every((text) => text.startsWith('[{'))) return []
+  try {
+    const [before = [], after = []] = texts.map((text) =>
+      (JSON.parse(text) as unknown[]).map((item) => visible(JSON.stringify(item))),
+    )
+    const only = (mark: string, own: string[], other: Set<string>): string[] =>
+      own.flatMap((item) => (other.has(item) ? [] : `${mark} ${item}`))
+    const items = [...only('-', before, new Set(after)), ...only('+', after, new Set(before))]
+    return items.every((item) => item.length <= 200) ? items : []
+  } catch {
+    // The text is no whole JSON.
+    return []
+  }
 }
 
 export const cut = (text: string): string => (text.length > 60 ? `${text.slice(0, 57)}…` : text)
