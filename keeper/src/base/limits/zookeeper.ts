@@ -25,6 +25,8 @@ export const zookeeperLimits = {
   zkShutOutNamedMax: 50, // ZooKeeper clients that a plan names for each member; it counts the others
   /** Top-level nodes for which a connection remembers its last read and its last write. */
   zkUsedPathsMax: 8,
+  /** It also remembers so many different paths of its last reads, and of its last writes. */
+  zkRecentPathsMax: 64,
   zkMovesMax: 2_000, // subtrees that have moved one by one, or are closed
   zkExcludedChars: 256 * 1024, // paths that one import leaves out, together
   zkSourceChars: 4_096, // servers of the source of an import

@@ -45,6 +45,8 @@ export class Credentials {
   readonly #sasl: SaslLogin
   /** The last path below each top-level node. */
   readonly #used = { read: new Map<string, string>(), write: new Map<string, string>() }
+  /** The last different paths. A scan replaces them all, so they do not suffice alone. */
+  readonly #recent = { read: new Set<string>(), write: new Set<string>() }
   #proof: Proof
   /** Undefined until `identify` has resolved. */
   #rights: Rights | undefined
@@ -99,10 +101,12 @@ export class Credentials {
     const [used, end] = [this.#used[permission], path.indexOf('/', 1)]
     used.set(end < 0 ? path : path.slice(0, end), path)
     if (used.size > limits.zkUsedPathsMax) used.delete(used.keys().next().value as string)
+    const recent = this.#recent[permission].add(path)
+    if (recent.size > limits.zkRecentPathsMax) recent.delete(recent.values().next().value as string)
   }
 
   used(permission: 'read' | 'write'): string[] {
-    return [...this.#used[permission].values()]
+    return [...this.#used[permission].values(), ...this.#recent[permission]]
   }
 
   /** Logs and counts a request that `may` has refused. Gives the code of its answer. */
