@@ -76,10 +76,10 @@ test('plan and apply of the first file name the clients of all members that lose
   await holder.must(create('/held', '', Flag.ephemeral))
   await writer.codes(auth('digest', 'app:secret'), create('/other'))
   await reader.codes(sync, get('/other'))
-  await kept.codes(auth('digest', 'app:secret'), create('/app'), create('/app/lock'))
+  await kept.codes(auth('digest', 'app:secret'), create('/app'), create('/app/last'))
   await newClient(at('n2'))
-  const narrow = await access('plan', [line('digest:app', '/app/lock')])
-  expect(narrow).toContain('at n3, loses write on zk:/app')
+  const narrow = await access('plan', [line('digest:app', '/app'), line(`digest:app:${hash}`, '/app/last')])
+  expect(narrow).toMatch(/loses write on zk:\/app$/m)
   expect(narrow).toContain('digest:app admits nobody at n2')
   expect(narrow).toContain('loses all access')
   for (const verb of ['plan', 'apply'] as const) {
