@@ -1,11 +1,14 @@
 /** What a move refuses, and how it recovers. A second keeper is the source. */
 
 import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
+import { JuteWriter } from '../../keeper/src/features/zookeeper/wire.js'
 import { openAcl } from '../../keeper/src/store/tree/acl.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess } from '../harness/keeper-process.js'
@@ -174,4 +177,22 @@ test('what has gone back stays closed after an aborted move, and returns part by
   expect(await served()).toEqual([false, true, false, false, false])
   expect((await copy('/re', '--replace', '--force')).stderr).toMatch(/\/re\/a\/left.*: not copied/)
   expect(await served()).toEqual([true, true, false, true, false])
+})
+
+test('a source that refuses every request is reported with its error code', async () => {
+  const server = createServer((socket) =>
+    socket
+      .on('error', () => {})
+      .once('data', () => {
+        socket.write(new JuteWriter().begin().int(0).int(4_000).id(7n).buffer(Buffer.alloc(16)).end().take())
+        socket.on('data', (request) =>
+          socket.write(new JuteWriter().reply(request.readInt32BE(4), 0, -124).end().take()),
+        )
+      }),
+  )
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  expect(await run('import', 'zookeeper', `127.0.0.1:${server.address().port}`, '--tree')).toMatchObject(
+    refused(1, 'error -124 (E_CONNECTION)'),
+  )
 })

@@ -17,7 +17,7 @@ import { parseDuration } from '../input/arguments.js'
 import { counted } from '../output/plan-view.js'
 import { type Finding, findingsOf, printAll, printWarnings, refusalOf } from './findings.js'
 import { type Plan, planImport } from './plan.js'
-import { ZooKeeperReader } from './reader.js'
+import { NodeError, ZooKeeperReader } from './reader.js'
 import { type Copy, Source } from './source.js'
 import { downloadStore } from './store-copy.js'
 import { abortMove, Target } from './target.js'
@@ -84,7 +84,10 @@ async function setUp(
   const { context, options } = given
   const timeoutMs = parseDuration('--timeout', options.timeout ?? '60s')
   const excluded = options.exclude?.map((path) => excludedPath(path, root)) ?? []
-  await reader.ask(Op.sync, '/')
+  // This opens the session. The reading reports an error code of the source.
+  await reader.ask(Op.sync, '/').catch((thrown: unknown) => {
+    if (!(thrown instanceof NodeError)) throw thrown
+  })
   const request = { root, sourceSession: String(reader.session) }
   const inspected = await context.client.call('zookeeper', 'Inspect', request).catch((thrown: unknown) => {
     if (asKeeperError(thrown).code !== 'E_UNSUPPORTED' || excluded.length > 0) throw thrown
