@@ -31,7 +31,7 @@ export function eventFor(rights: Rights, event: HandlerEvent): HandlerEvent | un
   if (role !== undefined) return mayRead(role) ? shown : undefined
   if (shown.configs) return shown.configs.length > 0 ? shown : undefined
   if (problem?.subject === ACCESS_CONFIG) return undefined
-  if (problem?.kind === 'bridge') return mayRead(problem.subject) ? shown : undefined
+  if (problem?.subject.startsWith('zk:/')) return mayRead(problem.subject) ? shown : undefined
   if (problem?.kind === 'source-refused') return mayRead(`source:${problem.subject}`) ? shown : undefined
   // Hosts and keepers are for every reader.
   return rights.mayBelow('read', '') ? shown : undefined
