@@ -138,7 +138,7 @@ test.runIf(zooKeeperVersion())(
     const before = await Promise.all(paths.map((path) => described(ours, path)))
 
     await ensemble.stop()
-    expect(await run(back)).toContain('/ is closed on Keeper')
+    expect(await run(back)).toMatch(/\/ is closed on Keeper.*replaces all data of an ensemble/s)
     const returnedAt = lines.length
     for (const id of [1, 2])
       execFileSync('sh', ['-ec', install.replaceAll('/var/lib/zookeeper', `zookeeper-${id}`)], { cwd: folder })

@@ -69,8 +69,9 @@ export async function exportTree(context: Context, options: ExportOptions): Prom
     if (output.json) output.value({ root, file, nodes, zxid: `0x${zxid}`, closed, findings })
     else {
       output.line(`${file} · ${nodes} nodes · zxid 0x${zxid} · ${root} is ${closed ? 'closed' : 'open'} on Keeper`)
+      output.line(`Start each server of ZooKeeper with a copy of ${folder} in its dataDir, and an empty dataLogDir.`)
       output.line(
-        `Copy ${folder} into the dataDir of each stopped server, in place of its own, and empty its dataLogDir.`,
+        'The snapshot replaces all data of an ensemble: if the old one has other live paths, start a new one.',
       )
     }
     return ExitCode.done
