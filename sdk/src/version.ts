@@ -1,2 +1,2 @@
 /** Of this package; a test holds it to package.json. */
-export const version = '0.10.0'
+export const version = '0.11.0'

@@ -30,6 +30,7 @@ export const topicSince = {
   'controllers.failing': 7,
   'problems.report': 8,
   'zookeeper.shut-out': 11,
+  'stacks.read': 12,
 } as const
 
 export type Topic = keyof typeof topicSince

@@ -7,7 +7,7 @@ import { KeeperError } from '../../base/errors.js'
 import type { CommandBody } from '../types.js'
 
 /** The newest cluster version that this program understands. */
-export const CLUSTER_VERSION = 11
+export const CLUSTER_VERSION = 12
 
 /**
  * A cluster begins at version 0 and stays there until every member has said that it understands more. From this version
