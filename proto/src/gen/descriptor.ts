@@ -4388,6 +4388,10 @@ export const descriptor: object = {
         "diff": {
          "type": "bool",
          "id": 4
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
         }
        }
       },
@@ -4397,6 +4401,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "HistoryEntry",
          "id": 1
+        },
+        "oldSinceMs": {
+         "type": "uint64",
+         "id": 10
         }
        }
       },
@@ -5477,6 +5485,10 @@ export const descriptor: object = {
          "keyType": "string",
          "type": "string",
          "id": 5
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
         }
        }
       },
@@ -6135,6 +6147,10 @@ export const descriptor: object = {
         "toStepsBack": {
          "type": "uint32",
          "id": 6
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
         }
        }
       },

@@ -53,14 +53,14 @@ export function changesService(context: ConfigContext, calls: Calls): ChangesHan
       )
     }),
     Diff: calls.unary(async (request, caller) => {
-      await context.member.linearizableRead({ signal: caller.signal })
+      await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return diff(context, request)
     }),
     Files: calls.serverStream((request, sink, caller) => {
       return sendFiles(context, request, sink, caller)
     }),
     Explain: calls.unary(async (request, caller) => {
-      await context.member.linearizableRead({ signal: caller.signal })
+      await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       return explain(context, request, caller.rights)
     }),
     Edit: calls.bidi((requests, sink, caller) => oneOfFew(caller, () => edit(context, requests, sink, caller))),

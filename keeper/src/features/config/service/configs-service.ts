@@ -34,7 +34,6 @@ import { type Asker, askedBy, spreadOf } from './publish-request.js'
 
 /** keeper.v1.Configs: values, history, apply, rollback, holds and the ledger. */
 export function configsService(context: ConfigContext, calls: Calls): ConfigsHandlers {
-  const { member } = context
   const applies = new Shares()
   const max = limits.appliesInFlightMax
   const tooMany = (): KeeperError => new KeeperError('E_TOO_MANY', `${max} directories are being applied already`)
@@ -54,8 +53,8 @@ export function configsService(context: ConfigContext, calls: Calls): ConfigsHan
       return watchConfig(context, request, sink, caller)
     }),
     History: calls.unary(async (request, caller) => {
-      await member.linearizableRead({ signal: caller.signal })
-      return history(context, request, caller.signal)
+      const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
+      return { ...(await history(context, request, caller.signal)), oldSinceMs }
     }),
     Rollback: calls.unary(async (request, caller) => {
       return wireResult(await context.publisher.rollback(rollbackFromWire(context, request, caller)))

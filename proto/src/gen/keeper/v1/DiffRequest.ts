@@ -9,6 +9,7 @@ export interface DiffRequest {
   'fromStepsBack'?: (number);
   'toRevision'?: (number | string | Long);
   'toStepsBack'?: (number);
+  'orOld'?: (boolean);
 }
 
 export interface DiffRequest__Output {
@@ -18,4 +19,5 @@ export interface DiffRequest__Output {
   'fromStepsBack': (number);
   'toRevision': (string);
   'toStepsBack': (number);
+  'orOld': (boolean);
 }

@@ -7,6 +7,7 @@ export interface ExplainRequest {
   'pointer'?: (string);
   'asInstance'?: (string);
   'asLabels'?: ({[key: string]: string});
+  'orOld'?: (boolean);
 }
 
 export interface ExplainRequest__Output {
@@ -15,4 +16,5 @@ export interface ExplainRequest__Output {
   'pointer': (string);
   'asInstance': (string);
   'asLabels': ({[key: string]: string});
+  'orOld': (boolean);
 }

@@ -6,6 +6,7 @@ export interface HistoryRequest {
   'namespace'?: (string);
   'limit'?: (number);
   'diff'?: (boolean);
+  'orOld'?: (boolean);
 }
 
 export interface HistoryRequest__Output {
@@ -13,4 +14,5 @@ export interface HistoryRequest__Output {
   'namespace': (string);
   'limit': (number);
   'diff': (boolean);
+  'orOld': (boolean);
 }
