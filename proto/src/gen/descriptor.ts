@@ -8094,6 +8094,78 @@ export const descriptor: object = {
         "metric": {
          "type": "string",
          "id": 2
+        },
+        "unreachableMembers": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
+        },
+        "losses": {
+         "rule": "repeated",
+         "type": "SeriesLoss",
+         "id": 4
+        },
+        "startsMs": {
+         "rule": "repeated",
+         "type": "uint64",
+         "id": 5
+        },
+        "configs": {
+         "rule": "repeated",
+         "type": "SeriesConfig",
+         "id": 6
+        },
+        "configsMs": {
+         "type": "uint64",
+         "id": 7
+        },
+        "lagMeasured": {
+         "type": "bool",
+         "id": 8
+        }
+       }
+      },
+      "SeriesLoss": {
+       "fields": {
+        "member": {
+         "type": "string",
+         "id": 1
+        },
+        "fromMs": {
+         "type": "uint64",
+         "id": 2
+        },
+        "untilMs": {
+         "type": "uint64",
+         "id": 3
+        },
+        "cause": {
+         "type": "string",
+         "id": 4
+        }
+       }
+      },
+      "SeriesConfig": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "revision": {
+         "type": "uint64",
+         "id": 2
+        },
+        "wantedRevision": {
+         "type": "uint64",
+         "id": 3
+        },
+        "state": {
+         "type": "string",
+         "id": 4
+        },
+        "reason": {
+         "type": "string",
+         "id": 5
         }
        }
       },
@@ -8122,6 +8194,14 @@ export const descriptor: object = {
         "stallUs": {
          "type": "uint32",
          "id": 6
+        },
+        "first": {
+         "type": "bool",
+         "id": 7
+        },
+        "noMetric": {
+         "type": "bool",
+         "id": 8
         }
        }
       },
@@ -8296,6 +8376,11 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "ProcessProfile",
          "id": 3
+        },
+        "unreachableMembers": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 4
         }
        }
       },
@@ -8336,6 +8421,10 @@ export const descriptor: object = {
         "target": {
          "type": "string",
          "id": 2
+        },
+        "allKinds": {
+         "type": "bool",
+         "id": 3
         }
        }
       },
@@ -8374,6 +8463,10 @@ export const descriptor: object = {
         "revision": {
          "type": "uint64",
          "id": 4
+        },
+        "kind": {
+         "type": "string",
+         "id": 5
         }
        }
       },
@@ -8390,6 +8483,10 @@ export const descriptor: object = {
         "beforeRevision": {
          "type": "uint64",
          "id": 3
+        },
+        "withPprof": {
+         "type": "bool",
+         "id": 4
         }
        }
       },
@@ -8407,6 +8504,15 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "ProcessProfile",
          "id": 3
+        },
+        "unreachableMembers": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 4
+        },
+        "pprof": {
+         "type": "bytes",
+         "id": 5
         }
        }
       },
@@ -8547,6 +8653,38 @@ export const descriptor: object = {
         "errors": {
          "type": "double",
          "id": 20
+        },
+        "profile": {
+         "type": "ProblemProfile",
+         "id": 21
+        }
+       }
+      },
+      "ProblemProfile": {
+       "fields": {
+        "state": {
+         "type": "string",
+         "id": 1
+        },
+        "kind": {
+         "type": "string",
+         "id": 2
+        },
+        "id": {
+         "type": "string",
+         "id": 3
+        },
+        "instance": {
+         "type": "string",
+         "id": 4
+        },
+        "beforeRevision": {
+         "type": "uint64",
+         "id": 5
+        },
+        "reason": {
+         "type": "string",
+         "id": 6
         }
        }
       },

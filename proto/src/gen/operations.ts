@@ -218,6 +218,8 @@ import type { Scalar as _keeper_v1_Scalar, Scalar__Output as _keeper_v1_Scalar__
 import type { ScalarList as _keeper_v1_ScalarList, ScalarList__Output as _keeper_v1_ScalarList__Output } from './keeper/v1/ScalarList.js';
 import type { ScalarMap as _keeper_v1_ScalarMap, ScalarMap__Output as _keeper_v1_ScalarMap__Output } from './keeper/v1/ScalarMap.js';
 import type { Schedule as _keeper_v1_Schedule, Schedule__Output as _keeper_v1_Schedule__Output } from './keeper/v1/Schedule.js';
+import type { SeriesConfig as _keeper_v1_SeriesConfig, SeriesConfig__Output as _keeper_v1_SeriesConfig__Output } from './keeper/v1/SeriesConfig.js';
+import type { SeriesLoss as _keeper_v1_SeriesLoss, SeriesLoss__Output as _keeper_v1_SeriesLoss__Output } from './keeper/v1/SeriesLoss.js';
 import type { SeriesPoint as _keeper_v1_SeriesPoint, SeriesPoint__Output as _keeper_v1_SeriesPoint__Output } from './keeper/v1/SeriesPoint.js';
 import type { SeriesRequest as _keeper_v1_SeriesRequest, SeriesRequest__Output as _keeper_v1_SeriesRequest__Output } from './keeper/v1/SeriesRequest.js';
 import type { SeriesResponse as _keeper_v1_SeriesResponse, SeriesResponse__Output as _keeper_v1_SeriesResponse__Output } from './keeper/v1/SeriesResponse.js';
@@ -483,6 +485,8 @@ export interface ProtoGrpcType {
       ScalarList: MessageTypeDefinition<_keeper_v1_ScalarList, _keeper_v1_ScalarList__Output>
       ScalarMap: MessageTypeDefinition<_keeper_v1_ScalarMap, _keeper_v1_ScalarMap__Output>
       Schedule: MessageTypeDefinition<_keeper_v1_Schedule, _keeper_v1_Schedule__Output>
+      SeriesConfig: MessageTypeDefinition<_keeper_v1_SeriesConfig, _keeper_v1_SeriesConfig__Output>
+      SeriesLoss: MessageTypeDefinition<_keeper_v1_SeriesLoss, _keeper_v1_SeriesLoss__Output>
       SeriesPoint: MessageTypeDefinition<_keeper_v1_SeriesPoint, _keeper_v1_SeriesPoint__Output>
       SeriesRequest: MessageTypeDefinition<_keeper_v1_SeriesRequest, _keeper_v1_SeriesRequest__Output>
       SeriesResponse: MessageTypeDefinition<_keeper_v1_SeriesResponse, _keeper_v1_SeriesResponse__Output>

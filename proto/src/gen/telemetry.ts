@@ -40,6 +40,8 @@ import type { RevisionUsage as _keeper_v1_RevisionUsage, RevisionUsage__Output a
 import type { RevisionsRequest as _keeper_v1_RevisionsRequest, RevisionsRequest__Output as _keeper_v1_RevisionsRequest__Output } from './keeper/v1/RevisionsRequest.js';
 import type { RevisionsResponse as _keeper_v1_RevisionsResponse, RevisionsResponse__Output as _keeper_v1_RevisionsResponse__Output } from './keeper/v1/RevisionsResponse.js';
 import type { Schedule as _keeper_v1_Schedule, Schedule__Output as _keeper_v1_Schedule__Output } from './keeper/v1/Schedule.js';
+import type { SeriesConfig as _keeper_v1_SeriesConfig, SeriesConfig__Output as _keeper_v1_SeriesConfig__Output } from './keeper/v1/SeriesConfig.js';
+import type { SeriesLoss as _keeper_v1_SeriesLoss, SeriesLoss__Output as _keeper_v1_SeriesLoss__Output } from './keeper/v1/SeriesLoss.js';
 import type { SeriesPoint as _keeper_v1_SeriesPoint, SeriesPoint__Output as _keeper_v1_SeriesPoint__Output } from './keeper/v1/SeriesPoint.js';
 import type { SeriesRequest as _keeper_v1_SeriesRequest, SeriesRequest__Output as _keeper_v1_SeriesRequest__Output } from './keeper/v1/SeriesRequest.js';
 import type { SeriesResponse as _keeper_v1_SeriesResponse, SeriesResponse__Output as _keeper_v1_SeriesResponse__Output } from './keeper/v1/SeriesResponse.js';
@@ -102,6 +104,8 @@ export interface ProtoGrpcType {
       RevisionsRequest: MessageTypeDefinition<_keeper_v1_RevisionsRequest, _keeper_v1_RevisionsRequest__Output>
       RevisionsResponse: MessageTypeDefinition<_keeper_v1_RevisionsResponse, _keeper_v1_RevisionsResponse__Output>
       Schedule: MessageTypeDefinition<_keeper_v1_Schedule, _keeper_v1_Schedule__Output>
+      SeriesConfig: MessageTypeDefinition<_keeper_v1_SeriesConfig, _keeper_v1_SeriesConfig__Output>
+      SeriesLoss: MessageTypeDefinition<_keeper_v1_SeriesLoss, _keeper_v1_SeriesLoss__Output>
       SeriesPoint: MessageTypeDefinition<_keeper_v1_SeriesPoint, _keeper_v1_SeriesPoint__Output>
       SeriesRequest: MessageTypeDefinition<_keeper_v1_SeriesRequest, _keeper_v1_SeriesRequest__Output>
       SeriesResponse: MessageTypeDefinition<_keeper_v1_SeriesResponse, _keeper_v1_SeriesResponse__Output>

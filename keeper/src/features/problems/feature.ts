@@ -65,6 +65,7 @@ const viewOf = (problem: Problem): ProblemView => ({
   processes: [...problem.processes],
   suspects: [...problem.suspects],
   undo: problem.undo ?? '',
+  profile: problem.profile ?? null,
 })
 
 function problemMetrics(read: () => Problem[]): LabelledReading[] {

@@ -103,7 +103,7 @@ export class Profiles {
     if (!found) throw new KeeperError('E_NOT_FOUND', `no keeper has this profile${silent}`)
     const { profile = '', ...info } = found
     const before = await this.before({ target: roleOf(found.instance) }, beforeRevision)
-    return { info, profile: Buffer.from(profile, 'base64'), before }
+    return { info: { ...info, kind: 'cpu' }, profile: Buffer.from(profile, 'base64'), before }
   }
 
   /** The id; empty when the disk has no room. */

@@ -1,5 +1,5 @@
 import type { ProblemView__Output } from '@keeper/proto'
-import type { Problem, ProblemKind } from '../records/problem.js'
+import type { Problem, ProblemKind, ProblemProfile } from '../records/problem.js'
 
 /** A problem as the wire has it, without its English sentences and the facts that its kind lacks. */
 export function problemOfView(view: ProblemView__Output): Problem {
@@ -20,6 +20,9 @@ export function problemOfView(view: ProblemView__Output): Problem {
       reachedMs: Number(one.reachedMs),
     })),
     ...(config && { config: { wanted: Number(config.wanted), runs: Number(config.runs), of: config.of } }),
+    ...(view.profile && {
+      profile: { ...view.profile, beforeRevision: Number(view.profile.beforeRevision) } as ProblemProfile,
+    }),
     ...Object.fromEntries(Object.entries(facts).filter(([, value]) => value)),
   }
 }

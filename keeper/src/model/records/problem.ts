@@ -76,6 +76,20 @@ export interface ProblemFacts {
   readonly errors?: number
 }
 
+/** The profile that the keepers take of one affected process. */
+export interface ProblemProfile {
+  readonly state: 'pending' | 'taken' | 'none'
+  readonly kind: 'cpu' | 'heap'
+  /** Of the kept profile; empty unless it is taken. */
+  readonly id: string
+  /** `cluster/role/instance` */
+  readonly instance: string
+  /** Profiles of the role from before this revision are kept; 0: there is nothing to compare with. */
+  readonly beforeRevision: number
+  /** Why there is no profile, or no comparison. */
+  readonly reason: string
+}
+
 export interface Problem extends ProblemFacts {
   readonly kind: ProblemKind
   /** The config, role, keeper, host or source that it is about. */
@@ -94,6 +108,7 @@ export interface Problem extends ProblemFacts {
   readonly suspects: readonly Suspect[]
   /** The first suspect, as `r12`, while an undo of it can work. No record has it. */
   readonly undo?: string | undefined
+  readonly profile?: ProblemProfile | undefined
 }
 
 /** `/<ns>/problem/<kind>/<role or subject>`: it stays for a short time after its end, because it may come back. */

@@ -6,10 +6,12 @@ export interface KeptProfileRequest {
   'namespace'?: (string);
   'id'?: (string);
   'beforeRevision'?: (number | string | Long);
+  'withPprof'?: (boolean);
 }
 
 export interface KeptProfileRequest__Output {
   'namespace': (string);
   'id': (string);
   'beforeRevision': (string);
+  'withPprof': (boolean);
 }

@@ -7,10 +7,14 @@ export interface KeptProfileResponse {
   'info'?: (_keeper_v1_KeptProfileView | null);
   'profile'?: (Buffer | Uint8Array | string);
   'before'?: (_keeper_v1_ProcessProfile)[];
+  'unreachableMembers'?: (string)[];
+  'pprof'?: (Buffer | Uint8Array | string);
 }
 
 export interface KeptProfileResponse__Output {
   'info': (_keeper_v1_KeptProfileView__Output | null);
   'profile': (Buffer);
   'before': (_keeper_v1_ProcessProfile__Output)[];
+  'unreachableMembers': (string)[];
+  'pprof': (Buffer);
 }

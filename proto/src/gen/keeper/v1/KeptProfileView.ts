@@ -7,6 +7,7 @@ export interface KeptProfileView {
   'instance'?: (string);
   'wallMs'?: (number | string | Long);
   'revision'?: (number | string | Long);
+  'kind'?: (string);
 }
 
 export interface KeptProfileView__Output {
@@ -14,4 +15,5 @@ export interface KeptProfileView__Output {
   'instance': (string);
   'wallMs': (string);
   'revision': (string);
+  'kind': (string);
 }

@@ -4,9 +4,11 @@
 export interface KeptProfilesRequest {
   'namespace'?: (string);
   'target'?: (string);
+  'allKinds'?: (boolean);
 }
 
 export interface KeptProfilesRequest__Output {
   'namespace': (string);
   'target': (string);
+  'allKinds': (boolean);
 }

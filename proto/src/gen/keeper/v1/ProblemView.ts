@@ -3,6 +3,7 @@
 import type { ProblemSuspect as _keeper_v1_ProblemSuspect, ProblemSuspect__Output as _keeper_v1_ProblemSuspect__Output } from '../../keeper/v1/ProblemSuspect.js';
 import type { ProblemConfig as _keeper_v1_ProblemConfig, ProblemConfig__Output as _keeper_v1_ProblemConfig__Output } from '../../keeper/v1/ProblemConfig.js';
 import type { ProblemKeeper as _keeper_v1_ProblemKeeper, ProblemKeeper__Output as _keeper_v1_ProblemKeeper__Output } from '../../keeper/v1/ProblemKeeper.js';
+import type { ProblemProfile as _keeper_v1_ProblemProfile, ProblemProfile__Output as _keeper_v1_ProblemProfile__Output } from '../../keeper/v1/ProblemProfile.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface ProblemView {
@@ -26,6 +27,7 @@ export interface ProblemView {
   'lagMs'?: (number | string);
   'stallMs'?: (number | string);
   'errors'?: (number | string);
+  'profile'?: (_keeper_v1_ProblemProfile | null);
 }
 
 export interface ProblemView__Output {
@@ -49,4 +51,5 @@ export interface ProblemView__Output {
   'lagMs': (number);
   'stallMs': (number);
   'errors': (number);
+  'profile': (_keeper_v1_ProblemProfile__Output | null);
 }

@@ -6,10 +6,12 @@ export interface ProfileResponse {
   'profiles'?: (_keeper_v1_ProcessProfile)[];
   'processes'?: (number);
   'before'?: (_keeper_v1_ProcessProfile)[];
+  'unreachableMembers'?: (string)[];
 }
 
 export interface ProfileResponse__Output {
   'profiles': (_keeper_v1_ProcessProfile__Output)[];
   'processes': (number);
   'before': (_keeper_v1_ProcessProfile__Output)[];
+  'unreachableMembers': (string)[];
 }

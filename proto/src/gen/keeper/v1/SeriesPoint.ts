@@ -9,6 +9,8 @@ export interface SeriesPoint {
   'lagUs'?: (number);
   'metric'?: (number | string);
   'stallUs'?: (number);
+  'first'?: (boolean);
+  'noMetric'?: (boolean);
 }
 
 export interface SeriesPoint__Output {
@@ -18,4 +20,6 @@ export interface SeriesPoint__Output {
   'lagUs': (number);
   'metric': (number);
   'stallUs': (number);
+  'first': (boolean);
+  'noMetric': (boolean);
 }
