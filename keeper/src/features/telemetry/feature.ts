@@ -1,4 +1,5 @@
-import { Serves, services, toSafe } from '@keeper/proto'
+import { type ProcessProfile, Serves, services, toSafe } from '@keeper/proto'
+import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { every } from '../../runtime/controller.js'
 import type { Session } from '../../session/stream/session.js'
@@ -13,6 +14,7 @@ import { RevisionSums } from './revisions.js'
 import { Samples } from './samples.js'
 import { telemetryService } from './service.js'
 import { ServiceDiscovery } from './service-discovery.js'
+import { switchedOff } from './switch.js'
 
 export interface TelemetryOptions {
   /** Where this member keeps its part of the sums by revision; undefined: in memory only. */
@@ -23,11 +25,18 @@ export interface TelemetryOptions {
   readonly configsOf: (session: Session) => readonly LedgerEntry[]
 }
 
+export interface TelemetryFeature extends Feature, Pick<Samples, 'usage' | 'slowHere'> {
+  readonly forStacks: {
+    goroutines(instance: string): Promise<ProcessProfile>
+    switchedOff(path: string): KeeperError | undefined
+  }
+}
+
 /** What processes use, and what each config revision did to them. Samples and profiles never enter the log. */
 export function telemetryFeature(
   platform: Platform,
   { file, profilesFolder, configsOf }: TelemetryOptions,
-): Feature & Pick<Samples, 'usage' | 'slowHere'> {
+): TelemetryFeature {
   const { logger } = platform
   const sums = new RevisionSums()
   const samples = new Samples(platform, sums)
@@ -52,6 +61,10 @@ export function telemetryFeature(
   return {
     usage: (target) => samples.usage(target),
     slowHere: () => samples.slowHere(),
+    forStacks: {
+      goroutines: (instance) => profiles.take({ instance, seconds: 1, kind: 'goroutine', withPprof: true }),
+      switchedOff: (path) => switchedOff(platform.member.store, path),
+    },
     services: [
       {
         definition: services.telemetry,
