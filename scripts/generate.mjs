@@ -23,6 +23,7 @@ const files = [
   'keeper/v1/access.proto',
   'keeper/v1/control.proto',
   'keeper/v1/deploy.proto',
+  'keeper/v1/stacks.proto',
   'keeper/v1/operations.proto',
   'keeper/v1/problems.proto',
   'keeper/v1/telemetry.proto',

@@ -81,6 +81,7 @@ export const services = {
   rollouts: service('keeper.v1', 'Rollouts'),
   control: service('keeper.v1', 'Control'),
   deploy: service('keeper.v1', 'Deploy'),
+  stacks: service('keeper.v1', 'Stacks'),
   cluster: service('keeper.v1', 'Cluster'),
   members: service('keeper.v1', 'Members'),
   access: service('keeper.v1', 'Access'),

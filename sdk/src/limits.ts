@@ -98,6 +98,8 @@ export const limits = {
   metricsMax: 16,
   /** A metric whose reading holds the process for longer is not read again. */
   metricReadMsMax: 10,
+  metricStrikesMax: 3,
+  metricRestMs: 300_000,
   metricSeriesMax: 20_000,
   metricWaitMs: 1_000,
   profileSecondsMax: 60,

@@ -39,6 +39,8 @@ export interface DeploySpec {
   readonly hostLostMs: number
   /** An agent restarts a process that has been unhealthy so long; undefined: never. */
   readonly restartAfterMs: number | undefined
+  /** As written. `program.env` has its effect. */
+  readonly stacks?: boolean
   /** Set for a job. */
   readonly schedule: Schedule | undefined
 }
@@ -84,6 +86,7 @@ interface RoleFile {
     readonly count?: number
     readonly place?: Partial<Pick<DeploySpec, 'hosts' | 'apart'>> & { readonly hostLost?: number }
     readonly restartAfter?: number
+    readonly stacks?: boolean
     readonly at?: string
     readonly timeZone?: string
     readonly timeout?: number
@@ -117,15 +120,18 @@ function specOf(file: RoleFile): RoleSpec {
 
 function deployOf({ deploy }: RoleFile): DeploySpec | undefined {
   if (!deploy || !Array.isArray(deploy.command)) return undefined
-  const { count = 1, place, restartAfter, at, timeZone = 'UTC', timeout, retries, data, ...program } = deploy
+  const { count = 1, place, restartAfter, at, timeZone = 'UTC', timeout, retries, data, stacks, ...program } = deploy
+  // As a variable it needs no new agent.
+  const env = stacks === true && { env: { ...program.env, KEEPER_STACKS: 'on' } }
   const version = program.version !== undefined && { version: String(program.version) }
   return {
-    program: { ...program, ...(data === true && { data }), command: program.command.map(String), ...version },
+    program: { ...program, ...(data === true && { data }), command: program.command.map(String), ...version, ...env },
     count: Math.min(count, limits.deployCountMax),
     hosts: place?.hosts ?? {},
     apart: place?.apart ?? ['zone', 'host'],
     hostLostMs: place?.hostLost ?? roleDefaults.hostLostMs,
     restartAfterMs: restartAfter,
+    ...(stacks !== undefined && { stacks }),
     schedule: at === undefined ? undefined : { cron: at, timeZone, timeoutMs: timeout, retries },
   }
 }

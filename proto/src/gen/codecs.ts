@@ -1,5 +1,5 @@
 // Generated from the .proto files by `npm run generate`.
-import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessIdentity, ProcessIdentity__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
+import type { Ack, Ack__Output, AckBatch, AckBatch__Output, AgentAbility, AgentAbility__Output, AgentAnswer, AgentAnswer__Output, AgentArtefact, AgentArtefact__Output, AgentAsk, AgentAsk__Output, AgentBinding, AgentBinding__Output, AgentBindingList, AgentBindingList__Output, AgentDrain, AgentDrain__Output, AgentEndedSession, AgentEndedSession__Output, AgentExit, AgentExit__Output, AgentFetched, AgentFetched__Output, AgentFollow, AgentFollow__Output, AgentHolder, AgentHolder__Output, AgentHolderSlot, AgentHolderSlot__Output, AgentInventory, AgentInventory__Output, AgentJobReport, AgentJobReport__Output, AgentJobRules, AgentJobRules__Output, AgentLogin, AgentLogin__Output, AgentLoginAnswer, AgentLoginAnswer__Output, AgentLogLimits, AgentLogLimits__Output, AgentLogPage, AgentLogPage__Output, AgentMessage, AgentMessage__Output, AgentOrder, AgentOrder__Output, AgentPathList, AgentPathList__Output, AgentProgram, AgentProgram__Output, AgentProgramLimits, AgentProgramLimits__Output, AgentQuestion, AgentQuestion__Output, AgentReport, AgentReport__Output, AgentRun, AgentRun__Output, AgentSecrets, AgentSecrets__Output, AgentStack, AgentStack__Output, AgentTrial, AgentTrial__Output, AgentTrialList, AgentTrialList__Output, AgentTrialResult, AgentTrialResult__Output, AgentUsage, AgentUsage__Output, AgentUsageMap, AgentUsageMap__Output, AgentWantedArtefact, AgentWantedArtefact__Output, Assignment, Assignment__Output, Call, Call__Output, CallBatch, CallBatch__Output, ChosenInstance, ChosenInstance__Output, ClientFrame, ClientFrame__Output, Command, Command__Output, CommandAck, CommandAck__Output, CommandAckBatch, CommandAckBatch__Output, CommandAnswers, CommandAnswers__Output, CommandBatch, CommandBatch__Output, CommandInfo, CommandInfo__Output, CommandRun, CommandRun__Output, Compare, Compare__Output, ConfigChange, ConfigChange__Output, DeleteRequest, DeleteRequest__Output, DeleteResult, DeleteResult__Output, Discover, Discover__Output, EventFilter, EventFilter__Output, EventProblem, EventProblem__Output, Goodbye, Goodbye__Output, HandlerEvent, HandlerEvent__Output, HandlerFence, HandlerFence__Output, HandlersDone, HandlersDone__Output, HandlersServe, HandlersServe__Output, HandlersWork, HandlersWork__Output, HandlerTask, HandlerTask__Output, Heartbeat, Heartbeat__Output, HeartbeatReply, HeartbeatReply__Output, HeldConfig, HeldConfig__Output, HeldSlot, HeldSlot__Output, Hello, Hello__Output, Histogram, Histogram__Output, HistogramBucket, HistogramBucket__Output, InstanceAnswer, InstanceAnswer__Output, KeptExit, KeptExit__Output, KeptExitList, KeptExitList__Output, KeyValue, KeyValue__Output, KvEvent, KvEvent__Output, KvWatchRequest, KvWatchRequest__Output, KvWatchResponse, KvWatchResponse__Output, LeaseGrantRequest, LeaseGrantRequest__Output, LeaseGrantResponse, LeaseGrantResponse__Output, LeaseKeepAliveRequest, LeaseKeepAliveRequest__Output, LeaseKeepAliveResponse, LeaseKeepAliveResponse__Output, LeaseRevokeRequest, LeaseRevokeRequest__Output, LeaseRevokeResponse, LeaseRevokeResponse__Output, Leave, Leave__Output, Life, Life__Output, LifeHidden, LifeHidden__Output, LockAcquire, LockAcquire__Output, LockGrant, LockGrant__Output, LockRelease, LockRelease__Output, MetricReading, MetricReading__Output, Operation, Operation__Output, OperationResult, OperationResult__Output, Peer, Peer__Output, Presence, Presence__Output, ProcessIdentity, ProcessIdentity__Output, ProcessStack, ProcessStack__Output, ProfileOrder, ProfileOrder__Output, ProfilePart, ProfilePart__Output, Push, Push__Output, PushChunk, PushChunk__Output, PutRequest, PutRequest__Output, PutResult, PutResult__Output, Queued, Queued__Output, RangeRequest, RangeRequest__Output, RangeResponse, RangeResponse__Output, Reply, Reply__Output, ReplyBatch, ReplyBatch__Output, Request, Request__Output, RequestBatch, RequestBatch__Output, Result, Result__Output, ResultBatch, ResultBatch__Output, Sample, Sample__Output, Scalar, Scalar__Output, ScalarList, ScalarList__Output, ScalarMap, ScalarMap__Output, Schedule, Schedule__Output, ServerFrame, ServerFrame__Output, StackFrame, StackFrame__Output, StackThread, StackThread__Output, Status, Status__Output, StrategyAnswer, StrategyAnswer__Output, StrategyAsk, StrategyAsk__Output, StrategyChoice, StrategyChoice__Output, StrategyQuestion, StrategyQuestion__Output, Subscribe, Subscribe__Output, SubscribeFailure, SubscribeFailure__Output, SubscribeResult, SubscribeResult__Output, TelemetryBatch, TelemetryBatch__Output, TextMap, TextMap__Output, TxnRequest, TxnRequest__Output, TxnResponse, TxnResponse__Output, Welcome, Welcome__Output } from './messages.js'
 import { decode, encode, type Mutable, noBytes, readEntry, readMessageEntry, readPacked } from '../wire-codec.js'
 import type { WireReader } from '../wire-reader.js'
 import type { WireWriter } from '../wire-writer.js'
@@ -32,8 +32,8 @@ const AgentProgram_OnChangeNumbers: Record<string, number> = { ON_CHANGE_UNSPECI
 const AgentProgram_OnChangeNames: Record<number, string> = { 0: 'ON_CHANGE_UNSPECIFIED', 1: 'ON_CHANGE_RESTART', 2: 'ON_CHANGE_SIGNAL', 3: 'ON_CHANGE_REREAD' }
 const AgentProgram_OnChangeOf = (number: number): string | number => AgentProgram_OnChangeNames[number] ?? number
 
-const AgentQuestion_KindNumbers: Record<string, number> = { KIND_UNSPECIFIED: 0, KIND_LOGS: 1, KIND_USAGE: 2, KIND_REPORT: 3, KIND_DELETE_DATA: 4 }
-const AgentQuestion_KindNames: Record<number, string> = { 0: 'KIND_UNSPECIFIED', 1: 'KIND_LOGS', 2: 'KIND_USAGE', 3: 'KIND_REPORT', 4: 'KIND_DELETE_DATA' }
+const AgentQuestion_KindNumbers: Record<string, number> = { KIND_UNSPECIFIED: 0, KIND_LOGS: 1, KIND_USAGE: 2, KIND_REPORT: 3, KIND_DELETE_DATA: 4, KIND_EXITS: 5 }
+const AgentQuestion_KindNames: Record<number, string> = { 0: 'KIND_UNSPECIFIED', 1: 'KIND_LOGS', 2: 'KIND_USAGE', 3: 'KIND_REPORT', 4: 'KIND_DELETE_DATA', 5: 'KIND_EXITS' }
 const AgentQuestion_KindOf = (number: number): string | number => AgentQuestion_KindNames[number] ?? number
 
 const AgentRun_StateNumbers: Record<string, number> = { STATE_UNSPECIFIED: 0, STATE_PLACED: 1, STATE_FETCHING: 2, STATE_FAILED: 3, STATE_LAUNCHING: 4, STATE_RUNNING: 5, STATE_BACKOFF: 6, STATE_STOPPING: 7, STATE_STOPPED: 8, STATE_DONE: 9 }
@@ -131,6 +131,12 @@ function readAckBatch(reader: WireReader, end: number): AckBatch__Output {
 }
 
 function writeAgentAbility(writer: WireWriter, message: AgentAbility): void {
+  if (message.exits != null) {
+    const before = writer.size
+    writeAgentPathList(writer, message.exits)
+    writer.varint(writer.size - before)
+    writer.byte(66)
+  }
   if (message.data) for (let at = message.data.length - 1; at >= 0; at--) {
     const item = message.data[at] as NonNullable<(typeof message.data)[number]>
     writer.string(item)
@@ -172,8 +178,10 @@ function readAgentAbility(reader: WireReader, end: number): AgentAbility__Output
   let bindings: AgentAbility__Output['bindings'] | undefined = undefined
   let memoryBytes = '0'
   const data: Mutable<AgentAbility__Output['data']> = []
+  let exits: AgentAbility__Output['exits'] | undefined = undefined
   let _defaultUser: AgentAbility__Output['_defaultUser'] | undefined
   let _bindings: AgentAbility__Output['_bindings'] | undefined
+  let _exits: AgentAbility__Output['_exits'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -184,14 +192,21 @@ function readAgentAbility(reader: WireReader, end: number): AgentAbility__Output
       case 42: bindings = readAgentBindingList(reader, reader.inner(end)) as AgentAbility__Output['bindings']; _bindings = 'bindings'; break
       case 48: memoryBytes = reader.uint64(); break
       case 58: data.push(reader.string()); break
+      case 66: exits = readAgentPathList(reader, reader.inner(end)) as AgentAbility__Output['exits']; _exits = 'exits'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { features, users, defaultUser, folders, bindings, memoryBytes, data, _defaultUser, _bindings } as AgentAbility__Output
+  return { features, users, defaultUser, folders, bindings, memoryBytes, data, exits, _defaultUser, _bindings, _exits } as AgentAbility__Output
 }
 
 function writeAgentAnswer(writer: WireWriter, message: AgentAnswer): void {
+  if (message.exits != null) {
+    const before = writer.size
+    writeKeptExitList(writer, message.exits)
+    writer.varint(writer.size - before)
+    writer.byte(42)
+  }
   if (message.usage != null) {
     const before = writer.size
     writeAgentUsageMap(writer, message.usage)
@@ -219,6 +234,7 @@ function readAgentAnswer(reader: WireReader, end: number): AgentAnswer__Output {
   let error: AgentAnswer__Output['error'] | undefined = undefined
   let logs: AgentAnswer__Output['logs'] | undefined = undefined
   let usage: AgentAnswer__Output['usage'] | undefined = undefined
+  let exits: AgentAnswer__Output['exits'] | undefined = undefined
   let kind: AgentAnswer__Output['kind'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
@@ -227,11 +243,12 @@ function readAgentAnswer(reader: WireReader, end: number): AgentAnswer__Output {
       case 18: error = reader.string(); kind = 'error'; break
       case 26: logs = readAgentLogPage(reader, reader.inner(end)) as AgentAnswer__Output['logs']; kind = 'logs'; break
       case 34: usage = readAgentUsageMap(reader, reader.inner(end)) as AgentAnswer__Output['usage']; kind = 'usage'; break
+      case 42: exits = readKeptExitList(reader, reader.inner(end)) as AgentAnswer__Output['exits']; kind = 'exits'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, error, logs, usage, kind } as AgentAnswer__Output
+  return { id, error, logs, usage, exits, kind } as AgentAnswer__Output
 }
 
 function writeAgentArtefact(writer: WireWriter, message: AgentArtefact): void {
@@ -903,6 +920,10 @@ function readAgentMessage(reader: WireReader, end: number): AgentMessage__Output
 }
 
 function writeAgentOrder(writer: WireWriter, message: AgentOrder): void {
+  if (message.wantsStack != null) {
+    writer.byte(message.wantsStack ? 1 : 0)
+    writer.byte(120)
+  }
   if (message.storeEpoch != null) {
     if (!writer.uint64(message.storeEpoch)) writer.byte(0)
     writer.byte(112)
@@ -976,10 +997,12 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
   let holder: AgentOrder__Output['holder'] | undefined = undefined
   let pin: AgentOrder__Output['pin'] | undefined = undefined
   let storeEpoch: AgentOrder__Output['storeEpoch'] | undefined = undefined
+  let wantsStack: AgentOrder__Output['wantsStack'] | undefined = undefined
   let _job: AgentOrder__Output['_job'] | undefined
   let _holder: AgentOrder__Output['_holder'] | undefined
   let _pin: AgentOrder__Output['_pin'] | undefined
   let _storeEpoch: AgentOrder__Output['_storeEpoch'] | undefined
+  let _wantsStack: AgentOrder__Output['_wantsStack'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -997,11 +1020,33 @@ function readAgentOrder(reader: WireReader, end: number): AgentOrder__Output {
       case 98: holder = readAgentHolder(reader, reader.inner(end)) as AgentOrder__Output['holder']; _holder = 'holder'; break
       case 104: pin = AgentOrder_PinOf(reader.varint()) as AgentOrder__Output['pin']; _pin = 'pin'; break
       case 112: storeEpoch = reader.uint64(); _storeEpoch = 'storeEpoch'; break
+      case 120: wantsStack = reader.boolean(); _wantsStack = 'wantsStack'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, _job, _holder, _pin, _storeEpoch } as AgentOrder__Output
+  return { path, want, generation, program, revision, isJob, job, hasSlots, startMs, stopMs, why, holder, pin, storeEpoch, wantsStack, _job, _holder, _pin, _storeEpoch, _wantsStack } as AgentOrder__Output
+}
+
+function writeAgentPathList(writer: WireWriter, message: AgentPathList): void {
+  if (message.items) for (let at = message.items.length - 1; at >= 0; at--) {
+    const item = message.items[at] as NonNullable<(typeof message.items)[number]>
+    writer.string(item)
+    writer.byte(10)
+  }
+}
+
+function readAgentPathList(reader: WireReader, end: number): AgentPathList__Output {
+  const items: Mutable<AgentPathList__Output['items']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: items.push(reader.string()); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { items } as AgentPathList__Output
 }
 
 function writeAgentProgram(writer: WireWriter, message: AgentProgram): void {
@@ -1423,6 +1468,26 @@ function readAgentSecrets(reader: WireReader, end: number): AgentSecrets__Output
   return { path, values } as AgentSecrets__Output
 }
 
+function writeAgentStack(writer: WireWriter, message: AgentStack): void {
+  if (message.path?.length) {
+    writer.string(message.path)
+    writer.byte(10)
+  }
+}
+
+function readAgentStack(reader: WireReader, end: number): AgentStack__Output {
+  let path = ''
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: path = reader.string(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { path } as AgentStack__Output
+}
+
 function writeAgentTrial(writer: WireWriter, message: AgentTrial): void {
   if (message.program != null) {
     const before = writer.size
@@ -1518,6 +1583,10 @@ function readAgentTrialResult(reader: WireReader, end: number): AgentTrialResult
 }
 
 function writeAgentUsage(writer: WireWriter, message: AgentUsage): void {
+  if (message.isSuspended != null) {
+    writer.byte(message.isSuspended ? 1 : 0)
+    writer.byte(32)
+  }
   if (message.descriptors) {
     writer.varint(message.descriptors >>> 0)
     writer.byte(24)
@@ -1533,17 +1602,20 @@ function readAgentUsage(reader: WireReader, end: number): AgentUsage__Output {
   let cores = 0
   let rssBytes = '0'
   let descriptors = 0
+  let isSuspended: AgentUsage__Output['isSuspended'] | undefined = undefined
+  let _isSuspended: AgentUsage__Output['_isSuspended'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
       case 9: cores = reader.double(); break
       case 16: rssBytes = reader.uint64(); break
       case 24: descriptors = reader.varint(); break
+      case 32: isSuspended = reader.boolean(); _isSuspended = 'isSuspended'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { cores, rssBytes, descriptors } as AgentUsage__Output
+  return { cores, rssBytes, descriptors, isSuspended, _isSuspended } as AgentUsage__Output
 }
 
 function writeAgentUsageMap(writer: WireWriter, message: AgentUsageMap): void {
@@ -1711,6 +1783,12 @@ function readAssignment(reader: WireReader, end: number): Assignment__Output {
 }
 
 function writeCall(writer: WireWriter, message: Call): void {
+  if (message.agentStack != null) {
+    const before = writer.size
+    writeAgentStack(writer, message.agentStack)
+    writer.varint(writer.size - before)
+    writer.varint(202)
+  }
   if (message.agentAnswer != null) {
     const before = writer.size
     writeAgentAnswer(writer, message.agentAnswer)
@@ -1836,6 +1914,7 @@ function readCall(reader: WireReader, end: number): Call__Output {
   let agentDrain: Call__Output['agentDrain'] | undefined = undefined
   let agentLogin: Call__Output['agentLogin'] | undefined = undefined
   let agentAnswer: Call__Output['agentAnswer'] | undefined = undefined
+  let agentStack: Call__Output['agentStack'] | undefined = undefined
   let request: Call__Output['request'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
@@ -1859,11 +1938,12 @@ function readCall(reader: WireReader, end: number): Call__Output {
       case 178: agentDrain = readAgentDrain(reader, reader.inner(end)) as Call__Output['agentDrain']; request = 'agentDrain'; break
       case 186: agentLogin = readAgentLogin(reader, reader.inner(end)) as Call__Output['agentLogin']; request = 'agentLogin'; break
       case 194: agentAnswer = readAgentAnswer(reader, reader.inner(end)) as Call__Output['agentAnswer']; request = 'agentAnswer'; break
+      case 202: agentStack = readAgentStack(reader, reader.inner(end)) as Call__Output['agentStack']; request = 'agentStack'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, method, body, cancel, kvWatch, lockAcquire, lockRelease, lifeHidden, profilePart, discoverAsk, commandRun, handlersServe, handlersDone, strategyAnswer, agentFollow, agentReport, agentDrain, agentLogin, agentAnswer, request } as Call__Output
+  return { id, method, body, cancel, kvWatch, lockAcquire, lockRelease, lifeHidden, profilePart, discoverAsk, commandRun, handlersServe, handlersDone, strategyAnswer, agentFollow, agentReport, agentDrain, agentLogin, agentAnswer, agentStack, request } as Call__Output
 }
 
 function writeCallBatch(writer: WireWriter, message: CallBatch): void {
@@ -3280,6 +3360,100 @@ function readInstanceAnswer(reader: WireReader, end: number): InstanceAnswer__Ou
   return { instance, state, reason, resultJson, _reason } as InstanceAnswer__Output
 }
 
+function writeKeptExit(writer: WireWriter, message: KeptExit): void {
+  if (message.omittedBefore) {
+    writer.varint(message.omittedBefore >>> 0)
+    writer.byte(80)
+  }
+  if (message.stack != null) {
+    const before = writer.size
+    writeProcessStack(writer, message.stack)
+    writer.varint(writer.size - before)
+    writer.byte(74)
+  }
+  if (message.log?.length) {
+    writer.string(message.log)
+    writer.byte(66)
+  }
+  if (message.planned) {
+    writer.byte(message.planned ? 1 : 0)
+    writer.byte(56)
+  }
+  if (message.version?.length) {
+    writer.string(message.version)
+    writer.byte(50)
+  }
+  if (message.pid) {
+    writer.varint(message.pid >>> 0)
+    writer.byte(40)
+  }
+  if (message.host?.length) {
+    writer.string(message.host)
+    writer.byte(34)
+  }
+  if (message.ageMs != null && writer.uint64(message.ageMs)) writer.byte(24)
+  if (message.reason?.length) {
+    writer.string(message.reason)
+    writer.byte(18)
+  }
+  if (message.wallMs != null && writer.uint64(message.wallMs)) writer.byte(8)
+}
+
+function readKeptExit(reader: WireReader, end: number): KeptExit__Output {
+  let wallMs = '0'
+  let reason = ''
+  let ageMs = '0'
+  let host = ''
+  let pid = 0
+  let version = ''
+  let planned = false
+  let log = ''
+  let stack: KeptExit__Output['stack'] | undefined = undefined
+  let omittedBefore = 0
+  let _stack: KeptExit__Output['_stack'] | undefined
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: wallMs = reader.uint64(); break
+      case 18: reason = reader.string(); break
+      case 24: ageMs = reader.uint64(); break
+      case 34: host = reader.string(); break
+      case 40: pid = reader.varint(); break
+      case 50: version = reader.string(); break
+      case 56: planned = reader.boolean(); break
+      case 66: log = reader.string(); break
+      case 74: stack = readProcessStack(reader, reader.inner(end)) as KeptExit__Output['stack']; _stack = 'stack'; break
+      case 80: omittedBefore = reader.varint(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { wallMs, reason, ageMs, host, pid, version, planned, log, stack, omittedBefore, _stack } as KeptExit__Output
+}
+
+function writeKeptExitList(writer: WireWriter, message: KeptExitList): void {
+  if (message.items) for (let at = message.items.length - 1; at >= 0; at--) {
+    const item = message.items[at] as NonNullable<(typeof message.items)[number]>
+    const before = writer.size
+    writeKeptExit(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(10)
+  }
+}
+
+function readKeptExitList(reader: WireReader, end: number): KeptExitList__Output {
+  const items: Mutable<KeptExitList__Output['items']> = []
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: items.push(readKeptExit(reader, reader.inner(end))); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { items } as KeptExitList__Output
+}
+
 function writeKeyValue(writer: WireWriter, message: KeyValue): void {
   if (message.lease != null && writer.fixed64(message.lease)) writer.byte(49)
   if (message.value?.length) {
@@ -4061,6 +4235,59 @@ function readProcessIdentity(reader: WireReader, end: number): ProcessIdentity__
   return { cluster, role, instance, incarnation, labels, addresses, host, pid, version } as ProcessIdentity__Output
 }
 
+function writeProcessStack(writer: WireWriter, message: ProcessStack): void {
+  if (message.omittedThreads) {
+    writer.varint(message.omittedThreads >>> 0)
+    writer.byte(56)
+  }
+  if (message.blockedMs != null && writer.uint64(message.blockedMs)) writer.byte(48)
+  if (message.error?.length) {
+    writer.string(message.error)
+    writer.byte(42)
+  }
+  if (message.threads) for (let at = message.threads.length - 1; at >= 0; at--) {
+    const item = message.threads[at] as NonNullable<(typeof message.threads)[number]>
+    const before = writer.size
+    writeStackThread(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(34)
+  }
+  if (message.kind?.length) {
+    writer.string(message.kind)
+    writer.byte(26)
+  }
+  if (message.wallMs != null && writer.uint64(message.wallMs)) writer.byte(16)
+  if (message.instance?.length) {
+    writer.string(message.instance)
+    writer.byte(10)
+  }
+}
+
+function readProcessStack(reader: WireReader, end: number): ProcessStack__Output {
+  let instance = ''
+  let wallMs = '0'
+  let kind = ''
+  const threads: Mutable<ProcessStack__Output['threads']> = []
+  let error = ''
+  let blockedMs = '0'
+  let omittedThreads = 0
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: instance = reader.string(); break
+      case 16: wallMs = reader.uint64(); break
+      case 26: kind = reader.string(); break
+      case 34: threads.push(readStackThread(reader, reader.inner(end))); break
+      case 42: error = reader.string(); break
+      case 48: blockedMs = reader.uint64(); break
+      case 56: omittedThreads = reader.varint(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { instance, wallMs, kind, threads, error, blockedMs, omittedThreads } as ProcessStack__Output
+}
+
 function writeProfileOrder(writer: WireWriter, message: ProfileOrder): void {
   if (message.allowLongPause) {
     writer.byte(message.allowLongPause ? 1 : 0)
@@ -4562,6 +4789,12 @@ function readRequestBatch(reader: WireReader, end: number): RequestBatch__Output
 }
 
 function writeResult(writer: WireWriter, message: Result): void {
+  if (message.agentStack != null) {
+    const before = writer.size
+    writeProcessStack(writer, message.agentStack)
+    writer.varint(writer.size - before)
+    writer.varint(202)
+  }
   if (message.agentLogin != null) {
     const before = writer.size
     writeAgentLoginAnswer(writer, message.agentLogin)
@@ -4633,6 +4866,7 @@ function readResult(reader: WireReader, end: number): Result__Output {
   let handlersServe: Result__Output['handlersServe'] | undefined = undefined
   let agentFollow: Result__Output['agentFollow'] | undefined = undefined
   let agentLogin: Result__Output['agentLogin'] | undefined = undefined
+  let agentStack: Result__Output['agentStack'] | undefined = undefined
   let response: Result__Output['response'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
@@ -4648,11 +4882,12 @@ function readResult(reader: WireReader, end: number): Result__Output {
       case 98: handlersServe = readHandlersWork(reader, reader.inner(end)) as Result__Output['handlersServe']; response = 'handlersServe'; break
       case 162: agentFollow = readAgentMessage(reader, reader.inner(end)) as Result__Output['agentFollow']; response = 'agentFollow'; break
       case 186: agentLogin = readAgentLoginAnswer(reader, reader.inner(end)) as Result__Output['agentLogin']; response = 'agentLogin'; break
+      case 202: agentStack = readProcessStack(reader, reader.inner(end)) as Result__Output['agentStack']; response = 'agentStack'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { id, error, value, more, kvWatch, lockAcquire, discoverAsk, commandRun, handlersServe, agentFollow, agentLogin, response } as Result__Output
+  return { id, error, value, more, kvWatch, lockAcquire, discoverAsk, commandRun, handlersServe, agentFollow, agentLogin, agentStack, response } as Result__Output
 }
 
 function writeResultBatch(writer: WireWriter, message: ResultBatch): void {
@@ -4951,6 +5186,73 @@ function readServerFrame(reader: WireReader, end: number): ServerFrame__Output {
   }
   reader.close(end)
   return { welcome, push, chunk, replies, heartbeat, goodbye, subscribed, commands, presence, assignment, results, queued, kind } as ServerFrame__Output
+}
+
+function writeStackFrame(writer: WireWriter, message: StackFrame): void {
+  if (message.line) {
+    writer.varint(message.line >>> 0)
+    writer.byte(24)
+  }
+  if (message.file?.length) {
+    writer.string(message.file)
+    writer.byte(18)
+  }
+  if (message.name?.length) {
+    writer.string(message.name)
+    writer.byte(10)
+  }
+}
+
+function readStackFrame(reader: WireReader, end: number): StackFrame__Output {
+  let name = ''
+  let file = ''
+  let line = 0
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 10: name = reader.string(); break
+      case 18: file = reader.string(); break
+      case 24: line = reader.varint(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { name, file, line } as StackFrame__Output
+}
+
+function writeStackThread(writer: WireWriter, message: StackThread): void {
+  if (message.omittedFrames) {
+    writer.varint(message.omittedFrames >>> 0)
+    writer.byte(24)
+  }
+  if (message.frames) for (let at = message.frames.length - 1; at >= 0; at--) {
+    const item = message.frames[at] as NonNullable<(typeof message.frames)[number]>
+    const before = writer.size
+    writeStackFrame(writer, item)
+    writer.varint(writer.size - before)
+    writer.byte(18)
+  }
+  if (message.count) {
+    writer.varint(message.count >>> 0)
+    writer.byte(8)
+  }
+}
+
+function readStackThread(reader: WireReader, end: number): StackThread__Output {
+  let count = 0
+  const frames: Mutable<StackThread__Output['frames']> = []
+  let omittedFrames = 0
+  while (reader.at < end) {
+    const tag = reader.varint()
+    switch (tag) {
+      case 8: count = reader.varint(); break
+      case 18: frames.push(readStackFrame(reader, reader.inner(end))); break
+      case 24: omittedFrames = reader.varint(); break
+      default: reader.skip(tag)
+    }
+  }
+  reader.close(end)
+  return { count, frames, omittedFrames } as StackThread__Output
 }
 
 function writeStatus(writer: WireWriter, message: Status): void {

@@ -1338,6 +1338,11 @@ export const descriptor: object = {
          "oneof": [
           "storeEpoch"
          ]
+        },
+        "_wantsStack": {
+         "oneof": [
+          "wantsStack"
+         ]
         }
        },
        "fields": {
@@ -1405,6 +1410,13 @@ export const descriptor: object = {
         "storeEpoch": {
          "type": "uint64",
          "id": 14,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "wantsStack": {
+         "type": "bool",
+         "id": 15,
          "options": {
           "proto3_optional": true
          }
@@ -2083,7 +2095,8 @@ export const descriptor: object = {
           "KIND_LOGS": 1,
           "KIND_USAGE": 2,
           "KIND_REPORT": 3,
-          "KIND_DELETE_DATA": 4
+          "KIND_DELETE_DATA": 4,
+          "KIND_EXITS": 5
          }
         }
        }
@@ -2094,7 +2107,8 @@ export const descriptor: object = {
          "oneof": [
           "error",
           "logs",
-          "usage"
+          "usage",
+          "exits"
          ]
         }
        },
@@ -2114,6 +2128,10 @@ export const descriptor: object = {
         "usage": {
          "type": "AgentUsageMap",
          "id": 4
+        },
+        "exits": {
+         "type": "KeptExitList",
+         "id": 5
         }
        }
       },
@@ -2143,6 +2161,13 @@ export const descriptor: object = {
        }
       },
       "AgentUsage": {
+       "oneofs": {
+        "_isSuspended": {
+         "oneof": [
+          "isSuspended"
+         ]
+        }
+       },
        "fields": {
         "cores": {
          "type": "double",
@@ -2155,6 +2180,13 @@ export const descriptor: object = {
         "descriptors": {
          "type": "uint32",
          "id": 3
+        },
+        "isSuspended": {
+         "type": "bool",
+         "id": 4,
+         "options": {
+          "proto3_optional": true
+         }
         }
        }
       },
@@ -2491,6 +2523,11 @@ export const descriptor: object = {
          "oneof": [
           "bindings"
          ]
+        },
+        "_exits": {
+         "oneof": [
+          "exits"
+         ]
         }
        },
        "fields": {
@@ -2531,6 +2568,22 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 7
+        },
+        "exits": {
+         "type": "AgentPathList",
+         "id": 8,
+         "options": {
+          "proto3_optional": true
+         }
+        }
+       }
+      },
+      "AgentPathList": {
+       "fields": {
+        "items": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 1
         }
        }
       },
@@ -2663,6 +2716,143 @@ export const descriptor: object = {
         "error": {
          "type": "string",
          "id": 2
+        }
+       }
+      },
+      "AgentStack": {
+       "fields": {
+        "path": {
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
+      "ProcessStack": {
+       "fields": {
+        "instance": {
+         "type": "string",
+         "id": 1
+        },
+        "wallMs": {
+         "type": "uint64",
+         "id": 2
+        },
+        "kind": {
+         "type": "string",
+         "id": 3
+        },
+        "threads": {
+         "rule": "repeated",
+         "type": "StackThread",
+         "id": 4
+        },
+        "error": {
+         "type": "string",
+         "id": 5
+        },
+        "blockedMs": {
+         "type": "uint64",
+         "id": 6
+        },
+        "omittedThreads": {
+         "type": "uint32",
+         "id": 7
+        }
+       }
+      },
+      "StackThread": {
+       "fields": {
+        "count": {
+         "type": "uint32",
+         "id": 1
+        },
+        "frames": {
+         "rule": "repeated",
+         "type": "StackFrame",
+         "id": 2
+        },
+        "omittedFrames": {
+         "type": "uint32",
+         "id": 3
+        }
+       }
+      },
+      "StackFrame": {
+       "fields": {
+        "name": {
+         "type": "string",
+         "id": 1
+        },
+        "file": {
+         "type": "string",
+         "id": 2
+        },
+        "line": {
+         "type": "uint32",
+         "id": 3
+        }
+       }
+      },
+      "KeptExit": {
+       "oneofs": {
+        "_stack": {
+         "oneof": [
+          "stack"
+         ]
+        }
+       },
+       "fields": {
+        "wallMs": {
+         "type": "uint64",
+         "id": 1
+        },
+        "reason": {
+         "type": "string",
+         "id": 2
+        },
+        "ageMs": {
+         "type": "uint64",
+         "id": 3
+        },
+        "host": {
+         "type": "string",
+         "id": 4
+        },
+        "pid": {
+         "type": "uint32",
+         "id": 5
+        },
+        "version": {
+         "type": "string",
+         "id": 6
+        },
+        "planned": {
+         "type": "bool",
+         "id": 7
+        },
+        "log": {
+         "type": "string",
+         "id": 8
+        },
+        "stack": {
+         "type": "ProcessStack",
+         "id": 9,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "omittedBefore": {
+         "type": "uint32",
+         "id": 10
+        }
+       }
+      },
+      "KeptExitList": {
+       "fields": {
+        "items": {
+         "rule": "repeated",
+         "type": "KeptExit",
+         "id": 1
         }
        }
       },
@@ -3639,7 +3829,8 @@ export const descriptor: object = {
           "agentReport",
           "agentDrain",
           "agentLogin",
-          "agentAnswer"
+          "agentAnswer",
+          "agentStack"
          ]
         }
        },
@@ -3719,6 +3910,10 @@ export const descriptor: object = {
         "agentAnswer": {
          "type": "AgentAnswer",
          "id": 24
+        },
+        "agentStack": {
+         "type": "AgentStack",
+         "id": 25
         }
        }
       },
@@ -3741,7 +3936,8 @@ export const descriptor: object = {
           "commandRun",
           "handlersServe",
           "agentFollow",
-          "agentLogin"
+          "agentLogin",
+          "agentStack"
          ]
         }
        },
@@ -3789,6 +3985,10 @@ export const descriptor: object = {
         "agentLogin": {
          "type": "AgentLoginAnswer",
          "id": 23
+        },
+        "agentStack": {
+         "type": "ProcessStack",
+         "id": 25
         }
        }
       },
@@ -6907,6 +7107,10 @@ export const descriptor: object = {
         "namespace": {
          "type": "string",
          "id": 1
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
         }
        }
       },
@@ -6924,6 +7128,10 @@ export const descriptor: object = {
         "brakeMs": {
          "type": "uint64",
          "id": 3
+        },
+        "oldSinceMs": {
+         "type": "uint64",
+         "id": 10
         }
        }
       },
@@ -7273,6 +7481,10 @@ export const descriptor: object = {
         "cursor": {
          "type": "string",
          "id": 4
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
         }
        }
       },
@@ -7289,6 +7501,10 @@ export const descriptor: object = {
         "more": {
          "type": "bool",
          "id": 3
+        },
+        "oldSinceMs": {
+         "type": "uint64",
+         "id": 10
         }
        }
       },
@@ -7393,6 +7609,130 @@ export const descriptor: object = {
         }
        }
       },
+      "Stacks": {
+       "methods": {
+        "Take": {
+         "requestType": "TakeStacksRequest",
+         "responseType": "TakeStacksResponse"
+        },
+        "Exits": {
+         "requestType": "ExitsRequest",
+         "responseType": "ExitsResponse"
+        },
+        "Offer": {
+         "requestType": "OfferStackRequest",
+         "responseType": "OfferStackResponse"
+        }
+       }
+      },
+      "TakeStacksRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "TakeStacksResponse": {
+       "fields": {
+        "stacks": {
+         "rule": "repeated",
+         "type": "ProcessStack",
+         "id": 1
+        },
+        "processes": {
+         "type": "uint32",
+         "id": 2
+        }
+       }
+      },
+      "ExitsRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "target": {
+         "type": "string",
+         "id": 2
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
+        }
+       }
+      },
+      "ExitsResponse": {
+       "fields": {
+        "instance": {
+         "type": "string",
+         "id": 1
+        },
+        "exits": {
+         "rule": "repeated",
+         "type": "KeptExit",
+         "id": 2
+        },
+        "missing": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 3
+        },
+        "oldSinceMs": {
+         "type": "uint64",
+         "id": 10
+        }
+       }
+      },
+      "OfferStackRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "instance": {
+         "type": "string",
+         "id": 2
+        },
+        "host": {
+         "type": "string",
+         "id": 3
+        },
+        "pid": {
+         "type": "uint32",
+         "id": 4
+        },
+        "blockedMs": {
+         "type": "uint64",
+         "id": 5
+        },
+        "id": {
+         "type": "string",
+         "id": 6
+        },
+        "frames": {
+         "rule": "repeated",
+         "type": "StackFrame",
+         "id": 7
+        },
+        "error": {
+         "type": "string",
+         "id": 8
+        }
+       }
+      },
+      "OfferStackResponse": {
+       "fields": {
+        "id": {
+         "type": "string",
+         "id": 1
+        }
+       }
+      },
       "Operations": {
        "methods": {
         "List": {
@@ -7474,6 +7814,49 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "string",
          "id": 3
+        },
+        "roles": {
+         "rule": "repeated",
+         "type": "RoleSummary",
+         "id": 4
+        },
+        "oldSinceMs": {
+         "type": "uint64",
+         "id": 10
+        }
+       }
+      },
+      "RoleSummary": {
+       "oneofs": {
+        "_wanted": {
+         "oneof": [
+          "wanted"
+         ]
+        }
+       },
+       "fields": {
+        "role": {
+         "type": "string",
+         "id": 1
+        },
+        "wanted": {
+         "type": "uint32",
+         "id": 2,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "slots": {
+         "type": "uint32",
+         "id": 3
+        },
+        "deployed": {
+         "type": "bool",
+         "id": 4
+        },
+        "job": {
+         "type": "bool",
+         "id": 5
         }
        }
       },

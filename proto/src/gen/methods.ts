@@ -87,6 +87,11 @@ export interface Methods {
     DataFolders: { kind: 'unary'; request: import('./keeper/v1/DataFoldersRequest.js').DataFoldersRequest; response: import('./keeper/v1/DataFoldersResponse.js').DataFoldersResponse__Output }
     ChangeData: { kind: 'unary'; request: import('./keeper/v1/ChangeDataRequest.js').ChangeDataRequest; response: import('./keeper/v1/ChangeDataResponse.js').ChangeDataResponse__Output }
   }
+  stacks: {
+    Take: { kind: 'unary'; request: import('./keeper/v1/TakeStacksRequest.js').TakeStacksRequest; response: import('./keeper/v1/TakeStacksResponse.js').TakeStacksResponse__Output }
+    Exits: { kind: 'unary'; request: import('./keeper/v1/ExitsRequest.js').ExitsRequest; response: import('./keeper/v1/ExitsResponse.js').ExitsResponse__Output }
+    Offer: { kind: 'unary'; request: import('./keeper/v1/OfferStackRequest.js').OfferStackRequest; response: import('./keeper/v1/OfferStackResponse.js').OfferStackResponse__Output }
+  }
   operations: {
     List: { kind: 'unary'; request: import('./keeper/v1/ListProcessesRequest.js').ListProcessesRequest; response: import('./keeper/v1/ProcessList.js').ProcessList__Output }
     Processes: { kind: 'unary'; request: import('./keeper/v1/ProcessesRequest.js').ProcessesRequest; response: import('./keeper/v1/ProcessesResponse.js').ProcessesResponse__Output }

@@ -26,12 +26,14 @@ import type { AgentLogin as _keeper_v1_AgentLogin, AgentLogin__Output as _keeper
 import type { AgentLoginAnswer as _keeper_v1_AgentLoginAnswer, AgentLoginAnswer__Output as _keeper_v1_AgentLoginAnswer__Output } from './keeper/v1/AgentLoginAnswer.js';
 import type { AgentMessage as _keeper_v1_AgentMessage, AgentMessage__Output as _keeper_v1_AgentMessage__Output } from './keeper/v1/AgentMessage.js';
 import type { AgentOrder as _keeper_v1_AgentOrder, AgentOrder__Output as _keeper_v1_AgentOrder__Output } from './keeper/v1/AgentOrder.js';
+import type { AgentPathList as _keeper_v1_AgentPathList, AgentPathList__Output as _keeper_v1_AgentPathList__Output } from './keeper/v1/AgentPathList.js';
 import type { AgentProgram as _keeper_v1_AgentProgram, AgentProgram__Output as _keeper_v1_AgentProgram__Output } from './keeper/v1/AgentProgram.js';
 import type { AgentProgramLimits as _keeper_v1_AgentProgramLimits, AgentProgramLimits__Output as _keeper_v1_AgentProgramLimits__Output } from './keeper/v1/AgentProgramLimits.js';
 import type { AgentQuestion as _keeper_v1_AgentQuestion, AgentQuestion__Output as _keeper_v1_AgentQuestion__Output } from './keeper/v1/AgentQuestion.js';
 import type { AgentReport as _keeper_v1_AgentReport, AgentReport__Output as _keeper_v1_AgentReport__Output } from './keeper/v1/AgentReport.js';
 import type { AgentRun as _keeper_v1_AgentRun, AgentRun__Output as _keeper_v1_AgentRun__Output } from './keeper/v1/AgentRun.js';
 import type { AgentSecrets as _keeper_v1_AgentSecrets, AgentSecrets__Output as _keeper_v1_AgentSecrets__Output } from './keeper/v1/AgentSecrets.js';
+import type { AgentStack as _keeper_v1_AgentStack, AgentStack__Output as _keeper_v1_AgentStack__Output } from './keeper/v1/AgentStack.js';
 import type { AgentTrial as _keeper_v1_AgentTrial, AgentTrial__Output as _keeper_v1_AgentTrial__Output } from './keeper/v1/AgentTrial.js';
 import type { AgentTrialList as _keeper_v1_AgentTrialList, AgentTrialList__Output as _keeper_v1_AgentTrialList__Output } from './keeper/v1/AgentTrialList.js';
 import type { AgentTrialResult as _keeper_v1_AgentTrialResult, AgentTrialResult__Output as _keeper_v1_AgentTrialResult__Output } from './keeper/v1/AgentTrialResult.js';
@@ -113,6 +115,8 @@ import type { InstanceView as _keeper_v1_InstanceView, InstanceView__Output as _
 import type { InstancesRequest as _keeper_v1_InstancesRequest, InstancesRequest__Output as _keeper_v1_InstancesRequest__Output } from './keeper/v1/InstancesRequest.js';
 import type { InstancesResponse as _keeper_v1_InstancesResponse, InstancesResponse__Output as _keeper_v1_InstancesResponse__Output } from './keeper/v1/InstancesResponse.js';
 import type { JobRun as _keeper_v1_JobRun, JobRun__Output as _keeper_v1_JobRun__Output } from './keeper/v1/JobRun.js';
+import type { KeptExit as _keeper_v1_KeptExit, KeptExit__Output as _keeper_v1_KeptExit__Output } from './keeper/v1/KeptExit.js';
+import type { KeptExitList as _keeper_v1_KeptExitList, KeptExitList__Output as _keeper_v1_KeptExitList__Output } from './keeper/v1/KeptExitList.js';
 import type { KeptProfileRequest as _keeper_v1_KeptProfileRequest, KeptProfileRequest__Output as _keeper_v1_KeptProfileRequest__Output } from './keeper/v1/KeptProfileRequest.js';
 import type { KeptProfileResponse as _keeper_v1_KeptProfileResponse, KeptProfileResponse__Output as _keeper_v1_KeptProfileResponse__Output } from './keeper/v1/KeptProfileResponse.js';
 import type { KeptProfileView as _keeper_v1_KeptProfileView, KeptProfileView__Output as _keeper_v1_KeptProfileView__Output } from './keeper/v1/KeptProfileView.js';
@@ -172,6 +176,7 @@ import type { ProcessHealth as _keeper_v1_ProcessHealth, ProcessHealth__Output a
 import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Output as _keeper_v1_ProcessIdentity__Output } from './keeper/v1/ProcessIdentity.js';
 import type { ProcessList as _keeper_v1_ProcessList, ProcessList__Output as _keeper_v1_ProcessList__Output } from './keeper/v1/ProcessList.js';
 import type { ProcessProfile as _keeper_v1_ProcessProfile, ProcessProfile__Output as _keeper_v1_ProcessProfile__Output } from './keeper/v1/ProcessProfile.js';
+import type { ProcessStack as _keeper_v1_ProcessStack, ProcessStack__Output as _keeper_v1_ProcessStack__Output } from './keeper/v1/ProcessStack.js';
 import type { ProcessUsage as _keeper_v1_ProcessUsage, ProcessUsage__Output as _keeper_v1_ProcessUsage__Output } from './keeper/v1/ProcessUsage.js';
 import type { ProcessView as _keeper_v1_ProcessView, ProcessView__Output as _keeper_v1_ProcessView__Output } from './keeper/v1/ProcessView.js';
 import type { ProcessesRequest as _keeper_v1_ProcessesRequest, ProcessesRequest__Output as _keeper_v1_ProcessesRequest__Output } from './keeper/v1/ProcessesRequest.js';
@@ -204,6 +209,7 @@ import type { ResultBatch as _keeper_v1_ResultBatch, ResultBatch__Output as _kee
 import type { RevisionUsage as _keeper_v1_RevisionUsage, RevisionUsage__Output as _keeper_v1_RevisionUsage__Output } from './keeper/v1/RevisionUsage.js';
 import type { RevisionsRequest as _keeper_v1_RevisionsRequest, RevisionsRequest__Output as _keeper_v1_RevisionsRequest__Output } from './keeper/v1/RevisionsRequest.js';
 import type { RevisionsResponse as _keeper_v1_RevisionsResponse, RevisionsResponse__Output as _keeper_v1_RevisionsResponse__Output } from './keeper/v1/RevisionsResponse.js';
+import type { RoleSummary as _keeper_v1_RoleSummary, RoleSummary__Output as _keeper_v1_RoleSummary__Output } from './keeper/v1/RoleSummary.js';
 import type { RollbackRequest as _keeper_v1_RollbackRequest, RollbackRequest__Output as _keeper_v1_RollbackRequest__Output } from './keeper/v1/RollbackRequest.js';
 import type { RolloutList as _keeper_v1_RolloutList, RolloutList__Output as _keeper_v1_RolloutList__Output } from './keeper/v1/RolloutList.js';
 import type { RolloutView as _keeper_v1_RolloutView, RolloutView__Output as _keeper_v1_RolloutView__Output } from './keeper/v1/RolloutView.js';
@@ -235,6 +241,8 @@ import type { SnapshotPiece as _keeper_v1_SnapshotPiece, SnapshotPiece__Output a
 import type { SnapshotsClient as _keeper_v1_SnapshotsClient, SnapshotsDefinition as _keeper_v1_SnapshotsDefinition } from './keeper/v1/Snapshots.js';
 import type { SourcePrefix as _keeper_v1_SourcePrefix, SourcePrefix__Output as _keeper_v1_SourcePrefix__Output } from './keeper/v1/SourcePrefix.js';
 import type { SourceStatus as _keeper_v1_SourceStatus, SourceStatus__Output as _keeper_v1_SourceStatus__Output } from './keeper/v1/SourceStatus.js';
+import type { StackFrame as _keeper_v1_StackFrame, StackFrame__Output as _keeper_v1_StackFrame__Output } from './keeper/v1/StackFrame.js';
+import type { StackThread as _keeper_v1_StackThread, StackThread__Output as _keeper_v1_StackThread__Output } from './keeper/v1/StackThread.js';
 import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__Output } from './keeper/v1/Status.js';
 import type { StatusRequest as _keeper_v1_StatusRequest, StatusRequest__Output as _keeper_v1_StatusRequest__Output } from './keeper/v1/StatusRequest.js';
 import type { StatusResponse as _keeper_v1_StatusResponse, StatusResponse__Output as _keeper_v1_StatusResponse__Output } from './keeper/v1/StatusResponse.js';
@@ -290,12 +298,14 @@ export interface ProtoGrpcType {
       AgentLoginAnswer: MessageTypeDefinition<_keeper_v1_AgentLoginAnswer, _keeper_v1_AgentLoginAnswer__Output>
       AgentMessage: MessageTypeDefinition<_keeper_v1_AgentMessage, _keeper_v1_AgentMessage__Output>
       AgentOrder: MessageTypeDefinition<_keeper_v1_AgentOrder, _keeper_v1_AgentOrder__Output>
+      AgentPathList: MessageTypeDefinition<_keeper_v1_AgentPathList, _keeper_v1_AgentPathList__Output>
       AgentProgram: MessageTypeDefinition<_keeper_v1_AgentProgram, _keeper_v1_AgentProgram__Output>
       AgentProgramLimits: MessageTypeDefinition<_keeper_v1_AgentProgramLimits, _keeper_v1_AgentProgramLimits__Output>
       AgentQuestion: MessageTypeDefinition<_keeper_v1_AgentQuestion, _keeper_v1_AgentQuestion__Output>
       AgentReport: MessageTypeDefinition<_keeper_v1_AgentReport, _keeper_v1_AgentReport__Output>
       AgentRun: MessageTypeDefinition<_keeper_v1_AgentRun, _keeper_v1_AgentRun__Output>
       AgentSecrets: MessageTypeDefinition<_keeper_v1_AgentSecrets, _keeper_v1_AgentSecrets__Output>
+      AgentStack: MessageTypeDefinition<_keeper_v1_AgentStack, _keeper_v1_AgentStack__Output>
       AgentTrial: MessageTypeDefinition<_keeper_v1_AgentTrial, _keeper_v1_AgentTrial__Output>
       AgentTrialList: MessageTypeDefinition<_keeper_v1_AgentTrialList, _keeper_v1_AgentTrialList__Output>
       AgentTrialResult: MessageTypeDefinition<_keeper_v1_AgentTrialResult, _keeper_v1_AgentTrialResult__Output>
@@ -378,6 +388,8 @@ export interface ProtoGrpcType {
       InstancesRequest: MessageTypeDefinition<_keeper_v1_InstancesRequest, _keeper_v1_InstancesRequest__Output>
       InstancesResponse: MessageTypeDefinition<_keeper_v1_InstancesResponse, _keeper_v1_InstancesResponse__Output>
       JobRun: MessageTypeDefinition<_keeper_v1_JobRun, _keeper_v1_JobRun__Output>
+      KeptExit: MessageTypeDefinition<_keeper_v1_KeptExit, _keeper_v1_KeptExit__Output>
+      KeptExitList: MessageTypeDefinition<_keeper_v1_KeptExitList, _keeper_v1_KeptExitList__Output>
       KeptProfileRequest: MessageTypeDefinition<_keeper_v1_KeptProfileRequest, _keeper_v1_KeptProfileRequest__Output>
       KeptProfileResponse: MessageTypeDefinition<_keeper_v1_KeptProfileResponse, _keeper_v1_KeptProfileResponse__Output>
       KeptProfileView: MessageTypeDefinition<_keeper_v1_KeptProfileView, _keeper_v1_KeptProfileView__Output>
@@ -438,6 +450,7 @@ export interface ProtoGrpcType {
       ProcessIdentity: MessageTypeDefinition<_keeper_v1_ProcessIdentity, _keeper_v1_ProcessIdentity__Output>
       ProcessList: MessageTypeDefinition<_keeper_v1_ProcessList, _keeper_v1_ProcessList__Output>
       ProcessProfile: MessageTypeDefinition<_keeper_v1_ProcessProfile, _keeper_v1_ProcessProfile__Output>
+      ProcessStack: MessageTypeDefinition<_keeper_v1_ProcessStack, _keeper_v1_ProcessStack__Output>
       ProcessUsage: MessageTypeDefinition<_keeper_v1_ProcessUsage, _keeper_v1_ProcessUsage__Output>
       ProcessView: MessageTypeDefinition<_keeper_v1_ProcessView, _keeper_v1_ProcessView__Output>
       ProcessesRequest: MessageTypeDefinition<_keeper_v1_ProcessesRequest, _keeper_v1_ProcessesRequest__Output>
@@ -471,6 +484,7 @@ export interface ProtoGrpcType {
       RevisionUsage: MessageTypeDefinition<_keeper_v1_RevisionUsage, _keeper_v1_RevisionUsage__Output>
       RevisionsRequest: MessageTypeDefinition<_keeper_v1_RevisionsRequest, _keeper_v1_RevisionsRequest__Output>
       RevisionsResponse: MessageTypeDefinition<_keeper_v1_RevisionsResponse, _keeper_v1_RevisionsResponse__Output>
+      RoleSummary: MessageTypeDefinition<_keeper_v1_RoleSummary, _keeper_v1_RoleSummary__Output>
       RollbackRequest: MessageTypeDefinition<_keeper_v1_RollbackRequest, _keeper_v1_RollbackRequest__Output>
       RolloutList: MessageTypeDefinition<_keeper_v1_RolloutList, _keeper_v1_RolloutList__Output>
       RolloutView: MessageTypeDefinition<_keeper_v1_RolloutView, _keeper_v1_RolloutView__Output>
@@ -502,6 +516,8 @@ export interface ProtoGrpcType {
       Snapshots: SubtypeConstructor<typeof grpc.Client, _keeper_v1_SnapshotsClient> & { service: _keeper_v1_SnapshotsDefinition }
       SourcePrefix: MessageTypeDefinition<_keeper_v1_SourcePrefix, _keeper_v1_SourcePrefix__Output>
       SourceStatus: MessageTypeDefinition<_keeper_v1_SourceStatus, _keeper_v1_SourceStatus__Output>
+      StackFrame: MessageTypeDefinition<_keeper_v1_StackFrame, _keeper_v1_StackFrame__Output>
+      StackThread: MessageTypeDefinition<_keeper_v1_StackThread, _keeper_v1_StackThread__Output>
       Status: MessageTypeDefinition<_keeper_v1_Status, _keeper_v1_Status__Output>
       StatusRequest: MessageTypeDefinition<_keeper_v1_StatusRequest, _keeper_v1_StatusRequest__Output>
       StatusResponse: MessageTypeDefinition<_keeper_v1_StatusResponse, _keeper_v1_StatusResponse__Output>

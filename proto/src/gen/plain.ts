@@ -17,6 +17,7 @@ export interface Requests {
   'agent.drain': AgentDrain
   'agent.login': AgentLogin
   'agent.answer': AgentAnswer
+  'agent.stack': AgentStack
 }
 
 export interface Responses {
@@ -35,6 +36,7 @@ export interface Responses {
   'agent.drain': never
   'agent.login': AgentLoginAnswer
   'agent.answer': never
+  'agent.stack': ProcessStack
 }
 
 /** What a host can run. */
@@ -49,6 +51,8 @@ export interface AgentAbility {
   readonly memoryBytes: number
   /** the names that have a data folder here */
   readonly data: readonly string[]
+  /** the names whose exits are kept here */
+  readonly exits?: AgentPathList | undefined
 }
 
 export interface AgentAnswer {
@@ -56,6 +60,7 @@ export interface AgentAnswer {
   readonly error?: string | undefined
   readonly logs?: AgentLogPage | undefined
   readonly usage?: AgentUsageMap | undefined
+  readonly exits?: KeptExitList | undefined
 }
 
 export interface AgentArtefact {
@@ -121,7 +126,7 @@ export interface AgentFetched {
 export interface AgentFollow {
   /** restored keepers learn from these what runs */
   readonly follows: readonly AgentOrder[]
-  /** `trials`: it answers them. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks its files with them. */
+  /** `trials`: it answers them. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks its files with them. `exits`: it keeps them. */
   readonly features: readonly string[]
 }
 
@@ -237,11 +242,15 @@ export interface AgentOrder {
   readonly pin?: AgentOrderPin | undefined
   /** of the keepers that gave it, if they were restored from a snapshot */
   readonly storeEpoch?: number | undefined
+  /** the process of an earlier generation is unhealthy: call `AgentStack` before its stop */
+  readonly wantsStack?: boolean | undefined
 }
 
 export type AgentOrderPin = 'new' | 'made'
 
 export type AgentOrderWant = 'run' | 'leave' | 'stop' | 'kill'
+
+export type AgentPathList = readonly string[]
 
 /** How a process runs: the part of a role's `deploy` that an agent needs. */
 export interface AgentProgram {
@@ -282,14 +291,14 @@ export type AgentProgramOnChange = 'restart' | 'signal' | 'reread'
 
 export interface AgentQuestion {
   readonly kind: AgentQuestionKind
-  /** of LOGS and DELETE_DATA */
+  /** of LOGS, EXITS and DELETE_DATA */
   readonly path?: string | undefined
   /** of LOGS without a cursor: the last so many */
   readonly lines?: number | undefined
   readonly cursor?: string | undefined
 }
 
-export type AgentQuestionKind = 'logs' | 'usage' | 'report' | 'delete-data'
+export type AgentQuestionKind = 'logs' | 'usage' | 'report' | 'delete-data' | 'exits'
 
 /** An agent has one such call open at a time, so that an older report never follows a newer one. */
 export interface AgentReport {
@@ -341,6 +350,11 @@ export interface AgentSecrets {
   readonly values: readonly string[]
 }
 
+/** Asks for the stack of a process that the agent is about to stop. It is answered with a `ProcessStack`. */
+export interface AgentStack {
+  readonly path: string
+}
+
 /** Could this program start here? */
 export interface AgentTrial {
   readonly id: string
@@ -364,6 +378,8 @@ export interface AgentUsage {
   readonly cores: number
   readonly rssBytes: number
   readonly descriptors: number
+  /** one of them is stopped by a signal or a debugger */
+  readonly isSuspended?: boolean | undefined
 }
 
 export type AgentUsageMap = Readonly<Record<string, AgentUsage>>
@@ -511,6 +527,27 @@ export interface InstanceAnswer {
   readonly resultJson: string
 }
 
+/** The end of one process, as its agent keeps it. */
+export interface KeptExit {
+  readonly wallMs: number
+  readonly reason: string
+  /** how long it had lived */
+  readonly ageMs: number
+  readonly host: string
+  readonly pid: number
+  readonly version: string
+  /** a stop or restart for another cause than its health, or a job that is done */
+  readonly planned: boolean
+  /** its last lines, masked; long ones are cut */
+  readonly log: string
+  /** of a process that was restarted because it was unhealthy */
+  readonly stack?: ProcessStack | undefined
+  /** so many exits before this one were dropped for room */
+  readonly omittedBefore: number
+}
+
+export type KeptExitList = readonly KeptExit[]
+
 /** Follows a `Life` with the state DRAINING. It is answered when other processes no longer pick this one. */
 export type LifeHidden = Record<string, never>
 
@@ -530,6 +567,22 @@ export interface LockRelease {
   readonly name: string
   /** 0: withdraws a `LockAcquire` whose outcome is unknown */
   readonly epoch: number
+}
+
+/** Where a process is at one moment. It has no values of variables. */
+export interface ProcessStack {
+  /** cluster/role/instance */
+  readonly instance: string
+  readonly wallMs: number
+  /** blocked (Node) | goroutines (Go) | responsive (Node: not blocked, no threads); empty with `error` */
+  readonly kind: string
+  /** Node: the main thread. Go: one for each distinct stack. */
+  readonly threads: readonly StackThread[]
+  /** why there is no stack, and what to do */
+  readonly error: string
+  /** of `blocked`: for how long */
+  readonly blockedMs: number
+  readonly omittedThreads: number
 }
 
 /** The next part of a profile, or an `error` in place of the profile. Send a part when the one before is answered. */
@@ -558,6 +611,21 @@ export interface Schedule {
   readonly cron: string
   /** e.g. UTC, Europe/Berlin */
   readonly timeZone: string
+}
+
+export interface StackFrame {
+  readonly name: string
+  readonly file: string
+  readonly line: number
+}
+
+export interface StackThread {
+  /** goroutines with this stack */
+  readonly count: number
+  /** innermost first */
+  readonly frames: readonly StackFrame[]
+  /** the outermost ones */
+  readonly omittedFrames: number
 }
 
 export interface StrategyAnswer {
@@ -613,6 +681,7 @@ export const methods = {
   'agent.drain': ["agentDrain","AgentDrain",""],
   'agent.login': ["agentLogin","AgentLogin","AgentLoginAnswer"],
   'agent.answer': ["agentAnswer","AgentAnswer",""],
+  'agent.stack': ["agentStack","AgentStack","ProcessStack"],
 } as const
 
 /** Name on the wire → plain name. */
@@ -623,7 +692,7 @@ export const enums: Readonly<Record<string, Readonly<Record<string, string>>>> =
   AgentOrderPin: {"PIN_NEW":"new","PIN_MADE":"made"},
   AgentOrderWant: {"WANT_RUN":"run","WANT_LEAVE":"leave","WANT_STOP":"stop","WANT_KILL":"kill"},
   AgentProgramOnChange: {"ON_CHANGE_RESTART":"restart","ON_CHANGE_SIGNAL":"signal","ON_CHANGE_REREAD":"reread"},
-  AgentQuestionKind: {"KIND_LOGS":"logs","KIND_USAGE":"usage","KIND_REPORT":"report","KIND_DELETE_DATA":"delete-data"},
+  AgentQuestionKind: {"KIND_LOGS":"logs","KIND_USAGE":"usage","KIND_REPORT":"report","KIND_DELETE_DATA":"delete-data","KIND_EXITS":"exits"},
   AgentRunState: {"STATE_PLACED":"placed","STATE_FETCHING":"fetching","STATE_FAILED":"failed","STATE_LAUNCHING":"launching","STATE_RUNNING":"running","STATE_BACKOFF":"backoff","STATE_STOPPING":"stopping","STATE_STOPPED":"stopped","STATE_DONE":"done"},
   AnswerState: {"ANSWER_STATE_DONE":"done","ANSWER_STATE_FAILED":"failed","ANSWER_STATE_REFUSED":"refused","ANSWER_STATE_UNKNOWN":"unknown"},
   LifeState: {"LIFE_STATE_JOINED":"joined","LIFE_STATE_STANDBY":"standby","LIFE_STATE_STARTING":"starting","LIFE_STATE_ACTIVE":"active","LIFE_STATE_DRAINING":"draining","LIFE_STATE_STOPPING":"stopping"},
@@ -632,8 +701,8 @@ export const enums: Readonly<Record<string, Readonly<Record<string, string>>>> =
 export type Field = readonly [name: string, type: string, rule: 'one' | 'optional' | 'list' | 'map']
 
 export const messages: Readonly<Record<string, readonly Field[]>> = {
-  AgentAbility: [["bindings","AgentBindingList","optional"],["data","string","list"],["defaultUser","string","optional"],["features","string","list"],["folders","string","list"],["memoryBytes","uint64","one"],["users","string","list"]],
-  AgentAnswer: [["error","string","optional"],["id","string","one"],["logs","AgentLogPage","optional"],["usage","AgentUsageMap","optional"]],
+  AgentAbility: [["bindings","AgentBindingList","optional"],["data","string","list"],["defaultUser","string","optional"],["exits","AgentPathList","optional"],["features","string","list"],["folders","string","list"],["memoryBytes","uint64","one"],["users","string","list"]],
+  AgentAnswer: [["error","string","optional"],["exits","KeptExitList","optional"],["id","string","one"],["logs","AgentLogPage","optional"],["usage","AgentUsageMap","optional"]],
   AgentArtefact: [["from","string","one"],["login","string","optional"],["sha256","string","optional"]],
   AgentAsk: [["id","string","one"],["question","AgentQuestion","one"]],
   AgentBinding: [["kind","AgentBindingKind","one"],["name","string","one"],["roles","string","list"]],
@@ -653,17 +722,19 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentLogLimits: [["keep","uint64","optional"],["size","uint64","optional"]],
   AgentLogPage: [["cursor","string","one"],["more","bool","one"],["text","bytes","one"]],
   AgentMessage: [["ask","AgentAsk","optional"],["inventory","AgentInventory","optional"],["order","AgentOrder","optional"],["secrets","AgentSecrets","optional"]],
-  AgentOrder: [["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["want","AgentOrderWant","one"],["why","string","one"]],
+  AgentOrder: [["generation","uint64","one"],["hasSlots","bool","one"],["holder","AgentHolder","optional"],["isJob","bool","one"],["job","AgentJobRules","optional"],["path","string","one"],["pin","AgentOrderPin","optional"],["program","AgentProgram","one"],["revision","uint64","one"],["startMs","uint64","one"],["stopMs","uint64","one"],["storeEpoch","uint64","optional"],["want","AgentOrderWant","one"],["wantsStack","bool","optional"],["why","string","one"]],
+  AgentPathList: [["items","string","list"]],
   AgentProgram: [["artefact","AgentArtefact","optional"],["check","ScalarList","optional"],["command","string","list"],["data","bool","optional"],["env","ScalarMap","optional"],["limits","AgentProgramLimits","optional"],["logs","AgentLogLimits","optional"],["onChange","AgentProgramOnChange","optional"],["ports","ScalarMap","optional"],["pprof","string","optional"],["render","TextMap","optional"],["signal","string","optional"],["stopSignal","string","optional"],["up","string","optional"],["user","string","optional"],["version","string","optional"]],
   AgentProgramLimits: [["memory","uint64","optional"],["openFiles","uint64","optional"]],
   AgentQuestion: [["cursor","string","optional"],["kind","AgentQuestionKind","one"],["lines","uint64","optional"],["path","string","optional"]],
   AgentReport: [["ability","AgentAbility","optional"],["fetched","AgentFetched","list"],["runs","AgentRun","list"],["trials","AgentTrialResult","list"]],
   AgentRun: [["addresses","string","map"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["sinceWallMs","uint64","one"],["state","AgentRunState","one"],["version","string","one"]],
   AgentSecrets: [["path","string","one"],["values","string","list"]],
+  AgentStack: [["path","string","one"]],
   AgentTrial: [["id","string","one"],["program","AgentProgram","one"]],
   AgentTrialList: [["items","AgentTrial","list"]],
   AgentTrialResult: [["commandFault","string","optional"],["fault","string","optional"],["id","string","one"],["taken","uint32","list"]],
-  AgentUsage: [["cores","double","one"],["descriptors","uint32","one"],["rssBytes","uint64","one"]],
+  AgentUsage: [["cores","double","one"],["descriptors","uint32","one"],["isSuspended","bool","optional"],["rssBytes","uint64","one"]],
   AgentUsageMap: [["items","AgentUsage","map"]],
   AgentWantedArtefact: [["from","string","one"],["login","string","optional"],["role","string","optional"],["sha256","string","optional"],["staysFile","bool","optional"],["user","string","optional"]],
   ChosenInstance: [["addresses","string","map"],["labels","string","map"],["load","double","one"],["name","string","one"],["role","string","one"],["slot","HeldSlot","optional"],["state","LifeState","one"]],
@@ -679,15 +750,20 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   HandlerTask: [["attempt","uint64","one"],["event","HandlerEvent","one"],["task","string","one"]],
   HeldSlot: [["epoch","uint64","one"],["number","uint32","one"]],
   InstanceAnswer: [["instance","string","one"],["reason","string","optional"],["resultJson","string","one"],["state","AnswerState","one"]],
+  KeptExit: [["ageMs","uint64","one"],["host","string","one"],["log","string","one"],["omittedBefore","uint32","one"],["pid","uint32","one"],["planned","bool","one"],["reason","string","one"],["stack","ProcessStack","optional"],["version","string","one"],["wallMs","uint64","one"]],
+  KeptExitList: [["items","KeptExit","list"]],
   LifeHidden: [],
   LockAcquire: [["name","string","one"]],
   LockGrant: [["epoch","uint64","one"]],
   LockRelease: [["epoch","uint64","one"],["name","string","one"]],
+  ProcessStack: [["blockedMs","uint64","one"],["error","string","one"],["instance","string","one"],["kind","string","one"],["omittedThreads","uint32","one"],["threads","StackThread","list"],["wallMs","uint64","one"]],
   ProfilePart: [["data","bytes","one"],["error","string","optional"],["id","string","one"],["last","bool","one"],["longPause","bool","one"],["pauseMs","double","one"]],
   Scalar: [["flag","bool","optional"],["number","double","optional"],["text","string","optional"]],
   ScalarList: [["items","Scalar","list"]],
   ScalarMap: [["items","Scalar","map"]],
   Schedule: [["cron","string","one"],["timeZone","string","one"]],
+  StackFrame: [["file","string","one"],["line","uint32","one"],["name","string","one"]],
+  StackThread: [["count","uint32","one"],["frames","StackFrame","list"],["omittedFrames","uint32","one"]],
   StrategyAnswer: [["id","uint64","one"],["names","string","list"],["reason","string","optional"]],
   StrategyAsk: [["id","uint64","one"],["question","StrategyQuestion","one"]],
   StrategyChoice: [["instances","ChosenInstance","list"]],

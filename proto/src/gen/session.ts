@@ -25,12 +25,14 @@ import type { AgentLogin as _keeper_v1_AgentLogin, AgentLogin__Output as _keeper
 import type { AgentLoginAnswer as _keeper_v1_AgentLoginAnswer, AgentLoginAnswer__Output as _keeper_v1_AgentLoginAnswer__Output } from './keeper/v1/AgentLoginAnswer.js';
 import type { AgentMessage as _keeper_v1_AgentMessage, AgentMessage__Output as _keeper_v1_AgentMessage__Output } from './keeper/v1/AgentMessage.js';
 import type { AgentOrder as _keeper_v1_AgentOrder, AgentOrder__Output as _keeper_v1_AgentOrder__Output } from './keeper/v1/AgentOrder.js';
+import type { AgentPathList as _keeper_v1_AgentPathList, AgentPathList__Output as _keeper_v1_AgentPathList__Output } from './keeper/v1/AgentPathList.js';
 import type { AgentProgram as _keeper_v1_AgentProgram, AgentProgram__Output as _keeper_v1_AgentProgram__Output } from './keeper/v1/AgentProgram.js';
 import type { AgentProgramLimits as _keeper_v1_AgentProgramLimits, AgentProgramLimits__Output as _keeper_v1_AgentProgramLimits__Output } from './keeper/v1/AgentProgramLimits.js';
 import type { AgentQuestion as _keeper_v1_AgentQuestion, AgentQuestion__Output as _keeper_v1_AgentQuestion__Output } from './keeper/v1/AgentQuestion.js';
 import type { AgentReport as _keeper_v1_AgentReport, AgentReport__Output as _keeper_v1_AgentReport__Output } from './keeper/v1/AgentReport.js';
 import type { AgentRun as _keeper_v1_AgentRun, AgentRun__Output as _keeper_v1_AgentRun__Output } from './keeper/v1/AgentRun.js';
 import type { AgentSecrets as _keeper_v1_AgentSecrets, AgentSecrets__Output as _keeper_v1_AgentSecrets__Output } from './keeper/v1/AgentSecrets.js';
+import type { AgentStack as _keeper_v1_AgentStack, AgentStack__Output as _keeper_v1_AgentStack__Output } from './keeper/v1/AgentStack.js';
 import type { AgentTrial as _keeper_v1_AgentTrial, AgentTrial__Output as _keeper_v1_AgentTrial__Output } from './keeper/v1/AgentTrial.js';
 import type { AgentTrialList as _keeper_v1_AgentTrialList, AgentTrialList__Output as _keeper_v1_AgentTrialList__Output } from './keeper/v1/AgentTrialList.js';
 import type { AgentTrialResult as _keeper_v1_AgentTrialResult, AgentTrialResult__Output as _keeper_v1_AgentTrialResult__Output } from './keeper/v1/AgentTrialResult.js';
@@ -71,6 +73,8 @@ import type { Hello as _keeper_v1_Hello, Hello__Output as _keeper_v1_Hello__Outp
 import type { Histogram as _keeper_v1_Histogram, Histogram__Output as _keeper_v1_Histogram__Output } from './keeper/v1/Histogram.js';
 import type { HistogramBucket as _keeper_v1_HistogramBucket, HistogramBucket__Output as _keeper_v1_HistogramBucket__Output } from './keeper/v1/HistogramBucket.js';
 import type { InstanceAnswer as _keeper_v1_InstanceAnswer, InstanceAnswer__Output as _keeper_v1_InstanceAnswer__Output } from './keeper/v1/InstanceAnswer.js';
+import type { KeptExit as _keeper_v1_KeptExit, KeptExit__Output as _keeper_v1_KeptExit__Output } from './keeper/v1/KeptExit.js';
+import type { KeptExitList as _keeper_v1_KeptExitList, KeptExitList__Output as _keeper_v1_KeptExitList__Output } from './keeper/v1/KeptExitList.js';
 import type { KeyValue as _keeper_v1_KeyValue, KeyValue__Output as _keeper_v1_KeyValue__Output } from './keeper/v1/KeyValue.js';
 import type { KvEvent as _keeper_v1_KvEvent, KvEvent__Output as _keeper_v1_KvEvent__Output } from './keeper/v1/KvEvent.js';
 import type { KvWatchRequest as _keeper_v1_KvWatchRequest, KvWatchRequest__Output as _keeper_v1_KvWatchRequest__Output } from './keeper/v1/KvWatchRequest.js';
@@ -93,6 +97,7 @@ import type { OperationResult as _keeper_v1_OperationResult, OperationResult__Ou
 import type { Peer as _keeper_v1_Peer, Peer__Output as _keeper_v1_Peer__Output } from './keeper/v1/Peer.js';
 import type { Presence as _keeper_v1_Presence, Presence__Output as _keeper_v1_Presence__Output } from './keeper/v1/Presence.js';
 import type { ProcessIdentity as _keeper_v1_ProcessIdentity, ProcessIdentity__Output as _keeper_v1_ProcessIdentity__Output } from './keeper/v1/ProcessIdentity.js';
+import type { ProcessStack as _keeper_v1_ProcessStack, ProcessStack__Output as _keeper_v1_ProcessStack__Output } from './keeper/v1/ProcessStack.js';
 import type { ProfileOrder as _keeper_v1_ProfileOrder, ProfileOrder__Output as _keeper_v1_ProfileOrder__Output } from './keeper/v1/ProfileOrder.js';
 import type { ProfilePart as _keeper_v1_ProfilePart, ProfilePart__Output as _keeper_v1_ProfilePart__Output } from './keeper/v1/ProfilePart.js';
 import type { Push as _keeper_v1_Push, Push__Output as _keeper_v1_Push__Output } from './keeper/v1/Push.js';
@@ -115,6 +120,8 @@ import type { ScalarMap as _keeper_v1_ScalarMap, ScalarMap__Output as _keeper_v1
 import type { Schedule as _keeper_v1_Schedule, Schedule__Output as _keeper_v1_Schedule__Output } from './keeper/v1/Schedule.js';
 import type { ServerFrame as _keeper_v1_ServerFrame, ServerFrame__Output as _keeper_v1_ServerFrame__Output } from './keeper/v1/ServerFrame.js';
 import type { SessionsClient as _keeper_v1_SessionsClient, SessionsDefinition as _keeper_v1_SessionsDefinition } from './keeper/v1/Sessions.js';
+import type { StackFrame as _keeper_v1_StackFrame, StackFrame__Output as _keeper_v1_StackFrame__Output } from './keeper/v1/StackFrame.js';
+import type { StackThread as _keeper_v1_StackThread, StackThread__Output as _keeper_v1_StackThread__Output } from './keeper/v1/StackThread.js';
 import type { Status as _keeper_v1_Status, Status__Output as _keeper_v1_Status__Output } from './keeper/v1/Status.js';
 import type { StrategyAnswer as _keeper_v1_StrategyAnswer, StrategyAnswer__Output as _keeper_v1_StrategyAnswer__Output } from './keeper/v1/StrategyAnswer.js';
 import type { StrategyAsk as _keeper_v1_StrategyAsk, StrategyAsk__Output as _keeper_v1_StrategyAsk__Output } from './keeper/v1/StrategyAsk.js';
@@ -161,12 +168,14 @@ export interface ProtoGrpcType {
       AgentLoginAnswer: MessageTypeDefinition<_keeper_v1_AgentLoginAnswer, _keeper_v1_AgentLoginAnswer__Output>
       AgentMessage: MessageTypeDefinition<_keeper_v1_AgentMessage, _keeper_v1_AgentMessage__Output>
       AgentOrder: MessageTypeDefinition<_keeper_v1_AgentOrder, _keeper_v1_AgentOrder__Output>
+      AgentPathList: MessageTypeDefinition<_keeper_v1_AgentPathList, _keeper_v1_AgentPathList__Output>
       AgentProgram: MessageTypeDefinition<_keeper_v1_AgentProgram, _keeper_v1_AgentProgram__Output>
       AgentProgramLimits: MessageTypeDefinition<_keeper_v1_AgentProgramLimits, _keeper_v1_AgentProgramLimits__Output>
       AgentQuestion: MessageTypeDefinition<_keeper_v1_AgentQuestion, _keeper_v1_AgentQuestion__Output>
       AgentReport: MessageTypeDefinition<_keeper_v1_AgentReport, _keeper_v1_AgentReport__Output>
       AgentRun: MessageTypeDefinition<_keeper_v1_AgentRun, _keeper_v1_AgentRun__Output>
       AgentSecrets: MessageTypeDefinition<_keeper_v1_AgentSecrets, _keeper_v1_AgentSecrets__Output>
+      AgentStack: MessageTypeDefinition<_keeper_v1_AgentStack, _keeper_v1_AgentStack__Output>
       AgentTrial: MessageTypeDefinition<_keeper_v1_AgentTrial, _keeper_v1_AgentTrial__Output>
       AgentTrialList: MessageTypeDefinition<_keeper_v1_AgentTrialList, _keeper_v1_AgentTrialList__Output>
       AgentTrialResult: MessageTypeDefinition<_keeper_v1_AgentTrialResult, _keeper_v1_AgentTrialResult__Output>
@@ -208,6 +217,8 @@ export interface ProtoGrpcType {
       Histogram: MessageTypeDefinition<_keeper_v1_Histogram, _keeper_v1_Histogram__Output>
       HistogramBucket: MessageTypeDefinition<_keeper_v1_HistogramBucket, _keeper_v1_HistogramBucket__Output>
       InstanceAnswer: MessageTypeDefinition<_keeper_v1_InstanceAnswer, _keeper_v1_InstanceAnswer__Output>
+      KeptExit: MessageTypeDefinition<_keeper_v1_KeptExit, _keeper_v1_KeptExit__Output>
+      KeptExitList: MessageTypeDefinition<_keeper_v1_KeptExitList, _keeper_v1_KeptExitList__Output>
       KeyValue: MessageTypeDefinition<_keeper_v1_KeyValue, _keeper_v1_KeyValue__Output>
       KvEvent: MessageTypeDefinition<_keeper_v1_KvEvent, _keeper_v1_KvEvent__Output>
       KvWatchRequest: MessageTypeDefinition<_keeper_v1_KvWatchRequest, _keeper_v1_KvWatchRequest__Output>
@@ -231,6 +242,7 @@ export interface ProtoGrpcType {
       Peer: MessageTypeDefinition<_keeper_v1_Peer, _keeper_v1_Peer__Output>
       Presence: MessageTypeDefinition<_keeper_v1_Presence, _keeper_v1_Presence__Output>
       ProcessIdentity: MessageTypeDefinition<_keeper_v1_ProcessIdentity, _keeper_v1_ProcessIdentity__Output>
+      ProcessStack: MessageTypeDefinition<_keeper_v1_ProcessStack, _keeper_v1_ProcessStack__Output>
       ProfileKind: EnumTypeDefinition
       ProfileOrder: MessageTypeDefinition<_keeper_v1_ProfileOrder, _keeper_v1_ProfileOrder__Output>
       ProfilePart: MessageTypeDefinition<_keeper_v1_ProfilePart, _keeper_v1_ProfilePart__Output>
@@ -254,6 +266,8 @@ export interface ProtoGrpcType {
       Schedule: MessageTypeDefinition<_keeper_v1_Schedule, _keeper_v1_Schedule__Output>
       ServerFrame: MessageTypeDefinition<_keeper_v1_ServerFrame, _keeper_v1_ServerFrame__Output>
       Sessions: SubtypeConstructor<typeof grpc.Client, _keeper_v1_SessionsClient> & { service: _keeper_v1_SessionsDefinition }
+      StackFrame: MessageTypeDefinition<_keeper_v1_StackFrame, _keeper_v1_StackFrame__Output>
+      StackThread: MessageTypeDefinition<_keeper_v1_StackThread, _keeper_v1_StackThread__Output>
       Status: MessageTypeDefinition<_keeper_v1_Status, _keeper_v1_Status__Output>
       StrategyAnswer: MessageTypeDefinition<_keeper_v1_StrategyAnswer, _keeper_v1_StrategyAnswer__Output>
       StrategyAsk: MessageTypeDefinition<_keeper_v1_StrategyAsk, _keeper_v1_StrategyAsk__Output>

@@ -56,4 +56,15 @@ export const deployLimits = {
   firingsPerStep: 100,
   firingsKeptMax: 20_000,
   brakeWindowMs: 60_000,
+  stackFramesMax: 64, // innermost frames of a stack that are shown
+  stackNameChars: 300,
+  stackChars: 32 * 1024, // characters of the stacks of one Go process, after which further goroutines are only counted
+  stackOffersMax: 10_000, // blocked processes that offer their stack to one keeper
+  /** A keeper holds an offer so long. */
+  stackOfferMs: 10_000,
+  /** A process has so long to answer over its session, or to make an offer. */
+  stackWaitMs: 3_000,
+  /** From the answer to an offer until the stack is there. */
+  stackCaptureMs: 4_000,
+  exitsAnswerBytes: 3 * 1024 * 1024,
 } as const

@@ -12,7 +12,7 @@ export async function listProcesses(context: Context, request: Asked): Promise<P
   const { client, namespace } = context
   const list = await client.call('operations', 'List', { ...request, namespace }).catch((thrown: unknown) => {
     if (asKeeperError(thrown).code !== 'E_UNSUPPORTED') throw thrown
-    return fromOlderKeeper(context, request)
+    return fromOlderKeeper(context, request).then((parts) => ({ ...parts, roles: [], oldSinceMs: '0' }))
   })
   const { compare } = new Intl.Collator('en', { numeric: true })
   list.processes.sort((a, b) => compare(`${a.role}/${a.name}`, `${b.role}/${b.name}`))
@@ -20,7 +20,10 @@ export async function listProcesses(context: Context, request: Asked): Promise<P
 }
 
 /** A keeper before 0.4.0 has the parts only. */
-async function fromOlderKeeper(context: Context, { target, sessionsOnly }: Asked): Promise<ProcessList__Output> {
+async function fromOlderKeeper(
+  context: Context,
+  { target, sessionsOnly }: Asked,
+): Promise<Omit<ProcessList__Output, 'roles' | 'oldSinceMs'>> {
   const { client, namespace } = context
   const none = { sessions: [], lives: [], placements: [], usage: [] }
   if (sessionsOnly) {

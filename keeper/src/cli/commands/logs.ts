@@ -11,7 +11,7 @@ export interface LogOptions {
   lines: string
 }
 
-type ReadPage = (from: { lines: number; cursor: string }) => Promise<LogsResponse__Output>
+type ReadPage = (from: { lines: number; cursor: string }) => Promise<Omit<LogsResponse__Output, 'oldSinceMs'>>
 
 const POLL_MS = 250
 

@@ -6,6 +6,7 @@
 import type * as Wire from '@keeper/proto'
 import type { Plain } from '@keeper/proto'
 import type { Permission } from '../../model/records/access.js'
+import { labelsOfPath, parseSelector, selectPaths } from '../../model/selector.js'
 import {
   type Asker,
   mayJoin,
@@ -47,6 +48,16 @@ const everywhere = (permission: Permission): Rule => ({
 const onTarget = (permission: Permission): Rule => ({
   needs: [permission],
   check: ({ target }: { target: string }, asker) => requireTarget(asker, permission, target),
+})
+
+/** As `onTarget`. Only the handler finds names that have ended, and it leaves out those without the permission. */
+const onEndedTarget = (permission: Permission): Rule => ({
+  needs: [permission],
+  check({ target }: { target: string }, asker) {
+    const isSeen = (path: string): boolean => asker.may('read', path) || asker.may(permission, path)
+    if (parseSelector(target).path || selectPaths(asker.store, target).some(isSeen))
+      requireTarget(asker, permission, target)
+  },
 })
 
 /** Answers with those rows of `list` whose `field` the client may read. */
@@ -228,6 +239,12 @@ export const table: Readonly<Record<string, Rule>> = {
   'Deploy.Runs': reader,
   'Deploy.Restart': onTarget('command'),
   'Deploy.Logs': onTarget('read'),
+  'Stacks.Take': onEndedTarget('command'),
+  'Stacks.Exits': onEndedTarget('read'),
+  'Stacks.Offer': {
+    needs: ['join'],
+    check: ({ instance }: Wire.OfferStackRequest__Output, asker) => requireJoin(labelsOfPath(instance), asker),
+  },
   'Telemetry.Usage': listing('processes', 'role'),
   'Telemetry.Series': on('read', 'instance'),
   'Telemetry.KeptProfiles': listing('profiles', 'instance'),
@@ -256,6 +273,7 @@ export const table: Readonly<Record<string, Rule>> = {
   'call agent.report': { needs: ['agent'] },
   'call agent.drain': { needs: ['agent'] },
   'call agent.login': { needs: ['agent'] },
+  'call agent.stack': { needs: ['agent'] },
   'call agent.answer': { needs: ['agent'] },
   'call lock.acquire': lock,
   'call lock.release': joined,

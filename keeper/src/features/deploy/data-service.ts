@@ -6,8 +6,9 @@ import { few } from '../../base/few.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readOlderMembers } from '../../model/read.js'
+import { stacksSince } from '../../model/records/deploy.js'
 import { placingSince } from '../../model/records/placing.js'
-import { decodeRole, roleOfFile } from '../../model/role.js'
+import { decodeRole, type RoleSpec, roleOfFile } from '../../model/role.js'
 import { type Tx, transact } from '../../runtime/transact.js'
 import type { Caller } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
@@ -190,16 +191,22 @@ function note(tx: Tx, { author, reason, action }: Request, path: string, text: s
   })
 }
 
-/** Refuses a role with `data` while a member is older. As the leader, that member would move its names away from their data. */
-export function requireDataKnown(store: StoreReader, { records, blob }: Change): void {
-  if (store.clusterVersion() >= placingSince) return
-  const file = records.find((one) => roleOfFile(one.name) && decodeRole(one, blob).deploy?.program.data)
-  if (!file) return
-  const older = readOlderMembers(store, placingSince)
-  if (older.length === 0)
-    throw new KeeperError('E_UNAVAILABLE', `${file.name} waits until every member has said that it knows deploy.data`)
-  throw new KeeperError(
-    'E_UNSUPPORTED',
-    `${file.name}: ${few(older)} would ignore deploy.data: upgrade every member first`,
-  )
+/** Refuses a role with a key that some member does not know. As the leader, that member would move or restart its names. */
+export function requireKeysKnown(store: StoreReader, { records, blob }: Change): void {
+  const keys = [
+    { key: 'deploy.data', since: placingSince, isIn: ({ deploy }: RoleSpec) => deploy?.program.data },
+    { key: 'deploy.stacks', since: stacksSince, isIn: ({ deploy }: RoleSpec) => deploy?.stacks !== undefined },
+  ]
+  for (const { key, since, isIn } of keys) {
+    if (store.clusterVersion() >= since) continue
+    const file = records.find((one) => roleOfFile(one.name) && isIn(decodeRole(one, blob)))
+    if (!file) continue
+    const older = readOlderMembers(store, since)
+    if (older.length === 0)
+      throw new KeeperError('E_UNAVAILABLE', `${file.name} waits until every member has said that it knows ${key}`)
+    throw new KeeperError(
+      'E_UNSUPPORTED',
+      `${file.name}: ${few(older)} would ignore ${key}: upgrade every member first`,
+    )
+  }
 }

@@ -1,3 +1,4 @@
+import type { Used } from '@keeper/agent'
 import type { PlacementView } from '@keeper/proto'
 import { services } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -10,20 +11,24 @@ import type { Session } from '../../session/stream/session.js'
 import type { Change } from '../access/types.js'
 import type { Feature, Platform } from '../feature.js'
 import type { Deployments } from '../rollout/types.js'
-import { requireDataKnown } from './data-service.js'
+import { requireKeysKnown } from './data-service.js'
 import { readHosts } from './fleet.js'
 import { loginFor } from './logins.js'
+import { maskOfName } from './masking.js'
 import { sendOrders } from './orders.js'
 import { Questions } from './questions.js'
 import { drain, takeReports } from './reports.js'
 import { Scheduler } from './scheduler.js'
 import { addUsage, deployService, placementViews } from './service.js'
-import type { Agent, DeployOptions } from './types.js'
+import type { Agent, Agents, DeployOptions } from './types.js'
 import { deployments } from './views.js'
 import { hostWarnings } from './warnings.js'
 
 export interface DeployFeature extends Feature {
   readonly deployments: Deployments
+  readonly agents: Agents
+  /** What the processes of a host use, by path. Rejects as `agents.ask`. */
+  usageAt(host: string): Promise<Record<string, Used>>
   /** Throws for a role that some member would run wrongly. Gives warnings for the client. */
   checkChange(change: Change): readonly string[]
   /** The deployed names of a target that the client may read. `withUsage` asks their agents. */
@@ -47,8 +52,14 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
   }
   return {
     deployments: deployments(platform, (path) => scheduler.current?.waits.get(path)),
+    agents: {
+      agentOf,
+      ask: (host, question) => questions.ask(host, question),
+      maskOf: (host, path) => maskOfName(member.store, options.masks, host, path),
+    },
+    usageAt: (host) => questions.ask(host, { kind: 'usage' }),
     checkChange(change) {
-      requireDataKnown(member.store, change)
+      requireKeysKnown(member.store, change)
       return hostWarnings(member.store, hostRule, change)
     },
     async placements(target, rights, withUsage) {

@@ -5,7 +5,7 @@ import { limits } from '../../base/limits.js'
 import { roleOf } from '../../model/process.js'
 import { hasRecord, readRecord, readRecords } from '../../model/read.js'
 import { ACCESS_CONFIG } from '../../model/records/access.js'
-import type { PlacementRecord } from '../../model/records/deploy.js'
+import { type PlacementRecord, UNHEALTHY_FOR } from '../../model/records/deploy.js'
 import { hostOfTrial, placingSince } from '../../model/records/placing.js'
 import { decodeRecord, DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { roleDefaults, roleOfFile } from '../../model/role.js'
@@ -145,6 +145,7 @@ function orderOf({ path, placement, holder, stopped, pin }: Name, role: Role | u
     ...(storeEpoch && { storeEpoch }),
     ...wishOf(placement, stopped, role),
     ...(holder && { holder }),
+    ...(placement.why.startsWith(UNHEALTHY_FOR) && { wantsStack: true }),
     ...(program.data && pin?.host === placement.host && { pin: pin.isMade ? 'made' : 'new' }),
   }
 }

@@ -6,7 +6,7 @@ import { type Health, NOT_CHECKED } from '../../model/health.js'
 import { endOf } from '../../model/job.js'
 import { currentRun, instanceOf } from '../../model/process.js'
 import type { PlacementRecord } from '../../model/records/deploy.js'
-import { isFromBeforeRestore, isKept, isSilent, NOT_ADMITTED } from '../../model/records/deploy.js'
+import { isFromBeforeRestore, isKept, isSilent, NOT_ADMITTED, UNHEALTHY_FOR } from '../../model/records/deploy.js'
 import { programOf, roleDefaults } from '../../model/role.js'
 import { type Disruption, spend, type Wait } from './budget.js'
 import { HostChecks } from './checks.js'
@@ -353,7 +353,7 @@ class RolePlanner {
     if (this.#areMostUnhealthy)
       this.#wait(name, 'most of the role is unhealthy or unknown, so restartAfter restarts none')
     else if (leftMs > 0) this.#wait(name, `restarts in ${Math.ceil(leftMs / 1_000)} s`)
-    else return `unhealthy for ${restartAfterMs / 1_000} s: ${health.reason}`
+    else return `${UNHEALTHY_FOR} ${restartAfterMs / 1_000} s: ${health.reason}`
     return undefined
   }
 

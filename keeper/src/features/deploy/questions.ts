@@ -10,13 +10,13 @@ import type { Platform } from '../feature.js'
 
 /** As it travels between members. It is empty when the agent gives none. */
 interface Reply {
-  readonly answer?: LogPage | Plain.AgentUsageMap | true
+  readonly answer?: LogPage | Plain.AgentUsageMap | Plain.KeptExitList | true
   readonly error?: string
 }
 
 type Stream = CallStream<'agent.follow'>
 
-/** Asks agents for what never enters the log: logs and usage. A question goes by the member that has the agent's stream. */
+/** Asks agents for what never enters the log: logs, exits and usage. A question goes by the member that has the agent's stream. */
 export class Questions {
   readonly #platform: Platform
   readonly #streams = new Map<string, Stream>()
@@ -36,9 +36,9 @@ export class Questions {
     stream.signal.addEventListener('abort', () => this.#streams.get(host) === stream && this.#streams.delete(host))
   }
 
-  answered(host: string, { id, error, logs, usage }: Plain.AgentAnswer): void {
+  answered(host: string, { id, error, logs, usage, exits }: Plain.AgentAnswer): void {
     const page = logs && { base64: logs.text.toString('base64'), cursor: logs.cursor, more: logs.more }
-    this.#waiting.get(`${host}/${id}`)?.(error === undefined ? { answer: page ?? usage ?? true } : { error })
+    this.#waiting.get(`${host}/${id}`)?.(error === undefined ? { answer: page ?? usage ?? exits ?? true } : { error })
   }
 
   /** Rejects E_HOST_SILENT, E_TOO_MANY, and E_NOT_FOUND with the agent's words. */

@@ -49,9 +49,12 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
       return read(context, request, caller)
     })
   return {
-    Hosts: reading((_context, _request, { rights }) => hostsView(readFleet(context), rights)),
+    Hosts: calls.unary(async ({ orOld }, { rights, signal }) => {
+      const oldSinceMs = await context.quorum.read({ orOld, signal })
+      return { ...hostsView(readFleet(context), rights), oldSinceMs }
+    }),
     Placements: reading(placements),
-    Logs: reading(logs),
+    Logs: calls.unary((request, caller) => logs(context, request, caller)),
     Runs: reading((_context, request: RunsRequest__Output, { rights }) => listRuns(member.store, request, rights)),
     DataFolders: reading((_context, { after }: DataFoldersRequest__Output, { rights }) =>
       listData(context, after, rights),
@@ -130,10 +133,11 @@ function requirePlaced(store: StoreReader, target: string, isMeant: (path: strin
 }
 
 async function logs(
-  { member, questions, masks, sealingKeys }: Context,
-  { target, lines, cursor }: LogsRequest__Output,
+  { member, quorum, questions, masks, sealingKeys }: Context,
+  { target, lines, cursor, orOld }: LogsRequest__Output,
   { rights, signal }: Caller,
 ): Promise<LogsResponse> {
+  let oldSinceMs = await quorum.read({ orOld, signal })
   const [path, ...others] = requirePlaced(member.store, target, (one) => rights.may('read', one))
   if (others.length > 0)
     throw new KeeperError(
@@ -145,10 +149,10 @@ async function logs(
   const read: LogSource['read'] = async (from) => {
     const page = await questions.ask<LogPage>(host, { kind: 'logs', path, lines, cursor: from })
     // The process may have printed a secret that is newer than the request.
-    await member.linearizableRead({ signal })
+    oldSinceMs ||= await quorum.read({ orOld, signal })
     return { page, masking: maskOfName(member.store, masks, host, path) }
   }
-  return readLogPage({ host, path, keys: sealingKeys, read }, cursor)
+  return { ...(await readLogPage({ host, path, keys: sealingKeys, read }, cursor)), oldSinceMs }
 }
 
 function restart(

@@ -50,7 +50,14 @@ export function writeAbility(tx: Tx, { host, mayRun }: Agent, ability: Ability, 
   const { features, users, defaultUser, folders, memoryBytes, data } = ability
   const known = { features, users, ...(defaultUser !== undefined && { defaultUser }), folders, memoryBytes, data }
   const bindings = tx.store.clusterVersion() >= hostRightsSince && ability.bindings
-  const record: AbilityRecord = { v: 1, ...known, ...(bindings && { bindings }), storeEpoch }
+  const exits = ability.exits?.filter((path) => mayRun(roleOf(path))) ?? []
+  const record: AbilityRecord = {
+    v: 1,
+    ...known,
+    ...(bindings && { bindings }),
+    ...(exits.length > 0 && { exits }),
+    storeEpoch,
+  }
   if (!isDeepStrictEqual(record, tx.get('ability', host))) tx.set('ability', host, record)
   const isUnmade = (path: string): boolean => {
     const pin = readRecord(tx.store, namespace, 'pin', path)?.record

@@ -1,6 +1,8 @@
 /** What the feature needs of others. */
 
+import type { Question } from '@keeper/agent'
 import type { SealingKeys } from '../../base/sealing.js'
+import type { Session } from '../../session/stream/session.js'
 import type { Masking } from '../../session/wire/free-text.js'
 import type { HostRule } from '../access/types.js'
 import type { Platform } from '../feature.js'
@@ -31,4 +33,14 @@ export interface Agent {
   readonly labels: Labels
   /** By the access file as it is at the moment. */
   mayRun(role: string): boolean
+}
+
+/** How other features reach agents. */
+export interface Agents {
+  /** Throws E_PERMISSION for the session of another process. */
+  agentOf(session: Session): Agent
+  /** Rejects E_HOST_SILENT, E_TOO_MANY, E_NOT_FOUND. */
+  ask<Answer>(host: string, question: Question): Promise<Answer>
+  /** The secrets of a name on a host. */
+  maskOf(host: string, path: string): Masking
 }

@@ -12,8 +12,10 @@ import type {
 import { services } from '@keeper/proto'
 import { type Moment, NOT_CHECKED, readHealth, runsWantedProgram } from '../../model/health.js'
 import { registeredLabels } from '../../model/presence.js'
-import { readProcess, roleOf } from '../../model/process.js'
+import { pathOf, readProcess, roleOf } from '../../model/process.js'
 import { joinProcesses } from '../../model/process-list.js'
+import { readRecord } from '../../model/read.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import type { FinalStateRecord, ProcessIdentity } from '../../model/records/process.js'
 import { labelsOf } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -28,7 +30,7 @@ import type { InstanceEntry } from '../../session/types.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Feature, Platform } from '../feature.js'
 import { HealthCounts } from './health-counts.js'
-import { roleMetrics } from './role-metrics.js'
+import { roleMetrics, roleSummaries } from './role-metrics.js'
 
 /** What the other features know of the processes of a target; of all for ''. */
 export interface ProcessSources {
@@ -70,7 +72,7 @@ async function list(
   const selector = target === '' ? undefined : parseSelector(target)
   // Only the default namespace has roles and samples.
   const isWhole = !sessionsOnly && ['', DEFAULT_NAMESPACE].includes(namespace)
-  if (isWhole) await platform.quorum.read({ orOld, signal })
+  const oldSinceMs = isWhole ? await platform.quorum.read({ orOld, signal }) : 0
   const [{ instances, unreachableMembers }, lives, placements, usage] = await Promise.all([
     sessions(platform, sources, namespace, selector),
     isWhole ? sources.lives(target) : undefined,
@@ -90,6 +92,8 @@ async function list(
         ? { ...entry, health: healthView(platform.member.store, `${entry.role}/${entry.name}`, entry.life, moment) }
         : entry,
     ),
+    roles: isWhole ? roleSummaries(platform.member.store).filter(({ role }) => rights.may('read', role)) : [],
+    oldSinceMs,
     unreachableMembers,
     membersWithoutUsage: [...new Set([lives, usage].flatMap((part) => part?.unreachableMembers ?? []))],
   }
@@ -124,9 +128,22 @@ async function sessions(
   const live = rows.filter((entry) => entry.namespace === namespace && isWanted(entry))
   const fenced = fencedProcesses(platform, namespace).filter(isWanted)
   return {
-    instances: [...live.map((entry) => viewOf(entry, hub.nameOf(entry.member))), ...fenced.map(fencedView)],
+    instances: [
+      ...live.map((entry) => viewOf(withProgramPid(platform.member.store, entry), hub.nameOf(entry.member))),
+      ...fenced.map(fencedView),
+    ],
     unreachableMembers: unreachable.map((member) => hub.nameOf(member)),
   }
+}
+
+/** An agent holds the session of a program without the SDK, and joins before that program has a pid. */
+function withProgramPid(store: StoreReader, entry: InstanceEntry): InstanceEntry {
+  const { identity, namespace } = entry
+  const { host, deployed } = identity.labels
+  const agent = deployed && readRecord(store, namespace, 'instance', `${AGENT_ROLE}/${host}`)?.record.identity
+  if (!agent || agent.pid !== identity.pid || agent.host !== identity.host) return entry
+  const pid = readRecord(store, namespace, 'run', pathOf(identity))?.record.pid ?? 0
+  return { ...entry, identity: { ...identity, pid } }
 }
 
 const viewOf = (entry: InstanceEntry, member: string): InstanceView => ({

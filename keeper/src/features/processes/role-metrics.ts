@@ -1,3 +1,4 @@
+import type { RoleSummary } from '@keeper/proto'
 import type { LabelledReading } from '../../http/metrics.js'
 import { healthStates } from '../../model/health.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
@@ -33,12 +34,22 @@ export function roleMetrics(
   ]
 }
 
-const wantedCounts = (store: StoreReader): (readonly [role: string, count: number])[] =>
-  readRoleNames(store).flatMap((role) => {
+/** What each role file wants. */
+export const roleSummaries = (store: StoreReader): (RoleSummary & { role: string })[] =>
+  readRoleNames(store).map((role) => {
     const { deploy, slots } = readRole(store, role)
-    const count = deploy?.count ?? slots
-    return count === undefined ? [] : [[role, count] as const]
+    const wanted = deploy?.count ?? slots
+    return {
+      role,
+      ...(wanted !== undefined && { wanted }),
+      slots: slots ?? 0,
+      deployed: deploy !== undefined,
+      job: deploy?.schedule !== undefined,
+    }
   })
+
+const wantedCounts = (store: StoreReader): (readonly [role: string, count: number])[] =>
+  roleSummaries(store).flatMap(({ role, wanted }) => (wanted === undefined ? [] : [[role, wanted] as const]))
 
 /** The roles that shall have processes, or have some. */
 function rolesOf(store: StoreReader, counts: HealthCounts): string[] {

@@ -125,7 +125,9 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     command: resume,
   }),
   crashing: (problem) => ({
-    title: ofRole('{1} keeps exiting|{0} processes of {2} keep exiting', problem),
+    title: problem.reason?.startsWith('killed for its memory')
+      ? ofRole('{1} was killed for its memory|{0} processes of {2} were killed for their memory', problem)
+      : ofRole('{1} keeps exiting|{0} processes of {2} keep exiting', problem),
     detail: [withReason(problem)],
     advice: [['The agent keeps starting it. Read its last output:']],
     command: ['keeper', 'logs', first(problem)],
@@ -138,11 +140,8 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
   blocked: (problem) => ({
     title: ofRole('{1} does not answer|{0} processes of {2} do not answer', problem),
     detail: [problem.reason ? withReason(problem) : ['{0}: connected, but no heartbeat comes.', named(problem)]],
-    advice: [
-      restartAfter,
-      ['On its host, see whether it is paused, swapping or in an endless loop. This shows host and pid:'],
-    ],
-    command: ['keeper', 'ps', first(problem), '--output', 'json'],
+    advice: [restartAfter, ['It may be paused, swapping or in an endless loop. This shows where it hangs:']],
+    command: ['keeper', 'profile', first(problem), '--stack'],
   }),
   unhealthy: (problem) => ({
     title: ofRole('{1} is unhealthy|{0} processes of {2} are unhealthy', problem),

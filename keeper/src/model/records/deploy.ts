@@ -136,3 +136,9 @@ export const readPlaced = (store: StoreReader, ...role: [string] | []): Placed[]
       ...(isKept(record) && { kept: record }),
     }
   })
+
+/** The cluster version from which keepers know `deploy.stacks`, and ask agents for exits. */
+export const stacksSince = 12
+
+/** The cause of a restart by `deploy.restartAfter` begins so. */
+export const UNHEALTHY_FOR = 'unhealthy for'

@@ -25,7 +25,8 @@ function isAtLimit(text: string): boolean {
   return (spare >= 0 && spare < 4) || text.length === limits.agentReasonChars
 }
 
-function maskedText(text: string, masking: Masking): string {
+/** One text of a process without its secrets. */
+export function maskedText(text: string, masking: Masking): string {
   if (masking instanceof KeeperError) return `hidden, because it may hold a secret: ${masking.message}`
   return masking ? masking.text(text, isAtLimit(text)) : text
 }

@@ -237,6 +237,7 @@ const (
 	AgentQuestion_KIND_USAGE       AgentQuestion_Kind = 2 // answered with `usage`
 	AgentQuestion_KIND_REPORT      AgentQuestion_Kind = 3 // this and the next are answered when the keepers know the data folders
 	AgentQuestion_KIND_DELETE_DATA AgentQuestion_Kind = 4
+	AgentQuestion_KIND_EXITS       AgentQuestion_Kind = 5 // answered with `exits`
 )
 
 // Enum value maps for AgentQuestion_Kind.
@@ -247,6 +248,7 @@ var (
 		2: "KIND_USAGE",
 		3: "KIND_REPORT",
 		4: "KIND_DELETE_DATA",
+		5: "KIND_EXITS",
 	}
 	AgentQuestion_Kind_value = map[string]int32{
 		"KIND_UNSPECIFIED": 0,
@@ -254,6 +256,7 @@ var (
 		"KIND_USAGE":       2,
 		"KIND_REPORT":      3,
 		"KIND_DELETE_DATA": 4,
+		"KIND_EXITS":       5,
 	}
 )
 
@@ -455,7 +458,7 @@ func (x AgentBinding_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AgentBinding_Kind.Descriptor instead.
 func (AgentBinding_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33, 0}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34, 0}
 }
 
 // Stays open. The keeper sends all that it wants of the host, then each change.
@@ -463,7 +466,7 @@ type AgentFollow struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Follows []*AgentOrder          `protobuf:"bytes,1,rep,name=follows,proto3" json:"follows,omitempty"` // restored keepers learn from these what runs
 	// `trials`: it answers them. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`.
-	// `secrets`: it masks its files with them.
+	// `secrets`: it masks its files with them. `exits`: it keeps them.
 	Features      []string `protobuf:"bytes,2,rep,name=features,proto3" json:"features,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -644,6 +647,7 @@ type AgentOrder struct {
 	Holder        *AgentHolder           `protobuf:"bytes,12,opt,name=holder,proto3,oneof" json:"holder,omitempty"`
 	Pin           *AgentOrder_Pin        `protobuf:"varint,13,opt,name=pin,proto3,enum=keeper.v1.AgentOrder_Pin,oneof" json:"pin,omitempty"`   // the keepers have pinned the name to this host
 	StoreEpoch    *uint64                `protobuf:"varint,14,opt,name=store_epoch,json=storeEpoch,proto3,oneof" json:"store_epoch,omitempty"` // of the keepers that gave it, if they were restored from a snapshot
+	WantsStack    *bool                  `protobuf:"varint,15,opt,name=wants_stack,json=wantsStack,proto3,oneof" json:"wants_stack,omitempty"` // the process of an earlier generation is unhealthy: call `AgentStack` before its stop
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -774,6 +778,13 @@ func (x *AgentOrder) GetStoreEpoch() uint64 {
 		return *x.StoreEpoch
 	}
 	return 0
+}
+
+func (x *AgentOrder) GetWantsStack() bool {
+	if x != nil && x.WantsStack != nil {
+		return *x.WantsStack
+	}
+	return false
 }
 
 // How a process runs: the part of a role's `deploy` that an agent needs.
@@ -1903,7 +1914,7 @@ func (x *AgentAsk) GetQuestion() *AgentQuestion {
 type AgentQuestion struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          AgentQuestion_Kind     `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.AgentQuestion_Kind" json:"kind,omitempty"`
-	Path          *string                `protobuf:"bytes,2,opt,name=path,proto3,oneof" json:"path,omitempty"`    // of LOGS and DELETE_DATA
+	Path          *string                `protobuf:"bytes,2,opt,name=path,proto3,oneof" json:"path,omitempty"`    // of LOGS, EXITS and DELETE_DATA
 	Lines         *uint64                `protobuf:"varint,3,opt,name=lines,proto3,oneof" json:"lines,omitempty"` // of LOGS without a cursor: the last so many
 	Cursor        *string                `protobuf:"bytes,4,opt,name=cursor,proto3,oneof" json:"cursor,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1976,6 +1987,7 @@ type AgentAnswer struct {
 	//	*AgentAnswer_Error
 	//	*AgentAnswer_Logs
 	//	*AgentAnswer_Usage
+	//	*AgentAnswer_Exits
 	Kind          isAgentAnswer_Kind `protobuf_oneof:"kind"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2052,6 +2064,15 @@ func (x *AgentAnswer) GetUsage() *AgentUsageMap {
 	return nil
 }
 
+func (x *AgentAnswer) GetExits() *KeptExitList {
+	if x != nil {
+		if x, ok := x.Kind.(*AgentAnswer_Exits); ok {
+			return x.Exits
+		}
+	}
+	return nil
+}
+
 type isAgentAnswer_Kind interface {
 	isAgentAnswer_Kind()
 }
@@ -2068,11 +2089,17 @@ type AgentAnswer_Usage struct {
 	Usage *AgentUsageMap `protobuf:"bytes,4,opt,name=usage,proto3,oneof"`
 }
 
+type AgentAnswer_Exits struct {
+	Exits *KeptExitList `protobuf:"bytes,5,opt,name=exits,proto3,oneof"`
+}
+
 func (*AgentAnswer_Error) isAgentAnswer_Kind() {}
 
 func (*AgentAnswer_Logs) isAgentAnswer_Kind() {}
 
 func (*AgentAnswer_Usage) isAgentAnswer_Kind() {}
+
+func (*AgentAnswer_Exits) isAgentAnswer_Kind() {}
 
 type AgentLogPage struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2184,6 +2211,7 @@ type AgentUsage struct {
 	Cores         float64                `protobuf:"fixed64,1,opt,name=cores,proto3" json:"cores,omitempty"`
 	RssBytes      uint64                 `protobuf:"varint,2,opt,name=rss_bytes,json=rssBytes,proto3" json:"rss_bytes,omitempty"`
 	Descriptors   uint32                 `protobuf:"varint,3,opt,name=descriptors,proto3" json:"descriptors,omitempty"`
+	IsSuspended   *bool                  `protobuf:"varint,4,opt,name=is_suspended,json=isSuspended,proto3,oneof" json:"is_suspended,omitempty"` // one of them is stopped by a signal or a debugger
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2237,6 +2265,13 @@ func (x *AgentUsage) GetDescriptors() uint32 {
 		return x.Descriptors
 	}
 	return 0
+}
+
+func (x *AgentUsage) GetIsSuspended() bool {
+	if x != nil && x.IsSuspended != nil {
+		return *x.IsSuspended
+	}
+	return false
 }
 
 // An agent has one such call open at a time, so that an older report never follows a newer one.
@@ -2774,7 +2809,8 @@ type AgentAbility struct {
 	Folders       []string               `protobuf:"bytes,4,rep,name=folders,proto3" json:"folders,omitempty"`
 	Bindings      *AgentBindingList      `protobuf:"bytes,5,opt,name=bindings,proto3,oneof" json:"bindings,omitempty"`
 	MemoryBytes   uint64                 `protobuf:"varint,6,opt,name=memory_bytes,json=memoryBytes,proto3" json:"memory_bytes,omitempty"`
-	Data          []string               `protobuf:"bytes,7,rep,name=data,proto3" json:"data,omitempty"` // the names that have a data folder here
+	Data          []string               `protobuf:"bytes,7,rep,name=data,proto3" json:"data,omitempty"`         // the names that have a data folder here
+	Exits         *AgentPathList         `protobuf:"bytes,8,opt,name=exits,proto3,oneof" json:"exits,omitempty"` // the names whose exits are kept here
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2858,6 +2894,57 @@ func (x *AgentAbility) GetData() []string {
 	return nil
 }
 
+func (x *AgentAbility) GetExits() *AgentPathList {
+	if x != nil {
+		return x.Exits
+	}
+	return nil
+}
+
+type AgentPathList struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Items         []string               `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AgentPathList) Reset() {
+	*x = AgentPathList{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AgentPathList) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AgentPathList) ProtoMessage() {}
+
+func (x *AgentPathList) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AgentPathList.ProtoReflect.Descriptor instead.
+func (*AgentPathList) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
+}
+
+func (x *AgentPathList) GetItems() []string {
+	if x != nil {
+		return x.Items
+	}
+	return nil
+}
+
 type AgentBindingList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         []*AgentBinding        `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"`
@@ -2867,7 +2954,7 @@ type AgentBindingList struct {
 
 func (x *AgentBindingList) Reset() {
 	*x = AgentBindingList{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2879,7 +2966,7 @@ func (x *AgentBindingList) String() string {
 func (*AgentBindingList) ProtoMessage() {}
 
 func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[32]
+	mi := &file_keeper_v1_agent_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2892,7 +2979,7 @@ func (x *AgentBindingList) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBindingList.ProtoReflect.Descriptor instead.
 func (*AgentBindingList) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{32}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *AgentBindingList) GetItems() []*AgentBinding {
@@ -2914,7 +3001,7 @@ type AgentBinding struct {
 
 func (x *AgentBinding) Reset() {
 	*x = AgentBinding{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2926,7 +3013,7 @@ func (x *AgentBinding) String() string {
 func (*AgentBinding) ProtoMessage() {}
 
 func (x *AgentBinding) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[33]
+	mi := &file_keeper_v1_agent_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2939,7 +3026,7 @@ func (x *AgentBinding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentBinding.ProtoReflect.Descriptor instead.
 func (*AgentBinding) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{33}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *AgentBinding) GetKind() AgentBinding_Kind {
@@ -2975,7 +3062,7 @@ type AgentTrialResult struct {
 
 func (x *AgentTrialResult) Reset() {
 	*x = AgentTrialResult{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2987,7 +3074,7 @@ func (x *AgentTrialResult) String() string {
 func (*AgentTrialResult) ProtoMessage() {}
 
 func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[34]
+	mi := &file_keeper_v1_agent_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3000,7 +3087,7 @@ func (x *AgentTrialResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentTrialResult.ProtoReflect.Descriptor instead.
 func (*AgentTrialResult) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *AgentTrialResult) GetId() string {
@@ -3043,7 +3130,7 @@ type AgentDrain struct {
 
 func (x *AgentDrain) Reset() {
 	*x = AgentDrain{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3055,7 +3142,7 @@ func (x *AgentDrain) String() string {
 func (*AgentDrain) ProtoMessage() {}
 
 func (x *AgentDrain) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[35]
+	mi := &file_keeper_v1_agent_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3068,7 +3155,7 @@ func (x *AgentDrain) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentDrain.ProtoReflect.Descriptor instead.
 func (*AgentDrain) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{35}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *AgentDrain) GetPath() string {
@@ -3103,7 +3190,7 @@ type AgentLogin struct {
 
 func (x *AgentLogin) Reset() {
 	*x = AgentLogin{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3115,7 +3202,7 @@ func (x *AgentLogin) String() string {
 func (*AgentLogin) ProtoMessage() {}
 
 func (x *AgentLogin) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[36]
+	mi := &file_keeper_v1_agent_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3128,7 +3215,7 @@ func (x *AgentLogin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLogin.ProtoReflect.Descriptor instead.
 func (*AgentLogin) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{36}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *AgentLogin) GetFrom() string {
@@ -3158,7 +3245,7 @@ type AgentLoginAnswer struct {
 
 func (x *AgentLoginAnswer) Reset() {
 	*x = AgentLoginAnswer{}
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3170,7 +3257,7 @@ func (x *AgentLoginAnswer) String() string {
 func (*AgentLoginAnswer) ProtoMessage() {}
 
 func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_keeper_v1_agent_proto_msgTypes[37]
+	mi := &file_keeper_v1_agent_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3183,7 +3270,7 @@ func (x *AgentLoginAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentLoginAnswer.ProtoReflect.Descriptor instead.
 func (*AgentLoginAnswer) Descriptor() ([]byte, []int) {
-	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{37}
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *AgentLoginAnswer) GetKind() isAgentLoginAnswer_Kind {
@@ -3227,6 +3314,425 @@ func (*AgentLoginAnswer_Login) isAgentLoginAnswer_Kind() {}
 
 func (*AgentLoginAnswer_Error) isAgentLoginAnswer_Kind() {}
 
+// Asks for the stack of a process that the agent is about to stop. It is answered with a `ProcessStack`.
+type AgentStack struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Path          string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AgentStack) Reset() {
+	*x = AgentStack{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AgentStack) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AgentStack) ProtoMessage() {}
+
+func (x *AgentStack) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[39]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AgentStack.ProtoReflect.Descriptor instead.
+func (*AgentStack) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{39}
+}
+
+func (x *AgentStack) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+// Where a process is at one moment. It has no values of variables.
+type ProcessStack struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	Instance       string                 `protobuf:"bytes,1,opt,name=instance,proto3" json:"instance,omitempty"` // cluster/role/instance
+	WallMs         uint64                 `protobuf:"varint,2,opt,name=wall_ms,json=wallMs,proto3" json:"wall_ms,omitempty"`
+	Kind           string                 `protobuf:"bytes,3,opt,name=kind,proto3" json:"kind,omitempty"`                             // blocked (Node) | goroutines (Go) | responsive (Node: not blocked, no threads); empty with `error`
+	Threads        []*StackThread         `protobuf:"bytes,4,rep,name=threads,proto3" json:"threads,omitempty"`                       // Node: the main thread. Go: one for each distinct stack.
+	Error          string                 `protobuf:"bytes,5,opt,name=error,proto3" json:"error,omitempty"`                           // why there is no stack, and what to do
+	BlockedMs      uint64                 `protobuf:"varint,6,opt,name=blocked_ms,json=blockedMs,proto3" json:"blocked_ms,omitempty"` // of `blocked`: for how long
+	OmittedThreads uint32                 `protobuf:"varint,7,opt,name=omitted_threads,json=omittedThreads,proto3" json:"omitted_threads,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *ProcessStack) Reset() {
+	*x = ProcessStack{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ProcessStack) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ProcessStack) ProtoMessage() {}
+
+func (x *ProcessStack) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[40]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ProcessStack.ProtoReflect.Descriptor instead.
+func (*ProcessStack) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{40}
+}
+
+func (x *ProcessStack) GetInstance() string {
+	if x != nil {
+		return x.Instance
+	}
+	return ""
+}
+
+func (x *ProcessStack) GetWallMs() uint64 {
+	if x != nil {
+		return x.WallMs
+	}
+	return 0
+}
+
+func (x *ProcessStack) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *ProcessStack) GetThreads() []*StackThread {
+	if x != nil {
+		return x.Threads
+	}
+	return nil
+}
+
+func (x *ProcessStack) GetError() string {
+	if x != nil {
+		return x.Error
+	}
+	return ""
+}
+
+func (x *ProcessStack) GetBlockedMs() uint64 {
+	if x != nil {
+		return x.BlockedMs
+	}
+	return 0
+}
+
+func (x *ProcessStack) GetOmittedThreads() uint32 {
+	if x != nil {
+		return x.OmittedThreads
+	}
+	return 0
+}
+
+type StackThread struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Count         uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`                                      // goroutines with this stack
+	Frames        []*StackFrame          `protobuf:"bytes,2,rep,name=frames,proto3" json:"frames,omitempty"`                                     // innermost first
+	OmittedFrames uint32                 `protobuf:"varint,3,opt,name=omitted_frames,json=omittedFrames,proto3" json:"omitted_frames,omitempty"` // the outermost ones
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StackThread) Reset() {
+	*x = StackThread{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StackThread) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StackThread) ProtoMessage() {}
+
+func (x *StackThread) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[41]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StackThread.ProtoReflect.Descriptor instead.
+func (*StackThread) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{41}
+}
+
+func (x *StackThread) GetCount() uint32 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *StackThread) GetFrames() []*StackFrame {
+	if x != nil {
+		return x.Frames
+	}
+	return nil
+}
+
+func (x *StackThread) GetOmittedFrames() uint32 {
+	if x != nil {
+		return x.OmittedFrames
+	}
+	return 0
+}
+
+type StackFrame struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	File          string                 `protobuf:"bytes,2,opt,name=file,proto3" json:"file,omitempty"`
+	Line          uint32                 `protobuf:"varint,3,opt,name=line,proto3" json:"line,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StackFrame) Reset() {
+	*x = StackFrame{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StackFrame) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StackFrame) ProtoMessage() {}
+
+func (x *StackFrame) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[42]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StackFrame.ProtoReflect.Descriptor instead.
+func (*StackFrame) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{42}
+}
+
+func (x *StackFrame) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *StackFrame) GetFile() string {
+	if x != nil {
+		return x.File
+	}
+	return ""
+}
+
+func (x *StackFrame) GetLine() uint32 {
+	if x != nil {
+		return x.Line
+	}
+	return 0
+}
+
+// The end of one process, as its agent keeps it.
+type KeptExit struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	WallMs        uint64                 `protobuf:"varint,1,opt,name=wall_ms,json=wallMs,proto3" json:"wall_ms,omitempty"`
+	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	AgeMs         uint64                 `protobuf:"varint,3,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"` // how long it had lived
+	Host          string                 `protobuf:"bytes,4,opt,name=host,proto3" json:"host,omitempty"`
+	Pid           uint32                 `protobuf:"varint,5,opt,name=pid,proto3" json:"pid,omitempty"`
+	Version       string                 `protobuf:"bytes,6,opt,name=version,proto3" json:"version,omitempty"`
+	Planned       bool                   `protobuf:"varint,7,opt,name=planned,proto3" json:"planned,omitempty"`                                   // a stop or restart for another cause than its health, or a job that is done
+	Log           string                 `protobuf:"bytes,8,opt,name=log,proto3" json:"log,omitempty"`                                            // its last lines, masked; long ones are cut
+	Stack         *ProcessStack          `protobuf:"bytes,9,opt,name=stack,proto3,oneof" json:"stack,omitempty"`                                  // of a process that was restarted because it was unhealthy
+	OmittedBefore uint32                 `protobuf:"varint,10,opt,name=omitted_before,json=omittedBefore,proto3" json:"omitted_before,omitempty"` // so many exits before this one were dropped for room
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KeptExit) Reset() {
+	*x = KeptExit{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KeptExit) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KeptExit) ProtoMessage() {}
+
+func (x *KeptExit) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[43]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KeptExit.ProtoReflect.Descriptor instead.
+func (*KeptExit) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{43}
+}
+
+func (x *KeptExit) GetWallMs() uint64 {
+	if x != nil {
+		return x.WallMs
+	}
+	return 0
+}
+
+func (x *KeptExit) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *KeptExit) GetAgeMs() uint64 {
+	if x != nil {
+		return x.AgeMs
+	}
+	return 0
+}
+
+func (x *KeptExit) GetHost() string {
+	if x != nil {
+		return x.Host
+	}
+	return ""
+}
+
+func (x *KeptExit) GetPid() uint32 {
+	if x != nil {
+		return x.Pid
+	}
+	return 0
+}
+
+func (x *KeptExit) GetVersion() string {
+	if x != nil {
+		return x.Version
+	}
+	return ""
+}
+
+func (x *KeptExit) GetPlanned() bool {
+	if x != nil {
+		return x.Planned
+	}
+	return false
+}
+
+func (x *KeptExit) GetLog() string {
+	if x != nil {
+		return x.Log
+	}
+	return ""
+}
+
+func (x *KeptExit) GetStack() *ProcessStack {
+	if x != nil {
+		return x.Stack
+	}
+	return nil
+}
+
+func (x *KeptExit) GetOmittedBefore() uint32 {
+	if x != nil {
+		return x.OmittedBefore
+	}
+	return 0
+}
+
+type KeptExitList struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Items         []*KeptExit            `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"` // oldest first
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *KeptExitList) Reset() {
+	*x = KeptExitList{}
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *KeptExitList) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*KeptExitList) ProtoMessage() {}
+
+func (x *KeptExitList) ProtoReflect() protoreflect.Message {
+	mi := &file_keeper_v1_agent_proto_msgTypes[44]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use KeptExitList.ProtoReflect.Descriptor instead.
+func (*KeptExitList) Descriptor() ([]byte, []int) {
+	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{44}
+}
+
+func (x *KeptExitList) GetItems() []*KeptExit {
+	if x != nil {
+		return x.Items
+	}
+	return nil
+}
+
 var File_keeper_v1_agent_proto protoreflect.FileDescriptor
 
 const file_keeper_v1_agent_proto_rawDesc = "" +
@@ -3240,7 +3746,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\tinventory\x18\x02 \x01(\v2\x19.keeper.v1.AgentInventoryH\x00R\tinventory\x123\n" +
 	"\asecrets\x18\x03 \x01(\v2\x17.keeper.v1.AgentSecretsH\x00R\asecrets\x12'\n" +
 	"\x03ask\x18\x04 \x01(\v2\x13.keeper.v1.AgentAskH\x00R\x03askB\x06\n" +
-	"\x04kind\"\xb3\x05\n" +
+	"\x04kind\"\xe9\x05\n" +
 	"\n" +
 	"AgentOrder\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12.\n" +
@@ -3260,7 +3766,9 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06holder\x18\f \x01(\v2\x16.keeper.v1.AgentHolderH\x01R\x06holder\x88\x01\x01\x120\n" +
 	"\x03pin\x18\r \x01(\x0e2\x19.keeper.v1.AgentOrder.PinH\x02R\x03pin\x88\x01\x01\x12$\n" +
 	"\vstore_epoch\x18\x0e \x01(\x04H\x03R\n" +
-	"storeEpoch\x88\x01\x01\"X\n" +
+	"storeEpoch\x88\x01\x01\x12$\n" +
+	"\vwants_stack\x18\x0f \x01(\bH\x04R\n" +
+	"wantsStack\x88\x01\x01\"X\n" +
 	"\x04Want\x12\x14\n" +
 	"\x10WANT_UNSPECIFIED\x10\x00\x12\f\n" +
 	"\bWANT_RUN\x10\x01\x12\x0e\n" +
@@ -3275,7 +3783,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x04_jobB\t\n" +
 	"\a_holderB\x06\n" +
 	"\x04_pinB\x0e\n" +
-	"\f_store_epoch\"\xa6\a\n" +
+	"\f_store_epochB\x0e\n" +
+	"\f_wants_stack\"\xa6\a\n" +
 	"\fAgentProgram\x12\x18\n" +
 	"\acommand\x18\x01 \x03(\tR\acommand\x129\n" +
 	"\bartefact\x18\x02 \x01(\v2\x18.keeper.v1.AgentArtefactH\x00R\bartefact\x88\x01\x01\x12\x17\n" +
@@ -3413,27 +3922,30 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x06values\x18\x02 \x03(\tR\x06values\"P\n" +
 	"\bAgentAsk\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x124\n" +
-	"\bquestion\x18\x02 \x01(\v2\x18.keeper.v1.AgentQuestionR\bquestion\"\x95\x02\n" +
+	"\bquestion\x18\x02 \x01(\v2\x18.keeper.v1.AgentQuestionR\bquestion\"\xa5\x02\n" +
 	"\rAgentQuestion\x121\n" +
 	"\x04kind\x18\x01 \x01(\x0e2\x1d.keeper.v1.AgentQuestion.KindR\x04kind\x12\x17\n" +
 	"\x04path\x18\x02 \x01(\tH\x00R\x04path\x88\x01\x01\x12\x19\n" +
 	"\x05lines\x18\x03 \x01(\x04H\x01R\x05lines\x88\x01\x01\x12\x1b\n" +
-	"\x06cursor\x18\x04 \x01(\tH\x02R\x06cursor\x88\x01\x01\"b\n" +
+	"\x06cursor\x18\x04 \x01(\tH\x02R\x06cursor\x88\x01\x01\"r\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\r\n" +
 	"\tKIND_LOGS\x10\x01\x12\x0e\n" +
 	"\n" +
 	"KIND_USAGE\x10\x02\x12\x0f\n" +
 	"\vKIND_REPORT\x10\x03\x12\x14\n" +
-	"\x10KIND_DELETE_DATA\x10\x04B\a\n" +
+	"\x10KIND_DELETE_DATA\x10\x04\x12\x0e\n" +
+	"\n" +
+	"KIND_EXITS\x10\x05B\a\n" +
 	"\x05_pathB\b\n" +
 	"\x06_linesB\t\n" +
-	"\a_cursor\"\x9e\x01\n" +
+	"\a_cursor\"\xcf\x01\n" +
 	"\vAgentAnswer\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x16\n" +
 	"\x05error\x18\x02 \x01(\tH\x00R\x05error\x12-\n" +
 	"\x04logs\x18\x03 \x01(\v2\x17.keeper.v1.AgentLogPageH\x00R\x04logs\x120\n" +
-	"\x05usage\x18\x04 \x01(\v2\x18.keeper.v1.AgentUsageMapH\x00R\x05usageB\x06\n" +
+	"\x05usage\x18\x04 \x01(\v2\x18.keeper.v1.AgentUsageMapH\x00R\x05usage\x12/\n" +
+	"\x05exits\x18\x05 \x01(\v2\x17.keeper.v1.KeptExitListH\x00R\x05exitsB\x06\n" +
 	"\x04kind\"N\n" +
 	"\fAgentLogPage\x12\x12\n" +
 	"\x04text\x18\x01 \x01(\fR\x04text\x12\x16\n" +
@@ -3444,12 +3956,14 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\n" +
 	"ItemsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12+\n" +
-	"\x05value\x18\x02 \x01(\v2\x15.keeper.v1.AgentUsageR\x05value:\x028\x01\"a\n" +
+	"\x05value\x18\x02 \x01(\v2\x15.keeper.v1.AgentUsageR\x05value:\x028\x01\"\x9a\x01\n" +
 	"\n" +
 	"AgentUsage\x12\x14\n" +
 	"\x05cores\x18\x01 \x01(\x01R\x05cores\x12\x1b\n" +
 	"\trss_bytes\x18\x02 \x01(\x04R\brssBytes\x12 \n" +
-	"\vdescriptors\x18\x03 \x01(\rR\vdescriptors\"\xe2\x01\n" +
+	"\vdescriptors\x18\x03 \x01(\rR\vdescriptors\x12&\n" +
+	"\fis_suspended\x18\x04 \x01(\bH\x00R\visSuspended\x88\x01\x01B\x0f\n" +
+	"\r_is_suspended\"\xe2\x01\n" +
 	"\vAgentReport\x12'\n" +
 	"\x04runs\x18\x01 \x03(\v2\x13.keeper.v1.AgentRunR\x04runs\x121\n" +
 	"\afetched\x18\x02 \x03(\v2\x17.keeper.v1.AgentFetchedR\afetched\x126\n" +
@@ -3536,7 +4050,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x05error\x18\x04 \x01(\tH\x02R\x05error\x88\x01\x01B\x0e\n" +
 	"\f_is_for_userB\x0e\n" +
 	"\f_is_for_roleB\b\n" +
-	"\x06_error\"\x95\x02\n" +
+	"\x06_error\"\xd4\x02\n" +
 	"\fAgentAbility\x12\x1a\n" +
 	"\bfeatures\x18\x01 \x03(\tR\bfeatures\x12\x14\n" +
 	"\x05users\x18\x02 \x03(\tR\x05users\x12&\n" +
@@ -3544,9 +4058,13 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\afolders\x18\x04 \x03(\tR\afolders\x12<\n" +
 	"\bbindings\x18\x05 \x01(\v2\x1b.keeper.v1.AgentBindingListH\x01R\bbindings\x88\x01\x01\x12!\n" +
 	"\fmemory_bytes\x18\x06 \x01(\x04R\vmemoryBytes\x12\x12\n" +
-	"\x04data\x18\a \x03(\tR\x04dataB\x0f\n" +
+	"\x04data\x18\a \x03(\tR\x04data\x123\n" +
+	"\x05exits\x18\b \x01(\v2\x18.keeper.v1.AgentPathListH\x02R\x05exits\x88\x01\x01B\x0f\n" +
 	"\r_default_userB\v\n" +
-	"\t_bindings\"A\n" +
+	"\t_bindingsB\b\n" +
+	"\x06_exits\"%\n" +
+	"\rAgentPathList\x12\x14\n" +
+	"\x05items\x18\x01 \x03(\tR\x05items\"A\n" +
 	"\x10AgentBindingList\x12-\n" +
 	"\x05items\x18\x01 \x03(\v2\x17.keeper.v1.AgentBindingR\x05items\"\xa8\x01\n" +
 	"\fAgentBinding\x120\n" +
@@ -3577,7 +4095,43 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\x10AgentLoginAnswer\x12\x16\n" +
 	"\x05login\x18\x01 \x01(\tH\x00R\x05login\x12\x16\n" +
 	"\x05error\x18\x02 \x01(\tH\x00R\x05errorB\x06\n" +
-	"\x04kindB\x14Z\x12keeper/v1;keeperv1b\x06proto3"
+	"\x04kind\" \n" +
+	"\n" +
+	"AgentStack\x12\x12\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\"\xe7\x01\n" +
+	"\fProcessStack\x12\x1a\n" +
+	"\binstance\x18\x01 \x01(\tR\binstance\x12\x17\n" +
+	"\awall_ms\x18\x02 \x01(\x04R\x06wallMs\x12\x12\n" +
+	"\x04kind\x18\x03 \x01(\tR\x04kind\x120\n" +
+	"\athreads\x18\x04 \x03(\v2\x16.keeper.v1.StackThreadR\athreads\x12\x14\n" +
+	"\x05error\x18\x05 \x01(\tR\x05error\x12\x1d\n" +
+	"\n" +
+	"blocked_ms\x18\x06 \x01(\x04R\tblockedMs\x12'\n" +
+	"\x0fomitted_threads\x18\a \x01(\rR\x0eomittedThreads\"y\n" +
+	"\vStackThread\x12\x14\n" +
+	"\x05count\x18\x01 \x01(\rR\x05count\x12-\n" +
+	"\x06frames\x18\x02 \x03(\v2\x15.keeper.v1.StackFrameR\x06frames\x12%\n" +
+	"\x0eomitted_frames\x18\x03 \x01(\rR\romittedFrames\"H\n" +
+	"\n" +
+	"StackFrame\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
+	"\x04file\x18\x02 \x01(\tR\x04file\x12\x12\n" +
+	"\x04line\x18\x03 \x01(\rR\x04line\"\xa3\x02\n" +
+	"\bKeptExit\x12\x17\n" +
+	"\awall_ms\x18\x01 \x01(\x04R\x06wallMs\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x15\n" +
+	"\x06age_ms\x18\x03 \x01(\x04R\x05ageMs\x12\x12\n" +
+	"\x04host\x18\x04 \x01(\tR\x04host\x12\x10\n" +
+	"\x03pid\x18\x05 \x01(\rR\x03pid\x12\x18\n" +
+	"\aversion\x18\x06 \x01(\tR\aversion\x12\x18\n" +
+	"\aplanned\x18\a \x01(\bR\aplanned\x12\x10\n" +
+	"\x03log\x18\b \x01(\tR\x03log\x122\n" +
+	"\x05stack\x18\t \x01(\v2\x17.keeper.v1.ProcessStackH\x00R\x05stack\x88\x01\x01\x12%\n" +
+	"\x0eomitted_before\x18\n" +
+	" \x01(\rR\romittedBeforeB\b\n" +
+	"\x06_stack\"9\n" +
+	"\fKeptExitList\x12)\n" +
+	"\x05items\x18\x01 \x03(\v2\x13.keeper.v1.KeptExitR\x05itemsB\x14Z\x12keeper/v1;keeperv1b\x06proto3"
 
 var (
 	file_keeper_v1_agent_proto_rawDescOnce sync.Once
@@ -3592,7 +4146,7 @@ func file_keeper_v1_agent_proto_rawDescGZIP() []byte {
 }
 
 var file_keeper_v1_agent_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 42)
+var file_keeper_v1_agent_proto_msgTypes = make([]protoimpl.MessageInfo, 49)
 var file_keeper_v1_agent_proto_goTypes = []any{
 	(AgentOrder_Want)(0),        // 0: keeper.v1.AgentOrder.Want
 	(AgentOrder_Pin)(0),         // 1: keeper.v1.AgentOrder.Pin
@@ -3634,16 +4188,23 @@ var file_keeper_v1_agent_proto_goTypes = []any{
 	(*AgentEndedSession)(nil),   // 37: keeper.v1.AgentEndedSession
 	(*AgentFetched)(nil),        // 38: keeper.v1.AgentFetched
 	(*AgentAbility)(nil),        // 39: keeper.v1.AgentAbility
-	(*AgentBindingList)(nil),    // 40: keeper.v1.AgentBindingList
-	(*AgentBinding)(nil),        // 41: keeper.v1.AgentBinding
-	(*AgentTrialResult)(nil),    // 42: keeper.v1.AgentTrialResult
-	(*AgentDrain)(nil),          // 43: keeper.v1.AgentDrain
-	(*AgentLogin)(nil),          // 44: keeper.v1.AgentLogin
-	(*AgentLoginAnswer)(nil),    // 45: keeper.v1.AgentLoginAnswer
-	nil,                         // 46: keeper.v1.ScalarMap.ItemsEntry
-	nil,                         // 47: keeper.v1.TextMap.ItemsEntry
-	nil,                         // 48: keeper.v1.AgentUsageMap.ItemsEntry
-	nil,                         // 49: keeper.v1.AgentRun.AddressesEntry
+	(*AgentPathList)(nil),       // 40: keeper.v1.AgentPathList
+	(*AgentBindingList)(nil),    // 41: keeper.v1.AgentBindingList
+	(*AgentBinding)(nil),        // 42: keeper.v1.AgentBinding
+	(*AgentTrialResult)(nil),    // 43: keeper.v1.AgentTrialResult
+	(*AgentDrain)(nil),          // 44: keeper.v1.AgentDrain
+	(*AgentLogin)(nil),          // 45: keeper.v1.AgentLogin
+	(*AgentLoginAnswer)(nil),    // 46: keeper.v1.AgentLoginAnswer
+	(*AgentStack)(nil),          // 47: keeper.v1.AgentStack
+	(*ProcessStack)(nil),        // 48: keeper.v1.ProcessStack
+	(*StackThread)(nil),         // 49: keeper.v1.StackThread
+	(*StackFrame)(nil),          // 50: keeper.v1.StackFrame
+	(*KeptExit)(nil),            // 51: keeper.v1.KeptExit
+	(*KeptExitList)(nil),        // 52: keeper.v1.KeptExitList
+	nil,                         // 53: keeper.v1.ScalarMap.ItemsEntry
+	nil,                         // 54: keeper.v1.TextMap.ItemsEntry
+	nil,                         // 55: keeper.v1.AgentUsageMap.ItemsEntry
+	nil,                         // 56: keeper.v1.AgentRun.AddressesEntry
 }
 var file_keeper_v1_agent_proto_depIdxs = []int32{
 	10, // 0: keeper.v1.AgentFollow.follows:type_name -> keeper.v1.AgentOrder
@@ -3664,9 +4225,9 @@ var file_keeper_v1_agent_proto_depIdxs = []int32{
 	16, // 15: keeper.v1.AgentProgram.check:type_name -> keeper.v1.ScalarList
 	12, // 16: keeper.v1.AgentProgram.limits:type_name -> keeper.v1.AgentProgramLimits
 	13, // 17: keeper.v1.AgentProgram.logs:type_name -> keeper.v1.AgentLogLimits
-	46, // 18: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
+	53, // 18: keeper.v1.ScalarMap.items:type_name -> keeper.v1.ScalarMap.ItemsEntry
 	14, // 19: keeper.v1.ScalarList.items:type_name -> keeper.v1.Scalar
-	47, // 20: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
+	54, // 20: keeper.v1.TextMap.items:type_name -> keeper.v1.TextMap.ItemsEntry
 	3,  // 21: keeper.v1.AgentHolder.state:type_name -> keeper.v1.AgentHolder.State
 	22, // 22: keeper.v1.AgentHolder.slot:type_name -> keeper.v1.AgentHolderSlot
 	19, // 23: keeper.v1.AgentInventory.fetch:type_name -> keeper.v1.AgentWantedArtefact
@@ -3677,28 +4238,34 @@ var file_keeper_v1_agent_proto_depIdxs = []int32{
 	4,  // 28: keeper.v1.AgentQuestion.kind:type_name -> keeper.v1.AgentQuestion.Kind
 	30, // 29: keeper.v1.AgentAnswer.logs:type_name -> keeper.v1.AgentLogPage
 	31, // 30: keeper.v1.AgentAnswer.usage:type_name -> keeper.v1.AgentUsageMap
-	48, // 31: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
-	34, // 32: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
-	38, // 33: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
-	39, // 34: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
-	42, // 35: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
-	5,  // 36: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
-	49, // 37: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
-	35, // 38: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
-	36, // 39: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
-	37, // 40: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
-	6,  // 41: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
-	19, // 42: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
-	40, // 43: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
-	41, // 44: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
-	7,  // 45: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
-	14, // 46: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
-	32, // 47: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
-	48, // [48:48] is the sub-list for method output_type
-	48, // [48:48] is the sub-list for method input_type
-	48, // [48:48] is the sub-list for extension type_name
-	48, // [48:48] is the sub-list for extension extendee
-	0,  // [0:48] is the sub-list for field type_name
+	52, // 31: keeper.v1.AgentAnswer.exits:type_name -> keeper.v1.KeptExitList
+	55, // 32: keeper.v1.AgentUsageMap.items:type_name -> keeper.v1.AgentUsageMap.ItemsEntry
+	34, // 33: keeper.v1.AgentReport.runs:type_name -> keeper.v1.AgentRun
+	38, // 34: keeper.v1.AgentReport.fetched:type_name -> keeper.v1.AgentFetched
+	39, // 35: keeper.v1.AgentReport.ability:type_name -> keeper.v1.AgentAbility
+	43, // 36: keeper.v1.AgentReport.trials:type_name -> keeper.v1.AgentTrialResult
+	5,  // 37: keeper.v1.AgentRun.state:type_name -> keeper.v1.AgentRun.State
+	56, // 38: keeper.v1.AgentRun.addresses:type_name -> keeper.v1.AgentRun.AddressesEntry
+	35, // 39: keeper.v1.AgentRun.exits:type_name -> keeper.v1.AgentExit
+	36, // 40: keeper.v1.AgentRun.job:type_name -> keeper.v1.AgentJobReport
+	37, // 41: keeper.v1.AgentRun.ended:type_name -> keeper.v1.AgentEndedSession
+	6,  // 42: keeper.v1.AgentJobReport.result:type_name -> keeper.v1.AgentJobReport.Result
+	19, // 43: keeper.v1.AgentFetched.artefact:type_name -> keeper.v1.AgentWantedArtefact
+	41, // 44: keeper.v1.AgentAbility.bindings:type_name -> keeper.v1.AgentBindingList
+	40, // 45: keeper.v1.AgentAbility.exits:type_name -> keeper.v1.AgentPathList
+	42, // 46: keeper.v1.AgentBindingList.items:type_name -> keeper.v1.AgentBinding
+	7,  // 47: keeper.v1.AgentBinding.kind:type_name -> keeper.v1.AgentBinding.Kind
+	49, // 48: keeper.v1.ProcessStack.threads:type_name -> keeper.v1.StackThread
+	50, // 49: keeper.v1.StackThread.frames:type_name -> keeper.v1.StackFrame
+	48, // 50: keeper.v1.KeptExit.stack:type_name -> keeper.v1.ProcessStack
+	51, // 51: keeper.v1.KeptExitList.items:type_name -> keeper.v1.KeptExit
+	14, // 52: keeper.v1.ScalarMap.ItemsEntry.value:type_name -> keeper.v1.Scalar
+	32, // 53: keeper.v1.AgentUsageMap.ItemsEntry.value:type_name -> keeper.v1.AgentUsage
+	54, // [54:54] is the sub-list for method output_type
+	54, // [54:54] is the sub-list for method input_type
+	54, // [54:54] is the sub-list for extension type_name
+	54, // [54:54] is the sub-list for extension extendee
+	0,  // [0:54] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_agent_proto_init() }
@@ -3731,26 +4298,29 @@ func file_keeper_v1_agent_proto_init() {
 		(*AgentAnswer_Error)(nil),
 		(*AgentAnswer_Logs)(nil),
 		(*AgentAnswer_Usage)(nil),
+		(*AgentAnswer_Exits)(nil),
 	}
+	file_keeper_v1_agent_proto_msgTypes[24].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[25].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[26].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[27].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[28].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[30].OneofWrappers = []any{}
 	file_keeper_v1_agent_proto_msgTypes[31].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[34].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[36].OneofWrappers = []any{}
-	file_keeper_v1_agent_proto_msgTypes[37].OneofWrappers = []any{
+	file_keeper_v1_agent_proto_msgTypes[35].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[37].OneofWrappers = []any{}
+	file_keeper_v1_agent_proto_msgTypes[38].OneofWrappers = []any{
 		(*AgentLoginAnswer_Login)(nil),
 		(*AgentLoginAnswer_Error)(nil),
 	}
+	file_keeper_v1_agent_proto_msgTypes[43].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{TypeRegistry: types,
 		File: protoimpl.DescBuilder{FileRegistry: files,
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_keeper_v1_agent_proto_rawDesc), len(file_keeper_v1_agent_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   42,
+			NumMessages:   49,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -3106,6 +3106,7 @@ type Call struct {
 	//	*Call_AgentDrain
 	//	*Call_AgentLogin
 	//	*Call_AgentAnswer
+	//	*Call_AgentStack
 	Request       isCall_Request `protobuf_oneof:"request"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3311,6 +3312,15 @@ func (x *Call) GetAgentAnswer() *AgentAnswer {
 	return nil
 }
 
+func (x *Call) GetAgentStack() *AgentStack {
+	if x != nil {
+		if x, ok := x.Request.(*Call_AgentStack); ok {
+			return x.AgentStack
+		}
+	}
+	return nil
+}
+
 type isCall_Request interface {
 	isCall_Request()
 }
@@ -3375,6 +3385,10 @@ type Call_AgentAnswer struct {
 	AgentAnswer *AgentAnswer `protobuf:"bytes,24,opt,name=agent_answer,json=agentAnswer,proto3,oneof"`
 }
 
+type Call_AgentStack struct {
+	AgentStack *AgentStack `protobuf:"bytes,25,opt,name=agent_stack,json=agentStack,proto3,oneof"`
+}
+
 func (*Call_KvWatch) isCall_Request() {}
 
 func (*Call_LockAcquire) isCall_Request() {}
@@ -3404,6 +3418,8 @@ func (*Call_AgentDrain) isCall_Request() {}
 func (*Call_AgentLogin) isCall_Request() {}
 
 func (*Call_AgentAnswer) isCall_Request() {}
+
+func (*Call_AgentStack) isCall_Request() {}
 
 type ResultBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -3466,6 +3482,7 @@ type Result struct {
 	//	*Result_HandlersServe
 	//	*Result_AgentFollow
 	//	*Result_AgentLogin
+	//	*Result_AgentStack
 	Response      isResult_Response `protobuf_oneof:"response"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3599,6 +3616,15 @@ func (x *Result) GetAgentLogin() *AgentLoginAnswer {
 	return nil
 }
 
+func (x *Result) GetAgentStack() *ProcessStack {
+	if x != nil {
+		if x, ok := x.Response.(*Result_AgentStack); ok {
+			return x.AgentStack
+		}
+	}
+	return nil
+}
+
 type isResult_Response interface {
 	isResult_Response()
 }
@@ -3631,6 +3657,10 @@ type Result_AgentLogin struct {
 	AgentLogin *AgentLoginAnswer `protobuf:"bytes,23,opt,name=agent_login,json=agentLogin,proto3,oneof"`
 }
 
+type Result_AgentStack struct {
+	AgentStack *ProcessStack `protobuf:"bytes,25,opt,name=agent_stack,json=agentStack,proto3,oneof"`
+}
+
 func (*Result_KvWatch) isResult_Response() {}
 
 func (*Result_LockAcquire) isResult_Response() {}
@@ -3644,6 +3674,8 @@ func (*Result_HandlersServe) isResult_Response() {}
 func (*Result_AgentFollow) isResult_Response() {}
 
 func (*Result_AgentLogin) isResult_Response() {}
+
+func (*Result_AgentStack) isResult_Response() {}
 
 var File_keeper_v1_session_proto protoreflect.FileDescriptor
 
@@ -3901,7 +3933,7 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"upperBound\x12\x14\n" +
 	"\x05count\x18\x02 \x01(\x01R\x05count\"2\n" +
 	"\tCallBatch\x12%\n" +
-	"\x05calls\x18\x01 \x03(\v2\x0f.keeper.v1.CallR\x05calls\"\xfe\a\n" +
+	"\x05calls\x18\x01 \x03(\v2\x0f.keeper.v1.CallR\x05calls\"\xb8\b\n" +
 	"\x04Call\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x12\n" +
@@ -3926,10 +3958,12 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"agentDrain\x128\n" +
 	"\vagent_login\x18\x17 \x01(\v2\x15.keeper.v1.AgentLoginH\x00R\n" +
 	"agentLogin\x12;\n" +
-	"\fagent_answer\x18\x18 \x01(\v2\x16.keeper.v1.AgentAnswerH\x00R\vagentAnswerB\t\n" +
+	"\fagent_answer\x18\x18 \x01(\v2\x16.keeper.v1.AgentAnswerH\x00R\vagentAnswer\x128\n" +
+	"\vagent_stack\x18\x19 \x01(\v2\x15.keeper.v1.AgentStackH\x00R\n" +
+	"agentStackB\t\n" +
 	"\arequest\":\n" +
 	"\vResultBatch\x12+\n" +
-	"\aresults\x18\x01 \x03(\v2\x11.keeper.v1.ResultR\aresults\"\xa9\x04\n" +
+	"\aresults\x18\x01 \x03(\v2\x11.keeper.v1.ResultR\aresults\"\xe5\x04\n" +
 	"\x06Result\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x04R\x02id\x12'\n" +
 	"\x05error\x18\x02 \x01(\v2\x11.keeper.v1.StatusR\x05error\x12\x14\n" +
@@ -3944,7 +3978,9 @@ const file_keeper_v1_session_proto_rawDesc = "" +
 	"\x0ehandlers_serve\x18\f \x01(\v2\x17.keeper.v1.HandlersWorkH\x00R\rhandlersServe\x12<\n" +
 	"\fagent_follow\x18\x14 \x01(\v2\x17.keeper.v1.AgentMessageH\x00R\vagentFollow\x12>\n" +
 	"\vagent_login\x18\x17 \x01(\v2\x1b.keeper.v1.AgentLoginAnswerH\x00R\n" +
-	"agentLoginB\n" +
+	"agentLogin\x12:\n" +
+	"\vagent_stack\x18\x19 \x01(\v2\x17.keeper.v1.ProcessStackH\x00R\n" +
+	"agentStackB\n" +
 	"\n" +
 	"\bresponse*\x82\x01\n" +
 	"\bAckState\x12\x19\n" +
@@ -4041,13 +4077,15 @@ var file_keeper_v1_session_proto_goTypes = []any{
 	(*AgentDrain)(nil),             // 67: keeper.v1.AgentDrain
 	(*AgentLogin)(nil),             // 68: keeper.v1.AgentLogin
 	(*AgentAnswer)(nil),            // 69: keeper.v1.AgentAnswer
-	(*KvWatchResponse)(nil),        // 70: keeper.v1.KvWatchResponse
-	(*LockGrant)(nil),              // 71: keeper.v1.LockGrant
-	(*StrategyChoice)(nil),         // 72: keeper.v1.StrategyChoice
-	(*CommandAnswers)(nil),         // 73: keeper.v1.CommandAnswers
-	(*HandlersWork)(nil),           // 74: keeper.v1.HandlersWork
-	(*AgentMessage)(nil),           // 75: keeper.v1.AgentMessage
-	(*AgentLoginAnswer)(nil),       // 76: keeper.v1.AgentLoginAnswer
+	(*AgentStack)(nil),             // 70: keeper.v1.AgentStack
+	(*KvWatchResponse)(nil),        // 71: keeper.v1.KvWatchResponse
+	(*LockGrant)(nil),              // 72: keeper.v1.LockGrant
+	(*StrategyChoice)(nil),         // 73: keeper.v1.StrategyChoice
+	(*CommandAnswers)(nil),         // 74: keeper.v1.CommandAnswers
+	(*HandlersWork)(nil),           // 75: keeper.v1.HandlersWork
+	(*AgentMessage)(nil),           // 76: keeper.v1.AgentMessage
+	(*AgentLoginAnswer)(nil),       // 77: keeper.v1.AgentLoginAnswer
+	(*ProcessStack)(nil),           // 78: keeper.v1.ProcessStack
 }
 var file_keeper_v1_session_proto_depIdxs = []int32{
 	3,  // 0: keeper.v1.ClientFrame.hello:type_name -> keeper.v1.Hello
@@ -4124,22 +4162,24 @@ var file_keeper_v1_session_proto_depIdxs = []int32{
 	67, // 71: keeper.v1.Call.agent_drain:type_name -> keeper.v1.AgentDrain
 	68, // 72: keeper.v1.Call.agent_login:type_name -> keeper.v1.AgentLogin
 	69, // 73: keeper.v1.Call.agent_answer:type_name -> keeper.v1.AgentAnswer
-	37, // 74: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
-	20, // 75: keeper.v1.Result.error:type_name -> keeper.v1.Status
-	70, // 76: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
-	71, // 77: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
-	72, // 78: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
-	73, // 79: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
-	74, // 80: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
-	75, // 81: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
-	76, // 82: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
-	1,  // 83: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
-	2,  // 84: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
-	84, // [84:85] is the sub-list for method output_type
-	83, // [83:84] is the sub-list for method input_type
-	83, // [83:83] is the sub-list for extension type_name
-	83, // [83:83] is the sub-list for extension extendee
-	0,  // [0:83] is the sub-list for field type_name
+	70, // 74: keeper.v1.Call.agent_stack:type_name -> keeper.v1.AgentStack
+	37, // 75: keeper.v1.ResultBatch.results:type_name -> keeper.v1.Result
+	20, // 76: keeper.v1.Result.error:type_name -> keeper.v1.Status
+	71, // 77: keeper.v1.Result.kv_watch:type_name -> keeper.v1.KvWatchResponse
+	72, // 78: keeper.v1.Result.lock_acquire:type_name -> keeper.v1.LockGrant
+	73, // 79: keeper.v1.Result.discover_ask:type_name -> keeper.v1.StrategyChoice
+	74, // 80: keeper.v1.Result.command_run:type_name -> keeper.v1.CommandAnswers
+	75, // 81: keeper.v1.Result.handlers_serve:type_name -> keeper.v1.HandlersWork
+	76, // 82: keeper.v1.Result.agent_follow:type_name -> keeper.v1.AgentMessage
+	77, // 83: keeper.v1.Result.agent_login:type_name -> keeper.v1.AgentLoginAnswer
+	78, // 84: keeper.v1.Result.agent_stack:type_name -> keeper.v1.ProcessStack
+	1,  // 85: keeper.v1.Sessions.Attach:input_type -> keeper.v1.ClientFrame
+	2,  // 86: keeper.v1.Sessions.Attach:output_type -> keeper.v1.ServerFrame
+	86, // [86:87] is the sub-list for method output_type
+	85, // [85:86] is the sub-list for method input_type
+	85, // [85:85] is the sub-list for extension type_name
+	85, // [85:85] is the sub-list for extension extendee
+	0,  // [0:85] is the sub-list for field type_name
 }
 
 func init() { file_keeper_v1_session_proto_init() }
@@ -4213,6 +4253,7 @@ func file_keeper_v1_session_proto_init() {
 		(*Call_AgentDrain)(nil),
 		(*Call_AgentLogin)(nil),
 		(*Call_AgentAnswer)(nil),
+		(*Call_AgentStack)(nil),
 	}
 	file_keeper_v1_session_proto_msgTypes[36].OneofWrappers = []any{
 		(*Result_KvWatch)(nil),
@@ -4222,6 +4263,7 @@ func file_keeper_v1_session_proto_init() {
 		(*Result_HandlersServe)(nil),
 		(*Result_AgentFollow)(nil),
 		(*Result_AgentLogin)(nil),
+		(*Result_AgentStack)(nil),
 	}
 	type x struct{}
 	out := protoimpl.TypeBuilder{TypeRegistry: types,

@@ -2,13 +2,15 @@
 
 import type { AgentLogPage as _keeper_v1_AgentLogPage, AgentLogPage__Output as _keeper_v1_AgentLogPage__Output } from '../../keeper/v1/AgentLogPage.js';
 import type { AgentUsageMap as _keeper_v1_AgentUsageMap, AgentUsageMap__Output as _keeper_v1_AgentUsageMap__Output } from '../../keeper/v1/AgentUsageMap.js';
+import type { KeptExitList as _keeper_v1_KeptExitList, KeptExitList__Output as _keeper_v1_KeptExitList__Output } from '../../keeper/v1/KeptExitList.js';
 
 export interface AgentAnswer {
   'id'?: (string);
   'error'?: (string);
   'logs'?: (_keeper_v1_AgentLogPage | null);
   'usage'?: (_keeper_v1_AgentUsageMap | null);
-  'kind'?: "error"|"logs"|"usage";
+  'exits'?: (_keeper_v1_KeptExitList | null);
+  'kind'?: "error"|"logs"|"usage"|"exits";
 }
 
 export interface AgentAnswer__Output {
@@ -16,5 +18,6 @@ export interface AgentAnswer__Output {
   'error'?: (string);
   'logs'?: (_keeper_v1_AgentLogPage__Output | null);
   'usage'?: (_keeper_v1_AgentUsageMap__Output | null);
-  'kind'?: "error"|"logs"|"usage";
+  'exits'?: (_keeper_v1_KeptExitList__Output | null);
+  'kind'?: "error"|"logs"|"usage"|"exits";
 }

@@ -62,10 +62,12 @@ export interface AgentOrder {
   'holder'?: (_keeper_v1_AgentHolder | null);
   'pin'?: (_keeper_v1_AgentOrder_Pin);
   'storeEpoch'?: (number | string | Long);
+  'wantsStack'?: (boolean);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
   '_storeEpoch'?: "storeEpoch";
+  '_wantsStack'?: "wantsStack";
 }
 
 export interface AgentOrder__Output {
@@ -83,8 +85,10 @@ export interface AgentOrder__Output {
   'holder'?: (_keeper_v1_AgentHolder__Output | null);
   'pin'?: (_keeper_v1_AgentOrder_Pin__Output);
   'storeEpoch'?: (string);
+  'wantsStack'?: (boolean);
   '_job'?: "job";
   '_holder'?: "holder";
   '_pin'?: "pin";
   '_storeEpoch'?: "storeEpoch";
+  '_wantsStack'?: "wantsStack";
 }

@@ -10,6 +10,7 @@ export const _keeper_v1_AgentQuestion_Kind = {
   KIND_USAGE: 'KIND_USAGE',
   KIND_REPORT: 'KIND_REPORT',
   KIND_DELETE_DATA: 'KIND_DELETE_DATA',
+  KIND_EXITS: 'KIND_EXITS',
 } as const;
 
 export type _keeper_v1_AgentQuestion_Kind =
@@ -23,6 +24,8 @@ export type _keeper_v1_AgentQuestion_Kind =
   | 3
   | 'KIND_DELETE_DATA'
   | 4
+  | 'KIND_EXITS'
+  | 5
 
 export type _keeper_v1_AgentQuestion_Kind__Output = typeof _keeper_v1_AgentQuestion_Kind[keyof typeof _keeper_v1_AgentQuestion_Kind]
 

@@ -6,10 +6,14 @@ export interface AgentUsage {
   'cores'?: (number | string);
   'rssBytes'?: (number | string | Long);
   'descriptors'?: (number);
+  'isSuspended'?: (boolean);
+  '_isSuspended'?: "isSuspended";
 }
 
 export interface AgentUsage__Output {
   'cores': (number);
   'rssBytes': (string);
   'descriptors': (number);
+  'isSuspended'?: (boolean);
+  '_isSuspended'?: "isSuspended";
 }

@@ -15,6 +15,7 @@ import type { AgentReport as _keeper_v1_AgentReport, AgentReport__Output as _kee
 import type { AgentDrain as _keeper_v1_AgentDrain, AgentDrain__Output as _keeper_v1_AgentDrain__Output } from '../../keeper/v1/AgentDrain.js';
 import type { AgentLogin as _keeper_v1_AgentLogin, AgentLogin__Output as _keeper_v1_AgentLogin__Output } from '../../keeper/v1/AgentLogin.js';
 import type { AgentAnswer as _keeper_v1_AgentAnswer, AgentAnswer__Output as _keeper_v1_AgentAnswer__Output } from '../../keeper/v1/AgentAnswer.js';
+import type { AgentStack as _keeper_v1_AgentStack, AgentStack__Output as _keeper_v1_AgentStack__Output } from '../../keeper/v1/AgentStack.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface Call {
@@ -37,7 +38,8 @@ export interface Call {
   'agentDrain'?: (_keeper_v1_AgentDrain | null);
   'agentLogin'?: (_keeper_v1_AgentLogin | null);
   'agentAnswer'?: (_keeper_v1_AgentAnswer | null);
-  'request'?: "kvWatch"|"lockAcquire"|"lockRelease"|"lifeHidden"|"profilePart"|"discoverAsk"|"commandRun"|"handlersServe"|"handlersDone"|"strategyAnswer"|"agentFollow"|"agentReport"|"agentDrain"|"agentLogin"|"agentAnswer";
+  'agentStack'?: (_keeper_v1_AgentStack | null);
+  'request'?: "kvWatch"|"lockAcquire"|"lockRelease"|"lifeHidden"|"profilePart"|"discoverAsk"|"commandRun"|"handlersServe"|"handlersDone"|"strategyAnswer"|"agentFollow"|"agentReport"|"agentDrain"|"agentLogin"|"agentAnswer"|"agentStack";
 }
 
 export interface Call__Output {
@@ -60,5 +62,6 @@ export interface Call__Output {
   'agentDrain'?: (_keeper_v1_AgentDrain__Output | null);
   'agentLogin'?: (_keeper_v1_AgentLogin__Output | null);
   'agentAnswer'?: (_keeper_v1_AgentAnswer__Output | null);
-  'request'?: "kvWatch"|"lockAcquire"|"lockRelease"|"lifeHidden"|"profilePart"|"discoverAsk"|"commandRun"|"handlersServe"|"handlersDone"|"strategyAnswer"|"agentFollow"|"agentReport"|"agentDrain"|"agentLogin"|"agentAnswer";
+  'agentStack'?: (_keeper_v1_AgentStack__Output | null);
+  'request'?: "kvWatch"|"lockAcquire"|"lockRelease"|"lifeHidden"|"profilePart"|"discoverAsk"|"commandRun"|"handlersServe"|"handlersDone"|"strategyAnswer"|"agentFollow"|"agentReport"|"agentDrain"|"agentLogin"|"agentAnswer"|"agentStack";
 }

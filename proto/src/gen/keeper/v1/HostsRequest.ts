@@ -3,8 +3,10 @@
 
 export interface HostsRequest {
   'namespace'?: (string);
+  'orOld'?: (boolean);
 }
 
 export interface HostsRequest__Output {
   'namespace': (string);
+  'orOld': (boolean);
 }

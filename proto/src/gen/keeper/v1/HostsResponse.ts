@@ -7,10 +7,12 @@ export interface HostsResponse {
   'hosts'?: (_keeper_v1_HostView)[];
   'brake'?: (string);
   'brakeMs'?: (number | string | Long);
+  'oldSinceMs'?: (number | string | Long);
 }
 
 export interface HostsResponse__Output {
   'hosts': (_keeper_v1_HostView__Output)[];
   'brake': (string);
   'brakeMs': (string);
+  'oldSinceMs': (string);
 }

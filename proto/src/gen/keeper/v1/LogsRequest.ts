@@ -6,6 +6,7 @@ export interface LogsRequest {
   'target'?: (string);
   'lines'?: (number);
   'cursor'?: (string);
+  'orOld'?: (boolean);
 }
 
 export interface LogsRequest__Output {
@@ -13,4 +14,5 @@ export interface LogsRequest__Output {
   'target': (string);
   'lines': (number);
   'cursor': (string);
+  'orOld': (boolean);
 }

@@ -8,6 +8,7 @@ import type { CommandAnswers as _keeper_v1_CommandAnswers, CommandAnswers__Outpu
 import type { HandlersWork as _keeper_v1_HandlersWork, HandlersWork__Output as _keeper_v1_HandlersWork__Output } from '../../keeper/v1/HandlersWork.js';
 import type { AgentMessage as _keeper_v1_AgentMessage, AgentMessage__Output as _keeper_v1_AgentMessage__Output } from '../../keeper/v1/AgentMessage.js';
 import type { AgentLoginAnswer as _keeper_v1_AgentLoginAnswer, AgentLoginAnswer__Output as _keeper_v1_AgentLoginAnswer__Output } from '../../keeper/v1/AgentLoginAnswer.js';
+import type { ProcessStack as _keeper_v1_ProcessStack, ProcessStack__Output as _keeper_v1_ProcessStack__Output } from '../../keeper/v1/ProcessStack.js';
 import type { Long } from '@grpc/proto-loader';
 
 export interface Result {
@@ -22,7 +23,8 @@ export interface Result {
   'handlersServe'?: (_keeper_v1_HandlersWork | null);
   'agentFollow'?: (_keeper_v1_AgentMessage | null);
   'agentLogin'?: (_keeper_v1_AgentLoginAnswer | null);
-  'response'?: "kvWatch"|"lockAcquire"|"discoverAsk"|"commandRun"|"handlersServe"|"agentFollow"|"agentLogin";
+  'agentStack'?: (_keeper_v1_ProcessStack | null);
+  'response'?: "kvWatch"|"lockAcquire"|"discoverAsk"|"commandRun"|"handlersServe"|"agentFollow"|"agentLogin"|"agentStack";
 }
 
 export interface Result__Output {
@@ -37,5 +39,6 @@ export interface Result__Output {
   'handlersServe'?: (_keeper_v1_HandlersWork__Output | null);
   'agentFollow'?: (_keeper_v1_AgentMessage__Output | null);
   'agentLogin'?: (_keeper_v1_AgentLoginAnswer__Output | null);
-  'response'?: "kvWatch"|"lockAcquire"|"discoverAsk"|"commandRun"|"handlersServe"|"agentFollow"|"agentLogin";
+  'agentStack'?: (_keeper_v1_ProcessStack__Output | null);
+  'response'?: "kvWatch"|"lockAcquire"|"discoverAsk"|"commandRun"|"handlersServe"|"agentFollow"|"agentLogin"|"agentStack";
 }

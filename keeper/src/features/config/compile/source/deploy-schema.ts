@@ -111,6 +111,10 @@ export const deployProperties = {
         minimum: 1_000,
         description: 'An agent restarts a process that has been unhealthy so long. Default: never.',
       },
+      stacks: {
+        type: 'boolean',
+        description: 'A Node process that hangs gives its stack. This costs a thread. Default: false.',
+      },
       limits: object('For each process.', {
         memory: { type: 'integer', unit: 'bytes', minimum: 1_000_000 },
         openFiles: { type: 'integer', minimum: 16 },

@@ -1,0 +1,33 @@
+import { gunzipSync } from 'node:zlib'
+import type { Plain } from '@keeper/proto'
+import { Profile } from 'pprof-format'
+import { limits } from './limits.js'
+
+/** Functions of Go's runtime, its network code, gRPC and Keeper's SDK. */
+const plumbing =
+  /^(?:(?:runtime|internal|sync|syscall|os|io|bufio|net|time|context|crypto)[./]|(?:google\.)?golang\.org\/|\S*\/keeper[./])/
+
+/** Goroutines in the program's own code come first, and among them those that run. */
+const rankOf = ({ frames }: Plain.StackThread): number =>
+  (frames.every(({ name }) => plumbing.test(name)) ? 2 : 0) + (frames[0]?.name === 'runtime.gopark' ? 1 : 0)
+
+/** The stacks of a gzipped goroutine profile, with the line at which each frame stands. Throws for bytes that are no profile. */
+export function readGoroutines(bytes: Uint8Array): Plain.StackThread[] {
+  const profile = Profile.decode(gunzipSync(bytes, { maxOutputLength: limits.profileUnpackedBytesMax }))
+  const text = (index: number | bigint = 0): string => profile.stringTable.strings[Number(index)] ?? ''
+  const functions = new Map(profile.function.map((one) => [one.id, one]))
+  const locations = new Map(profile.location.map(({ id, line }) => [id, line]))
+  return profile.sample
+    .map(({ locationId, value }) => {
+      const frames = locationId
+        .flatMap((id) => locations.get(id) ?? [])
+        .map(({ functionId, line }) => {
+          const found = functions.get(functionId)
+          return { name: text(found?.name), file: text(found?.filename), line: Number(line) >>> 0 }
+        })
+      const thread = { count: Number(value[0]) >>> 0, frames, omittedFrames: 0 }
+      return { thread, rank: rankOf(thread) }
+    })
+    .sort((a, b) => a.rank - b.rank || b.thread.count - a.thread.count)
+    .map(({ thread }) => thread)
+}

@@ -1,0 +1,105 @@
+/** Collects the exits of one name from the hosts that keep some. */
+
+import type { Plain } from '@keeper/proto'
+import { asKeeperError, KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { readProcess } from '../../model/process.js'
+import { readRecord, readRecords } from '../../model/read.js'
+import { stacksSince } from '../../model/records/deploy.js'
+import { labelsOf } from '../../model/records/process.js'
+import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { labelsOfPath, parseSelector, selectPaths, selects } from '../../model/selector.js'
+import type { Rights } from '../../session/rights.js'
+import type { StoreReader } from '../../store/types.js'
+import { shownExit } from './shown.js'
+import type { StacksContext } from './types.js'
+
+interface Part {
+  readonly exits: Plain.KeptExit[]
+  readonly missing: string[]
+}
+
+const bare = { ageMs: 0, pid: 0, version: '', planned: false, log: '', omittedBefore: 0 }
+
+/** The names of a target whose session has ended. With `isSilent` only those that did not leave, and so may hang. */
+export function selectEnded(store: StoreReader, target: string, isSilent = false): string[] {
+  const selector = parseSelector(target)
+  return readRecords(store, namespace, 'lastword').flatMap(({ path, record: { identity, why } }) =>
+    selects(selector, labelsOf(identity)) && (!isSilent || why === 'expired') ? [path] : [],
+  )
+}
+
+/** Newest first. Rejects E_NOT_FOUND, and E_INVALID_ARGUMENT for a target of several names. */
+export async function readExits(
+  context: StacksContext,
+  target: string,
+  rights: Rights,
+): Promise<Part & { instance: string }> {
+  const { store } = context.member
+  const abilities = readRecords(store, namespace, 'ability')
+  const selector = parseSelector(target)
+  const readable = (paths: string[]): string[] => [...new Set(paths)].filter((one) => rights.may('read', one))
+  const kept = (): string[] =>
+    abilities.flatMap(({ record }) => record.exits ?? []).filter((one) => selects(selector, labelsOfPath(one)))
+  const present = readable(selectPaths(store, target))
+  const [path, ...others] = present.length > 0 ? present : readable([...kept(), ...selectEnded(store, target)])
+  if (path === undefined)
+    throw new KeeperError('E_NOT_FOUND', `nobody is or was ${target}: \`keeper ps\` lists processes`)
+  if (others.length > 0)
+    throw new KeeperError(
+      'E_INVALID_ARGUMENT',
+      `${target} is ${others.length + 1} processes: name one, such as ${path}`,
+    )
+  const { placement } = readProcess(store, path)
+  const keeping = abilities.flatMap(({ path: host, record }) => (record.exits?.includes(path) ? [host] : []))
+  const hosts = [...new Set([...(placement?.host ? [placement.host] : []), ...keeping])]
+  if (hosts.length === 0) return { instance: path, ...lastEnd(store, path) }
+  const parts = await Promise.all(hosts.map((host) => atHost(context, host, path)))
+  const all = parts.flatMap(({ exits }) => exits).sort((a, b) => b.wallMs - a.wallMs)
+  let bytes = 0
+  const exits = all.filter((exit) => {
+    bytes += Buffer.byteLength(JSON.stringify(exit))
+    return bytes <= limits.exitsAnswerBytes
+  })
+  const cut = exits.length < all.length ? [`${all.length - exits.length} older exits do not fit into the answer`] : []
+  return { instance: path, exits, missing: [...parts.flatMap(({ missing }) => missing), ...cut] }
+}
+
+/** Without an answer, the last report of the present host still has times and reasons. */
+async function atHost({ member: { store }, ask, maskOf }: StacksContext, host: string, path: string): Promise<Part> {
+  const reported = (why: string): Part => {
+    const { placement, run } = readProcess(store, path)
+    if (placement?.host !== host) return { exits: [], missing: [`${why}: the exits on that host are missing`] }
+    const exits = (run?.exits ?? []).map((exit) => ({ ...bare, ...exit, ageMs: exit.ageMs ?? 0, host }))
+    return { exits, missing: [`${why}: log lines, stacks and older exits are missing`] }
+  }
+  if (store.clusterVersion() < stacksSince) return reported('a keeper is older than 0.11.0')
+  if (!readRecord(store, namespace, 'ability', host)?.record.features.includes('exits'))
+    return reported(`the agent of ${host} is older than 0.11.0`)
+  try {
+    const exits = await ask<Plain.KeptExitList>(host, { kind: 'exits', path })
+    const masking = maskOf(host, path)
+    // An earlier agent of the host has kept none, and its successor still reports them.
+    const earlier = reported('').exits.filter(({ wallMs }) => wallMs < (exits[0]?.wallMs ?? Number.POSITIVE_INFINITY))
+    return {
+      exits: [...earlier, ...exits.map((exit) => shownExit({ ...exit, host }, masking))],
+      missing: earlier.length > 0 ? [`${host} has no log lines of its oldest exits`] : [],
+    }
+  } catch (thrown) {
+    return reported(asKeeperError(thrown).message)
+  }
+}
+
+function lastEnd(store: StoreReader, path: string): Part {
+  const missing = ['no agent keeps its exits: only the end of its last session is known, without log lines']
+  const last = readRecord(store, namespace, 'lastword', path)?.record
+  if (!last) return { exits: [], missing }
+  const { host, pid, version = '' } = last.identity
+  const reason =
+    last.reason ||
+    { left: 'it left', expired: 'its session expired', replaced: 'another process took its name' }[last.why]
+  return {
+    exits: [{ ...bare, wallMs: last.endedWallMs, reason, host, pid, version, planned: last.why === 'left' }],
+    missing,
+  }
+}

@@ -1,0 +1,122 @@
+import type { OfferStackRequest__Output, OfferStackResponse, Plain } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { Shares } from '../../base/shares.js'
+import { roleOf } from '../../model/process.js'
+import type { Platform } from '../feature.js'
+
+export interface Wanted {
+  readonly path: string
+  /** The process that has the name, if one has it. An earlier one may hang on. */
+  readonly holder?: { readonly host: string; readonly pid: number } | undefined
+}
+
+/** What a blocked process has sent. */
+export interface Offered {
+  readonly frames: readonly Plain.StackFrame[]
+  readonly blockedMs: number
+  readonly error: string
+}
+
+interface Offer {
+  readonly request: OfferStackRequest__Output
+  answer(id: string): void
+}
+
+interface Capture extends Wanted {
+  readonly result: Promise<Offered | undefined>
+  /** Set once the process has been asked. */
+  id?: string
+  cancelTimer(): void
+  end(offered?: Offered): void
+}
+
+const isFrom = ({ path, holder }: Wanted, { instance, host, pid }: OfferStackRequest__Output): boolean =>
+  instance === path && (!holder || (holder.host === host && holder.pid === pid))
+
+/** The open calls of `Stacks.Offer` at this member: the way to a process whose session is blocked or over. */
+export class Offers {
+  readonly #platform: Pick<Platform, 'clock' | 'random'>
+  readonly #open = new Set<Offer>()
+  /** By role, so that one role leaves room for the others. */
+  readonly #shares = new Shares()
+  /** By path. Callers at the same time share one. */
+  readonly #captures = new Map<string, Capture>()
+
+  constructor(platform: Pick<Platform, 'clock' | 'random'>) {
+    this.#platform = platform
+  }
+
+  get paths(): string[] {
+    return [...this.#open].map(({ request }) => request.instance)
+  }
+
+  /** Takes the stack that the request brings, and resolves when the next one is wanted. Rejects E_TOO_MANY. */
+  async hold({ frames, error, ...rest }: OfferStackRequest__Output, signal: AbortSignal): Promise<OfferStackResponse> {
+    const { instance, id, blockedMs } = rest
+    if ([instance, id, rest.host].some(({ length }) => length > limits.reasonBytesMax))
+      throw new KeeperError('E_TOO_LARGE', `a name has more than ${limits.reasonBytesMax} characters`)
+    const answered = this.#captures.get(instance)
+    if (answered?.id === id) answered.end({ frames, error, blockedMs: Number(blockedMs) })
+    if (!this.#shares.hasRoom(roleOf(instance), limits.stackOffersMax))
+      throw new KeeperError('E_TOO_MANY', `${limits.stackOffersMax} blocked processes offer a stack already`)
+    if (signal.aborted) return {}
+    const free = this.#shares.add(roleOf(instance))
+    return new Promise((resolve) => {
+      const answer = (id: string): void => {
+        if (!this.#open.delete(offer)) return
+        cancel()
+        free()
+        resolve({ id })
+      }
+      const offer = { request: { ...rest, frames: [], error: '' }, answer }
+      const cancel = this.#platform.clock.setTimer(limits.stackOfferMs, () => answer(''))
+      signal.addEventListener('abort', () => answer(''), { once: true })
+      this.#open.add(offer)
+      this.#match(this.#captures.get(instance), offer)
+    })
+  }
+
+  /** Undefined when the process makes no offer here in time, or sends nothing. */
+  take(wanted: Wanted): Promise<Offered | undefined> {
+    const running = this.#captures.get(wanted.path)
+    if (running) {
+      if (running.id === undefined) this.#endIn(Object.assign(running, { holder: wanted.holder }), limits.stackWaitMs)
+      return running.result
+    }
+    let resolve: Capture['end'] = () => {}
+    const capture: Capture = {
+      ...wanted,
+      result: new Promise((done) => {
+        resolve = done
+      }),
+      cancelTimer() {},
+      end: (offered) => {
+        capture.cancelTimer()
+        this.#captures.delete(wanted.path)
+        resolve(offered)
+      },
+    }
+    this.#captures.set(wanted.path, capture)
+    this.#endIn(capture, limits.stackWaitMs)
+    for (const offer of this.#open) this.#match(capture, offer)
+    return capture.result
+  }
+
+  stop(): void {
+    for (const offer of this.#open) offer.answer('')
+    for (const capture of this.#captures.values()) capture.end()
+  }
+
+  #match(capture: Capture | undefined, offer: Offer): void {
+    if (!capture || capture.id !== undefined || !isFrom(capture, offer.request)) return
+    capture.id = Buffer.from(this.#platform.random.bytes(8)).toString('hex')
+    this.#endIn(capture, limits.stackCaptureMs)
+    offer.answer(capture.id)
+  }
+
+  #endIn(capture: Capture, delayMs: number): void {
+    capture.cancelTimer()
+    capture.cancelTimer = this.#platform.clock.setTimer(delayMs, () => capture.end())
+  }
+}

@@ -1,0 +1,117 @@
+import type { Used } from '@keeper/agent'
+import type { Plain } from '@keeper/proto'
+import { readGoroutines } from '../../base/goroutines.js'
+import { limits } from '../../base/limits.js'
+import { instanceOf, type Process, readProcess } from '../../model/process.js'
+import { readRecord } from '../../model/read.js'
+import { stacksSince } from '../../model/records/deploy.js'
+import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
+import { MemberCall } from '../../runtime/member-call.js'
+import type { Offered, Offers, Wanted } from './offers.js'
+import { shownStack } from './shown.js'
+import type { StacksContext } from './types.js'
+
+type Found = Partial<Plain.ProcessStack>
+
+const WITHOUT_SDK =
+  'a program without the SDK gives no stack, except a Go program with deploy.pprof or --pprof under an agent or keeper exec of 0.11.0 or later'
+const OLDER_SDK = 'its SDK gives no stacks: they need @keeper/sdk 0.11.0 or later'
+
+const isNode = (sdk: string): boolean => sdk.startsWith('@keeper/sdk ')
+const isOlderNode = (sdk: string): boolean => /^@keeper\/sdk 0\.(?:\d|10)\./.test(sdk)
+
+/** Takes the stack of a process by whichever way answers first: its session, or its offer at any member. */
+export class Stacks {
+  readonly #context: StacksContext
+  readonly #offers: Offers
+  /** A member answers with the stack that is wanted, or else with the names that offer one. */
+  readonly #call: MemberCall<Wanted | undefined, { offered?: Offered | undefined; paths?: string[] }>
+
+  constructor(context: StacksContext, offers: Offers) {
+    this.#context = context
+    this.#offers = offers
+    this.#call = new MemberCall(context.member, 'stacks.read', async (wanted) =>
+      wanted ? { offered: await offers.take(wanted) } : { paths: offers.paths },
+    )
+  }
+
+  /** The names that offer a stack at the members that answer. */
+  async blocked(): Promise<Set<string>> {
+    return new Set((await this.#call.all(undefined)).answers.flatMap(({ paths = [] }) => paths))
+  }
+
+  /** `error` says why there is no stack. */
+  async take(path: string): Promise<Plain.ProcessStack> {
+    const { member, clock, switchedOff, maskOf } = this.#context
+    const process = readProcess(member.store, path)
+    const off = switchedOff(path)
+    const found = off ? { error: off.message } : await this.#find(process)
+    const empty = { kind: '', threads: [], error: '', blockedMs: 0, omittedThreads: 0 }
+    const stack = { ...empty, ...found, instance: path, wallMs: Math.round(clock.wall()) }
+    return shownStack(stack, maskOf(process.placement?.host ?? '', path))
+  }
+
+  async #find(process: Process): Promise<Found> {
+    const { path, live, placement, run } = process
+    const { member, clock } = this.#context
+    if (placement && !live && !run?.pid) return { error: `it does not run: keeper logs ${instanceOf(path)} --exits` }
+    const sdk = (live ?? readRecord(member.store, namespace, 'lastword', path)?.record)?.identity.sdk ?? ''
+    const { up, render, pprof, env } = placement?.program ?? {}
+    const isProxied = (up ?? render ?? pprof) !== undefined || sdk.includes(' +program')
+    // A process may hang before its first session.
+    const mayOffer = !isProxied && (sdk.includes(' +stacks') || (!live && env?.KEEPER_STACKS === 'on'))
+    let cancel = (): void => {}
+    const found = await new Promise<Found | undefined>((resolve) => {
+      cancel = clock.setTimer(limits.stackWaitMs + (mayOffer ? limits.stackCaptureMs : 0), () => resolve(undefined))
+      const ways = [live && this.#bySession(path, sdk, isProxied), mayOffer ? this.#byOffer(process) : undefined]
+      void Promise.allSettled(ways.map((way) => way?.then((one) => one && resolve(one)))).then(() => resolve(undefined))
+    })
+    cancel()
+    if (found) return found
+    if (await this.#isSuspended(process))
+      return { error: `it is suspended, as by SIGSTOP: kill -CONT -${run?.pid} on ${placement?.host} continues it` }
+    if (mayOffer && member.store.clusterVersion() < stacksSince)
+      return { error: 'it does not answer at this keeper: stacks need 0.11.0 or later at every keeper' }
+    if (!mayOffer && (isProxied ? !live : sdk === '')) return { error: `it has no session: ${WITHOUT_SDK}` }
+    if (mayOffer || isProxied || !isNode(sdk))
+      return { error: 'it does not answer: it has ended, is suspended, or cannot reach the keepers' }
+    if (isOlderNode(sdk)) return { error: `it does not answer, and ${OLDER_SDK}` }
+    const how = placement ? 'put `stacks: true` under `deploy` in its role file' : 'start it with KEEPER_STACKS=on'
+    return { error: `it does not answer, and its stacks are off: ${how}, or give Keeper.join \`stacks: true\`` }
+  }
+
+  /** Go answers with its goroutines. The Node SDK refuses the order, which proves that its event loop runs. */
+  async #bySession(path: string, sdk: string, isProxied: boolean): Promise<Found | undefined> {
+    const { error, pprof } = await this.#context.goroutines(path)
+    if (!error) return { kind: 'goroutines', threads: readGoroutines(Buffer.from(pprof ?? '')) }
+    if (!/CPU and heap only|gives no goroutine/.test(error)) return isProxied || !isNode(sdk) ? { error } : undefined
+    if (isProxied) return { error: WITHOUT_SDK }
+    return isOlderNode(sdk) ? { error: `its session answers, but ${OLDER_SDK}` } : { kind: 'responsive' }
+  }
+
+  /** The first answer counts, so a member that hangs delays none. */
+  #byOffer({ path, live }: Process): Promise<Found | undefined> {
+    const wanted = { path, holder: live && { host: live.identity.host, pid: live.identity.pid } }
+    return new Promise((resolve) => {
+      const take = (offered: Offered | undefined): void => {
+        if (!offered) return
+        const { frames, blockedMs, error } = offered
+        const threads = [{ count: 1, frames, omittedFrames: 0 }]
+        resolve(error ? { error, blockedMs } : { kind: 'blocked', threads, blockedMs })
+      }
+      const timeoutMs = limits.stackWaitMs + limits.stackCaptureMs
+      const others = this.#call.others((id) =>
+        this.#call.at(id, wanted, timeoutMs).then(({ offered }) => take(offered)),
+      )
+      void Promise.all([this.#offers.take(wanted).then(take), others]).then(() => resolve(undefined))
+    })
+  }
+
+  async #isSuspended({ path, placement }: Process): Promise<boolean> {
+    if (!placement?.host) return false
+    const usage = await this.#context
+      .ask<Record<string, Used>>(placement.host, { kind: 'usage' })
+      .catch(() => undefined)
+    return usage?.[path]?.isSuspended === true
+  }
+}

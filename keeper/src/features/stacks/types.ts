@@ -1,0 +1,15 @@
+/** What the feature needs of others. */
+
+import type { ProcessProfile } from '@keeper/proto'
+import type { KeeperError } from '../../base/errors.js'
+import type { Agents } from '../deploy/types.js'
+import type { Platform } from '../feature.js'
+
+export interface StacksOptions extends Agents {
+  /** Asks over the session of a process. Never rejects. */
+  goroutines(path: string): Promise<ProcessProfile>
+  /** The refusal while `keeper profile off` holds for a process. */
+  switchedOff(path: string): KeeperError | undefined
+}
+
+export type StacksContext = Platform & StacksOptions

@@ -1,0 +1,32 @@
+// Original file: proto/keeper/v1/agent.proto
+
+import type { ProcessStack as _keeper_v1_ProcessStack, ProcessStack__Output as _keeper_v1_ProcessStack__Output } from '../../keeper/v1/ProcessStack.js';
+import type { Long } from '@grpc/proto-loader';
+
+export interface KeptExit {
+  'wallMs'?: (number | string | Long);
+  'reason'?: (string);
+  'ageMs'?: (number | string | Long);
+  'host'?: (string);
+  'pid'?: (number);
+  'version'?: (string);
+  'planned'?: (boolean);
+  'log'?: (string);
+  'stack'?: (_keeper_v1_ProcessStack | null);
+  'omittedBefore'?: (number);
+  '_stack'?: "stack";
+}
+
+export interface KeptExit__Output {
+  'wallMs': (string);
+  'reason': (string);
+  'ageMs': (string);
+  'host': (string);
+  'pid': (number);
+  'version': (string);
+  'planned': (boolean);
+  'log': (string);
+  'stack'?: (_keeper_v1_ProcessStack__Output | null);
+  'omittedBefore': (number);
+  '_stack'?: "stack";
+}
