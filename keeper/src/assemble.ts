@@ -8,6 +8,7 @@ import { version } from './base/version.js'
 import { type AccessFeature, accessFeature } from './features/access/feature.js'
 import { printPart } from './features/config/compile/formats/print.js'
 import type { TreeCompiler } from './features/config/compile/types.js'
+import * as editing from './features/config/editing.js'
 import { type ConfigFeature, configFeature } from './features/config/feature.js'
 import { consoleFeature } from './features/console/feature.js'
 import { controlFeature } from './features/control/feature.js'
@@ -179,7 +180,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     bridge,
     secrets,
     members,
-    consoleFeature(platform, localCalls),
+    consoleFeature(platform, localCalls, editing),
     timeline,
     control,
     rollout,

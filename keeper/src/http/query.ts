@@ -38,7 +38,7 @@ export function readWait(text: string | null): number {
 }
 
 /** The JSON body of a request. Throws E_INVALID_ARGUMENT, E_TOO_LARGE. */
-export async function readJson(request: IncomingMessage): Promise<unknown> {
+export async function readJson(request: IncomingMessage, bytesMax: number = limits.httpBodyBytesMax): Promise<unknown> {
   // A browser may not send this type to another origin without asking first.
   if (!/^application\/json\b/i.test(request.headers['content-type'] ?? ''))
     throw invalid('expected content-type: application/json')
@@ -46,8 +46,7 @@ export async function readJson(request: IncomingMessage): Promise<unknown> {
   let bytes = 0
   for await (const chunk of request as AsyncIterable<Buffer>) {
     bytes += chunk.length
-    if (bytes > limits.httpBodyBytesMax)
-      throw new KeeperError('E_TOO_LARGE', `a body has at most ${limits.httpBodyBytesMax} bytes`)
+    if (bytes > bytesMax) throw new KeeperError('E_TOO_LARGE', `a body has at most ${bytesMax} bytes`)
     chunks.push(chunk)
   }
   try {

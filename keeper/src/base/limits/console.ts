@@ -2,7 +2,7 @@
 export const consoleLimits = {
   // Console
   consoleRequestsMax: 500, // requests of the console that one keeper has open
-  consoleRowsPerPage: 50, // processes on one page
+  consoleRowsPerPage: 50, // processes, roles or hosts on one page
   consoleListedMax: 10, // refusals on the page of a config, and configs in the preview of an action
   consoleEventsPerPage: 100, // lines of the timeline on one page
   consoleNamesMax: 200, // configs in the list, and roles in the map of processes
@@ -10,6 +10,13 @@ export const consoleLimits = {
   consoleSquaresMax: 600, // processes that the map draws one by one; with more, it draws bars
   consoleProblemsMax: 50, // problems that Now lists; it counts all
   consoleValueChars: 1_000, // one value of a config on the page
+  consoleEditBytesMax: 1024 * 1024, // a file in the editor of the page; `keeper edit` takes larger ones
+  consoleLogLines: 500, // lines of a log that the page keeps
+  consoleLogLineChars: 2_000, // one line of a log on the page; the rest is counted
+  /** A diff of two texts gives up after so many changed lines. */
+  consoleDiffLinesMax: 1_000,
+  /** How long one request waits for a change to arrive. */
+  consoleArrivalMs: 1_000,
   consoleRowsPerSecond: 1_000, // processes, configs and rows of the ledger that a keeper reads for all its pages
   /** After a quiet time, the rows of this much time may be read at once. */
   consoleBurstMs: 20_000,

@@ -1,6 +1,5 @@
 import type { FilesRequest } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
-import { plainName } from '../../model/sources.js'
 import type { Context } from './context.js'
 import { untilAnswered } from './repeating.js'
 
@@ -35,12 +34,4 @@ async function fetchOnce(context: Context, wanted: FilesRequest, reached: () => 
   }
   if (signal.aborted) throw new KeeperError('E_STOPPED', 'stopped before all files had come')
   return files
-}
-
-/** The file with the config's own name, which the others are laid over. */
-export function baseOf(name: string, files: readonly LiveText[]): LiveText | undefined {
-  const stem = plainName(name)
-  const isBase = ({ path }: LiveText) =>
-    path.startsWith(`${stem}.`) && !path.slice(stem.length + 1).includes('.') && !path.slice(stem.length).includes('/')
-  return files.find(isBase) ?? files[0]
 }

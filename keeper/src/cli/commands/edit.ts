@@ -1,10 +1,10 @@
 import type { Diagnostic__Output, EditHeader, PublishResult__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
-import { decodeSource } from '../../features/config/compile/text/text.js'
+import { baseOf, editableText } from '../../features/config/editing.js'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
-import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
+import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { sendEdit } from '../client/send-edit.js'
 import { storedName } from '../client/stored-name.js'
 import { parseSpread, parseWait, type WaitOptions, waitOptions } from '../client/waiting.js'
@@ -76,7 +76,7 @@ async function editUntilTaken(
   file: LiveText,
 ): Promise<PublishResult__Output | number> {
   const draft = await Draft.open(file.path)
-  const original = utf8(file)
+  const original = editableText(file)
   let text = original
   let problems: string[] = []
   for (;;) {
@@ -137,17 +137,6 @@ async function withPlace(error: unknown, draft: Draft, text: string): Promise<un
   const place = await draft.keep(text)
   if (!(error instanceof KeeperError)) return error
   return new KeeperError(error.code, `${error.message}; your text is kept in ${place}`, { ...error.details })
-}
-
-function utf8({ path, bytes }: LiveText): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-  } catch (cause) {
-    // A file in UTF-16 is edited as UTF-8.
-    const decoded = decodeSource(bytes)
-    if ('text' in decoded) return decoded.text
-    throw new KeeperError('E_INVALID_ARGUMENT', `${path} is no text`, { path }, { cause })
-  }
 }
 
 async function fetchLive({ client, namespace }: Context, name: string): Promise<{ live: string }> {

@@ -4,8 +4,9 @@ import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { makeFolder } from '../../base/make-folder.js'
 import { readTree } from '../../features/config/compile/source/read-tree.js'
+import { baseOf } from '../../features/config/editing.js'
 import { type Context, withContext } from '../client/context.js'
-import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
+import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { storedName } from '../client/stored-name.js'
 
 interface Options {

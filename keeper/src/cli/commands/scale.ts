@@ -1,13 +1,10 @@
 import { Command } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { formatOf, parseConfig } from '../../features/config/compile/formats/parse.js'
-import { setInText } from '../../features/config/compile/formats/set-value.js'
-import { at } from '../../features/config/compile/text/json.js'
-import { sourceText } from '../../features/config/compile/text/text.js'
+import { baseOf, withCount } from '../../features/config/editing.js'
 import { roleFileName } from '../../model/role.js'
 import { type Context, withContext } from '../client/context.js'
-import { baseOf, fetchFiles, type LiveText } from '../client/live-files.js'
+import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { sendEdit } from '../client/send-edit.js'
 import { parseSpread, parseWait, type WaitOptions, waitForProcesses, waitOptions } from '../client/waiting.js'
 import { waitForPublished } from '../client/waiting-for-rollout.js'
@@ -75,15 +72,4 @@ async function fetchRoleFile(context: Context, role: string): Promise<LiveText> 
   const file = baseOf(roleFileName(role), files)
   if (!file) throw new KeeperError('E_NOT_FOUND', `${role} has no role file: \`keeper ps\` lists the roles`)
   return file
-}
-
-/** Undefined if the file has this count. */
-function withCount({ path, bytes }: LiveText, role: string, count: number): string | undefined {
-  const [format = 'yaml', text] = [formatOf(path), sourceText(bytes)]
-  const { value = {} } = parseConfig(format, text)
-  if (!at(value, '/deploy')) throw invalid(`${path} has no deploy, so no agent runs ${role}`)
-  if (String(at(value, '/deploy/count') ?? 1) === String(count)) return undefined
-  const edited = setInText(format, text, ['deploy', 'count'], count)
-  if (edited !== undefined) return edited
-  throw invalid(`deploy.count of ${path} cannot be changed alone: \`keeper edit ${roleFileName(role)}\` opens the file`)
 }

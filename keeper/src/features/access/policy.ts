@@ -1,19 +1,8 @@
 /** What the lines of an access file allow. Pure. */
 
+import { needed } from '../../model/needed-permission.js'
 import { AT_PORT, networkBits } from '../../model/port-principals.js'
 import { type AccessLine, fits, kindOf, type Permission, permissions } from '../../model/records/access.js'
-import { isOwnFile } from '../../model/sources.js'
-
-const ROLES = '_keeper/roles/'
-/** Names below `_keeper/` that stand for processes. All others are the cluster's own files. */
-const ownProcesses = /^_keeper\/(?:agent|strategies)(?:\/|$)/
-
-/** The permission and name that the lines are searched for. A role file counts as its role, and the cluster's own files need `all`. */
-export function needed(permission: Permission, name: string): readonly [Permission, string] {
-  if (!name.startsWith('_keeper/') || ownProcesses.test(name) || isOwnFile(name)) return [permission, name]
-  if (name.startsWith(ROLES)) return [permission === 'publish' ? 'deploy' : permission, name.slice(ROLES.length)]
-  return ['all', '']
-}
 
 /** The permissions of one client. A look-up takes one step for each part of the name, however many lines there are. */
 export class Grants {

@@ -315,3 +315,6 @@ export type ConfigStatus = Pick<
   StatusResponse,
   'configs' | 'holds' | 'held' | 'pending' | 'parked' | 'unowned' | 'sources'
 >
+
+/** For features that send edits. */
+export type Editing = typeof import('./editing.js')

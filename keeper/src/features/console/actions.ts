@@ -1,56 +1,176 @@
 /** What the page's buttons do: each calls the method of its command, which asks for the permission. */
 
 import type { ProfileResponse__Output, PublishResult__Output } from '@keeper/proto'
-import { isErrorCode, KeeperError } from '../../base/errors.js'
+import { asKeeperError, isErrorCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { invalid } from '../../http/query.js'
-import type { Client } from './client.js'
-import type { ActionName, ActionRequest, ActionResult } from './types.js'
+import { needed } from '../../model/needed-permission.js'
+import type { Permission } from '../../model/records/access.js'
+import { roleFileName } from '../../model/role.js'
+import { author, edit, planOf, scale } from './edits.js'
+import { oneOf, required } from './query.js'
+import type { Question } from './question.js'
+import type { ActionName, ActionRequest, ActionResult, Details } from './types.js'
+
+/** Predicts the permission check of a method. It only disables a button: the method decides. */
+type Permits = (question: Question, target: string) => Promise<Details['permission']>
 
 export interface Action {
-  readonly needs: readonly ('login' | 'target' | 'reason')[]
-  readonly run: (client: Client, request: ActionRequest) => Promise<ActionResult>
+  readonly needs: readonly ('login' | keyof ActionRequest)[]
+  readonly permits: Permits
+  readonly run: (question: Question, request: ActionRequest) => Promise<ActionResult>
 }
 
-/** The keeper records the proven principal beside it. */
-const author = 'console'
+type NamesOf = (target: string, question: Question) => readonly string[] | Promise<readonly string[]>
+
+/** One of the permissions on each name. */
+const on =
+  (namesOf: NamesOf, ...permissions: [Permission, ...Permission[]]): Permits =>
+  async (question, target) => {
+    const { rights } = question
+    if (rights.may('all', '')) return {}
+    const name = (await namesOf(target, question)).find((one) => !permissions.some((may) => rights.may(may, one)))
+    if (name === undefined) return {}
+    const [permission, onName] = needed(permissions[0], name)
+    return { lacks: { permission, name: onName } }
+  }
+
+const itself: NamesOf = (target) => [target]
+const allNames: NamesOf = () => ['']
+
+/** A change set that the caller may not read whole counts as one of all names. */
+const hidden = (thrown: unknown): string[] => {
+  if (asKeeperError(thrown).code === 'E_PERMISSION') return ['']
+  throw thrown
+}
+
+const changeSet: NamesOf = (changeSet, { client }) =>
+  client
+    .call('changes', 'FindChangeSet', { changeSet })
+    .then(({ set }) => (set ? [...set.names, ...set.removed] : []), hidden)
+
+/** A rollout has a revision, a parked change set has only an id. */
+const waitingSet: NamesOf = (id, question) =>
+  /^r\d+$/.test(id)
+    ? changeSet(id, question)
+    : question.client
+        .call('control', 'Pending', { id })
+        .then(({ sets }) => sets.flatMap(({ deltas, names }) => [...names, ...deltas.map(({ name }) => name)]), hidden)
 
 const needs = ['login', 'target', 'reason'] as const
+
+const pausing = (paused: boolean): Action => ({
+  needs,
+  permits: on(itself, 'publish', 'undo'),
+  run: ({ client }, { target, reason }) =>
+    client.call('rollouts', 'Pause', { target, paused, author, reason }).then(() => ({})),
+})
+
+const pausingControl = (paused: boolean): Action => ({
+  needs: ['login', 'reason'],
+  permits: on(allNames, 'command'),
+  run: ({ client }, { reason }) => client.call('operations', 'SetPaused', { paused, author, reason }).then(() => ({})),
+})
+
+const stopping = (stopped: boolean): Action => ({
+  needs,
+  permits: on(itself, 'command'),
+  run: ({ client }, { target, reason }) =>
+    client.call('operations', 'SetStopped', { target, stopped, author, reason }).then(accepted),
+})
+
+const changingHost = (action: 'drain' | 'resume'): Action => ({
+  needs,
+  permits: on(allNames, 'command'),
+  run: ({ client }, { target, reason }) =>
+    client.call('deploy', 'ChangeHost', { name: target, action, author, reason }).then(() => ({})),
+})
+
+const profiling = (heap: boolean): Action => ({
+  needs: ['target'],
+  permits: on(itself, 'command'),
+  run: async ({ client }, { target, allowLongPause }) =>
+    taken(await client.call('telemetry', 'Profile', { target, heap, allowLongPause }), target),
+})
+
+const switchingProfiles = (off: boolean): Action => ({
+  needs: off ? ['reason'] : ['login', 'reason'],
+  permits: on((_, { rights }) => (rights.mayBelow('command', '') ? [] : ['']), 'command'),
+  run: ({ client }, { reason }) => client.call('telemetry', 'SetProfiling', { off, author, reason }).then(accepted),
+})
 
 export const actions: Readonly<Record<ActionName, Action>> = {
   undo: {
     needs,
-    run: async (client, { target, reason }) =>
-      published(await client.call('changes', 'Undo', { changeSet: target, author, reason })),
+    permits: on(changeSet, 'undo'),
+    run: ({ client }, { target, reason }) =>
+      client.call('changes', 'Undo', { changeSet: target, author, reason }).then(published),
+  },
+  rollback: {
+    needs: [...needs, 'revision'],
+    permits: on(itself, 'undo'),
+    run: ({ client }, { target, revision, reason }) =>
+      client.call('configs', 'Rollback', { name: target, toRevision: revision, author, reason }).then(published),
+  },
+  plan: {
+    needs: ['login', 'target', 'revision', 'path', 'text'],
+    permits: on(itself, 'publish'),
+    run: async (question, request) => ({ plan: planOf(await edit(question, request, true)) }),
+  },
+  edit: {
+    needs: [...needs, 'revision', 'path', 'text'],
+    permits: on(itself, 'publish'),
+    run: (question, request) => edit(question, request, false).then(published),
+  },
+  scale: {
+    needs: [...needs, 'count'],
+    permits: on((role) => [roleFileName(role)], 'publish'),
+    run: (question, request) => scale(question, request, false).then(published),
+  },
+  release: {
+    needs: ['login', 'target'],
+    permits: on(itself, 'undo'),
+    run: async ({ client }, { target }) => ({
+      changed: (await client.call('configs', 'Release', { name: target, author })).released,
+    }),
   },
   approve: {
     needs,
-    run: async (client, { target, reason }) =>
-      published(await client.call('control', 'Approve', { id: target, author, reason })),
+    permits: on(waitingSet, 'approve'),
+    run: ({ client }, { target, reason }) =>
+      client.call('control', 'Approve', { id: target, author, reason }).then(published),
+  },
+  reject: {
+    needs,
+    permits: on(waitingSet, 'approve'),
+    run: ({ client }, { target, reason }) =>
+      client.call('control', 'Reject', { id: target, author, reason }).then(() => ({})),
   },
   restart: {
     needs,
-    run: (client, { target, reason }) => client.call('deploy', 'Restart', { target, author, reason }).then(() => ({})),
+    permits: on(itself, 'command'),
+    run: ({ client }, { target, reason }) =>
+      client.call('deploy', 'Restart', { target, author, reason }).then(() => ({})),
   },
-  drain: {
-    needs,
-    run: (client, { target, reason }) =>
-      client.call('deploy', 'ChangeHost', { name: target, action: 'drain', author, reason }).then(() => ({})),
-  },
-  stop: {
-    needs,
-    run: async (client, { target, reason }) =>
-      accepted(await client.call('operations', 'SetStopped', { target, stopped: true, author, reason })),
-  },
-  profile: {
-    needs: ['target'],
-    run: async (client, { target }) => taken(await client.call('telemetry', 'Profile', { target }), target),
-  },
-  'profiling-off': {
-    needs: ['reason'],
-    run: async (client, { reason }) =>
-      accepted(await client.call('telemetry', 'SetProfiling', { off: true, author, reason })),
-  },
+  pause: pausing(true),
+  resume: pausing(false),
+  'control-pause': pausingControl(true),
+  'control-resume': pausingControl(false),
+  stop: stopping(true),
+  start: stopping(false),
+  drain: changingHost('drain'),
+  'host-resume': changingHost('resume'),
+  profile: profiling(false),
+  'heap-profile': profiling(true),
+  'profiling-off': switchingProfiles(true),
+  'profiling-on': switchingProfiles(false),
+}
+
+/** Says whether the caller may do an action. A refusal here is neither logged nor counted. */
+export function permission(question: Question<'permission'>): Promise<Details['permission']> {
+  const { query } = question
+  const name = oneOf(query, 'action', Object.keys(actions)) ?? required(query, 'action')
+  return actions[name as ActionName].permits(question, query.target ?? '')
 }
 
 const accepted = ({ revision }: { readonly revision: string }): ActionResult => ({ revision: Number(revision) })
@@ -66,6 +186,7 @@ function published({ ok, status, parked, changed, revision }: PublishResult__Out
 
 function taken({ profiles: [first] }: ProfileResponse__Output, target: string): ActionResult {
   if (!first) throw new KeeperError('E_NOT_FOUND', `no process ${target} runs`)
+  if (first.longPause) return { longPause: first.error }
   if (first.id === '')
     throw new KeeperError('E_REJECTED', first.error || 'the keeper could not store the profile: use `keeper profile`')
   return { profile: first.id }
@@ -73,13 +194,29 @@ function taken({ profiles: [first] }: ProfileResponse__Output, target: string): 
 
 /** Throws E_INVALID_ARGUMENT. */
 export function readActionRequest(body: unknown, action: Action): ActionRequest {
-  const field = (name: keyof ActionRequest): string => {
+  const given = (name: keyof ActionRequest): unknown => {
     const value = (body as Record<string, unknown> | null)?.[name] ?? ''
-    if (typeof value !== 'string' || Buffer.byteLength(value) > limits.reasonBytesMax)
-      throw invalid(`${name}: expected a string of at most ${limits.reasonBytesMax} bytes`)
-    if (value.trim() === '' && action.needs.some((needed) => needed === name))
+    if (typeof value === 'string' && value.trim() === '' && action.needs.includes(name))
       throw invalid(`this action needs a ${name}`)
-    return value.trim()
+    return value
   }
-  return { target: field('target'), reason: field('reason'), requestId: field('requestId') || undefined }
+  const text = (name: keyof ActionRequest, bytesMax: number = limits.reasonBytesMax): string => {
+    const value = given(name)
+    if (typeof value === 'string' && Buffer.byteLength(value) <= bytesMax) return value
+    throw invalid(`${name}: expected a string of at most ${bytesMax} bytes`)
+  }
+  const whole = (name: keyof ActionRequest, least: number): number => {
+    const value = given(name)
+    if (typeof value === 'number' && Number.isSafeInteger(value) && value >= least) return value
+    throw invalid(`${name}: expected a whole number, at least ${least}`)
+  }
+  return {
+    target: text('target').trim(),
+    reason: text('reason').trim(),
+    requestId: text('requestId').trim() || undefined,
+    allowLongPause: given('allowLongPause') === true,
+    ...(action.needs.includes('revision') && { revision: whole('revision', 1) }),
+    ...(action.needs.includes('count') && { count: whole('count', 0) }),
+    ...(action.needs.includes('text') && { path: text('path'), text: text('text', limits.consoleEditBytesMax) }),
+  }
 }

@@ -1,4 +1,15 @@
-import type { Exact, MethodOf, RequestOf, ResponseOf, ServiceName } from '@keeper/proto'
+import type {
+  EditHeader,
+  Exact,
+  MethodOf,
+  PublishResult__Output,
+  RequestOf,
+  ResponseOf,
+  Sendable,
+  ServiceName,
+} from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
 import type { LocalCaller, LocalCalls } from '../../session/grpc/local-calls.js'
 import type { TimelineEvent } from './types.js'
 
@@ -31,14 +42,41 @@ export class Client {
     })
   }
 
+  /** All answers of a stream that ends by itself. */
+  async all<
+    Service extends ServiceName,
+    Method extends MethodOf<Service, 'serverStream'> & MethodOf<Service, 'unary' | 'serverStream'>,
+    Given extends RequestOf<Service, Method>,
+  >(
+    service: Service,
+    method: Method,
+    request: Exact<Given, RequestOf<Service, Method>>,
+  ): Promise<ResponseOf<Service, Method>[]> {
+    const answers: ResponseOf<Service, Method>[] = []
+    const asked = { ...request, namespace: this.namespace }
+    await this.#calls.stream<Service, Method, Given>(this.#caller, service, method, asked, (one) => answers.push(one))
+    return answers
+  }
+
+  /** Sends the new text of one file of a live config. */
+  async edit(header: Sendable<EditHeader>, path: string, text: string): Promise<PublishResult__Output> {
+    const bytes = Buffer.from(text)
+    const size = limits.blobChunkBytes
+    const length = Math.ceil(bytes.length / size) || 1
+    const [result] = await this.#calls.exchange(this.#caller, 'changes', 'Edit', [
+      { header: { ...header, namespace: this.namespace } },
+      ...Array.from({ length }, (_, at) => ({
+        file: { path, bytes: bytes.subarray(at * size, (at + 1) * size), last: at === length - 1 },
+      })),
+    ])
+    if (!result) throw new KeeperError('E_UNCERTAIN', 'the edit ended without a result')
+    return result
+  }
+
   /** Lines of the timeline, newest first. */
   async events(after = 0, last = 0): Promise<TimelineEvent[]> {
-    const all: TimelineEvent[] = []
-    const request = { after, last, namespace: this.namespace, orOld: true }
-    await this.#calls.stream(this.#caller, 'control', 'Events', request, ({ events }) => {
-      for (const event of events) all.push(withNumbers(event))
-    })
-    return all.reverse()
+    const batches = await this.all('control', 'Events', { after, last, orOld: true })
+    return batches.flatMap(({ events }) => events.map(withNumbers)).reverse()
   }
 }
 

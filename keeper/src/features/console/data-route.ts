@@ -21,6 +21,7 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { LocalCaller, LocalCalls } from '../../session/grpc/local-calls.js'
 import { publicError } from '../../session/grpc/wire-status.js'
 import { ANONYMOUS, type Rights } from '../../session/rights.js'
+import type { Editing } from '../config/types.js'
 import type { Platform } from '../feature.js'
 import { type Action, actions, readActionRequest } from './actions.js'
 import { Client } from './client.js'
@@ -28,6 +29,7 @@ import { type Detail, details } from './details.js'
 import { readFacts } from './facts.js'
 import { type LiveView, liveViews, type Overview, overviewOf, summaryOf } from './live-views.js'
 import type { Query } from './query.js'
+import type { Question } from './question.js'
 import { Readings } from './readings.js'
 import { routeParameters } from './types.js'
 
@@ -57,11 +59,13 @@ export class DataRoute implements Route {
   readonly paths = [`${prefix}VIEW`]
   readonly #platform: Platform
   readonly #calls: LocalCalls
+  readonly #editing: Editing
   readonly #readings: Readings<Overview>
   readonly #shares = new Shares()
   readonly #open = new Set<AbortController>()
 
-  constructor(platform: Platform, calls: LocalCalls) {
+  constructor(platform: Platform, calls: LocalCalls, editing: Editing) {
+    this.#editing = editing
     this.#platform = platform
     this.#calls = calls
     this.#readings = new Readings({
@@ -137,25 +141,30 @@ export class DataRoute implements Route {
   }
 
   async #detail({ read }: Detail<object>, exchange: Exchange): Promise<Answer> {
-    const client = new Client(this.#calls, exchange, exchange.namespace)
-    const data = await read({ client, query: exchange.query, overview: () => this.#overview(exchange) })
+    const data = await read(this.#question(exchange))
     if (Buffer.isBuffer(data)) return valueAnswer(data, { ...noStore, 'content-type': 'application/octet-stream' })
     return valueAnswer(jsonOf(data), noStore)
   }
 
-  async #act(action: Action, { request, rights, signal, namespace }: Exchange): Promise<Answer> {
-    const asked = readActionRequest(await readJson(request), action)
-    if (action.needs.includes('login') && this.#loginOf(rights) === '')
+  async #act(action: Action, exchange: Exchange): Promise<Answer> {
+    const isLoggedIn = this.#loginOf(exchange.rights) !== ''
+    // JSON writes a line end, a tab and a quote as two bytes.
+    const textBytes = isLoggedIn && action.needs.includes('text') ? 2 * limits.consoleEditBytesMax : 0
+    const asked = readActionRequest(await readJson(exchange.request, limits.httpBodyBytesMax + textBytes), action)
+    if (action.needs.includes('login') && !isLoggedIn)
       throw new KeeperError(
         'E_PERMISSION',
         'the console does this only after a login: set up access, or use the command line',
       )
-    const result = await action.run(
-      new Client(this.#calls, { rights, signal, requestId: asked.requestId }, namespace),
-      asked,
-    )
-    this.#readings.refill()
+    const result = await action.run(this.#question({ ...exchange, requestId: asked.requestId }), asked)
+    if (!result.plan) this.#readings.refill()
     return valueAnswer(jsonOf(result), noStore)
+  }
+
+  #question(exchange: Exchange): Question {
+    const { rights, query, namespace } = exchange
+    const client = new Client(this.#calls, exchange, namespace)
+    return { client, rights, query, editing: this.#editing, overview: () => this.#overview(exchange) }
   }
 
   /** Empty without a login. */

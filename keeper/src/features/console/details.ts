@@ -7,17 +7,13 @@ import { addProfiles, unpackProfile } from '../../base/profile/profile.js'
 import { timelineKinds } from '../../model/records.js'
 import { roleFileName } from '../../model/role.js'
 import { parseLabels } from '../../model/selector.js'
+import { permission } from './actions.js'
 import { changesOfRole } from './changes.js'
-import { type Client, withNumbers } from './client.js'
-import type { Overview } from './live-views.js'
-import { oneOf, type Query, required, searchFor, wholeNumber } from './query.js'
+import { withNumbers } from './client.js'
+import { arrival, liveFile, preview } from './edits.js'
+import { oneOf, required, searchFor, wholeNumber } from './query.js'
+import type { Question } from './question.js'
 import type { Change, Details, RouteName, TimelineEvent } from './types.js'
-
-export interface Question<Route extends RouteName> {
-  readonly client: Client
-  readonly query: Query<Route>
-  readonly overview: () => Promise<Overview>
-}
 
 export interface Detail<Data, Route extends RouteName = RouteName> {
   readonly read: (question: Question<Route>) => Promise<Data>
@@ -31,6 +27,9 @@ export const details: { readonly [Name in keyof Details]: Detail<Details[Name], 
   history: { read: history },
   diff: { read: diff },
   preview: { read: preview },
+  file: { read: liveFile },
+  arrival: { read: arrival },
+  permission: { read: permission },
   events: { read: events },
   series: { read: series },
   profiles: { read: profiles },
@@ -56,6 +55,7 @@ async function value({ client, query }: Question<'value'>): Promise<Details['val
   const { revision, values } = await client.call('changes', 'Explain', {
     name: required(query, 'name'),
     ...viewer,
+    orOld: true,
   })
   return {
     revision: Number(revision),
@@ -71,6 +71,7 @@ async function value({ client, query }: Question<'value'>): Promise<Details['val
 
 async function history({ client, query }: Question<'history'>): Promise<Details['history']> {
   const { entries } = await client.call('configs', 'History', {
+    orOld: true,
     name: required(query, 'name'),
   })
   return { entries: entries.map(withNumbers) }
@@ -87,6 +88,7 @@ async function diff(question: Question<'diff'>): Promise<Details['diff']> {
     name: query.name,
     fromRevision,
     toRevision,
+    orOld: true,
   })
   return {
     fromRevision,
@@ -94,23 +96,6 @@ async function diff(question: Question<'diff'>): Promise<Details['diff']> {
       .filter(({ changed }) => changed)
       .map(({ overlays, paths, pathsTotal }) => ({ overlays, paths, pathsTotal })),
   }
-}
-
-async function preview(question: Question<'preview'>): Promise<Details['preview']> {
-  const deltas = await deltasOf(question)
-  return {
-    total: deltas.length,
-    deltas: deltas.slice(0, limits.consoleListedMax).map(({ name, kind, paths }) => ({ name, kind, paths })),
-  }
-}
-
-async function deltasOf({ client, query, overview }: Question<'preview'>): Promise<Details['preview']['deltas']> {
-  const target = required(query, 'target')
-  if (oneOf(query, 'action', ['undo', 'approve']) !== 'approve')
-    return (await client.call('changes', 'PlanUndo', { changeSet: target })).deltas
-  const rollout = (await overview()).facts.rollouts.find(({ revision }) => `r${revision}` === target)
-  if (rollout) return rollout.names.map((name) => ({ name, kind: 'changed', paths: [] }))
-  return (await client.call('control', 'Pending', { id: target })).sets[0]?.deltas ?? []
 }
 
 async function events(question: Question<'events'>): Promise<Details['events']> {

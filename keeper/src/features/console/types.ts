@@ -2,6 +2,9 @@
 
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
 
+import type { Arrival, LiveFile, PathChange, Plan } from './action-types.js'
+
+export type * from './action-types.js'
 export type { Change }
 
 export type Health = 'wrong' | 'unknown' | 'change' | 'fine'
@@ -195,12 +198,6 @@ export interface HistoryEntry extends Authored {
   readonly removed: boolean
 }
 
-export interface PathChange {
-  readonly pointer: string
-  readonly beforeJson: string
-  readonly afterJson: string
-}
-
 export interface SeriesPoint {
   readonly wallMs: number
   readonly cpu: number
@@ -250,11 +247,11 @@ export interface Details {
       readonly pathsTotal: number
     }[]
   }
-  /** What an undo or an approval would change. */
-  readonly preview: {
-    readonly total: number
-    readonly deltas: readonly { readonly name: string; readonly kind: string; readonly paths: readonly PathChange[] }[]
-  }
+  readonly preview: Plan
+  readonly file: LiveFile
+  readonly arrival: Arrival
+  /** `lacks` is absent if the caller may do it. Its `name` is empty for all names, and for one that the caller may not read. */
+  readonly permission: { readonly lacks?: { readonly permission: string; readonly name: string } }
   /** Newest first. */
   readonly events: {
     readonly events: readonly TimelineEvent[]
@@ -293,7 +290,10 @@ export const routeParameters = {
   value: ['name', 'as'],
   history: ['name'],
   diff: ['name', 'from', 'to'],
-  preview: ['action', 'target'],
+  preview: ['action', 'target', 'revision', 'count'],
+  file: ['name', 'path'],
+  arrival: ['revision'],
+  permission: ['action', 'target'],
   events: ['kind', 'q', 'process', 'after', 'until'],
   series: ['name'],
   profiles: ['target'],
@@ -303,21 +303,3 @@ export const routeParameters = {
 
 export type RouteName = keyof typeof routeParameters
 export type ParameterOf<Route extends RouteName> = (typeof routeParameters)[Route][number]
-
-export type ActionName = 'undo' | 'approve' | 'restart' | 'drain' | 'stop' | 'profile' | 'profiling-off'
-
-export interface ActionRequest {
-  readonly target: string
-  readonly reason: string
-  /** A request that is sent again with the same id is carried out once. */
-  readonly requestId?: string | undefined
-}
-
-export interface ActionResult {
-  readonly revision?: number
-  readonly changed?: boolean
-  /** The id under which a guard parked the change set. */
-  readonly parked?: string
-  /** The id of the profile that was taken. */
-  readonly profile?: string
-}

@@ -43,7 +43,7 @@ export interface Sink<Response> {
   writable(): Promise<void>
 }
 
-/** A method with one request, behind the check of its permission. */
+/** A method behind the check of its permission. */
 type Method<Request, Response> = (request: Request, sink: Sink<Response>, caller: Caller) => Promise<void>
 
 /** Metadata by which the listener tells whose call it is. It replaces whatever the client sent under this name. */
@@ -120,7 +120,7 @@ export class Calls {
     }
   }
 
-  /** What a handler of `unary` or `serverStream` runs, for calls without a connection. */
+  /** What a handler runs, for calls without a connection. That of `bidi` takes a list of requests. */
   methodOf(handler: object): Method<object, unknown> | undefined {
     return this.#methods.get(handler) as Method<object, unknown> | undefined
   }
@@ -135,13 +135,16 @@ export class Calls {
   bidi<Request, Response>(
     handle: (requests: AsyncIterable<Request>, sink: Sink<Response>, caller: Caller) => Promise<void>,
   ): handleBidiStreamingCall<Request, Response> {
-    return (call) => {
-      const requests = { [Symbol.asyncIterator]: () => call.iterator({ destroyOnReturn: false }) }
-      this.#run(call, (caller) => {
-        caller.rights.ask(caller.operation)
-        return handle(eachChecked<Request>(requests, caller), shown(sinkOf(call, caller.signal), caller), caller)
-      })
+    const method: Method<AsyncIterable<Request> | Iterable<Request>, Response> = (requests, sink, caller) => {
+      caller.rights.ask(caller.operation)
+      return handle(eachChecked(requests, caller), shown(sink, caller), caller)
     }
+    const handler: handleBidiStreamingCall<Request, Response> = (call) => {
+      const requests = { [Symbol.asyncIterator]: () => call.iterator({ destroyOnReturn: false }) }
+      this.#run(call, (caller) => method(requests, sinkOf(call, caller.signal), caller))
+    }
+    this.#methods.set(handler, method)
+    return handler
   }
 
   #run<Request, Response>(
@@ -224,7 +227,10 @@ function ofDefaultNamespace<Request>(request: Request): Request {
   )
 }
 
-async function* eachChecked<Request>(requests: AsyncIterable<Request>, caller: Caller): AsyncGenerator<Request> {
+async function* eachChecked<Request>(
+  requests: AsyncIterable<Request> | Iterable<Request>,
+  caller: Caller,
+): AsyncGenerator<Request> {
   for await (const request of requests) yield checked(request, caller)
 }
 

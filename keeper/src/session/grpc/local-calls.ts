@@ -45,7 +45,7 @@ export class LocalCalls {
   }
 
   /** Hands each answer to `take`. Resolves when the stream ends. */
-  async stream<
+  stream<
     Service extends ServiceName,
     Method extends MethodOf<Service, 'unary' | 'serverStream'>,
     Given extends RequestOf<Service, Method>,
@@ -56,6 +56,28 @@ export class LocalCalls {
     request: Exact<Given, RequestOf<Service, Method>>,
     take: (answer: ResponseOf<Service, Method>) => void,
   ): Promise<void> {
+    return this.#run(by, service, method, [request], take)
+  }
+
+  /** Sends a stream of requests. Gives all answers. */
+  async exchange<Service extends ServiceName, Method extends MethodOf<Service, 'bidi'>>(
+    by: LocalCaller,
+    service: Service,
+    method: Method,
+    requests: readonly RequestOf<Service, Method>[],
+  ): Promise<ResponseOf<Service, Method>[]> {
+    const answers: ResponseOf<Service, Method>[] = []
+    await this.#run<ResponseOf<Service, Method>>(by, service, method, requests, (answer) => answers.push(answer))
+    return answers
+  }
+
+  async #run<Answer>(
+    by: LocalCaller,
+    service: ServiceName,
+    method: string,
+    requests: readonly object[],
+    take: (answer: Answer) => void,
+  ): Promise<void> {
     const served = this.#served.get(services[service])
     const codec: MethodDefinition<object, unknown> | undefined = services[service][method]
     const run = served?.calls.methodOf(served.handlers[method] ?? {})
@@ -65,14 +87,14 @@ export class LocalCalls {
     const abort = (): void => done.abort(by.signal.reason)
     by.signal.addEventListener('abort', abort)
     const send = (answer: unknown): boolean => {
-      if (!done.signal.aborted)
-        take(codec.responseDeserialize(codec.responseSerialize(answer)) as ResponseOf<Service, Method>)
+      if (!done.signal.aborted) take(codec.responseDeserialize(codec.responseSerialize(answer)) as Answer)
       return !done.signal.aborted
     }
     try {
       const caller: Caller = callerOf(by.rights, codec.path, by.requestId, done.signal)
       const sink = { send, writable: async () => done.signal.throwIfAborted() }
-      await run(codec.requestDeserialize(codec.requestSerialize(request)), sink, caller)
+      const whole = requests.map((request) => codec.requestDeserialize(codec.requestSerialize(request)))
+      await run(codec.requestStream ? whole : (whole[0] ?? {}), sink, caller)
     } finally {
       by.signal.removeEventListener('abort', abort)
       done.abort()

@@ -1,0 +1,112 @@
+/** The part of `types.ts` that is about changes from the page. */
+
+export type ActionName =
+  | 'undo'
+  | 'rollback'
+  | 'plan'
+  | 'edit'
+  | 'scale'
+  | 'release'
+  | 'approve'
+  | 'reject'
+  | 'pause'
+  | 'resume'
+  | 'control-pause'
+  | 'control-resume'
+  | 'restart'
+  | 'stop'
+  | 'start'
+  | 'drain'
+  | 'host-resume'
+  | 'profile'
+  | 'heap-profile'
+  | 'profiling-off'
+  | 'profiling-on'
+
+export interface ActionRequest {
+  readonly target: string
+  readonly reason: string
+  /** A request that is sent again with the same id is carried out once. */
+  readonly requestId?: string | undefined
+  /** Of a rollback: the revision to go back to. Of an edit and its plan: the one that was edited. */
+  readonly revision?: number | undefined
+  readonly count?: number | undefined
+  /** The file of an edit, and its new text. */
+  readonly path?: string | undefined
+  readonly text?: string | undefined
+  /** Take a heap profile even if that pauses the process for long. */
+  readonly allowLongPause?: boolean | undefined
+}
+
+export interface ActionResult {
+  readonly revision?: number
+  readonly changed?: boolean
+  /** The id under which a guard parked the change set. */
+  readonly parked?: string
+  /** The id of the profile that was taken. */
+  readonly profile?: string
+  /** Why a heap profile needs `allowLongPause`. */
+  readonly longPause?: string
+  readonly plan?: Plan
+}
+
+export interface PathChange {
+  readonly pointer: string
+  readonly beforeJson: string
+  readonly afterJson: string
+}
+
+export interface Diagnostic {
+  readonly severity: string
+  readonly file: string
+  /** 0: not known. */
+  readonly line: number
+  readonly column: number
+  readonly pointer: string
+  readonly message: string
+}
+
+/** What a change would do. */
+export interface Plan {
+  /** Why it would be refused; empty if it would not. */
+  readonly refusal: string
+  readonly diagnostics: readonly Diagnostic[]
+  readonly total: number
+  /** The first of `total` configs. `reaches` counts the processes whose value changes. */
+  readonly deltas: readonly {
+    readonly name: string
+    readonly kind: string
+    readonly paths: readonly PathChange[]
+    readonly reaches?: number
+  }[]
+  /** Why it would wait for an approval. */
+  readonly guards: readonly string[]
+  readonly rollouts: readonly { readonly role: string; readonly steps: number; readonly estimateMs: number }[]
+}
+
+/** One source file of a live config. */
+export interface LiveFile {
+  readonly path: string
+  readonly text: string
+  /** Of the config, as are `source` and `paths`. */
+  readonly revision: number
+  readonly source: string
+  readonly paths: readonly string[]
+}
+
+/** How far a change set has come, as `--wait` judges it. */
+export interface Arrival {
+  readonly processes: number
+  /** They have it and are healthy. */
+  readonly applied: number
+  readonly failed: number
+  /** Of the applied: the file was written, and nothing shows that the program uses it. */
+  readonly unconfirmed: number
+  /** Stopped or unknown. They are not among the processes. */
+  readonly skipped: number
+  readonly done: boolean
+  /** The first processes that hold it up. */
+  readonly missing: readonly { readonly path: string; readonly state: string; readonly reason: string }[]
+  /** A later change set of the same configs. The counts say nothing about the earlier one then. */
+  readonly replacedBy?: { readonly revision: number; readonly author: string; readonly reason: string }
+}

@@ -1,0 +1,130 @@
+/** The steps of a change from the page: the live text, the plan, the edit, and its arrival. */
+
+import type { LiveFile__Output, PublishResult__Output } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
+import { pathOf } from '../../model/process.js'
+import { roleFileName } from '../../model/role.js'
+import { changeOf } from './changes.js'
+import { oneOf, required, wholeNumber } from './query.js'
+import type { Question } from './question.js'
+import type { ActionRequest, Arrival, LiveFile, Plan } from './types.js'
+
+/** The keeper records the proven principal beside it. */
+export const author = 'console'
+
+/** Without `path`, the base file. */
+async function readFile(
+  { client, editing }: Question,
+  name: string,
+  path?: string,
+): Promise<LiveFile__Output & { paths: string[] }> {
+  const pieces = groupBy(await client.all('changes', 'Files', { names: [name] }), (piece) => piece.path)
+  const files = [...pieces.values()].map((some) => ({
+    ...some[0],
+    bytes: Buffer.concat(some.map(({ bytes }) => bytes)),
+  }))
+  const paths = [...pieces.keys()]
+  const file = path === undefined ? editing.baseOf(name, files) : files.find((one) => one.path === path)
+  if (!file) throw new KeeperError('E_NOT_FOUND', `${name} has no file ${path}; it has ${paths.join(', ')}`)
+  return { ...file, paths }
+}
+
+export async function liveFile(question: Question<'file'>): Promise<LiveFile> {
+  const name = required(question.query, 'name')
+  const file = await readFile(question, name, question.query.path)
+  const { path, paths, source, bytes } = file
+  if (bytes.length > limits.consoleEditBytesMax)
+    throw new KeeperError(
+      'E_TOO_LARGE',
+      `${path} has more than ${limits.consoleEditBytesMax} bytes: use \`keeper edit ${name}\``,
+    )
+  return { path, paths, source, revision: Number(file.revision), text: question.editing.editableText(file) }
+}
+
+export const edit = (
+  { client }: Question,
+  { target, revision, reason, path = '', text = '' }: ActionRequest,
+  dryRun: boolean,
+): Promise<PublishResult__Output> =>
+  // Changes.Edit demands a reason of a dry run, too.
+  client.edit({ name: target, baseRevision: revision, author, reason: dryRun ? 'plan' : reason, dryRun }, path, text)
+
+export async function scale(
+  question: Question,
+  { target: role, count = 0, reason }: ActionRequest,
+  dryRun: boolean,
+): Promise<PublishResult__Output> {
+  const { withCount, editableText } = question.editing
+  const target = roleFileName(role)
+  const file = await readFile(question, target)
+  // An unchanged text is sent too, so that a repeated request gets its first answer.
+  const text = withCount(file, role, count) ?? editableText(file)
+  return edit(question, { target, revision: Number(file.revision), path: file.path, text, reason }, dryRun)
+}
+
+type Planned = Pick<Plan, 'deltas'> &
+  Partial<Pick<PublishResult__Output, 'status' | 'diagnostics' | 'parked' | 'rollouts'>>
+
+export const planOf = ({ deltas, status, diagnostics = [], parked, rollouts = [] }: Planned): Plan => ({
+  refusal: status?.message ?? '',
+  diagnostics,
+  total: deltas.length,
+  deltas: deltas.slice(0, limits.consoleListedMax),
+  guards: parked?.guards ?? [],
+  rollouts: rollouts.map(({ role, steps, estimateMs }) => ({
+    role,
+    steps: steps.length,
+    estimateMs: Number(estimateMs),
+  })),
+})
+
+export const preview = (question: Question<'preview'>): Promise<Plan> => dryRunOf(question).then(planOf)
+
+async function dryRunOf(question: Question<'preview'>): Promise<Planned> {
+  const { client, query, overview } = question
+  const target = required(query, 'target')
+  const action = oneOf(query, 'action', ['undo', 'approve', 'rollback', 'scale']) ?? 'undo'
+  if (action === 'undo') return client.call('changes', 'PlanUndo', { changeSet: target })
+  if (action === 'rollback')
+    return client.call('changes', 'PlanRollback', { name: target, toRevision: wholeNumber(query, 'revision') })
+  if (action === 'scale') return scale(question, { target, reason: '', count: wholeNumber(query, 'count') }, true)
+  const rollout = (await overview()).facts.rollouts.find(({ revision }) => `r${revision}` === target)
+  if (rollout) return { deltas: rollout.names.map((name) => ({ name, kind: 'changed', paths: [] })) }
+  return { deltas: (await client.call('control', 'Pending', { id: target })).sets[0]?.deltas ?? [] }
+}
+
+export async function arrival({ client, query }: Question<'arrival'>): Promise<Arrival> {
+  const revision = wholeNumber(query, 'revision')
+  const { set } = await client.call('changes', 'FindChangeSet', { changeSet: `r${revision}` })
+  const names = set ? [...set.names, ...set.removed] : []
+  const following = { names, revision, share: 1, settled: true, timeoutMs: limits.consoleArrivalMs }
+  const view = (await client.all('changes', 'Follow', following)).at(-1)
+  if (!view) throw new KeeperError('E_UNAVAILABLE', `the keeper stopped following r${revision}`)
+  // Follow also counts a later value as applied, such as the one that a failed rollout goes back to.
+  const { sets } = await client.call('control', 'ChangeSets', { limit: limits.consoleRecentChanges })
+  const own = new Set(names)
+  const later = sets.findLast(
+    (one) => Number(one.revision) > revision && [...one.names, ...one.removed].some((name) => own.has(name)),
+  )
+  const { processes, applied, settling } = view
+  const missing = [
+    ...view.missing.map((row) => ({ path: pathOf(row), state: row.standing, reason: row.reason })),
+    ...(settling?.unsettled ?? []).map(({ role, instance, state, reason }) => ({
+      path: `${role}/${instance}`,
+      state,
+      reason,
+    })),
+  ]
+  return {
+    processes,
+    applied,
+    failed: view.rejected + view.failed + (settling?.unhealthy ?? 0),
+    unconfirmed: view.written + view.signalled,
+    skipped: settling?.skippedCount ?? 0,
+    done: view.enough && !later,
+    missing: missing.sort((a, b) => Number(!a.reason) - Number(!b.reason)).slice(0, limits.consoleListedMax),
+    ...(later && { replacedBy: changeOf(later) }),
+  }
+}

@@ -1,0 +1,15 @@
+import type { Rights } from '../../session/rights.js'
+import type { Editing } from '../config/types.js'
+import type { Client } from './client.js'
+import type { Overview } from './live-views.js'
+import type { Query } from './query.js'
+import type { RouteName } from './types.js'
+
+/** What the handler of a detail or an action gets. */
+export interface Question<Route extends RouteName = RouteName> {
+  readonly client: Client
+  readonly rights: Rights
+  readonly query: Query<Route>
+  readonly editing: Editing
+  readonly overview: () => Promise<Overview>
+}
