@@ -218,7 +218,7 @@ export interface ProfileInfo {
 
 /** A CPU profile: see ProcessProfile in telemetry.proto. */
 export interface Stacks {
-  readonly frames: readonly (readonly [name: string, file: string, line: number])[]
+  readonly frames: readonly (readonly [name: string, file: string, line: number, column?: number])[]
   readonly stacks: readonly (readonly [readonly number[], number])[]
   readonly samples: number
   readonly durationMs: number
