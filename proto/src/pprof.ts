@@ -6,8 +6,8 @@ import type { WireWriter } from './wire-writer.js'
 
 /** Where a process spends its time or memory. */
 export interface Profile {
-  /** Name, file and line of each function. */
-  readonly frames: readonly (readonly [name: string, file: string, line: number])[]
+  /** Name, file and line of each function. An anonymous function has its column, too. */
+  readonly frames: readonly (readonly [name: string, file: string, line: number, column?: number])[]
   /** Frames from the innermost outwards, and microseconds. */
   readonly stacks: readonly (readonly [readonly number[], number])[]
   /** In which the process was busy. */
@@ -15,6 +15,18 @@ export interface Profile {
   readonly durationMs: number
   /** The longest time for which profiling held the process. */
   readonly pauseMs: number
+  /** All pauses together: start, stop and reading source maps. SDKs before 0.11.0 do not say it. */
+  readonly pauseTotalMs?: number
+  /** `pauseMs` is 0 because a keeper before 0.11.0 did not keep it. */
+  readonly pauseUnknown?: true
+  /** The stacks have wall time, as V8 samples it: a function that waits synchronously counts, too. */
+  readonly wall?: true
+  /** CPU time of all threads during the capture. Absent: unknown. */
+  readonly cpuMs?: number
+  /** Growth of the memory outside V8's heap during the capture, such as that of Buffers. It may be negative. */
+  readonly externalBytes?: number
+  /** The npm package of the program's main file, if that lies below node_modules. */
+  readonly mainPackage?: string
   /** The stacks have bytes in use in place of microseconds. */
   readonly heap?: true
   /** The stacks have numbers of goroutines, or microseconds of waiting for mutexes. */
@@ -43,21 +55,28 @@ function write(writer: WireWriter, { fields }: Message): void {
 
 const units = {
   cpu: { counted: 'samples', type: ['cpu', 'nanoseconds'], period: 1e9 / 97 },
+  wall: { counted: 'samples', type: ['wall', 'nanoseconds'], period: 1e9 / 97 },
   mutex: { counted: 'contentions', type: ['delay', 'nanoseconds'], period: 1 },
   heap: { counted: '', type: ['inuse_space', 'bytes'], period: 1 },
   goroutine: { counted: '', type: ['goroutine', 'count'], period: 1 },
 } as const
 
-/** As `go tool pprof` and speedscope read it, gzipped. */
-export function pprofOf({ frames, stacks, samples, durationMs, heap, kind }: Profile): Buffer {
+/**
+ * As `go tool pprof` and speedscope read it, gzipped. Figures that pprof has no field for are JSON in a comment.
+ * `wallType` names wall time: keepers before 0.11.0 read only `cpu`.
+ */
+export function pprofOf(profile: Profile, wallType: 'wall' | 'cpu' = 'wall'): Buffer {
+  const { frames, stacks, samples, durationMs, heap, kind } = profile
+  const { wall, cpuMs, pauseMs, pauseTotalMs, pauseUnknown, externalBytes, mainPackage } = profile
+  const facts = { wall, cpuMs, pauseMs, pauseTotalMs, pauseUnknown, externalBytes, mainPackage }
   const strings = new Map([['', 0]])
   const text = (one: string): number => strings.get(one) ?? strings.set(one, strings.size).size - 1
-  const { counted, type, period } = units[kind ?? (heap ? 'heap' : 'cpu')]
+  const { counted, type, period } = units[kind ?? (heap ? 'heap' : wall ? wallType : 'cpu')]
   const valueType = message(text(type[0]), text(type[1]))
   const sampleTypes = counted ? [message(text(counted), text('count')), valueType] : valueType
-  const functions = frames.map(([plain, file, line], at) => {
+  const functions = frames.map(([plain, file, line, column], at) => {
     // pprof adds up functions by their names alone.
-    const name = text(plain === '(anonymous)' ? `anonymous@${file}:${line}` : plain)
+    const name = text(plain === '(anonymous)' ? `anonymous@${file}:${line}${column ? `:${column}` : ''}` : plain)
     return message(at + 1, name, name, text(file), Math.max(0, line))
   })
   const locations = frames.map(([, , line], at) => message(at + 1, [], [], message(at + 1, Math.max(0, line))))
@@ -71,7 +90,8 @@ export function pprofOf({ frames, stacks, samples, durationMs, heap, kind }: Pro
     const places = stack.map((frame) => frame + 1)
     return message(places, counted ? [count, value * 1_000] : value)
   })
+  const comment = text(`keeper ${JSON.stringify(facts)}`)
   const [table, nanos] = [[...strings.keys()], durationMs * 1e6]
   const fields = [sampleTypes, sampleList, [], locations, functions, table, [], [], [], nanos, valueType, period]
-  return gzipSync(encode(write, { fields }))
+  return gzipSync(encode(write, message(...fields, comment)))
 }

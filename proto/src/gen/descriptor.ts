@@ -6703,6 +6703,15 @@ export const descriptor: object = {
          "type": "bool",
          "id": 4
         },
+        "process": {
+         "type": "string",
+         "id": 5
+        },
+        "configs": {
+         "rule": "repeated",
+         "type": "string",
+         "id": 6
+        },
         "orOld": {
          "type": "bool",
          "id": 10
@@ -6727,6 +6736,10 @@ export const descriptor: object = {
         "oldest": {
          "type": "uint64",
          "id": 4
+        },
+        "byProcess": {
+         "type": "bool",
+         "id": 5
         },
         "oldSinceMs": {
          "type": "uint64",

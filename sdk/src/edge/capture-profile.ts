@@ -1,4 +1,5 @@
-import { readFile } from 'node:fs/promises'
+import { readFile, realpath } from 'node:fs/promises'
+import type { Profiler } from 'node:inspector'
 import { Session } from 'node:inspector/promises'
 import { findSourceMap, SourceMap } from 'node:module'
 import { isAbsolute, relative } from 'node:path'
@@ -38,7 +39,9 @@ export async function captureProfile(seconds: number, signal: AbortSignal, heap?
   const session = new Session()
   session.connect()
   try {
-    return await (heap ? sampleHeap : sampleCpu)(session, seconds * 1_000, signal)
+    const pauses = new Pauses()
+    const { stacks, ...figures } = await (heap ? sampleHeap : sampleTime)(session, pauses, seconds * 1_000, signal)
+    return { ...figures, ...(await stacks.inSources(pauses)), ...(await mainPackage()), ...pauses.figures() }
   } finally {
     session.disconnect()
   }
@@ -52,14 +55,26 @@ function refuseLongPause(): void {
   throw new KeeperClientError('E_REJECTED', message, { longPause: true })
 }
 
-async function sampleCpu(session: Session, ms: number, signal: AbortSignal): Promise<Profile> {
-  await session.post('Profiler.enable')
-  await session.post('Profiler.setSamplingInterval', { interval: SAMPLE_US })
-  const [, startMs] = await timed(() => session.post('Profiler.start'))
+type Sampled = Omit<Profile, 'frames' | 'stacks' | 'pauseMs'> & { readonly stacks: Stacks }
+
+/** V8 samples wall time, so the CPU time of the same interval stands beside it. */
+async function sampleTime(session: Session, pauses: Pauses, ms: number, signal: AbortSignal): Promise<Sampled> {
+  await pauses.during(async () => {
+    await session.post('Profiler.enable')
+    await session.post('Profiler.setSamplingInterval', { interval: SAMPLE_US })
+    await session.post('Profiler.start')
+  })
+  const [beganMs, cpuBefore] = [performance.now(), process.cpuUsage()]
   await sleep(ms, undefined, { signal }).catch(() => {})
-  const [{ profile }, stopMs] = await timed(() => session.post('Profiler.stop'))
-  await session.post('Profiler.disable')
-  const { nodes, samples = [], timeDeltas = [], startTime, endTime } = profile
+  const [durationMs, { user, system }] = [performance.now() - beganMs, process.cpuUsage(cpuBefore)]
+  return await pauses.during(async () => {
+    const { profile } = await session.post('Profiler.stop')
+    await session.post('Profiler.disable')
+    return { ...busyStacks(profile), durationMs, wall: true, cpuMs: (user + system) / 1_000 }
+  })
+}
+
+function busyStacks({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile): Pick<Sampled, 'stacks' | 'samples'> {
   const byId = new Map(nodes.map((node) => [node.id, node]))
   const parents = new Map(nodes.flatMap((node) => (node.children ?? []).map((child) => [child, node] as const)))
   const spent = new Map<number, number>()
@@ -77,29 +92,51 @@ async function sampleCpu(session: Session, ms: number, signal: AbortSignal): Pro
     for (let node = byId.get(leaf); node; node = parents.get(node.id)) stack.push(node.callFrame)
     stacks.add(stack, us)
   }
-  const times = { durationMs: (endTime - startTime) / 1_000, pauseMs: Math.max(startMs, stopMs) }
-  return { ...(await stacks.inSources()), samples: busy, ...times }
+  return { stacks, samples: busy }
 }
 
 /** Memory that is allocated during the capture and is still in use at its end. Reading it takes a full collection. */
-async function sampleHeap(session: Session, ms: number, signal: AbortSignal): Promise<Profile> {
-  await session.post('HeapProfiler.startSampling', { samplingInterval: HEAP_SAMPLE_BYTES })
+async function sampleHeap(session: Session, pauses: Pauses, ms: number, signal: AbortSignal): Promise<Sampled> {
+  await pauses.during(() => session.post('HeapProfiler.startSampling', { samplingInterval: HEAP_SAMPLE_BYTES }))
+  const externalBefore = process.memoryUsage().external
   await sleep(ms, undefined, { signal })
-  const [{ profile }, pauseMs] = await timed(() => session.post('HeapProfiler.stopSampling'))
   const stacks = new Stacks()
-  const visit = (node: typeof profile.head, callers: readonly CallFrame[]): void => {
-    const stack = [node.callFrame, ...callers]
-    if (node.selfSize > 0) stacks.add(stack, node.selfSize)
-    for (const child of node.children) visit(child, stack)
-  }
-  visit(profile.head, [])
-  const found = await stacks.inSources()
-  return { ...found, samples: found.stacks.length, durationMs: ms, pauseMs, heap: true }
+  await pauses.during(async () => {
+    const { profile } = await session.post('HeapProfiler.stopSampling')
+    const visit = (node: typeof profile.head, callers: readonly CallFrame[]): void => {
+      const stack = [node.callFrame, ...callers]
+      if (node.selfSize > 0) stacks.add(stack, node.selfSize)
+      for (const child of node.children) visit(child, stack)
+    }
+    visit(profile.head, [])
+  })
+  const externalBytes = process.memoryUsage().external - externalBefore
+  return { stacks, samples: stacks.count, durationMs: ms, heap: true, externalBytes }
 }
 
-async function timed<T>(work: () => Promise<T>): Promise<[result: T, ms: number]> {
-  const began = performance.now()
-  return [await work(), performance.now() - began]
+/** The times for which a capture holds the event loop. */
+class Pauses {
+  readonly #ms: number[] = []
+
+  /** `work` must not wait for I/O. The inspector answers without a turn of the event loop. */
+  async during<T>(work: () => T | Promise<T>): Promise<T> {
+    const began = performance.now()
+    const result = await work()
+    this.#ms.push(performance.now() - began)
+    return result
+  }
+
+  figures(): { pauseMs: number; pauseTotalMs: number } {
+    return { pauseMs: Math.max(...this.#ms), pauseTotalMs: this.#ms.reduce((sum, ms) => sum + ms, 0) }
+  }
+}
+
+async function mainPackage(): Promise<Pick<Profile, 'mainPackage'>> {
+  const [, started = ''] = process.argv
+  // A package's command is a link. `node main` names no file at all.
+  const file = await realpath(started).catch(() => started)
+  const name = /^.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file.replaceAll('\\', '/'))?.[1]
+  return name ? { mainPackage: name } : {}
 }
 
 interface LoadedMap {
@@ -113,6 +150,10 @@ class Stacks {
   readonly #functions: CallFrame[] = []
   readonly #numbers = new Map<string, number>()
   readonly #stacks: [number[], number][] = []
+
+  get count(): number {
+    return this.#stacks.length
+  }
 
   /** `stack` goes from the innermost function outwards. */
   add(stack: readonly CallFrame[], cost: number): void {
@@ -128,19 +169,20 @@ class Stacks {
   }
 
   /** With the places that the source maps of the running files give. */
-  async inSources(): Promise<Pick<Profile, 'frames' | 'stacks'>> {
+  async inSources(pauses: Pauses): Promise<Pick<Profile, 'frames' | 'stacks'>> {
     const maps = new Map<string, LoadedMap | undefined>()
-    for (const { url } of this.#functions) if (!maps.has(url)) maps.set(url, await loadMap(url))
+    for (const { url } of this.#functions) if (!maps.has(url)) maps.set(url, await loadMap(url, pauses))
     return { frames: this.#functions.map((frame) => placeOf(frame, maps.get(frame.url))), stacks: this.#stacks }
   }
 }
 
 function placeOf({ functionName, url, lineNumber, columnNumber }: CallFrame, loaded: LoadedMap | undefined): Frame {
-  const name = functionName || '(anonymous)'
+  const at = (source: string, line: number, column: number): Frame =>
+    functionName ? [functionName, shorter(source), line + 1] : ['(anonymous)', shorter(source), line + 1, column + 1]
   const entry = loaded?.map.findEntry(lineNumber, columnNumber)
   if (!loaded || !entry || !('originalSource' in entry) || !URL.canParse(entry.originalSource, loaded.base.href))
-    return [name, shorter(url), lineNumber + 1]
-  return [name, shorter(new URL(entry.originalSource, loaded.base).href), entry.originalLine + 1]
+    return at(url, lineNumber, columnNumber)
+  return at(new URL(entry.originalSource, loaded.base).href, entry.originalLine, entry.originalColumn)
 }
 
 /** A file below the working directory is named relative to it. */
@@ -151,22 +193,24 @@ function shorter(url: string): string {
 }
 
 /** Undefined for code without a file, and for a file without a sound map. */
-async function loadMap(url: string): Promise<LoadedMap | undefined> {
+async function loadMap(url: string, pauses: Pauses): Promise<LoadedMap | undefined> {
   if (!url.startsWith('file:') && !isAbsolute(url)) return undefined
   try {
     const file = isAbsolute(url) ? pathToFileURL(url) : new URL(url)
     // A loader such as tsx compiles in memory and gives its maps to Node.
-    const known = findSourceMap(file.href)
+    const known = await pauses.during(() => findSourceMap(file.href))
     if (known) return { map: known, base: file }
     const [, name] = /\/\/# sourceMappingURL=(\S+)\s*$/.exec(await readFile(file, 'utf8')) ?? []
     if (!name) return undefined
     const inline = /^data:application\/json[^,]*;base64,(.*)$/.exec(name)?.[1]
     const base = inline ? file : new URL(name, file)
     const json = inline ? Buffer.from(inline, 'base64') : await readFile(base)
-    const payload = JSON.parse(json.toString())
-    // Node's SourceMap ignores `sourceRoot`.
-    const root = payload.sourceRoot ? new URL(payload.sourceRoot.replace(/\/?$/, '/'), base) : base
-    return { map: new SourceMap(payload), base: root }
+    return await pauses.during(() => {
+      const payload = JSON.parse(json.toString())
+      // Node's SourceMap ignores `sourceRoot`.
+      const root = payload.sourceRoot ? new URL(payload.sourceRoot.replace(/\/?$/, '/'), base) : base
+      return { map: new SourceMap(payload), base: root }
+    })
   } catch {
     return undefined
   }

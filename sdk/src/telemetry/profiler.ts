@@ -14,7 +14,10 @@ export interface HeapRequest {
   readonly allowLongPause: boolean
 }
 
-export type CaptureProfile = (seconds: number, signal: AbortSignal, heap?: HeapRequest) => Promise<Profile>
+export type CaptureProfile = ((seconds: number, signal: AbortSignal, heap?: HeapRequest) => Promise<Profile>) & {
+  /** Of a Go program that this process stands for. */
+  readonly goroutines?: (signal: AbortSignal) => Promise<Profile>
+}
 
 export interface ProfilerDeps {
   /** Absent where profiles are forbidden, or there is nothing to profile. */
@@ -45,8 +48,8 @@ export class Profiler {
     const empty = { id: command.id, data: Buffer.alloc(0), last: false, longPause: false, pauseMs: 0 }
     const { sendPart } = this.#deps
     try {
-      const { pprof, ...profile } = await this.#shared(requestOf(command))
-      const bytes = takesPprof ? (pprof ?? pprofOf(profile)) : gzipSync(JSON.stringify(profile))
+      const { pprof, ...profile } = await this.#take(command)
+      const bytes = takesPprof ? (pprof ?? pprofOf(profile, 'cpu')) : gzipSync(JSON.stringify(profile))
       // One part at a time: heartbeats never wait behind a profile.
       for (let at = 0; at < bytes.length; at += limits.profilePartBytes) {
         const end = at + limits.profilePartBytes
@@ -62,6 +65,12 @@ export class Profiler {
   /** Ends a capture that is under way. */
   stop(): void {
     this.#running?.controller.abort(new KeeperClientError('E_STOPPED', 'the capture was cancelled'))
+  }
+
+  /** Goroutines are read at once, so they need not wait for a running capture. */
+  #take(command: Command__Output): Promise<Profile> {
+    const goroutines = command.profile?.kind === 'PROFILE_KIND_GOROUTINE' && this.#deps.capture?.goroutines
+    return goroutines ? goroutines(new AbortController().signal) : this.#shared(requestOf(command))
   }
 
   #shared(request: Request): Promise<Profile> {

@@ -177,6 +177,8 @@ export const clientLimits = {
   // timeline
   eventsMax: 10_000, // records of the timeline
   eventAgeMs: 30 * 24 * 3600 * 1000, // age at which a record of the timeline is deleted
+  eventRecentMs: 3600 * 1000, // age up to which a full timeline deletes the repeats of crash loops before other records
+  eventLoopSearchMax: 2_000, // oldest records among which a full timeline looks for those repeats
   eventNamesMax: 20,
   eventTextChars: 500,
   eventTrimsPerWrite: 64,

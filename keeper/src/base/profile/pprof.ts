@@ -2,7 +2,8 @@ import { gunzipSync } from 'node:zlib'
 import { type Profile, pprofOf } from '@keeper/proto/wire'
 import { Profile as PprofProfile } from 'pprof-format'
 import { limits } from '../limits.js'
-import { malformed, unpackProfile } from './profile.js'
+import { isSound, malformed, unpackProfile, withSampledCpu } from './profile.js'
+import { type Frame, isGo } from './ranking.js'
 
 const OPENING_BRACE = 0x7b
 
@@ -12,13 +13,15 @@ export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; reado
   pprof: Buffer
 } {
   try {
-    if (unzipped(bytes)[0] !== OPENING_BRACE)
-      return {
-        profile: { ...readPprof(bytes), pauseMs: pauseMs > 0 && pauseMs < Infinity ? pauseMs : 0 },
-        pprof: bytes,
-      }
-    const profile = unpackProfile(bytes)
-    return { profile, pprof: pprofOf(profile) }
+    if (unzipped(bytes)[0] === OPENING_BRACE) {
+      const profile = unpackProfile(bytes)
+      return { profile, pprof: pprofOf(profile) }
+    }
+    const { pauseUnknown: _, ...read } = readPprof(bytes)
+    const profile = { ...read, pauseMs: pauseMs > 0 && pauseMs < Infinity ? pauseMs : read.pauseMs }
+    // Node's SDK sends wall time as `cpu`, and before 0.11.0 its file lacks the pause.
+    const isRewritten = profile.wall || (profile.heap && profile.pauseMs !== read.pauseMs)
+    return { profile, pprof: isRewritten ? pprofOf(profile) : bytes }
   } catch {
     throw malformed()
   }
@@ -30,11 +33,12 @@ const unzipped = (bytes: Uint8Array): Buffer => gunzipSync(bytes, { maxOutputLen
 const kinds = [
   { type: 'inuse_space', mark: { heap: true }, divisor: 1 },
   { type: 'cpu', mark: {}, divisor: 1_000 },
+  { type: 'wall', mark: { wall: true }, divisor: 1_000 },
   { type: 'delay', mark: { kind: 'mutex' }, divisor: 1_000 },
   { type: 'goroutine', mark: { kind: 'goroutine' }, divisor: 1 },
 ] as const
 
-/** Reads a gzipped profile of CPU, heap, mutexes or goroutines. Throws for anything else. */
+/** Reads a gzipped profile of CPU, wall time, heap, mutexes or goroutines. Throws for anything else. */
 export function readPprof(bytes: Uint8Array): Profile {
   const profile = PprofProfile.decode(unzipped(bytes))
   const text = (index: number | bigint = 0): string => profile.stringTable.strings[Number(index)] ?? ''
@@ -47,10 +51,12 @@ export function readPprof(bytes: Uint8Array): Profile {
   const firstLines = new Map<number, number>()
   for (const { functionId, line } of profile.location.flatMap((location) => location.line))
     firstLines.set(Number(functionId), Math.min(Number(line), firstLines.get(Number(functionId)) ?? Infinity))
-  const frames = [...firstLines].map(([id, line]) => {
+  const frames = [...firstLines].map(([id, line]): Frame => {
     const found = functions.get(id)
     const name = text(found?.name).replace(/^anonymous@.*/s, '(anonymous)')
-    return [name || '(unknown)', text(found?.filename), Number(found?.startLine) || line] as const
+    const frame = [name || '(unknown)', text(found?.filename), Number(found?.startLine) || line] as const
+    const column = Number(text(found?.name).split(`anonymous@${frame[1]}:${frame[2]}:`)[1])
+    return column > 0 ? [...frame, column] : frame
   })
   const frameOf = new Map([...firstLines.keys()].map((id, frame) => [id, frame]))
   const framesAt = new Map(
@@ -65,5 +71,20 @@ export function readPprof(bytes: Uint8Array): Profile {
   ])
   const counted = profile.sample.reduce((sum, { value }) => sum + Math.max(0, Number(value[0] ?? 0)), 0)
   const samples = kind.type === 'inuse_space' ? stacks.length : counted
-  return { frames, stacks, samples, durationMs: Number(profile.durationNanos) / 1e6, pauseMs: 0, ...kind.mark }
+  const comment = profile.comment.map((index) => text(index)).find((one) => one.startsWith('keeper {'))
+  const isOfOlderSdk = kind.type === 'cpu' && Number(profile.period) === NODE_PERIOD_NS && !frames.some(isGo)
+  const facts = comment ? factsOf(comment) : isOfOlderSdk && ({ wall: true, pauseUnknown: true } as const)
+  const durationMs = Number(profile.durationNanos) / 1e6
+  const read: Profile = { pauseMs: 0, ...facts, frames, stacks, samples, durationMs, ...kind.mark }
+  if (!isSound(read)) throw new Error('its figures are malformed')
+  return kind.type === 'cpu' && !facts ? withSampledCpu(read) : read
 }
+
+const NODE_PERIOD_NS = Math.round(1e9 / 97)
+const factNames = ['wall', 'cpuMs', 'pauseMs', 'pauseTotalMs', 'pauseUnknown', 'externalBytes', 'mainPackage']
+
+/** Reads the comment of `pprofOf`. */
+const factsOf = (comment: string): Partial<Profile> =>
+  Object.fromEntries(
+    Object.entries(JSON.parse(comment.slice('keeper '.length))).filter(([name]) => factNames.includes(name)),
+  )

@@ -1,5 +1,6 @@
 import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
+import { durationOf } from '../../base/times.js'
 import { parseLabels } from '../../model/selector.js'
 
 /** `127.0.0.1:7400,host:7400` → list; refuses what is no host:port. */
@@ -30,15 +31,12 @@ export function parseCluster(text: string): { name: string; peer: string }[] {
   return members
 }
 
-const durationUnits: Record<string, number> = { ms: 1, s: 1_000, m: 60_000, min: 60_000, h: 3_600_000, d: 86_400_000 }
-
 /** `30s`, `500ms`, `2m` → milliseconds. Throws E_INVALID_ARGUMENT. */
 export function parseDuration(option: string, text: string): number {
-  const match = /^(\d+(?:\.\d+)?)(ms|s|m|min|h|d)$/.exec(text)
-  const unit = durationUnits[match?.[2] ?? '']
-  if (!match || unit === undefined)
+  const ms = durationOf(text)
+  if (Number.isNaN(ms))
     throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected a duration such as 30s or 500ms, got "${text}"`)
-  return Number(match[1]) * unit
+  return ms
 }
 
 /** `100%`, `0.5` → share of 1. Throws E_INVALID_ARGUMENT. */

@@ -1,4 +1,5 @@
 import type { AddedProfile } from '../../base/profile/profile.js'
+import { placeOf } from '../../base/profile/ranking.js'
 
 interface Node {
   readonly name: string
@@ -14,8 +15,10 @@ export function flameGraph({ frames, stacks }: AddedProfile, title: string): str
     root.us += us
     let node = root
     for (const frame of [...stack].reverse()) {
-      const [name = '', file = '', line = 0] = frames[frame] ?? []
-      const child = node.children.get(frame) ?? { name, where: `${file}:${line}`, us: 0, children: new Map() }
+      const found = frames[frame] ?? ['', '', 0]
+      const where = placeOf(found)
+      const name = found[0] === '(anonymous)' ? `(anonymous) ${where.split('/').at(-1)}` : found[0]
+      const child = node.children.get(frame) ?? { name, where, us: 0, children: new Map() }
       node.children.set(frame, child)
       child.us += us
       node = child
@@ -45,6 +48,7 @@ body { font: 13px system-ui, sans-serif; margin: 1rem }
 #graph div { position: absolute; height: 19px; line-height: 19px; overflow: hidden; white-space: nowrap; cursor: pointer;
   border-radius: 2px; padding: 0 3px; box-sizing: border-box; border: 1px solid #fff; color: #222 }
 </style>
+<p><b>TITLE</b></p>
 <p id="told">Click a function to look into it; click the top bar to go back.</p>
 <div id="graph"></div>
 <script>

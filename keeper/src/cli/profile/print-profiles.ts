@@ -2,14 +2,20 @@ import { writeFile } from 'node:fs/promises'
 import type { ProcessProfile__Output, ProfileResponse__Output } from '@keeper/proto'
 import { pprofOf } from '@keeper/proto'
 import { ExitCode, KeeperError } from '../../base/errors.js'
+import { type AddedProfile, addProfiles, type Profile, unpackProfile } from '../../base/profile/profile.js'
 import {
-  type AddedProfile,
-  addProfiles,
-  changesOf,
-  functionsOf,
-  type Profile,
-  unpackProfile,
-} from '../../base/profile/profile.js'
+  BUSY_LITTLE,
+  compareFunctions,
+  coresOf,
+  frameOf,
+  isGo,
+  isWaiting,
+  placeOf,
+  type RankedFunction,
+  rankFunctions,
+  SAMPLES_ENOUGH,
+  wholeOf,
+} from '../../base/profile/ranking.js'
 import type { Context } from '../client/context.js'
 import { parseRevision } from '../input/arguments.js'
 import { table } from '../output/output.js'
@@ -31,14 +37,19 @@ export async function printProfiles(
   const revision = `r${parseRevision(before).revision}`
   if (before !== undefined && past.length === 0)
     output.error(`no profile from before ${revision} is kept: keepers profile a process of each role every 5 minutes`)
-  if (past.length > 0) printChange(context, { target, before: revision }, all, addProfiles(past))
-  else if (all.kind) printWaiting(context, target, profiles.length, all)
-  else if (all.heap) printHeap(context, target, profiles.length, all)
-  else print(context, target, profiles.length, all)
+  const report = past.length > 0 ? changeReport(all, addProfiles(past), revision) : reportOf(all, profiles.length)
+  const title = `${target}  ${report.summary}`
+  if (output.json) output.value({ target, ...report.json })
+  else {
+    output.line(title)
+    output.line(table([...report.head, 'FUNCTION', 'WHERE', 'MOSTLY IN'], report.rows, report.empty))
+    for (const note of report.notes) output.line(note)
+  }
   if (out === undefined) return ExitCode.done
-  // The file of a single process keeps its lines, labels and further sample types.
-  const original = profiles.length === 1 ? answer.profiles.find(({ pprof }) => pprof.length > 0)?.pprof : undefined
-  await write(context, out, /\.html?$/i.test(out) ? flameGraph(all, target) : (original ?? pprofOf(all)))
+  // The file of a single Go process keeps its lines, labels and further sample types.
+  const original =
+    profiles.length === 1 && !all.wall ? answer.profiles.find(({ pprof }) => pprof.length > 0)?.pprof : undefined
+  await write(context, out, /\.html?$/i.test(out) ? flameGraph(all, title) : (original ?? pprofOf(all)))
   return ExitCode.done
 }
 
@@ -54,85 +65,150 @@ const profilesOf = (all: readonly ProcessProfile__Output[]): Profile[] =>
 
 const percent = (share: number): string => `${(share * 100).toFixed(1)} %`
 
-/** Below that, small shares say little. */
-const SAMPLES_ENOUGH = 200
+const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
 
-/** Of a core. */
-const BUSY_LITTLE = 0.05
+const FUNCTIONS_SHOWN = 20
 
-const busyOf = ({ busyMs, durationMs }: AddedProfile): number => busyMs / Math.max(1, durationMs)
-const busyWords = (one: AddedProfile): string => `${one.samples} samples, busy ${percent(busyOf(one))}`
-const pauseWords = ({ pauseMs }: AddedProfile): string => `paused for ${pauseMs.toFixed(0)} ms at most`
-const fewWords = (samples: number): string =>
-  samples < SAMPLES_ENOUGH ? ' · too few samples to trust small shares' : ''
-const countWords = (processes: number): string => (processes === 1 ? '1 process' : `${processes} processes`)
-
-function print({ output }: Context, target: string, processes: number, all: AddedProfile): void {
-  const functions = functionsOf(all).slice(0, 20)
-  if (output.json) {
-    output.value({ target, processes, samples: all.samples, busy: busyOf(all), pauseMs: all.pauseMs, functions })
-    return
-  }
-  output.line(`${target}  ${countWords(processes)}, ${busyWords(all)} · ${pauseWords(all)}${fewWords(all.samples)}`)
-  if (busyOf(all) < BUSY_LITTLE)
-    output.line(`the time is not spent in ${processes === 1 ? 'this process' : 'these processes'}`)
-  const rows = functions.map((one) => [percent(one.self), percent(one.total), one.name, placeOf(one)])
-  output.line(table(['SELF', 'WITH CALLS', 'FUNCTION', 'WHERE'], rows))
+interface Report {
+  readonly summary: string
+  /** The titles of the figures in `rows`. */
+  readonly head: readonly string[]
+  readonly rows: readonly string[][]
+  readonly empty: string
+  readonly notes: readonly string[]
+  readonly json: object
 }
 
-function printHeap({ output }: Context, target: string, processes: number, all: AddedProfile): void {
-  const functions = functionsOf(all).slice(0, 20)
-  const bytes = all.stacks.reduce((sum, [, more]) => sum + more, 0)
-  if (output.json) {
-    output.value({ target, processes, bytes, pauseMs: all.pauseMs, functions })
-    return
+/** The part of a report that depends on the kind of profile. */
+type Measure = Omit<Report, 'head' | 'rows'> & { readonly format: (amount: number) => string }
+
+function reportOf(all: AddedProfile, processes: number): Report {
+  const { format, summary, json, empty, notes } = (all.kind ? waiting : all.heap ? memory : time)(all)
+  const found = rankFunctions(all.kind ? outsideRuntime(all) : all)
+  const ranked = found.filter(({ cost, self }) => cost + self > 0).slice(0, FUNCTIONS_SHOWN)
+  const bySelf = found.filter(({ self }) => self > 0).sort((a, b) => b.self - a.self)
+  return {
+    summary: `${processes === 1 ? '1 process' : `${processes} processes`}, ${summary}`,
+    head: ['COST', 'SELF', 'WITH CALLS'],
+    rows: ranked.map((one) => [
+      one.cost > 0 ? format(one.cost) : '-',
+      format(one.self),
+      format(one.total),
+      ...cellsOf(one),
+    ]),
+    empty,
+    notes: [...(ranked.length > 0 ? ['COST is a function with the libraries that it calls.'] : []), ...notes],
+    json: { processes, ...json, functions: bySelf.slice(0, FUNCTIONS_SHOWN), ranked },
   }
-  const size = (count: number) => `${(count / 1e6).toFixed(1)} MB`
-  output.line(`${target}  ${countWords(processes)}, ${size(bytes)} allocated and still in use · ${pauseWords(all)}`)
-  const rows = functions.map((one) => [size(one.self), size(one.total), one.name, placeOf(one)])
-  output.line(table(['SELF', 'WITH CALLS', 'FUNCTION', 'WHERE'], rows, 'the heap did not grow'))
+}
+
+function cellsOf(one: RankedFunction): string[] {
+  const { name, mostlyIn } = one
+  const library = mostlyIn && (isGo(mostlyIn) ? mostlyIn[0] : `${mostlyIn[0]} (${mostlyIn[1] || 'native'})`)
+  return [name, placeOf(frameOf(one)) || '(native)', library ?? '']
+}
+
+function busyWords(one: AddedProfile): string {
+  const [busy, cores] = [`${one.samples} samples, busy ${percent(wholeOf(one))}`, coresOf(one)]
+  if (!one.wall) return `${busy} of a core (CPU time)`
+  return `${busy} of wall time, CPU ${cores === undefined ? 'unknown' : `${percent(cores)} of a core`}`
+}
+
+function pauseWords({ pauseMs, pauseTotalMs, pauseUnknown }: AddedProfile): string {
+  const total = pauseTotalMs === undefined ? '' : `, ${pauseTotalMs.toFixed(0)} ms in all`
+  return pauseUnknown ? 'pause unknown' : `paused for ${pauseMs.toFixed(0)} ms at most${total}`
+}
+
+const fewWords = (samples: number): string =>
+  samples < SAMPLES_ENOUGH ? ' · too few samples to trust small shares' : ''
+
+const inlining =
+  'V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining keeps them apart.'
+
+function timeNotes(all: AddedProfile): string[] {
+  const [busy, cores] = [wholeOf(all), coresOf(all)]
+  const isElsewhere = cores !== undefined && cores - busy > 0.25
+  return [
+    isElsewhere &&
+      "Much of the CPU is used outside the main thread's functions: by workers, the thread pool or Node itself.",
+    !isElsewhere && busy < BUSY_LITTLE && 'Mostly idle: the time is not spent in these functions.',
+    isWaiting(all) && 'Much of this time is waiting: in a synchronous call, or for a CPU on a busy host.',
+    cores === undefined &&
+      'Wall time includes synchronous waits. The CPU figure needs SDK and keepers of 0.11.0 or later.',
+    all.wall && inlining,
+  ].filter((note) => typeof note === 'string')
+}
+
+const pauseJson = ({ pauseMs, pauseTotalMs }: AddedProfile): object => ({ pauseMs, pauseTotalMs: pauseTotalMs ?? null })
+
+const timeJson = (all: AddedProfile): object => ({
+  samples: all.samples,
+  busy: wholeOf(all),
+  measures: all.wall ? 'wall' : 'cpu',
+  cpu: coresOf(all) ?? null,
+})
+
+const time = (all: AddedProfile): Measure => ({
+  format: percent,
+  summary: `${busyWords(all)} · ${pauseWords(all)}${fewWords(all.samples)}`,
+  empty: 'no function ran',
+  notes: timeNotes(all),
+  json: { ...timeJson(all), ...pauseJson(all) },
+})
+
+function memory(all: AddedProfile): Measure {
+  const [bytes, { externalBytes = null }] = [wholeOf(all), all]
+  const growth =
+    externalBytes === null
+      ? ''
+      : ` Such memory ${externalBytes < 0 ? 'shrank' : 'grew'} by ${megabytes(Math.abs(externalBytes))}.`
+  const buffers = `The bytes of Buffers and ArrayBuffers lie outside the heap, and count for no function.${growth}`
+  return {
+    format: megabytes,
+    summary: `${megabytes(bytes)} allocated and still in use · ${pauseWords(all)}`,
+    empty: 'the heap did not grow',
+    notes: all.frames.some(isGo) ? [] : [buffers, inlining],
+    json: { bytes, externalBytes, ...pauseJson(all) },
+  }
+}
+
+function waiting(all: AddedProfile): Measure {
+  const [sum, isMutex] = [wholeOf(all), all.kind === 'mutex']
+  const format = (value: number): string => (isMutex ? `${(value / 1_000).toFixed(1)} ms` : String(value))
+  const summary = `${format(sum)} ${isMutex ? 'of waiting for mutexes' : 'goroutines'}`
+  return {
+    format,
+    summary,
+    empty: 'no goroutine waited',
+    notes: [],
+    json: { [isMutex ? 'waitedUs' : 'goroutines']: sum },
+  }
 }
 
 /** Every waiting goroutine stands in Go's runtime, so each stack counts for its innermost function outside of it. */
-function printWaiting({ output }: Context, target: string, processes: number, all: AddedProfile): void {
+function outsideRuntime(all: AddedProfile): AddedProfile {
   const isOutside = (frame: number): boolean => !/^(?:runtime[./]|sync\.|internal\/)/.test(all.frames[frame]?.[0] ?? '')
-  const stacks = all.stacks.map(
-    ([stack, value]) => [stack.slice(Math.max(0, stack.findIndex(isOutside))), value] as const,
-  )
-  const functions = functionsOf({ ...all, stacks }).slice(0, 20)
-  const sum = stacks.reduce((total, [, value]) => total + value, 0)
-  const isMutex = all.kind === 'mutex'
-  if (output.json) {
-    output.value({ target, processes, [isMutex ? 'waitedUs' : 'goroutines']: sum, functions })
-    return
+  return {
+    ...all,
+    stacks: all.stacks.map(([stack, value]) => [stack.slice(Math.max(0, stack.findIndex(isOutside))), value]),
   }
-  const amount = (value: number): string => (isMutex ? `${(value / 1_000).toFixed(1)} ms` : String(value))
-  output.line(
-    `${target}  ${countWords(processes)}, ${amount(sum)} ${isMutex ? 'of waiting for mutexes' : 'goroutines'}`,
-  )
-  const rows = functions.map((one) => [amount(one.self), amount(one.total), one.name, placeOf(one)])
-  output.line(table(['SELF', 'WITH CALLS', 'FUNCTION', 'WHERE'], rows, 'no goroutine waited'))
 }
 
-/** What got dearer comes first. */
-function printChange(
-  { output }: Context,
-  { target, before }: { readonly target: string; readonly before: string },
-  now: AddedProfile,
-  past: AddedProfile,
-): void {
-  const functions = changesOf(past, now).slice(0, 20)
-  if (output.json) {
-    const sum = (one: AddedProfile) => ({ samples: one.samples, busy: busyOf(one) })
-    output.value({ target, now: sum(now), before: { revision: before, ...sum(past) }, functions })
-    return
-  }
+function changeReport(now: AddedProfile, past: AddedProfile, revision: string): Report {
+  const found = compareFunctions(past, now)
+  const ranked = found.filter(({ cost, before }) => cost + before.cost > 0).slice(0, FUNCTIONS_SHOWN)
+  const functions = found
+    .map(({ name, file, line, column, before, self }) => ({ name, file, line, column, before: before.self, now: self }))
+    .filter((one) => one.before + one.now > 0)
+    .sort((a, b) => b.now - b.before - (a.now - a.before))
+    .slice(0, FUNCTIONS_SHOWN)
   const few = fewWords(Math.min(now.samples, past.samples))
-  output.line(`${target}  now: ${busyWords(now)} · before ${before}: ${busyWords(past)} · ${pauseWords(now)}${few}`)
-  if (busyOf(now) < BUSY_LITTLE) output.line('the time is not spent in these processes')
-  const rows = functions.map((one) => [percent(one.before), percent(one.now), one.name, placeOf(one)])
-  output.line(table(['BEFORE', 'NOW', 'FUNCTION', 'WHERE'], rows))
+  return {
+    summary: `now: ${busyWords(now)} · before ${revision}: ${busyWords(past)} · ${pauseWords(now)}${few}`,
+    head: ['BEFORE', 'NOW'],
+    rows: ranked.map((one) => [percent(one.before.cost), percent(one.cost), ...cellsOf(one)]),
+    empty: 'no function ran',
+    notes: ['Each figure is a function with the libraries that it calls.', ...timeNotes(now)],
+    json: { now: { ...timeJson(now), ...pauseJson(now) }, before: { revision, ...timeJson(past) }, functions, ranked },
+  }
 }
-
-const placeOf = ({ file, line }: { readonly file: string; readonly line: number }): string =>
-  file === '' ? '(native)' : `${file}:${line}`

@@ -2,7 +2,8 @@ import { gunzipSync } from 'node:zlib'
 import { pprofOf } from '@keeper/proto'
 import { Profile } from 'pprof-format'
 import { expect, test } from 'vitest'
-import { addProfiles, functionsOf } from '../../base/profile/profile.js'
+import { addProfiles } from '../../base/profile/profile.js'
+import { rankFunctions } from '../../base/profile/ranking.js'
 import { flameGraph } from './flame-graph.js'
 
 const one = {
@@ -24,9 +25,10 @@ const other = { ...one, frames: [one.frames[1], one.frames[0]], stacks: [[[0, 1]
 test('profiles of several processes are added up by place; shares are of a core', () => {
   const all = addProfiles([one, other])
   expect(all).toMatchObject({ samples: 194, durationMs: 4_000, busyMs: 2_000, pauseMs: 5 })
-  expect(functionsOf(all).map(({ name, self, total }) => [name, self, total])).toEqual([
+  expect(rankFunctions(all).map(({ name, self, total }) => [name, self, total])).toEqual([
     ['dear', 0.425, 0.425],
     ['</script><b>', 0.075, 0.075],
+    ['main', 0, 0.5],
   ])
 })
 

@@ -9,6 +9,7 @@ import type { Member } from '../../node/types.js'
 import { type Caller, type Calls, type Sink, uint } from '../../session/grpc/calls.js'
 import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
+import { type EntryFilter, processFilter } from './process-filter.js'
 import { eventsAfter, oldestEvent, startOfLast, startOfLastShown, type TimelineRecord } from './timeline.js'
 
 /** Tells followers that the timeline grew: one look per applied entry, however many follow, none when nobody does. */
@@ -65,19 +66,23 @@ async function tellEvents(
   const changes = new Changes(signal)
   const stop = feed.listen(() => changes.note())
   signal.addEventListener('abort', stop, { once: true })
+  const byProcess = request.process !== ''
+  const filterNow = (): EntryFilter => (byProcess ? processFilter(store, namespace, rights, request) : () => true)
+  let passes = filterNow()
+  const shown = (one: TimelineRecord): EventView[] => viewsOf(one, rights, passes)
   let after = uint('after', request.after)
   if (after === 0 && request.last > 0)
-    after = rights.may('all', '')
-      ? startOfLast(store, namespace, request.last)
-      : await startOfLastShown(store, namespace, request.last, ({ entries }) =>
-          entries.some((entry) => shownTo(rights, entry).length > 0),
-        )
+    after =
+      rights.may('all', '') && !byProcess
+        ? startOfLast(store, namespace, request.last)
+        : await startOfLastShown(store, namespace, request.last, (one) => shown(one).length > 0)
   let oldest = oldestEvent(store, namespace)
   for (;;) {
     for (let records = eventsAfter(store, namespace, after); records.length > 0; ) {
       after = records.at(-1)?.revision ?? after
       sink.send({
-        events: records.flatMap((one) => viewsOf(one, rights)),
+        events: records.flatMap(shown),
+        byProcess,
         revision: after,
         caughtUp: false,
         oldest,
@@ -87,10 +92,12 @@ async function tellEvents(
       await sink.writable()
       records = eventsAfter(store, namespace, after)
     }
-    sink.send({ events: [], revision: after, caughtUp: true, oldest, oldSinceMs })
+    sink.send({ events: [], revision: after, caughtUp: true, byProcess, oldest, oldSinceMs })
     if (!request.follow) return
     await sink.writable()
     await changes.wait()
+    // Processes come and go.
+    passes = filterNow()
   }
 }
 
@@ -108,9 +115,10 @@ function shownTo(rights: Rights, entry: TimelineEntry): TimelineEntry[] {
   return [{ ...entry, names: readable, text: `${few(readable)} and others, by ${author}` }]
 }
 
-const viewsOf = ({ revision, record }: TimelineRecord, rights: Rights): EventView[] =>
+const viewsOf = ({ revision, record }: TimelineRecord, rights: Rights, passes: EntryFilter): EventView[] =>
   record.entries
     .flatMap((entry) => shownTo(rights, entry))
+    .filter((entry) => passes(entry, revision))
     .map(({ kind, text, author = '', reason = '', source = '', names = [], changeSet = '', code = '' }) => ({
       revision,
       wallMs: record.wallMs,

@@ -4,6 +4,7 @@ import { setImmediate } from 'node:timers/promises'
 import { limits } from '../../base/limits.js'
 import { everything } from '../../model/read.js'
 import { decodeRecord, type EventRecord, recordKey, recordPath, recordRange } from '../../model/records.js'
+import { foldLoops } from '../../model/timeline/folding.js'
 import { revisionSuffix } from '../../store/keys/key-range.js'
 import type { StoreReader } from '../../store/types.js'
 
@@ -17,8 +18,13 @@ export function eventsAfter(store: StoreReader, namespace: string, after: number
   const { rangeEnd } = recordRange(namespace, 'event')
   const key = recordKey(namespace, 'event', revisionSuffix(after + 1))
   const { kvs } = store.range('system', { ...everything, key, rangeEnd, limit: limits.eventsPerPage })
-  return kvs.map((kv) => ({ revision: Number(recordPath(kv.key).path), record: decodeRecord('event', kv.value) }))
+  return kvs.map(recordOf)
 }
+
+const recordOf = ({ key, value }: { key: Uint8Array; value: Uint8Array }): TimelineRecord => ({
+  revision: Number(recordPath(key).path),
+  record: decodeRecord('event', value),
+})
 
 /** The revision after which the last `count` records come; 0 for all. */
 export function startOfLast(store: StoreReader, namespace: string, count: number): number {
@@ -33,15 +39,16 @@ export async function startOfLastShown(
   store: StoreReader,
   namespace: string,
   count: number,
-  isShown: (record: EventRecord) => boolean,
+  isShown: (record: TimelineRecord) => boolean,
 ): Promise<number> {
   const newest = { ...everything, limit: limits.eventsPerPage, sortTarget: 'key', sortOrder: 'descend' } as const
   let [range, found] = [recordRange(namespace, 'event'), 0]
   for (;;) {
     const { kvs } = store.range('system', { ...newest, ...range })
-    for (const { key, value } of kvs) {
-      if (isShown(decodeRecord('event', value)) && ++found === count) return Number(recordPath(key).path) - 1
-      range = { ...range, rangeEnd: key }
+    for (const kv of kvs) {
+      const one = recordOf(kv)
+      if (isShown(one) && ++found === count) return one.revision - 1
+      range = { ...range, rangeEnd: kv.key }
     }
     if (kvs.length < limits.eventsPerPage) return 0
     await setImmediate()
@@ -60,8 +67,27 @@ export function surplusEvents(store: StoreReader, namespace: string, agreedMs = 
   const { count } = store.range('system', { ...everything, ...range, countOnly: true })
   const { kvs } = store.range('system', { ...everything, ...range, limit: limits.eventTrimsPerWrite })
   const surplus = count - limits.eventsMax
+  const repeated = surplus > 0 ? loopRecords(store, namespace, kvs.slice(0, surplus).at(-1)?.value) : []
+  if (repeated.length > 0) return repeated
   const young = kvs.findIndex(
     (kv, at) => at >= surplus && decodeRecord('event', kv.value).wallMs >= agreedMs - limits.eventAgeMs,
   )
   return (young < 0 ? kvs : kvs.slice(0, young)).map(({ key }) => key)
+}
+
+/** If the record that would be deleted is recent: keys of old records that only repeat a crash loop, to delete in its place. */
+function loopRecords(store: StoreReader, namespace: string, doomed: Uint8Array | undefined): Uint8Array[] {
+  const [newest] = eventsAfter(store, namespace, startOfLast(store, namespace, 1))
+  if (!doomed || !newest || newest.record.wallMs - decodeRecord('event', doomed).wallMs > limits.eventRecentMs)
+    return []
+  const oldest = { ...everything, ...recordRange(namespace, 'event'), limit: limits.eventLoopSearchMax }
+  const records = store.range('system', oldest).kvs.map(recordOf)
+  const lines = records.flatMap(({ revision, record: { wallMs, entries } }) =>
+    entries.map((entry) => ({ ...entry, revision, wallMs })),
+  )
+  const needed = new Set(foldLoops(lines).map(({ revision }) => revision))
+  return records
+    .filter(({ revision }) => !needed.has(revision))
+    .slice(0, limits.eventTrimsPerWrite)
+    .map(({ revision }) => recordKey(namespace, 'event', revisionSuffix(revision)))
 }

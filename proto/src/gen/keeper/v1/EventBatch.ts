@@ -8,6 +8,7 @@ export interface EventBatch {
   'revision'?: (number | string | Long);
   'caughtUp'?: (boolean);
   'oldest'?: (number | string | Long);
+  'byProcess'?: (boolean);
   'oldSinceMs'?: (number | string | Long);
 }
 
@@ -16,5 +17,6 @@ export interface EventBatch__Output {
   'revision': (string);
   'caughtUp': (boolean);
   'oldest': (string);
+  'byProcess': (boolean);
   'oldSinceMs': (string);
 }

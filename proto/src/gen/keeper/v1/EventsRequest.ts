@@ -7,6 +7,8 @@ export interface EventsRequest {
   'after'?: (number | string | Long);
   'last'?: (number);
   'follow'?: (boolean);
+  'process'?: (string);
+  'configs'?: (string)[];
   'orOld'?: (boolean);
 }
 
@@ -15,5 +17,7 @@ export interface EventsRequest__Output {
   'after': (string);
   'last': (number);
   'follow': (boolean);
+  'process': (string);
+  'configs': (string)[];
   'orOld': (boolean);
 }

@@ -1,0 +1,66 @@
+/** The filters of the timeline, for the command line and the console. */
+
+import { KeeperError } from '../../base/errors.js'
+import { parseTime } from '../../base/times.js'
+import type { ProcessIdentity } from '../records/process.js'
+import { type TimelineKind, timelineKinds } from '../records.js'
+import { parseSelector, selects } from '../selector.js'
+import type { Line } from './folding.js'
+
+/** As the user wrote it. */
+export interface TimelineQuery {
+  readonly since?: string | undefined
+  readonly until?: string | undefined
+  /** With commas between several. */
+  readonly kind?: string | undefined
+  readonly search?: string | undefined
+}
+
+export interface TimelineFilter {
+  readonly sinceMs: number
+  /** Infinity without an end. */
+  readonly untilMs: number
+  readonly passes: (line: Line) => boolean
+}
+
+/** Both ends of the time are included. Throws E_INVALID_ARGUMENT, with `prefix` before the name of the parameter. */
+export function timelineFilter(
+  { since, until, kind, search }: TimelineQuery,
+  nowMs: number,
+  prefix = '',
+): TimelineFilter {
+  const sinceMs = since === undefined ? 0 : parseTime(`${prefix}since`, since, nowMs)
+  const untilMs = until === undefined ? Infinity : parseTime(`${prefix}until`, until, nowMs, sinceMs || undefined)
+  if (untilMs < sinceMs) throw invalid(`${prefix}until "${until}" is earlier than ${prefix}since "${since}"`)
+  const kinds = kind?.split(',').map((one) => one.trim())
+  const unknown = kinds?.find((one) => !timelineKinds.includes(one as TimelineKind))
+  if (unknown !== undefined)
+    throw invalid(`${prefix}kind: there is no kind "${unknown}"; there are ${timelineKinds.join(', ')}`)
+  const isFound = searchFor(search)
+  const passes = (line: Line): boolean =>
+    line.wallMs >= sinceMs &&
+    line.wallMs <= untilMs &&
+    (!kinds || kinds.includes(line.kind)) &&
+    (!search || isFound([line.text, line.author, line.reason, ...(line.names ?? [])].join(' ')))
+  return { sinceMs, untilMs, passes }
+}
+
+const invalid = (message: string): KeeperError => new KeeperError('E_INVALID_ARGUMENT', message)
+
+/** Tells whether a text has all words of `search`, in any letter case. */
+export function searchFor(search = ''): (text: string) => boolean {
+  const words = [...new Set(search.toLowerCase().split(/\s+/))]
+  return (text) => {
+    const lower = text.toLowerCase()
+    return words.every((word) => lower.includes(word))
+  }
+}
+
+type LedgerRow = Pick<ProcessIdentity, 'cluster' | 'role' | 'instance'> & { readonly name: string }
+
+/** The fields of an `EventsRequest` for a name, path or role. The keeper filters, because it knows ended processes. */
+export function processRequest(process: string, ledger: readonly LedgerRow[]): { process: string; configs: string[] } {
+  const selector = parseSelector(process)
+  const rows = ledger.filter(({ cluster, role, instance }) => selects(selector, { cluster, role, instance }))
+  return { process, configs: [...new Set(rows.map(({ name }) => name))] }
+}

@@ -1,0 +1,112 @@
+/** Folds each crash loop of the timeline into one line. It reads the lines' texts, because stored lines have no other mark. */
+
+import { limits } from '../../base/limits.js'
+import { instanceOf, roleOf } from '../process.js'
+
+/** A line of the timeline. */
+export interface Line {
+  readonly revision: number
+  readonly wallMs: number
+  readonly kind: string
+  readonly text: string
+  readonly author?: string
+  readonly reason?: string
+  readonly names?: readonly string[]
+}
+
+export interface CrashLoop {
+  /** `cluster/role/instance` */
+  readonly process: string
+  readonly exits: number
+  /** Of the first exit. The line itself has the revision, time and reason of the last one. */
+  readonly firstWallMs: number
+  readonly firstRevision: number
+}
+
+export type Folded<One extends Line> = One & { readonly bad: boolean; readonly loop?: CrashLoop }
+
+const EXITS_MIN = 3
+const lifeKinds = ['joined', 'active', 'draining', 'slot', 'lost', 'left']
+const badKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'gap', 'lost', 'slow']
+
+const verbOf = ({ kind, text }: Line): string | undefined =>
+  kind === 'left' ? /^\S+ of \S+ (exited|ended on|fell silent|gave way|left)/.exec(text)?.[1] : undefined
+
+/** Does the line report a fault? An exit that nobody asked for is one. */
+export function isBad(line: Line): boolean {
+  const [verb, reason = ''] = [verbOf(line), line.reason]
+  if (verb === 'ended on') return !/^exit code 0\b/.test(reason)
+  // `keeper exec` leaves with its program's exit code. 130 and 143 follow SIGINT and SIGTERM.
+  if (verb === 'left') return /^exit code (?!(?:0|130|143)\b)/.test(reason)
+  return verb === 'exited' || verb === 'fell silent' || badKinds.includes(line.kind)
+}
+
+/** A process that is restarted before its session expires gives way to its successor. */
+const isExit = (line: Line): boolean => line.kind === 'left' && (isBad(line) || verbOf(line) === 'gave way')
+
+/** The paths of the processes whose start, work or end a line reports. */
+export function processesOf({ kind, text, names = [] }: Line): string[] {
+  const role = lifeKinds.includes(kind) && / of ([^\s,]+)/.exec(text)?.[1]
+  return role ? names.map((name) => `${role}/${name}`) : []
+}
+
+/** Exits of one process, each within `crashLoopMs` of the one before. */
+interface Run {
+  readonly process: string
+  readonly first: Line
+  last: Line
+  lastAt: number
+  exits: number
+  reason: string
+  /** Its session expired, so its agent may still report the same exit. */
+  isSilent: boolean
+}
+
+function withExit(before: Run | undefined, process: string, line: Line, at: number): Run {
+  const goesOn = before && line.wallMs - before.last.wallMs <= limits.crashLoopMs
+  const run = goesOn ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '', isSilent: false }
+  const verb = verbOf(line)
+  if (!run.isSilent || verb !== 'ended on') run.exits++
+  const reason = line.reason || (verb === 'gave way' ? 'gave way to a newer process' : verb)
+  return Object.assign(run, { last: line, lastAt: at, reason, isSilent: verb === 'fell silent' })
+}
+
+/** For each line, the latest run of each of its processes. */
+function runsOf(lines: readonly Line[]): (Run | undefined)[][] {
+  const latest = new Map<string, Run>()
+  return lines.map((line, at) =>
+    processesOf(line).map((process) => {
+      if (isExit(line)) latest.set(process, withExit(latest.get(process), process, line, at))
+      const run = latest.get(process)
+      if (run && line.kind === 'joined') run.isSilent = false
+      return run
+    }),
+  )
+}
+
+/**
+ * Takes and gives lines oldest first. A loop stands at its last exit, in place of its process' lines from the first exit on.
+ * All other lines stay, also those that name a further process.
+ */
+export function foldLoops<One extends Line>(lines: readonly One[]): Folded<One>[] {
+  const runs = runsOf(lines)
+  return lines.flatMap((line, at) => {
+    const own = runs[at] ?? []
+    const loops = own.flatMap((run) => (run && run.exits >= EXITS_MIN && at <= run.lastAt ? [run] : []))
+    const isFolded = loops.length > 0 && loops.length === own.length && !hasMoreNames(line)
+    const ending = loops.filter(({ lastAt }) => lastAt === at).map((run) => loopLine(line, run))
+    return isFolded ? ending : [unfolded(line), ...ending]
+  })
+}
+
+/** A line keeps only its first names. */
+export const hasMoreNames = ({ names = [] }: Pick<Line, 'names'>): boolean => names.length >= limits.eventNamesMax
+
+/** A line as it is, with its mark. */
+export const unfolded = <One extends Line>(line: One): Folded<One> => ({ ...line, bad: isBad(line) })
+
+function loopLine<One extends Line>(last: One, { process, exits, first, reason }: Run): Folded<One> {
+  const loop = { process, exits, firstWallMs: first.wallMs, firstRevision: first.revision }
+  const text = `${instanceOf(process)} of ${roleOf(process)} exited ${exits} times`
+  return { ...last, text, reason, names: [instanceOf(process)], bad: true, loop }
+}
