@@ -15,8 +15,6 @@ export type EntryFilter = (entry: TimelineEntry, revision: number) => boolean
 
 /** Their names are those of configs. */
 const configKinds: readonly TimelineKind[] = ['published', 'parked', 'held', 'released', 'superseded', 'takeover']
-/** Their names are not those of processes, though they may be equal. */
-const otherKinds: readonly TimelineKind[] = ['member', 'leader', 'host', 'source', 'token', 'zookeeper']
 
 /**
  * Passes the entries about a process or role, and the changes of its configs and their secrets. `live` has the configs of
@@ -65,7 +63,7 @@ export function processFilter(
   return (entry, revision) => {
     const { kind, names = [] } = entry
     if (kind === 'secret') return names.some(usesSecret)
-    if (!configKinds.includes(kind)) return !otherKinds.includes(kind) && isAbout(entry)
+    if (!configKinds.includes(kind)) return isAbout(entry)
     return [...names, ...(hasMoreNames(entry) ? changedAt(revision) : [])].some((name) => configs.has(name))
   }
 }

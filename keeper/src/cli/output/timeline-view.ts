@@ -1,0 +1,81 @@
+import type { EventView__Output } from '@keeper/proto'
+import { type Clock, systemClock } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
+import { type Folded, foldLoops, processesOf, unfolded } from '../../model/timeline/folding.js'
+import { type Output, paint } from './output.js'
+import { plain } from './plain.js'
+
+export type EventLine = Omit<EventView__Output, 'revision' | 'wallMs'> & { revision: number; wallMs: number }
+
+/** A printed line cannot change, so the further lines of a crash loop wait so long and become one. */
+const LOOP_WAIT_MS = 30_000
+
+const yellow = new Set(['held', 'parked', 'takeover', 'rejected', 'expired', 'left'])
+
+/** Prints the last lines of the past, and then the lines that follow. */
+export class TimelineView {
+  readonly #output: Output
+  readonly #folds: boolean
+  readonly #clock: Clock
+  /** Undefined once the past is printed. */
+  #last: number | undefined
+  /** Printed lines of processes, which later exits may continue to a loop. */
+  #printed: EventLine[] = []
+  #pending: EventLine[] = []
+  /** Path → time of the last exit, of the processes whose loop was printed. */
+  readonly #looping = new Map<string, number>()
+  #cancelTimer: (() => void) | undefined
+
+  constructor(output: Output, options: { readonly last: number; readonly folds: boolean }, clock: Clock = systemClock) {
+    this.#output = output
+    this.#last = options.last
+    this.#folds = options.folds
+    this.#clock = clock
+  }
+
+  take(lines: readonly EventLine[]): void {
+    for (const line of lines) this.#pending.push(line)
+  }
+
+  /** The keeper has sent all that it has. */
+  caughtUp(): void {
+    if (this.#last !== undefined || !this.#pending.every((line) => this.#continuesLoop(line))) this.#flush()
+    else if (this.#pending.length > 0) this.#cancelTimer ??= this.#clock.setTimer(LOOP_WAIT_MS, () => this.#flush())
+  }
+
+  /** Prints the lines that wait, unless the past is incomplete. */
+  end(): void {
+    if (this.#last === undefined) this.#flush()
+  }
+
+  #continuesLoop(line: EventLine): boolean {
+    const exits = processesOf(line).map((path) => this.#looping.get(path) ?? -Infinity)
+    return exits.length > 0 && exits.every((wallMs) => line.wallMs - wallMs <= limits.crashLoopMs)
+  }
+
+  #flush(): void {
+    this.#cancelTimer?.()
+    const [all, from] = [[...this.#printed, ...this.#pending], this.#pending[0]?.revision ?? Infinity]
+    const lines = (this.#folds ? foldLoops(all) : all.map(unfolded)).filter(({ revision }) => revision >= from)
+    for (const line of lines.slice(Math.max(0, lines.length - (this.#last ?? Infinity)))) {
+      this.#print(line)
+      if (line.loop) this.#looping.set(line.loop.process, line.wallMs)
+    }
+    if (this.#folds) this.#printed = all.filter((line) => processesOf(line).length > 0).slice(-limits.eventsMax)
+    this.#pending = []
+    this.#last = this.#cancelTimer = undefined
+  }
+
+  #print({ bad, loop, ...event }: Folded<EventLine>): void {
+    const output = this.#output
+    if (output.json) {
+      output.value(plain(event))
+      return
+    }
+    const { kind, text, reason, wallMs, revision } = event
+    const mark = paint(output, bad ? 'red' : yellow.has(kind) ? 'yellow' : 'bold', kind.padEnd(10))
+    const why = text.includes(reason) ? '' : ` · ${reason}`
+    const rest = loop ? ` since ${new Date(loop.firstWallMs).toISOString()} · last: ${reason}` : why
+    output.line(`${new Date(wallMs).toISOString()}  r${revision}  ${mark} ${text}${rest}`)
+  }
+}
