@@ -23,6 +23,7 @@ import { problemsFeature } from './features/problems/feature.js'
 import { processesFeature } from './features/processes/feature.js'
 import { rolloutFeature } from './features/rollout/feature.js'
 import { secretsFeature } from './features/secrets/feature.js'
+import { stacksFeature } from './features/stacks/feature.js'
 import { telemetryFeature } from './features/telemetry/feature.js'
 import { timelineFeature } from './features/timeline/feature.js'
 import type { ProcessRefusal } from './features/timeline/refusals.js'
@@ -132,6 +133,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
   const telemetry = telemetryFeature(platform, {
     file: host.isVolatile ? undefined : join(options.dataDir, 'telemetry.json'),
     profilesFolder: join(options.dataDir, 'profiles'),
+    usageAt: deploy.usageAt,
     configsOf,
   })
   const processes = processesFeature(platform, {
@@ -158,6 +160,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     configsOf,
     errorsOf: control.errorsOf,
     slow: telemetry.slowHere,
+    profiles: telemetry.forProblems,
     rollouts: rollout.progress,
     bridgeFaults: bridge.faults,
     accessDoubts: access.doubts,
@@ -173,6 +176,8 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
 
   const features: readonly Feature[] = [
     access,
+    // Before `config`, which forgets the configs of a session that ends.
+    telemetry,
     config,
     deploy,
     kvFeature(platform),
@@ -184,7 +189,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     timeline,
     control,
     rollout,
-    telemetry,
+    stacksFeature(platform, { ...deploy.agents, ...telemetry.forStacks }),
     processes,
     problems,
   ]

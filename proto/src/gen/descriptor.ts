@@ -8718,6 +8718,10 @@ export const descriptor: object = {
         "stallUs": {
          "type": "uint32",
          "id": 10
+        },
+        "rssGrowthBytes": {
+         "type": "double",
+         "id": 11
         }
        }
       },

@@ -44,32 +44,43 @@ test('a histogram is told by how many fell into each bucket since the last sampl
   })
 })
 
-test('what fails, hangs or is no number is left out, and what holds the process is read no more', async () => {
-  const { runtime, warnings, all } = metrics()
+test('what fails, hangs or is no number is left out', async () => {
+  const { runtime, all } = metrics()
   all.add('throws', () => {
     throw new Error('no')
   })
   all.add('nan', () => Number.NaN)
   all.add('hangs', () => new Promise(() => {}))
-  let reads = 0
-  all.add('slow', () => {
-    reads++
-    runtime.block(20)
-    return 1
-  })
+  all.add('sound', () => 1)
   const reading = all.read()
   await runtime.advance(1_000)
-  expect(await reading).toEqual({ slow: { value: 1 } })
-  const again = all.read()
-  await runtime.advance(1_000)
-  expect(await again).toEqual({})
-  expect([reads, warnings.length]).toEqual([1, 1])
+  expect(await reading).toEqual({ sound: { value: 1 } })
   expect(() => all.add('bad name', () => 1)).toThrow(expect.objectContaining({ code: 'E_INVALID_ARGUMENT' }))
 })
 
-test('an async metric of a million series is read once', async () => {
+test('an async metric of a million series is left out and rests', async () => {
   const { warnings, all } = metrics()
   let reads = 0
   all.add('large', async () => ({ type: 'gauge', values: new Array(1e6).fill({ value: ++reads }) }))
   expect([await all.read(), await all.read(), reads, warnings.length]).toEqual([{}, {}, 1, 1])
+})
+
+test('a metric rests only after three slow readings in a row, and comes back with the right rate', async () => {
+  const { runtime, warnings, all } = metrics()
+  const tookMs = [50, 0, 50, 50, 0, 50, 50, 50]
+  all.add(
+    'requests',
+    counter(() => {
+      const sum = runtime.monotonicMs()
+      runtime.block(tookMs.shift() ?? 0)
+      return [sum]
+    }),
+  )
+  const rates = []
+  for (let at = 0; at < 40; at++) {
+    rates.push(Math.round((await all.read()).requests?.rate ?? 0))
+    await runtime.advance(10_000)
+  }
+  expect(rates).toEqual([0, ...Array(7).fill(1_000), ...Array(29).fill(0), ...Array(3).fill(1_000)])
+  expect(warnings).toHaveLength(1)
 })

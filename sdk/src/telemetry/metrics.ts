@@ -20,15 +20,19 @@ interface Registered {
   readonly read: () => unknown
   /** Sums of the last reading: counters only grow, so the difference counts. */
   before: Map<string, number> | undefined
-  isSlow: boolean
+  /** When it gave its last reading. */
+  readAtMs: number
+  /** Readings in a row that held the process. One alone may be the fault of a busy host. */
+  strikes: number
+  restsUntilMs: number
+  isLogged: boolean
 }
 
-/** The users' metrics, read before each sample. A reading that holds the process is not repeated. */
+/** The users' metrics, read before each sample. A metric that keeps holding the process is read rarely. */
 export class Metrics {
   readonly #runtime: Runtime
   readonly #log: Logger
   readonly #all = new Map<string, Registered>()
-  #readAtMs = 0
 
   constructor(runtime: Runtime, log: Logger) {
     this.#runtime = runtime
@@ -41,7 +45,15 @@ export class Metrics {
       throw wrong(`metric ${shown(name)}: expected letters, digits, "_", ":", "." or "-"`)
     if (this.#all.has(name)) throw wrong(`metric ${name} is there already`)
     if (this.#all.size >= limits.metricsMax) throw wrong(`a process has at most ${limits.metricsMax} metrics`)
-    const registered: Registered = { name, read, before: undefined, isSlow: false }
+    const registered: Registered = {
+      name,
+      read,
+      before: undefined,
+      readAtMs: 0,
+      strikes: 0,
+      restsUntilMs: 0,
+      isLogged: false,
+    }
     this.#all.set(name, registered)
     return () => {
       if (this.#all.get(name) === registered) this.#all.delete(name)
@@ -50,39 +62,49 @@ export class Metrics {
 
   /** Never rejects: a metric that fails is left out. */
   async read(): Promise<Record<string, Reading>> {
-    const now = this.#runtime.monotonicMs()
-    const seconds = Math.max(0.001, (now - this.#readAtMs) / 1_000)
-    this.#readAtMs = now
     const readings: Record<string, Reading> = {}
     for (const metric of this.#all.values()) {
-      if (metric.isSlow) continue
-      const reading = await this.#readOne(metric, seconds)
+      if (this.#runtime.monotonicMs() < metric.restsUntilMs) continue
+      const reading = await this.#readOne(metric).catch(() => undefined)
       if (reading) readings[metric.name] = reading
     }
     return readings
   }
 
-  async #readOne(metric: Registered, seconds: number): Promise<Reading | undefined> {
+  async #readOne(metric: Registered): Promise<Reading | undefined> {
     const began = this.#runtime.monotonicMs()
+    const value = await withDeadline(this.#runtime, this.#timed(metric, began))
+    // An async reader does its work later, where its time cannot be told from that of the program.
+    const series = (value as { values?: readonly unknown[] } | undefined)?.values?.length ?? 0
+    if (series > limits.metricSeriesMax) {
+      this.#rest(metric, `it has ${series} series, more than ${limits.metricSeriesMax}`)
+      return undefined
+    }
+    const seconds = Math.max(0.001, (began - metric.readAtMs) / 1_000)
+    metric.readAtMs = began
+    return readingOf(metric, value, seconds)
+  }
+
+  #timed(metric: Registered, began: number): unknown {
     try {
-      const read = metric.read()
+      return metric.read()
+    } finally {
       const tookMs = this.#runtime.monotonicMs() - began
-      if (tookMs > limits.metricReadMsMax)
-        this.#giveUp(metric, `reading it held the process for ${Math.round(tookMs)} ms`)
-      const value = await withDeadline(this.#runtime, read)
-      // An async reader does its work later, where its time cannot be told from that of the program.
-      const series = (value as { values?: readonly unknown[] } | undefined)?.values?.length ?? 0
-      if (series <= limits.metricSeriesMax) return readingOf(metric, value, seconds)
-      this.#giveUp(metric, `it has ${series} series, more than ${limits.metricSeriesMax}`)
-      return undefined
-    } catch {
-      return undefined
+      metric.strikes = tookMs > limits.metricReadMsMax ? metric.strikes + 1 : 0
+      if (metric.strikes >= limits.metricStrikesMax)
+        this.#rest(
+          metric,
+          `${metric.strikes} readings in a row held the process, the last for ${Math.round(tookMs)} ms`,
+        )
     }
   }
 
-  #giveUp(metric: Registered, why: string): void {
-    if (!metric.isSlow) this.#log.warn({ metric: metric.name }, `keeper: metric ${metric.name} is read no more: ${why}`)
-    metric.isSlow = true
+  #rest(metric: Registered, why: string): void {
+    const { name } = metric
+    const rule = `is read only every ${limits.metricRestMs / 60_000} minutes while this lasts`
+    if (!metric.isLogged) this.#log.warn({ metric: name }, `keeper: metric ${name} ${rule}: ${why}`)
+    metric.isLogged = true
+    metric.restsUntilMs = this.#runtime.monotonicMs() + limits.metricRestMs
   }
 }
 

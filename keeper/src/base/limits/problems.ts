@@ -14,6 +14,9 @@ export const problemLimits = {
   suspectAgeMs: 3_600_000, // longest time from a change to a problem of which it is a suspect
   suspectAddedAgeMs: 180_000, // the same for a change that only added configs
   suspectChangeSetsMax: 200, // newest change sets among which suspects are looked for
+  problemProfilesMax: 3, // profiles that the cluster takes for problems at a time
+  problemProfileRestMs: 30_000, // time between two such profiles of one role
+  problemProfilePauseMsMax: 1_000, // pause by its last background profile above which a process gets none for a problem
   /** From the first of three failed probes to the last. */
   probeFailuresMs: 10_000,
   /** The leader looks this often while all is well, and otherwise. */

@@ -17,7 +17,19 @@ export const telemetryLimits = {
   /** Revisions of a config whose sums a member keeps, and processes that one of them names. */
   revisionSumsMax: 50,
   revisionProcessesMax: 1_000,
-  revisionSumsSaveMs: 60_000,
+  revisionNamesMax: 20_000, // configs and roles whose figures by revision a member keeps
+  seriesMs: 3_600_000, // time for which the samples and configs of a name are kept
+  seriesPointsMax: 720, // points of one name at one member, and its starts
+  endedSeriesBytesMax: 256 * 1024 * 1024, // a member's memory for the last hour of names that have no session there
+  seriesLossesMax: 100,
+  /** Samples without the charted metric after which another metric takes its place. */
+  seriesMetricMissesMax: 6,
+  /** A member saves its samples this often, but writes no more than that on average. */
+  samplesSaveMs: 15_000,
+  samplesSaveBytesPerSecond: 256 * 1024,
+  agentSampleMs: 10_000,
+  /** Agents that a member asks for samples at a time. */
+  sampledAgentsMax: 50,
   revisionMetricsMax: 256, // metrics of all processes that run one revision
   profileBytesMax: 2 * 1024 * 1024, // a profile, gzipped
   profileUnpackedBytesMax: 16 * 1024 * 1024,
@@ -28,6 +40,11 @@ export const telemetryLimits = {
   backgroundProfileSeconds: 10,
   backgroundProfilesMax: 50, // processes that a member profiles at a time for `--before`
   profilePauseMsMax: 100,
+  /** A member looks this often for roles of which it has no profile of the last day. */
+  firstProfileLookMs: 5_000,
+  firstProfileAgeMs: 86_400_000,
+  /** The wait for a process to end a background capture that gives way. */
+  profileCancelMs: 1_000,
   keptProfilesAgeMs: 7 * 86_400_000,
   keptProfilesBytesMax: 256 * 1024 * 1024, // profiles that a member keeps
   profileProcessesMax: 3,

@@ -9,6 +9,7 @@ import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { parseRevision } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { type GuardOptions, guardOption, maxAffectedOf } from '../input/guarded.js'
+import { markOld } from '../output/old.js'
 import { table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { pathChange, printPublished } from '../output/published.js'
@@ -58,12 +59,17 @@ interface Listing {
 
 async function listRevisions(context: Context, request: Listing & { readonly name: string }): Promise<void> {
   const { client, output } = context
-  const { entries } = await client.call('configs', 'History', request)
+  const { entries, oldSinceMs } = await client.call('configs', 'History', { ...request, orOld: true })
+  markOld(output, oldSinceMs)
   const used = await RevisionUsage.of(context, request.name)
   if (output.json) {
     for (const entry of entries) {
       const usage = used.json(entry.revision, entry === entries[0])
-      output.value({ ...(plain(entry) as object), ...usage })
+      output.value({
+        ...(plain(entry) as object),
+        ...usage,
+        ...(oldSinceMs !== '0' && { oldSinceMs: Number(oldSinceMs) }),
+      })
     }
     return
   }
@@ -80,8 +86,7 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
   const head = ['REVISION', 'TIME', 'ACTION', 'AUTHOR', 'SOURCE', 'CHANGE SET', 'REASON', ...used.head]
   const below = request.diff ? entries.map(({ paths }) => paths.map((path) => `    ${pathChange(path)}`)) : []
   for (const line of withBelow(table(head, rows, `${request.name} has no history`), below)) output.line(line)
-  const revisions = entries.map(({ revision }) => revision)
-  for (const line of used.linesBelow(request.name, revisions)) output.line(line)
+  for (const line of used.linesBelow(request.name, entries)) output.line(line)
 }
 
 async function listChangeSets({ client, output }: Context, request: Listing): Promise<void> {

@@ -4,6 +4,7 @@ import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { shellWord } from '../../base/safe-text.js'
 import type { PlainWords } from '../../model/problems/words.js'
+import { instanceOf } from '../../model/process.js'
 import type { Problem, Suspect } from '../../model/records/problem.js'
 import { ago, type Output, paint } from './output.js'
 import { cut } from './published.js'
@@ -25,12 +26,23 @@ function linesOf(output: Output, problem: WordedProblem): string[] {
   const below = [
     detail,
     ...suspects.map((one, at) => `before: ${changeText(one)}${at === 0 && undo ? ` · keeper undo ${undo}` : ''}`),
+    ...profileLines(problem),
     [advice, command.map(shellWord).join(' ')].join(' '),
   ]
   return [
     paint(output, 'red', oneLine(`${kind}: ${title}`)) + since,
     ...below.map((line) => `  ${oneLine(line).trim()}`),
   ]
+}
+
+function profileLines({ profile, role }: Problem): string[] {
+  if (!profile) return []
+  const { state, kind, id, instance, beforeRevision, reason } = profile
+  const what = kind === 'heap' ? 'heap profile' : 'profile'
+  if (state !== 'taken') return [state === 'pending' ? `${what}: being taken` : `no ${what}: ${reason}`]
+  const command = ['keeper', 'profile', role, '--id', id, ...(beforeRevision ? ['--before', `r${beforeRevision}`] : [])]
+  const alone = reason && ` (no comparison: ${reason})`
+  return [`${what} of ${instanceOf(instance)}${alone}: ${command.map(shellWord).join(' ')}`]
 }
 
 function changeText({ revision, action, name, others, author, reason, reachedMs }: Suspect): string {

@@ -1,8 +1,10 @@
-import type { RevisionsResponse__Output, RevisionUsage__Output as Usage } from '@keeper/proto'
+import type { HistoryEntry__Output, RevisionsResponse__Output, RevisionUsage__Output as Usage } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
 import type { Context } from '../client/context.js'
 import { lagOf, megabytesOf, percentOf, stallJson } from '../commands/ps.js'
 import { table } from '../output/output.js'
+
+type Entry = Pick<HistoryEntry__Output, 'revision' | 'action' | 'hash' | 'removed'>
 
 /** At most so many metrics have a column. */
 const METRICS_SHOWN = 3
@@ -63,13 +65,30 @@ export class RevisionUsage {
     return { ...(used && { usage: jsonOf(used) }), ...(isNewest && versions.length > 0 && { versions }) }
   }
 
-  /** The versions, and the command that goes back. `revisions`: newest first. */
-  linesBelow(name: string, revisions: readonly string[]): string[] {
+  /** The versions, and the command that goes back. `entries`: newest first. */
+  linesBelow(name: string, entries: readonly Entry[]): string[] {
     const rows = this.#answer.versions.map((one) => [one.version, String(one.processes), ...this.#cells(one)])
     const lines = rows.length === 0 ? [] : ['', table(['VERSION', 'PROCESSES', ...this.#titles()], rows)]
-    const [newest, ...older] = revisions.flatMap((revision) => this.#byRevision.get(revision) ?? [])
-    const back = newest && (older.find((one) => isClearlyWorse(newest, one))?.revision ?? revisions[1])
+    const back = this.#wayBack(entries)
     return back ? [...lines, `  back to r${back}: keeper rollback ${name} --to r${back} --reason "…"`] : lines
+  }
+
+  /** The newest revision that was better in a figure and worse in none; else the previous one, unless it was worse. */
+  #wayBack(entries: readonly Entry[]): string | undefined {
+    const [live, previous] = entries
+    const now = this.#byRevision.get(live?.revision ?? '')
+    // Without figures of the live revision, no other is known to be as good.
+    if (!live || !now) return undefined
+    const sound = entries.flatMap(({ revision, removed }, at) => {
+      const used = this.#byRevision.get(revision)
+      return at > 0 && used && !removed && !takesBack(entries[at - 1]) && !isClearlyWorse(used, now) ? used : []
+    })
+    // After a rollback, the revision that it restored is no way back.
+    const restored = takesBack(live) ? entries.filter(({ hash }) => hash === live.hash) : []
+    const better = sound.find(
+      (one) => isClearlyWorse(now, one) && !restored.some(({ revision }) => revision === one.revision),
+    )
+    return (better ?? sound.find((one) => one.revision === previous?.revision && !hasGrown(one)))?.revision
   }
 
   #titles(): string[] {
@@ -91,7 +110,13 @@ export class RevisionUsage {
       return this.#histograms.has(name) ? `≤ ${text}` : text
     })
     const stall = this.#hasStalls ? [used.stallUs > 0 ? lagOf(used.stallUs) : '-'] : []
-    return [percentOf(used.cpu), lagOf(used.lagUs), ...stall, megabytesOf(used.rssBytes), ...shown]
+    return [
+      percentOf(used.cpu),
+      used.lagUs > 0 ? lagOf(used.lagUs) : '-',
+      ...stall,
+      megabytesOf(used.rssBytes),
+      ...shown,
+    ]
   }
 }
 
@@ -109,6 +134,11 @@ const jsonOf = (used: Usage): object => ({
   metrics: metricsOf(used),
 })
 
+const takesBack = (entry: Entry | undefined): boolean => entry?.action === 'rollback' || entry?.action === 'undo'
+
+/** The mean of a leaking revision is below that of the next one, whose processes still hold the leaked memory. */
+const hasGrown = ({ rssGrowthBytes, rssBytes }: Usage): boolean => rssGrowthBytes > Number(rssBytes) / 4 + 20e6
+
 /** Half as much again, and more than noise. Other metrics do not count, because more of them may be better. */
 function isClearlyWorse(now: Usage, before: Usage): boolean {
   const [metrics, earlier] = [metricsOf(now), metricsOf(before)]
@@ -117,7 +147,7 @@ function isClearlyWorse(now: Usage, before: Usage): boolean {
     grew(now.cpu, before.cpu, 20) ||
     grew(now.lagUs, before.lagUs, 20_000) ||
     (before.stallUs > 0 && grew(now.stallUs, before.stallUs, 500_000)) ||
-    grew(Number(now.rssBytes), Number(before.rssBytes), 20e6) ||
+    (!hasGrown(before) && grew(Number(now.rssBytes), Number(before.rssBytes), 20e6)) ||
     grew(metrics.errors, earlier.errors, 0.01) ||
     now.histograms.some((name) => grew(metrics[name], earlier[name]))
   )

@@ -18,6 +18,7 @@ import { entriesOf } from './entries.js'
 import { delayOf, type Finding, Findings, keyOf, type Now } from './findings.js'
 import type { Question, Report } from './member-reports.js'
 import { ProcessSymptoms, processWatches } from './process-symptoms.js'
+import { ProblemProfiles } from './profiles.js'
 import { outageOf, reportedSymptoms } from './reported.js'
 import { Suspects } from './suspects.js'
 import type { ProblemSources } from './types.js'
@@ -53,6 +54,7 @@ class Problems implements Reconciler {
   readonly #opened: Now
   readonly #processes: ProcessSymptoms
   readonly #cluster: ClusterSymptoms
+  readonly #profiles: ProblemProfiles
   readonly #findings = new Findings()
   /** The records by `keyOf`; undefined after a write whose outcome is unknown. */
   #kept: Map<string, Kept> | undefined
@@ -73,6 +75,8 @@ class Problems implements Reconciler {
     )
     this.#processes = new ProcessSymptoms(platform.member.store, sources, new Map(lost))
     this.#cluster = new ClusterSymptoms(platform, sources)
+    const { member, clock } = platform
+    this.#profiles = new ProblemProfiles({ store: member.store, clock, profiler: sources.profiles, scope })
   }
 
   /** Only an operator's decision begins a round at once. The next look covers the rest. */
@@ -104,6 +108,7 @@ class Problems implements Reconciler {
       ...this.#outage(answers, now),
     ]
     await this.#write(writes, now)
+    this.#profiles.advance([...this.#records().values()].flatMap(({ record }) => (record.profile ? record : [])))
     return found.size + this.#gone.size > 0 ? limits.problemLookMs : limits.problemCalmLookMs
   }
 
@@ -150,12 +155,22 @@ class Problems implements Reconciler {
         const others = earlier.filter(({ revision }) => !added.some((one) => one.revision === revision))
         const suspects = [...added, ...others].slice(0, limits.suspectsMax)
         const sinceMs = before?.sinceMs ?? problem.sinceMs
-        const after = { v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects } as const
+        const after = this.#withProfile(
+          namespace,
+          { v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects },
+          before,
+        )
         writes.push({ namespace, before: this.#records().get(key)?.record, after })
         if (added.length > 0) await delay(platform.clock, 0, this.#scope.signal)
       }
     }
     return writes
+  }
+
+  /** Only processes of the default namespace can be profiled. */
+  #withProfile(namespace: string, record: ProblemRecord, before: ProblemRecord | undefined): ProblemRecord {
+    const profile = namespace === DEFAULT_NAMESPACE && this.#profiles.of({ ...record, profile: before?.profile })
+    return profile ? { ...record, profile } : record
   }
 
   /** Brings open problems up to date, closes the cured ones, and forgets those that can no longer come back. */
@@ -167,6 +182,8 @@ class Problems implements Reconciler {
       if (!this.#continued(key)) return finding?.hasLasted ? [] : write(undefined)
       const writtenAgoMs = now.at - (this.#writtenAt.get(key) ?? this.#opened.at)
       if (before.endedMs) return !finding && writtenAgoMs > limits.problemRelapseMs ? write(undefined) : []
+      const profiled = this.#withProfile(namespace, before, before)
+      if (!isDeepStrictEqual(profiled.profile, before.profile)) return write(profiled)
       if (!finding) {
         if (this.#isInDoubt(before, unreachable, now)) return []
         const gone = this.#gone.get(key) ?? now
@@ -175,8 +192,8 @@ class Problems implements Reconciler {
         const curedMs = before.kind === 'slow' ? 0 : Math.min(delayOf(before.kind), limits.problemCuredMs)
         return now.at - gone.at >= curedMs ? write({ ...before, endedMs: gone.wallMs }) : []
       }
-      const { v, storeEpoch, sinceMs, suspects } = before
-      const after = { v, storeEpoch, ...finding.problem, sinceMs, suspects }
+      const { v, storeEpoch, sinceMs, suspects, profile } = before
+      const after = { v, storeEpoch, ...finding.problem, sinceMs, suspects, ...(profile && { profile }) }
       // The readers at a silent member are still there.
       if (after.config && before.config && unreachable.size > 0)
         after.config = { ...after.config, of: Math.max(after.config.of, before.config.of) }

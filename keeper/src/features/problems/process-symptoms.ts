@@ -28,6 +28,11 @@ interface Ended {
   readonly endedWallMs: number
 }
 
+interface MemoryKill {
+  readonly symptom: Symptom
+  readonly untilMs: number
+}
+
 export class ProcessSymptoms {
   readonly #store: StoreReader
   readonly #sources: Pick<ProblemSources, 'vacantSlots'>
@@ -46,6 +51,8 @@ export class ProcessSymptoms {
   readonly #refusals = new Map<string, Symptom>()
   /** Jobs with a run in progress, or whose last run was not good. */
   readonly #jobs = new Map<string, Process>()
+  /** Processes that were killed for their memory. A leak may be too slow for a crash loop. */
+  readonly #memoryKills = new Map<string, MemoryKill>()
   readonly #vacant = new Map<string, readonly number[]>()
   #health = new Map<string, Health>()
 
@@ -126,6 +133,10 @@ export class ProcessSymptoms {
         this.#ended.delete(process)
       }
     }
+    for (const [path, { symptom, untilMs }] of this.#memoryKills) {
+      if (moment.nowMs <= untilMs) symptoms.push(symptom)
+      else this.#memoryKills.delete(path)
+    }
     return [...symptoms, ...this.#refusals.values(), ...this.#ofSlots(roleAt), ...this.#ofJobs(roleAt, moment)]
   }
 
@@ -153,6 +164,9 @@ export class ProcessSymptoms {
     const refusal = refusalOf(process, role)
     if (refusal) this.#refusals.set(path, refusal)
     else this.#refusals.delete(path)
+    const kill = memoryKillOf(process)
+    if (kill) this.#memoryKills.set(path, kill)
+    else this.#memoryKills.delete(path)
     const lostMs = isThere || stopped ? undefined : this.#lostSince(path, moment.nowMs)
     if (lostMs !== undefined) this.#lost.set(path, lostMs)
     else {
@@ -237,6 +251,24 @@ function refusalOf(process: Process, { deploy }: RoleSpec): Symptom | undefined 
   if (!reason || !placement || stopped) return undefined
   const [role, config] = [roleOf(path), { wanted: placement.revision, runs: 0, of: deploy?.count ?? 0 }]
   return { kind: 'rejected', subject: roleFileName(role), role, process: path, reason, facts: { config } }
+}
+
+/** A kill for memory is a symptom until the next process has clearly outlived the killed one. */
+function memoryKillOf(process: Process): MemoryKill | undefined {
+  const { path, placement, stopped } = process
+  const run = currentRun(process)
+  if (!run?.restarts || stopped || placement?.job) return undefined
+  const [last, earlier] = [-1, -2].map((at) => {
+    const exit = run.exits.slice(-run.restarts).at(at)
+    return exit?.reason.startsWith('killed for its memory') ? exit : undefined
+  })
+  if (!last) return undefined
+  const lastsMs = Math.min(1.5 * (last.ageMs ?? 0), earlier ? limits.suspectAgeMs : limits.crashLoopMs)
+  const [role, sinceMs] = [roleOf(path), run.failingSinceWallMs ?? run.sinceWallMs]
+  return {
+    symptom: { kind: 'crashing', subject: role, role, process: path, reason: last.reason, sinceMs },
+    untilMs: run.sinceWallMs + Math.max(limits.curedMs, lastsMs),
+  }
 }
 
 /** A single exit long before a series of quick ones is not the beginning of that series. */

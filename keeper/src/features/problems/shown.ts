@@ -56,5 +56,6 @@ export function shownTo(rights: Rights, store: StoreReader, problem: Problem): P
   const suspects = problem.suspects.filter(({ action, name }) => mayRead(action === 'secret' ? `secret:${name}` : name))
   // The undo is of the first suspect.
   const undo = suspects[0] === problem.suspects[0] ? problem.undo : undefined
-  return [{ ...problem, processes: problem.processes.filter(mayRead), suspects, undo }]
+  const profile = !problem.profile?.instance || mayRead(problem.profile.instance) ? problem.profile : undefined
+  return [{ ...problem, processes: problem.processes.filter(mayRead), suspects, undo, profile }]
 }

@@ -5,6 +5,7 @@ import type { KeeperState } from '../../model/problems/keeper.js'
 import type { Problem, ProblemFacts } from '../../model/records/problem.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
+import type { ProblemProfiler } from '../telemetry/types.js'
 
 /** One thing that is wrong at this moment, such as one process. Those of one kind and role make a problem. */
 export interface Symptom extends Pick<Problem, 'kind' | 'subject' | 'role' | 'reason'> {
@@ -48,6 +49,7 @@ export interface MemberSources {
 }
 
 export interface ProblemSources extends MemberSources {
+  readonly profiles: ProblemProfiler
   /** The parts of the live access file that have no effect. */
   accessDoubts(): readonly string[]
   /** On the leader: what the ZooKeeper bridge cannot do. */

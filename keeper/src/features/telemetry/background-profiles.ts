@@ -2,18 +2,21 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { roleOf } from '../../model/process.js'
 import { readRecords } from '../../model/read.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { readRole, roleOfFile } from '../../model/role.js'
 import type { Controller, Reconciler } from '../../runtime/controller.js'
+import type { Session } from '../../session/stream/session.js'
 import type { StoreReader } from '../../store/types.js'
 import type { Platform } from '../feature.js'
+import { isBaseline, type KeptProfile } from './kept-profiles.js'
 import { switchedOff } from './switch.js'
 
 export interface BackgroundProfilesOptions extends Pick<Platform, 'member' | 'clock'> {
   /** Whether a process has its stream here. */
   readonly isHere: (path: string) => boolean
   /** Takes a profile and keeps it. Never rejects. */
-  readonly capture: (path: string) => Promise<{ readonly pauseMs?: number }>
+  readonly capture: (path: string) => Promise<{ readonly pauseMs?: number; readonly error?: string }>
 }
 
 /**
@@ -24,9 +27,14 @@ export class BackgroundProfiles implements Controller {
   readonly name = 'background profiles'
   readonly runsOn = 'every-member'
   readonly watches = ['config'] as const
+  /** Path → for how long the last background profile paused the process that has its session here. */
+  readonly pauses = new Map<string, number>()
   readonly #options: BackgroundProfilesOptions
   /** Process id → the first turn in which the process may be profiled again. */
   readonly #restsUntil = new Map<string, number>()
+  /** Role → the attempts at its first profile, and the monotonic time of the next. */
+  readonly #firsts = new Map<string, { readonly count: number; readonly dueAt: number }>()
+  #running = 0
 
   constructor(options: BackgroundProfilesOptions) {
     this.#options = options
@@ -60,16 +68,56 @@ export class BackgroundProfiles implements Controller {
     const roles = rolesOf(store)
     const alive = new Set([...roles.values()].flat().map(({ id }) => id))
     for (const [id, until] of this.#restsUntil) if (until <= turn || !alive.has(id)) this.#restsUntil.delete(id)
+    // Some member profiles the role now, so the others need no first profile of it.
+    if (onlyRole && roles.has(onlyRole))
+      this.#firsts.set(onlyRole, { count: 0, dueAt: clock.monotonic() + limits.profileTurnMs })
     const due = [...roles]
       .filter(([role]) => onlyRole === undefined || role === onlyRole)
       .flatMap(([role, processes]) => inTurn(processes, turn, readRole(store, role).profileShare))
       .filter(({ path, id }) => isHere(path) && !this.#restsUntil.has(id) && !switchedOff(store, path))
-    const taken = due.slice(0, limits.backgroundProfilesMax).map(async ({ path, id }) => {
-      this.#restsUntil.set(id, turn + TURNS_MIN)
-      const { pauseMs = 0 } = await this.#options.capture(path)
-      if (pauseMs > limits.profilePauseMsMax) this.#restsUntil.set(id, Infinity)
+    await Promise.all(due.map((process) => this.#take(process)))
+  }
+
+  /**
+   * Profiles one process of each role of which this member has no recent profile, because a change may come before the
+   * role's first turn. `here`: the sessions with a stream here, by path.
+   */
+  async firstRound(here: ReadonlyMap<string, Session>, kept: readonly KeptProfile[]): Promise<void> {
+    const { member, clock } = this.#options
+    if (member.status().alarms.length > 0) return
+    const [now, nowMs] = [clock.monotonic(), clock.wall()]
+    const recent = kept.filter((one) => isBaseline(one) && nowMs - one.wallMs < limits.firstProfileAgeMs)
+    const done = new Set([AGENT_ROLE, ...recent.map(({ instance }) => roleOf(instance))])
+    const roles = groupBy([...here], ([, { identity }]) => `${identity.cluster}/${identity.role}`)
+    for (const [role, { dueAt }] of this.#firsts)
+      if (dueAt <= now && (done.has(role) || !roles.has(role))) this.#firsts.delete(role)
+    const taken = [...roles].map(async ([role, all]) => {
+      const { count = 0, dueAt = now } = this.#firsts.get(role) ?? {}
+      if (done.has(role) || dueAt > now || this.#running >= limits.backgroundProfilesMax) return
+      if (readRole(member.store, role).profileShare === 0 || switchedOff(member.store, role)) return
+      const ready = all
+        .filter(([, { openedWallMs }]) => Math.abs(nowMs - openedWallMs) >= limits.warmUpMs)
+        .map(([path, session]) => ({ path, id: idOf(path, session) }))
+        .filter(({ id }) => !this.#restsUntil.has(id))
+      const process = ready[count % ready.length]
+      if (!process) return
+      const waitMs = Math.min(2 ** count * limits.profileGraceMs, TURNS_MIN * limits.profileTurnMs)
+      this.#firsts.set(role, { count: count + 1, dueAt: now + waitMs })
+      await this.#take(process)
     })
     await Promise.all(taken)
+  }
+
+  async #take({ path, id }: Process): Promise<void> {
+    const { clock, capture, isHere } = this.#options
+    if (this.#running >= limits.backgroundProfilesMax) return
+    this.#running++
+    this.#restsUntil.set(id, Math.floor(clock.wall() / limits.profileTurnMs) + TURNS_MIN)
+    const { pauseMs = 0, error } = await capture(path)
+    this.#running--
+    if (error) this.#restsUntil.delete(id)
+    else if (isHere(path)) this.pauses.set(path, pauseMs)
+    if (pauseMs > limits.profilePauseMsMax) this.#restsUntil.set(id, Infinity)
   }
 }
 
@@ -79,12 +127,14 @@ interface Process {
   readonly id: string
 }
 
+const idOf = (path: string, { identity }: Pick<Session, 'identity'>): string => `${path} ${identity.incarnation}`
+
 /** Role → its processes, in the order of their names. */
 const rolesOf = (store: StoreReader): Map<string, Process[]> =>
   groupBy(
     readRecords(store, DEFAULT_NAMESPACE, 'instance').map(({ path, record }) => ({
       path,
-      id: `${path} ${record.identity.incarnation}`,
+      id: idOf(path, record),
     })),
     ({ path }) => roleOf(path),
   )

@@ -21,6 +21,9 @@ const orderKinds = {
 
 interface Capture {
   readonly session: Session
+  readonly rank: number
+  /** Set once it gives way to a capture of a higher rank. */
+  waiting?: (() => void)[]
   readonly parts: Buffer[]
   bytes: number
   readonly resolve: (profile: Captured) => void
@@ -42,7 +45,14 @@ export interface CaptureRequest {
   readonly kind?: 'goroutine' | 'mutex'
   /** Also give the profile as its process sent it. */
   readonly withPprof?: boolean
+  /** No client asked for it. `problem` is the key of the problem that it is for. */
+  readonly background?: { readonly problem?: string }
 }
+
+/** A process runs one capture at a time: a client's comes before a problem's, and that before a routine one. */
+const rankOf = ({ background }: CaptureRequest): number => (background ? (background.problem ? 1 : 0) : 2)
+
+const gaveWay = (): KeeperError => new KeeperError('E_REJECTED', 'another profile is running')
 
 /** Asks the processes with a stream here for profiles, and collects the parts that they send. */
 export class Captures {
@@ -78,8 +88,18 @@ export class Captures {
     return this.#sessions.has(path)
   }
 
+  /** The sessions with a stream here, by path. */
+  get sessions(): ReadonlyMap<string, Session> {
+    return this.#sessions
+  }
+
   /** Rejects E_SWITCHED_OFF, E_TIMEOUT, E_REJECTED, E_TOO_LARGE, E_CONNECTION. */
-  async take({ instance, seconds, heap, kind }: CaptureRequest): Promise<Captured> {
+  async take(request: CaptureRequest): Promise<Captured> {
+    const { instance, seconds, heap, kind } = request
+    const rank = rankOf(request)
+    const running = [...this.#captures].filter(([, one]) => one.session === this.#sessions.get(instance))
+    if (request.background && running.some(([, one]) => one.rank >= rank)) throw gaveWay()
+    for (const [id, one] of running) if (one.rank < rank && this.#captures.has(id)) await this.#displace(id, one)
     const { member, clock } = this.#platform
     const off = switchedOff(member.store, instance)
     if (off) throw off
@@ -91,7 +111,7 @@ export class Captures {
     const cancel = clock.setTimer(timeoutMs, () => this.#captures.get(id)?.reject(new KeeperError('E_TIMEOUT', late)))
     try {
       return await new Promise<Captured>((resolve, reject) => {
-        this.#captures.set(id, { session, parts: [], bytes: 0, resolve, reject })
+        this.#captures.set(id, { session, rank, parts: [], bytes: 0, resolve, reject })
         const profile = { kind: orderKinds[kind ?? (heap ? 'heap' : 'cpu')], seconds, ...heap }
         // SDKs before 0.8.0 read this in place of `profile`.
         const payload = Buffer.from(JSON.stringify({ seconds, heap }))
@@ -99,6 +119,7 @@ export class Captures {
       })
     } finally {
       cancel()
+      for (const resume of this.#captures.get(id)?.waiting ?? []) resume()
       this.#captures.delete(id)
     }
   }
@@ -107,6 +128,7 @@ export class Captures {
   readonly receive: CallHandler<'profile.part'> = (session, { id, data: part, last, error, longPause, pauseMs }) => {
     const capture = this.#captures.get(id)
     if (capture?.session !== session) throw new KeeperError('E_NOT_FOUND', 'nobody waits for this profile')
+    if (capture.waiting) return capture.reject(gaveWay())
     if (error !== undefined)
       return capture.reject(new KeeperError('E_REJECTED', error.slice(0, limits.reasonBytesMax), { longPause }))
     capture.bytes += part.length
@@ -114,6 +136,18 @@ export class Captures {
       return capture.reject(new KeeperError('E_TOO_LARGE', `the profile has more than ${limits.profileBytesMax} bytes`))
     capture.parts.push(part)
     if (last) capture.resolve({ bytes: Buffer.concat(capture.parts), pauseMs })
+  }
+
+  /** Cancels a capture and waits until the process has ended it, because a new request would share it until then. */
+  async #displace(id: string, capture: Capture): Promise<void> {
+    if (!capture.waiting)
+      capture.session.stream?.control({ commands: { commands: [{ id, kind: COMMAND, cancel: true }] } })
+    // The Go SDK does not confirm the end.
+    const cancel = this.#platform.clock.setTimer(limits.profileCancelMs, () => capture.reject(gaveWay()))
+    await new Promise<void>((resume) => {
+      capture.waiting = [...(capture.waiting ?? []), resume]
+    })
+    cancel()
   }
 
   /** Ends the captures of the processes for which there is an error. */

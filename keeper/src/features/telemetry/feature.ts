@@ -1,13 +1,20 @@
 import { type ProcessProfile, Serves, services, toSafe } from '@keeper/proto'
 import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import { every } from '../../runtime/controller.js'
+import { pathOf } from '../../model/process.js'
+import { readMemberName } from '../../model/read.js'
+import { type Controller, every } from '../../runtime/controller.js'
+import { otherMembers } from '../../runtime/member-call.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { Feature, Platform } from '../feature.js'
+import { type AgentSampling, sampleByAgents } from './agent-samples.js'
 import { BackgroundProfiles } from './background-profiles.js'
 import { Captures } from './captures.js'
+import { TelemetryFiles } from './files.js'
 import { KeptProfiles } from './kept-profiles.js'
+import { LastHour } from './last-hour.js'
+import { neededProfiles, ProblemCaptures } from './problem-captures.js'
 import { Profiles } from './profiles.js'
 import { readReadings } from './readings.js'
 import { RevisionSums } from './revisions.js'
@@ -15,9 +22,10 @@ import { Samples } from './samples.js'
 import { telemetryService } from './service.js'
 import { ServiceDiscovery } from './service-discovery.js'
 import { switchedOff } from './switch.js'
+import type { ProblemProfiler } from './types.js'
 
-export interface TelemetryOptions {
-  /** Where this member keeps its part of the sums by revision; undefined: in memory only. */
+export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
+  /** Where this member keeps its part of the sums by revision, and beside it the last hour; undefined: in memory only. */
   readonly file: string | undefined
   /** Where it keeps profiles. */
   readonly profilesFolder: string
@@ -26,6 +34,7 @@ export interface TelemetryOptions {
 }
 
 export interface TelemetryFeature extends Feature, Pick<Samples, 'usage' | 'slowHere'> {
+  readonly forProblems: ProblemProfiler
   readonly forStacks: {
     goroutines(instance: string): Promise<ProcessProfile>
     switchedOff(path: string): KeeperError | undefined
@@ -35,32 +44,32 @@ export interface TelemetryFeature extends Feature, Pick<Samples, 'usage' | 'slow
 /** What processes use, and what each config revision did to them. Samples and profiles never enter the log. */
 export function telemetryFeature(
   platform: Platform,
-  { file, profilesFolder, configsOf }: TelemetryOptions,
+  { file, profilesFolder, configsOf, usageAt }: TelemetryOptions,
 ): TelemetryFeature {
-  const { logger } = platform
+  const { member } = platform
   const sums = new RevisionSums()
-  const samples = new Samples(platform, sums)
+  const hour = new LastHour({ ...platform, configsOf })
+  const files = file === undefined ? undefined : new TelemetryFiles(platform, file, sums, hour)
+  const samples = new Samples(platform, sums, hour, files?.loaded)
   const captures = new Captures(platform)
-  const profiles = new Profiles(platform, captures, new KeptProfiles(profilesFolder))
+  const kept = new KeptProfiles(profilesFolder, (all) => neededProfiles(member.store, all))
+  const profiles = new Profiles(platform, captures, kept)
+  const isHere = (path: string): boolean => captures.isHere(path)
   const background = new BackgroundProfiles({
     ...platform,
-    isHere: (path) => captures.isHere(path),
-    capture: (instance) => profiles.takeHere({ instance, seconds: limits.backgroundProfileSeconds }),
+    isHere,
+    capture: (instance) => profiles.takeHere({ instance, seconds: limits.backgroundProfileSeconds, background: {} }),
   })
-  // A new member has no file, and a damaged file loses only statistics.
-  let fileWork = file === undefined ? Promise.resolve() : sums.load(file).catch(() => {})
 
-  function save(): Promise<void> {
-    if (file === undefined) return fileWork
-    fileWork = fileWork
-      .then(() => sums.save(file))
-      .catch((err) => logger.warn({ err }, 'sums by revision are not saved'))
-    return fileWork
-  }
+  const firstProfiles = every('first profiles', limits.firstProfileLookMs, async () => {
+    // A capture takes longer than the time between two looks.
+    void background.firstRound(captures.sessions, await kept.list())
+  })
 
   return {
     usage: (target) => samples.usage(target),
     slowHere: () => samples.slowHere(),
+    forProblems: new ProblemCaptures({ ...platform, profiles, kept, background, samples }),
     forStacks: {
       goroutines: (instance) => profiles.take({ instance, seconds: 1, kind: 'goroutine', withPprof: true }),
       switchedOff: (path) => switchedOff(platform.member.store, path),
@@ -75,6 +84,7 @@ export function telemetryFeature(
     sessions: {
       opened(session) {
         captures.opened(session)
+        hour.opened(session)
         return { serves: Serves.telemetry }
       },
       calls: { 'profile.part': captures.receive },
@@ -97,12 +107,33 @@ export function telemetryFeature(
       ended(session) {
         captures.closed(session)
         samples.ended(session)
+        hour.ended(session)
+        background.pauses.delete(pathOf(session.identity))
       },
     },
-    controllers: [background, samples.slow.controller, every('revision sums', limits.revisionSumsSaveMs, save)],
+    controllers: [
+      background,
+      samples.slow.controller,
+      every('samples by agents', limits.agentSampleMs, () =>
+        sampleByAgents({ store: member.store, hour, isHere, usageAt }),
+      ),
+      hourUpkeep(platform, hour),
+      ...(files ? [files, firstProfiles] : []),
+    ],
     async stop() {
       captures.stop()
-      await save()
+      await files?.save(true)
     },
   }
+}
+
+/** Forgets old names, and records that the part of a removed member is gone. */
+function hourUpkeep({ member }: Platform, hour: LastHour): Controller {
+  let before = new Map<number, string>()
+  return every('last hour', limits.agentSampleMs, () => {
+    const members = new Map(otherMembers(member).map(({ id }) => [id, readMemberName(member.store, id)]))
+    for (const [id, name] of before) if (!members.has(id)) hour.lost('removed', { member: name })
+    before = members
+    hour.expire()
+  })
 }

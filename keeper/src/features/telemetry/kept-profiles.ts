@@ -12,18 +12,33 @@ export interface KeptProfile {
   readonly revision: number
   readonly wallMs: number
   readonly bytes: number
+  /** Absent: CPU. */
+  readonly kind?: 'heap' | 'goroutine' | 'mutex' | undefined
+  /** The key of the problem that it was taken for. */
+  readonly problem?: string | undefined
 }
+
+/** An older release takes every kept profile for one of CPU, and profiles no problem. */
+export const evidenceSince = 12
+
+/** Does it serve for comparisons? The profile of an earlier problem shows no usual state. */
+export const isBaseline = ({ kind, problem }: KeptProfile): boolean => kind === undefined && problem === undefined
+
+/** Of all profiles, newest first: the ids of those that must stay. */
+type Needed = (all: readonly KeptProfile[]) => ReadonlySet<string>
 
 const INDEX = 'index.json'
 const fileOf = (id: string): string => `${id}.pb.gz`
 
-/** The CPU profiles that this member took, as files in a folder. The oldest go when they exceed an age or a total size. */
+/** The profiles that this member took, as files in a folder. The oldest go when they exceed an age or a total size. */
 export class KeptProfiles {
   readonly #folder: string
+  readonly #needed: Needed
   /** Oldest first. Each change waits for the one before it, because all changes write the index. */
   #all: Promise<readonly KeptProfile[]>
 
-  constructor(folder: string) {
+  constructor(folder: string, needed: Needed = () => new Set()) {
+    this.#needed = needed
     this.#folder = folder
     // Without a sound index the list starts empty, and the next `add` removes the files.
     this.#all = readFile(join(folder, INDEX), 'utf8')
@@ -41,7 +56,7 @@ export class KeptProfiles {
     return readFile(join(this.#folder, fileOf(id)))
   }
 
-  /** Resolves with the new id. Rejects when the disk fails; earlier profiles stay then. */
+  /** Resolves with the new id. Rejects when the disk fails, or needed profiles leave no room; earlier profiles stay then. */
   async add(about: Omit<KeptProfile, 'id' | 'bytes'>, pprof: Buffer): Promise<string> {
     const added = { ...about, id: randomBytes(8).toString('hex'), bytes: pprof.length }
     const before = this.#all
@@ -53,8 +68,13 @@ export class KeptProfiles {
 
   async #write(all: readonly KeptProfile[], added: KeptProfile, pprof: Buffer): Promise<KeptProfile[]> {
     const path = (name: string) => join(this.#folder, name)
-    let bytes = 0
-    const kept = [added, ...all.toReversed()].filter((one) => {
+    const newest = all.toReversed()
+    const needed = this.#needed(newest)
+    let bytes = all.reduce((sum, one) => sum + (needed.has(one.id) ? one.bytes : 0), 0)
+    if (bytes + added.bytes > limits.keptProfilesBytesMax)
+      throw new Error('the profiles of open problems leave no room')
+    const kept = [added, ...newest].filter((one) => {
+      if (needed.has(one.id)) return true
       bytes += one.bytes
       return bytes <= limits.keptProfilesBytesMax && added.wallMs - one.wallMs < limits.keptProfilesAgeMs
     })

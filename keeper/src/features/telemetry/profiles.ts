@@ -1,15 +1,15 @@
-import type { KeptProfileResponse, ProcessProfile } from '@keeper/proto'
+import type { KeptProfileResponse, KeptProfileView, ProcessProfile } from '@keeper/proto'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readCaptured, readPprof } from '../../base/profile/pprof.js'
 import { packProfile } from '../../base/profile/profile.js'
 import { roleOf } from '../../model/process.js'
-import { selectLive } from '../../model/selector.js'
+import { labelsOfPath, parseSelector, selectPaths, selects } from '../../model/selector.js'
 import { MemberCall } from '../../runtime/member-call.js'
-import { allRights } from '../../session/rights.js'
+import { allRights, type Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { CaptureRequest, Captures } from './captures.js'
-import type { KeptProfile, KeptProfiles } from './kept-profiles.js'
+import { evidenceSince, isBaseline, type KeptProfile, type KeptProfiles } from './kept-profiles.js'
 
 /** `ProcessProfile` as JSON: the profiles are in base64. */
 type Taken = Omit<ProcessProfile, 'profile' | 'pprof'> & {
@@ -24,7 +24,26 @@ interface Whose {
   readonly target: string
   /** The principals of a client that may not read all names. */
   readonly reader?: readonly string[]
+  /** Without it: CPU profiles only. */
+  readonly allKinds?: boolean
 }
+
+/** In base64. Members before 0.11.0 give no `pprof`. */
+type Read = KeptProfile & { readonly profile: string; readonly pprof?: string }
+
+/** The `beforeRevision` of a search that is for no comparison. */
+const ANY_REVISION = Number.MAX_SAFE_INTEGER
+
+export const readerOf = (rights: Rights): Pick<Whose, 'reader'> =>
+  rights.may('read', '') ? {} : { reader: rights.principals }
+
+export const infoOf = ({ id, instance, wallMs, revision, kind }: KeptProfile): KeptProfileView => ({
+  id,
+  instance,
+  wallMs,
+  revision,
+  kind: kind ?? 'cpu',
+})
 
 interface Search extends Whose {
   readonly beforeRevision: number
@@ -37,7 +56,7 @@ export class Profiles {
   readonly #kept: KeptProfiles
   readonly #take: MemberCall<CaptureRequest, Taken>
   readonly #list: MemberCall<Search, KeptProfile[]>
-  readonly #read: MemberCall<readonly string[], (KeptProfile & Taken)[]>
+  readonly #read: MemberCall<readonly string[], Read[]>
 
   constructor(platform: Platform, captures: Captures, kept: KeptProfiles) {
     const { member } = platform
@@ -57,19 +76,22 @@ export class Profiles {
       instance,
       error: `it gives no ${kind} profiles: they need the Go SDK, and keepers of 0.8.0 or later`,
     }
-    return this.#take.memberOf(instance, request, seconds * 1_000 + limits.profileGraceMs).then(
-      (taken) => (taken.error || taken.kind === kind ? viewOf(taken) : other),
-      (thrown) => ({ instance, error: `its keeper does not answer: ${asKeeperError(thrown).message}` }),
-    )
+    return this.#take
+      .memberOf(instance, request, seconds * 1_000 + limits.profileGraceMs + limits.peerAskTimeoutMs)
+      .then(
+        (taken) => (taken.error || taken.kind === kind ? viewOf(taken) : other),
+        (thrown) => ({ instance, error: `its keeper does not answer: ${asKeeperError(thrown).message}` }),
+      )
   }
 
-  /** Profiles a process with a stream here, and keeps a CPU profile. Never rejects. */
+  /** Profiles a process with a stream here, and keeps the profile. Never rejects. */
   async takeHere(request: CaptureRequest): Promise<Taken> {
     const { instance } = request
     try {
       const { profile, pprof } = readCaptured(await this.#captures.take(request))
       const { heap, kind, pauseMs } = profile
-      const id = request.heap || heap || kind ? '' : await this.#keep(instance, pprof)
+      const about = { instance, kind: heap ? 'heap' : kind, problem: request.background?.problem } as const
+      const id = request.heap && !heap ? '' : await this.#keep(about, pprof)
       const original = request.withPprof && { pprof: pprof.toString('base64') }
       return { instance, id, profile: packProfile(profile).toString('base64'), pauseMs, kind, ...original }
     } catch (thrown) {
@@ -81,7 +103,7 @@ export class Profiles {
   /** The kept profiles of a target at the members that answer, newest first. */
   async list(
     whose: Whose,
-    beforeRevision = Number.MAX_SAFE_INTEGER,
+    beforeRevision: number = ANY_REVISION,
   ): Promise<{ profiles: KeptProfile[]; unreachableMembers: string[] }> {
     const { answers, unreachable } = await this.#list.all({ ...whose, beforeRevision })
     const newest = answers.flat().sort((a, b) => b.revision - a.revision || b.wallMs - a.wallMs)
@@ -89,54 +111,77 @@ export class Profiles {
   }
 
   /** The newest profiles of a target from before a revision; none for revision 0. */
-  async before(whose: Whose, revision: number): Promise<ProcessProfile[]> {
-    if (revision === 0) return []
-    const ids = (await this.list(whose, revision)).profiles.slice(0, limits.pastProfilesMax).map(({ id }) => id)
-    return (await this.#read.all(ids)).answers.flat().map(viewOf)
+  async before(whose: Whose, revision: number): Promise<{ before: ProcessProfile[]; unreachableMembers: string[] }> {
+    if (revision === 0) return { before: [], unreachableMembers: [] }
+    const { profiles, unreachableMembers } = await this.list(whose, revision)
+    const ids = profiles.slice(0, limits.pastProfilesMax).map(({ id }) => id)
+    const { answers, unreachable } = await this.#read.all(ids)
+    return {
+      before: answers.flat().map(({ id, instance, profile }) => viewOf({ id, instance, profile })),
+      unreachableMembers: [...new Set([...unreachableMembers, ...unreachable])],
+    }
   }
 
-  /** A kept profile, with those of its role from before a revision. Rejects E_NOT_FOUND. */
-  async get(id: string, beforeRevision: number): Promise<KeptProfileResponse> {
-    const { answers, unreachable: unreachableMembers } = await this.#read.all([id])
+  /** A kept profile; one of CPU comes with those of its role from before a revision. Rejects E_NOT_FOUND, E_PERMISSION. */
+  async get(id: string, beforeRevision: number, withPprof: boolean, rights: Rights): Promise<KeptProfileResponse> {
+    const { answers, unreachable } = await this.#read.all([id])
     const [found] = answers.flat()
-    const silent = unreachableMembers.length > 0 ? `; ${unreachableMembers.join(', ')} did not answer` : ''
-    if (!found) throw new KeeperError('E_NOT_FOUND', `no keeper has this profile${silent}`)
-    const { profile = '', ...info } = found
-    const before = await this.before({ target: roleOf(found.instance) }, beforeRevision)
-    return { info: { ...info, kind: 'cpu' }, profile: Buffer.from(profile, 'base64'), before }
+    if (!found) {
+      const silent = `no keeper that answers has this profile; ${unreachable.join(', ')} did not answer`
+      throw new KeeperError('E_NOT_FOUND', unreachable.length > 0 ? silent : 'no keeper has this profile')
+    }
+    const { instance, kind, profile, pprof = '' } = found
+    rights.require('read', instance)
+    return {
+      info: infoOf(found),
+      profile: Buffer.from(profile, 'base64'),
+      // The file may have labels of the program, which only a client that may take profiles gets.
+      ...(withPprof && rights.may('command', instance) && { pprof: Buffer.from(pprof, 'base64') }),
+      ...(await this.before({ target: roleOf(instance), ...readerOf(rights) }, kind ? 0 : beforeRevision)),
+    }
   }
 
-  /** The id; empty when the disk has no room. */
-  async #keep(instance: string, pprof: Buffer): Promise<string> {
+  /** The id; empty when it is not kept. */
+  async #keep(about: Pick<KeptProfile, 'instance' | 'kind' | 'problem'>, pprof: Buffer): Promise<string> {
     const { member, clock, logger } = this.#platform
-    if (member.status().alarms.length > 0) return ''
+    if (member.status().alarms.length > 0 || (about.kind && member.store.clusterVersion() < evidenceSince)) return ''
     try {
-      return await this.#kept.add({ instance, revision: member.store.revision('system'), wallMs: clock.wall() }, pprof)
+      return await this.#kept.add({ ...about, revision: member.store.revision('system'), wallMs: clock.wall() }, pprof)
     } catch (err) {
       logger.warn({ err }, 'a profile is not kept')
       return ''
     }
   }
 
-  async #listHere({ target, reader, beforeRevision }: Search): Promise<KeptProfile[]> {
+  async #listHere({ target, reader, allKinds, beforeRevision }: Search): Promise<KeptProfile[]> {
     const rights = reader ? this.#platform.access.rightsOf(reader) : allRights
     const { store } = this.#platform.member
-    const live = new Set(target === '' ? [] : selectLive(store, target).map(({ path }) => path))
-    // A role's earlier processes count, too.
-    const matches = (path: string) => target === '' || live.has(path) || `${path}/`.startsWith(`${target}/`)
-    const found = (await this.#kept.list()).filter((one) => one.revision < beforeRevision && matches(one.instance))
+    const selector = target === '' ? undefined : parseSelector(target)
+    const labelled = new Set(target.includes('=') ? selectPaths(store, target) : [])
+    // Processes that are gone count, too, as far as their names tell.
+    const matches = (path: string): boolean =>
+      !selector || labelled.has(path) || path.startsWith(`${target}/`) || selects(selector, labelsOfPath(path))
+    const isWanted = (one: KeptProfile): boolean =>
+      beforeRevision === ANY_REVISION ? allKinds || !one.kind : isBaseline(one) && one.revision < beforeRevision
+    const found = (await this.#kept.list()).filter((one) => isWanted(one) && matches(one.instance))
     const mayKnow = ({ instance }: KeptProfile): boolean =>
       rights.may('read', instance) || rights.may('command', instance)
     return found.filter(mayKnow).slice(0, limits.listedProfilesMax)
   }
 
-  /** Leaves out files that are gone or damaged. */
-  async #readHere(ids: readonly string[]): Promise<(KeptProfile & Taken)[]> {
+  /** Leaves out files that are gone or damaged. A single profile comes with its file. */
+  async #readHere(ids: readonly string[]): Promise<Read[]> {
     const found = (await this.#kept.list()).filter(({ id }) => ids.includes(id))
     const read = found.map((one) =>
       this.#kept
         .read(one)
-        .then((pprof) => [{ ...one, profile: packProfile(readPprof(pprof)).toString('base64') }])
+        .then((pprof) => [
+          {
+            ...one,
+            profile: packProfile(readPprof(pprof)).toString('base64'),
+            ...(ids.length === 1 && { pprof: pprof.toString('base64') }),
+          },
+        ])
         .catch(() => []),
     )
     return (await Promise.all(read)).flat()

@@ -11,6 +11,8 @@ interface Sum<Processes> {
   lagUs: number
   /** The longest, not a sum. Older members have none. */
   stallUs?: number
+  /** From each sample to the next. Older members have none. */
+  rssGrowthBytes?: number
   /** `cluster/role/instance` of the first processes. */
   readonly processes: Processes
   readonly metrics: Record<string, MetricSum>
@@ -24,17 +26,19 @@ export type SumList = readonly (readonly [string, Sum<readonly string[]>])[]
 
 /** Sums of samples by config revision and by program version: what a change did to its processes. */
 export class RevisionSums {
-  /** By config, or by `cluster/role@version`. */
+  /** By config, or by `cluster/role@version`; the one with the newest revision last. */
   readonly #all = new Map<string, Sums>()
   #isSaved = true
 
-  add(name: string, key: string, path: string, sample: Sample): void {
+  add(name: string, key: string, path: string, sample: Sample, rssGrowthBytes: number = 0): void {
     const sums = this.#sumsOf(name)
+    if (!sums.has(key) && this.#all.delete(name)) this.#all.set(name, sums)
     const sum = sumOf(sums, key)
     sum.samples++
     sum.cpu += sample.cpu
     sum.rssBytes += sample.rssBytes
     sum.lagUs += sample.lagUs
+    sum.rssGrowthBytes = (sum.rssGrowthBytes ?? 0) + rssGrowthBytes
     sum.stallUs = Math.max(sum.stallUs ?? 0, sample.stallUs)
     if (sum.processes.size < limits.revisionProcessesMax) sum.processes.add(path)
     for (const [metric, reading] of Object.entries(sample.metrics)) addReading(sum.metrics, metric, reading)
@@ -53,17 +57,20 @@ export class RevisionSums {
     for (const [name, list] of lists) addList(this.#sumsOf(name), list)
   }
 
-  /** Writes the sums if they changed. Rejects when the disk fails; the old file stays then. */
-  async save(file: string): Promise<void> {
-    if (this.#isSaved) return
+  /** Writes the sums if they changed, and gives the length. Rejects when the disk fails; the old file stays then. */
+  async save(file: string): Promise<number> {
+    if (this.#isSaved) return 0
     this.#isSaved = true
-    await writeFile(`${file}.new`, JSON.stringify([...this.#all].map(([name, sums]) => [name, listOf(sums)])))
+    const text = JSON.stringify([...this.#all].map(([name, sums]) => [name, listOf(sums)]))
+    await writeFile(`${file}.new`, text)
     await rename(`${file}.new`, file)
+    return text.length
   }
 
   #sumsOf(name: string): Sums {
     const sums = this.#all.get(name) ?? new Map()
     this.#all.set(name, sums)
+    if (this.#all.size > limits.revisionNamesMax) this.#all.delete(this.#all.keys().next().value ?? '')
     return sums
   }
 }
@@ -88,6 +95,7 @@ function addList(sums: Sums, list: SumList): void {
     const sum = sumOf(sums, key)
     for (const field of ['samples', 'cpu', 'rssBytes', 'lagUs'] as const) sum[field] += more[field]
     sum.stallUs = Math.max(sum.stallUs ?? 0, more.stallUs ?? 0)
+    sum.rssGrowthBytes = (sum.rssGrowthBytes ?? 0) + (more.rssGrowthBytes ?? 0)
     for (const path of more.processes) sum.processes.add(path)
     mergeSums(sum.metrics, more.metrics)
   }

@@ -1,21 +1,29 @@
 import type { ProcessUsage, RevisionsResponse, RevisionUsage, SeriesResponse, UsageResponse } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { pathOf, roleOf } from '../../model/process.js'
+import { readMemberName, readRecord } from '../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { roleOfFile } from '../../model/role.js'
 import { selectLive } from '../../model/selector.js'
-import { MemberCall } from '../../runtime/member-call.js'
+import { MemberCall, otherMembers } from '../../runtime/member-call.js'
+import type { Rights } from '../../session/rights.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
 import type { Platform } from '../feature.js'
+import type { LastHour } from './last-hour.js'
+import { mergeHour } from './merged-hour.js'
 import { isHistogram, shownMetrics, shownReadings } from './readings.js'
 import { mergeRevisions, type RevisionSums, type SumList } from './revisions.js'
-import { Series } from './series.js'
 import { isSlow, SlowNotes } from './slow.js'
-import type { Sample } from './types.js'
+import type { HourPart, Sample } from './types.js'
 
 interface Process {
   readonly session: Session
-  readonly series: Series
+  newest: Sample
+  /** When the newest came, by the monotonic clock. */
+  at: number
+  /** The end of its last long stall, and the time since the end of the one before. */
+  stall?: { readonly at: number; readonly intervalMs: number }
   /** Config → the revision that the process ran at its last sample. */
   revisions: ReadonlyMap<string, number>
   /** The stall of the sample before the newest. A process that stalls every 11 s has samples without a stall. */
@@ -28,24 +36,29 @@ interface Process {
 export class Samples {
   readonly #platform: Platform
   readonly #sums: RevisionSums
+  readonly #hour: LastHour
   readonly slow: SlowNotes
   /** By path. */
   readonly #processes = new Map<string, Process>()
   readonly #usage: MemberCall<string, ProcessUsage[]>
-  readonly #series: MemberCall<string, SeriesResponse>
+  readonly #series: MemberCall<string, HourPart>
   readonly #revisions: MemberCall<string, { revisions: SumList; versions: SumList }>
 
-  constructor(platform: Platform, sums: RevisionSums) {
+  /** `loaded`: the sums and the hour have what an earlier run saved. */
+  constructor(platform: Platform, sums: RevisionSums, hour: LastHour, loaded: Promise<void> = Promise.resolve()) {
     const { member } = platform
     this.#platform = platform
     this.#sums = sums
+    this.#hour = hour
     this.slow = new SlowNotes(platform.clock)
     this.#usage = new MemberCall(member, 'telemetry.usage', (target) => this.#usageHere(target))
-    this.#series = new MemberCall(member, 'telemetry.series', (path) => this.#seriesHere(path))
-    this.#revisions = new MemberCall(member, 'telemetry.revisions', (name) => ({
-      revisions: sums.of(name),
-      versions: sums.of(`${roleOf(roleOfFile(name) ?? name)}@version`),
-    }))
+    this.#series = new MemberCall(member, 'telemetry.series', (path) => loaded.then(() => hour.of(path)))
+    this.#revisions = new MemberCall(member, 'telemetry.revisions', (name) =>
+      loaded.then(() => ({
+        revisions: sums.of(name),
+        versions: sums.of(`${roleOf(roleOfFile(name) ?? name)}@version`),
+      })),
+    )
   }
 
   /** `configs`: the configs that the process runs with. */
@@ -53,11 +66,13 @@ export class Samples {
     const { clock } = this.#platform
     const path = pathOf(session.identity)
     const revisions = new Map(configs.map(({ name, revision }) => [name, revision]))
+    if (session.namespace === DEFAULT_NAMESPACE) this.#hour.add(path, sample)
     const known = this.#processes.get(path)
     if (!known) {
       this.#processes.set(path, {
         session,
-        series: new Series(sample, clock.monotonic()),
+        newest: sample,
+        at: clock.monotonic(),
         revisions,
         earlierStallUs: 0,
       })
@@ -68,20 +83,25 @@ export class Samples {
     // Starting costs CPU whatever the configs say. The session may have opened by the clock of another member.
     const wasStarting = (agoMs: number): boolean =>
       Math.abs(clock.wall() - agoMs - session.openedWallMs) < limits.warmUpMs
-    known.earlierStallUs = wasStarting(clock.monotonic() - known.series.at) ? 0 : known.series.newest.stallUs
-    known.series.add(sample, clock.monotonic())
+    known.earlierStallUs = wasStarting(clock.monotonic() - known.at) ? 0 : known.newest.stallUs
+    const grownBytes = sample.rssBytes - known.newest.rssBytes
+    known.newest = sample
+    known.at = clock.monotonic()
     if (wasStarting(0)) return
     const { cluster, role, instance, version } = session.identity
     const { lagUs, stallUs } = sample
     const at = clock.monotonic()
-    const staysUntil = isSlow({ lagUs: 0, stallUs }) ? at - (sample.stallAgoMs ?? 0) + limits.stallGapMs : at
+    const [hasStalled, stalledAt] = [isSlow({ lagUs: 0, stallUs }), at - (sample.stallAgoMs ?? 0)]
+    if (hasStalled) known.stall = { at: stalledAt, intervalMs: stalledAt - (known.stall?.at ?? stalledAt) }
+    const staysUntil = hasStalled ? stalledAt + limits.stallGapMs : at
     if (isSlow(sample)) known.slow = { lagUs, stallUs, at, staysUntil }
     else if (at >= (known.slow?.staysUntil ?? 0)) known.slow = undefined
     this.slow.note({ namespace: session.namespace, role: `${cluster}/${role}`, instance, lagUs, stallUs })
     // A sample that spans two revisions would charge each with the cost of the other.
     for (const [name, revision] of revisions)
-      if (revision > 0 && before.get(name) === revision) this.#sums.add(name, String(revision), path, sample)
-    if (version) this.#sums.add(`${cluster}/${role}@version`, version, path, sample)
+      if (revision > 0 && before.get(name) === revision)
+        this.#sums.add(name, String(revision), path, sample, grownBytes)
+    if (version) this.#sums.add(`${cluster}/${role}@version`, version, path, sample, grownBytes)
   }
 
   ended(session: Session): void {
@@ -100,9 +120,21 @@ export class Samples {
     return { processes: answers.flat(), unreachableMembers }
   }
 
-  /** The last hour of a process; no points when it has sent no sample. */
-  series(path: string): Promise<SeriesResponse> {
-    return this.#series.memberOf(path, path)
+  /** The time between the last two long stalls of a slow process here; 0 if it is unknown. */
+  stallIntervalMs(path: string): number {
+    const process = this.#processes.get(path)
+    return (process?.slow && process.stall?.intervalMs) ?? 0
+  }
+
+  /** The last hour of a name, with the configs that the client may read. */
+  async series(path: string, rights: Rights): Promise<SeriesResponse> {
+    const { member, clock } = this.#platform
+    const others = otherMembers(member).map(({ id }) => readMemberName(member.store, id))
+    const { answers: parts, unreachable: unreachableMembers } = await this.#series.all(path)
+    const members = others.filter((name) => !unreachableMembers.includes(name))
+    const final = readRecord(member.store, DEFAULT_NAMESPACE, 'lastword', path)?.record
+    const { configs, ...hour } = mergeHour({ parts, members, final, nowMs: clock.wall() })
+    return { ...hour, configs: configs.filter(({ name }) => rights.may('read', name)), unreachableMembers }
   }
 
   /** The sums of a config by revision, and of the role of that name by version; newest first. */
@@ -128,9 +160,9 @@ export class Samples {
       target === ''
         ? [...this.#processes.values()]
         : selectLive(member.store, target).flatMap(({ path }) => this.#processes.get(path) ?? [])
-    return found.map(({ session: { identity }, series, earlierStallUs }) => {
-      const { cpu, rssBytes, lagUs, metrics } = series.newest
-      const stallUs = Math.max(series.newest.stallUs, earlierStallUs)
+    return found.map(({ session: { identity }, newest, at, earlierStallUs }) => {
+      const { cpu, rssBytes, lagUs, metrics } = newest
+      const stallUs = Math.max(newest.stallUs, earlierStallUs)
       return {
         role: `${identity.cluster}/${identity.role}`,
         name: identity.instance,
@@ -139,26 +171,11 @@ export class Samples {
         rssBytes,
         lagUs,
         stallUs,
-        ageMs: Math.round(clock.monotonic() - series.at),
+        ageMs: Math.round(clock.monotonic() - at),
         metricsJson: JSON.stringify(shownReadings(metrics)),
         slow: isSlow({ lagUs, stallUs }),
       }
     })
-  }
-
-  #seriesHere(path: string): SeriesResponse {
-    const { clock } = this.#platform
-    const series = this.#processes.get(path)?.series
-    const wallOffset = clock.wall() - clock.monotonic()
-    const points = (series?.all() ?? []).map(({ at, cpu, rssBytes, lagUs, stallUs, metric }) => ({
-      wallMs: Math.round(at + wallOffset),
-      cpu: Math.round(cpu),
-      rssBytes: Math.round(rssBytes),
-      lagUs: Math.round(lagUs),
-      stallUs,
-      metric,
-    }))
-    return { points, metric: series?.metric ?? '' }
   }
 }
 
@@ -171,6 +188,7 @@ const viewsOf = (by: 'revision' | 'version', lists: readonly SumList[]): Revisio
     rssBytes: Math.round(sum.rssBytes / sum.samples),
     lagUs: Math.round(sum.lagUs / sum.samples),
     stallUs: sum.stallUs ?? 0,
+    rssGrowthBytes: Math.round((sum.rssGrowthBytes ?? 0) / Math.max(1, sum.processes.length)),
     metricsJson: JSON.stringify(shownMetrics(sum.metrics)),
     histograms: Object.entries(sum.metrics).flatMap(([name, one]) => (isHistogram(one) ? [name] : [])),
   }))

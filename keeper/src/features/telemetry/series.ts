@@ -1,51 +1,66 @@
+import { limits } from '../../base/limits.js'
 import { shownReadings } from './readings.js'
 import type { Sample } from './types.js'
 
-/** How many samples are kept as they came, and how many minutes as means. */
-const RECENT = 30
-const MINUTES = 55
-const PER_MINUTE = 6
+const MINUTE_MS = 60_000
+/** For so long, samples stay as they came. */
+const RECENT_MS = 5 * MINUTE_MS
 
 const fields = ['at', 'cpu', 'rssBytes', 'lagUs', 'stallUs', 'metric'] as const
+type Field = (typeof fields)[number]
 
-/** A sample, or the mean of a minute. `at` is by the monotonic clock. */
-export type Point = Readonly<Record<(typeof fields)[number], number>>
+/** A sample, or a minute of them. A `metric` that was not read is NaN. */
+export type Point = Readonly<Record<Field, number>>
+
+/** The beginning of one process of the name. */
+export interface Start {
+  readonly id: string
+  readonly at: number
+}
+
+/** As JSON, in which NaN becomes null. */
+export interface SavedSeries {
+  readonly columns: Readonly<Record<Field, readonly (number | null)[]>>
+  readonly minutes: number
+  readonly starts: readonly Start[]
+  readonly metric: string | undefined
+}
 
 /**
- * The last hour of one process: five minutes as it came, the rest minute by minute. Each field has a list of plain numbers,
- * because an object for each point takes three times the memory.
+ * The last hour of one name: five minutes as it came, the rest minute by minute. Times are by the monotonic clock. Each field
+ * has a list of plain numbers, because an object for each point takes three times the memory.
  */
 export class Series {
-  newest: Sample
-  /** When the newest came, by the monotonic clock. */
-  at: number
   /** The name of the process' first metric. Only this metric has a history. */
   metric: string | undefined
+  /** Oldest first. The last one may be older than the hour. */
+  starts: readonly Start[] = []
   /** Oldest first: the minutes, then the recent samples. */
-  readonly #columns: Record<keyof Point, number[]> = {
-    at: [],
-    cpu: [],
-    rssBytes: [],
-    lagUs: [],
-    stallUs: [],
-    metric: [],
-  }
+  readonly #columns: Record<Field, number[]> = { at: [], cpu: [], rssBytes: [], lagUs: [], stallUs: [], metric: [] }
   #minutes = 0
+  /** Samples in a row that had metrics, but not `metric`. */
+  #misses = 0
 
-  constructor(sample: Sample, now: number) {
-    this.newest = sample
-    this.at = now
-    this.add(sample, now)
+  get length(): number {
+    return this.#columns.at.length
+  }
+
+  /** Does nothing for a process that it knows. */
+  started(id: string, at: number): void {
+    if (this.starts.some((one) => one.id === id)) return
+    const recent = this.starts.filter((one) => at - one.at <= limits.seriesMs)
+    this.starts = [...recent, { id, at: Math.round(at) }].slice(-limits.seriesPointsMax)
   }
 
   add(sample: Sample, now: number): void {
-    this.newest = sample
-    this.at = now
-    this.metric ??= Object.keys(sample.metrics)[0]
-    const reading = sample.metrics[this.metric ?? '']
-    const point: Point = { ...sample, at: now, metric: (reading && shownReadings({ reading }).reading) ?? 0 }
+    const times = this.#columns.at
+    const point: Point = { ...sample, at: Math.round(now), metric: this.#metricOf(sample) }
     for (const field of fields) this.#columns[field].push(point[field])
-    if (this.#columns.at.length - this.#minutes === RECENT + PER_MINUTE) this.#foldMinute()
+    while (now - (times[this.#minutes] ?? now) >= RECENT_MS + MINUTE_MS) this.#foldMinute()
+    while (now - (times[0] ?? now) > limits.seriesMs || times.length > limits.seriesPointsMax) {
+      for (const field of fields) this.#columns[field].shift()
+      this.#minutes = Math.max(0, this.#minutes - 1)
+    }
   }
 
   /** Oldest first. */
@@ -55,14 +70,50 @@ export class Series {
     )
   }
 
-  /** Replaces the oldest minute of samples by its mean, and by its longest stall. */
-  #foldMinute(): void {
-    for (const [field, column] of Object.entries(this.#columns)) {
-      const minute = column.slice(this.#minutes, this.#minutes + PER_MINUTE)
-      const folded = field === 'stallUs' ? Math.max(...minute) : minute.reduce((all, value) => all + value) / PER_MINUTE
-      column.splice(this.#minutes, PER_MINUTE, folded)
-      if (this.#minutes === MINUTES) column.shift()
+  saved(): SavedSeries {
+    return { columns: this.#columns, minutes: this.#minutes, starts: this.starts, metric: this.metric }
+  }
+
+  /** Puts what an earlier run of the keeper saved before its own. `shiftMs` brings those times to this run's clock. */
+  restore({ columns, minutes, starts, metric }: SavedSeries, shiftMs: number): void {
+    if (fields.some((field) => columns[field].length !== columns.at.length)) throw new Error('its columns differ')
+    this.metric ??= metric
+    for (const field of fields) {
+      const added = field === 'at' ? shiftMs : field === 'metric' && metric !== this.metric ? Number.NaN : 0
+      this.#columns[field] = columns[field].map((value) => (value ?? Number.NaN) + added).concat(this.#columns[field])
     }
-    this.#minutes = Math.min(MINUTES, this.#minutes + 1)
+    this.#minutes = minutes
+    const own = this.starts
+    this.starts = starts.map(({ id, at }) => ({ id, at: at + shiftMs }))
+    for (const { id, at } of own) this.started(id, at)
+  }
+
+  /** A metric that stays away gives its place to another, because a new version of the program may lack it. */
+  #metricOf({ metrics }: Sample): number {
+    const [first] = Object.keys(metrics)
+    this.metric ??= first
+    this.#misses = first === undefined || metrics[this.metric ?? ''] ? 0 : this.#misses + 1
+    if (this.#misses > limits.seriesMetricMissesMax) {
+      this.metric = first
+      this.#columns.metric.fill(Number.NaN)
+    }
+    const reading = metrics[this.metric ?? '']
+    return (reading && shownReadings({ reading }).reading) ?? Number.NaN
+  }
+
+  /** Replaces the oldest minute of one process by its means, its longest stall and its greatest memory. */
+  #foldMinute(): void {
+    const times = this.#columns.at.slice(this.#minutes)
+    const [from = 0] = times
+    const until = Math.min(from + MINUTE_MS, this.starts.find(({ at }) => at > from)?.at ?? Infinity)
+    const count = times.findIndex((at) => at >= until)
+    for (const field of fields) {
+      const column = this.#columns[field]
+      const minute = column.slice(this.#minutes, this.#minutes + count).filter((value) => !Number.isNaN(value))
+      const mean = minute.reduce((all, value) => all + value, 0) / minute.length
+      const folded = field === 'stallUs' || field === 'rssBytes' ? Math.max(...minute) : mean
+      column.splice(this.#minutes, count, field === 'metric' ? folded : Math.round(folded))
+    }
+    this.#minutes++
   }
 }

@@ -4,10 +4,9 @@ import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import { selectLive } from '../../model/selector.js'
 import { commit } from '../../runtime/transact.js'
 import type { Calls } from '../../session/grpc/calls.js'
-import type { Rights } from '../../session/rights.js'
 import type { Platform } from '../feature.js'
 import type { CaptureRequest } from './captures.js'
-import type { Profiles } from './profiles.js'
+import { infoOf, type Profiles, readerOf } from './profiles.js'
 import type { Samples } from './samples.js'
 import { offFor, setProfiling, switchedOff } from './switch.js'
 
@@ -25,9 +24,7 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
       const off = offFor(member.store, rights)
       return { ...(await samples.usage(target)), profilingOff: off ?? null }
     }),
-    Series: calls.unary(async ({ instance }) => {
-      return await samples.series(instance)
-    }),
+    Series: calls.unary(({ instance }, { rights }) => samples.series(instance, rights)),
     // The history of a config in any namespace asks. Only configs of the default one have processes, and so samples.
     Revisions: all.unary(({ name, namespace }) =>
       ['', DEFAULT_NAMESPACE].includes(namespace) ? samples.revisions(name) : {},
@@ -46,17 +43,16 @@ export function telemetryService(context: TelemetryContext, all: Calls): Telemet
         .slice(0, limits.profileProcessesMax)
         .map((instance) => profiles.take({ instance, seconds: length, withPprof, ...kindOf(request) }))
       const before = await profiles.before({ target, ...readerOf(rights) }, toSafe(beforeRevision))
-      sink.send({ profiles: await Promise.all(taken), processes: paths.length, before })
+      sink.send({ profiles: await Promise.all(taken), processes: paths.length, ...before })
     }),
-    KeptProfiles: calls.unary(async ({ target }, { rights }) => {
+    KeptProfiles: calls.unary(async ({ target, allKinds }, { rights }) => {
       const offBy = offFor(member.store, rights)?.author ?? ''
-      return { ...(await profiles.list({ target, ...readerOf(rights) })), offBy }
+      const found = await profiles.list({ target, allKinds, ...readerOf(rights) })
+      return { ...found, profiles: found.profiles.map(infoOf), offBy }
     }),
-    KeptProfile: calls.unary(async ({ id, beforeRevision }, { rights }) => {
-      const found = await profiles.get(id, toSafe(beforeRevision))
-      rights.require('read', found.info?.instance ?? '')
-      return found
-    }),
+    KeptProfile: calls.unary(({ id, beforeRevision, withPprof }, { rights }) =>
+      profiles.get(id, toSafe(beforeRevision), withPprof, rights),
+    ),
     SetProfiling: calls.unary(async ({ off, reason, ...request }, caller) => {
       const author = request.author || caller.principal
       const { revision } = await commit(context, caller, (tx) => {
@@ -75,6 +71,3 @@ function kindOf({ kind, heap, allowLongPause }: ProfileRequest__Output): Pick<Ca
   if (kind === 'PROFILE_KIND_MUTEX') return { kind: 'mutex' }
   return heap || kind === 'PROFILE_KIND_HEAP' ? { heap: { allowLongPause } } : {}
 }
-
-const readerOf = (rights: Rights): { reader?: readonly string[] } =>
-  rights.may('read', '') ? {} : { reader: rights.principals }

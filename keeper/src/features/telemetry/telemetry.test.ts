@@ -12,15 +12,15 @@ import { SlowNotes } from './slow.js'
 const sample = (cpu, metrics = {}) => ({ cpu, rssBytes: cpu * 1_000, lagUs: cpu * 2, stallUs: cpu * 3, metrics })
 
 test('an hour of a process is kept: five minutes as it came, the rest by minutes', () => {
-  const series = new Series(sample(0), 0)
-  for (let at = 1; at < 360; at++) series.add(sample(at), at * 10_000)
+  const series = new Series()
+  for (let at = 0; at <= 360; at++) series.add(sample(at), at * 10_000)
   const all = series.all()
-  expect(all.slice(-30).map(({ cpu }) => cpu)).toEqual(Array.from({ length: 30 }, (_, at) => 330 + at))
-  const minutes = all.slice(0, -30)
+  expect(all.slice(-31).map(({ cpu }) => cpu)).toEqual(Array.from({ length: 31 }, (_, at) => 330 + at))
+  const minutes = all.slice(0, -31)
   expect(minutes).toHaveLength(55)
-  expect(minutes[0]).toMatchObject({ cpu: 2.5, stallUs: 15, at: 25_000 })
-  expect(minutes.at(-1)).toMatchObject({ cpu: 326.5 })
-  for (let at = 360; at < 720; at++) series.add(sample(at), at * 10_000)
+  expect(minutes[0]).toMatchObject({ cpu: 3, stallUs: 15, rssBytes: 5_000, at: 25_000 })
+  expect(minutes.at(-1)).toMatchObject({ cpu: 327 })
+  for (let at = 361; at <= 720; at++) series.add(sample(at), at * 10_000)
   expect(series.all().map(({ cpu }) => cpu)).toEqual(all.map(({ cpu }) => cpu + 360))
 })
 

@@ -19,3 +19,61 @@ export interface Sample {
   readonly stallAgoMs?: number
   readonly metrics: Readings
 }
+
+/** A time of which a member may have lost samples: see SeriesLoss in telemetry.proto. */
+export interface Loss {
+  readonly member: string
+  readonly fromMs: number
+  readonly untilMs: number
+  readonly cause: 'crash' | 'limit' | 'release' | 'removed'
+}
+
+/** A row of the ledger, as it outlives its process. */
+export interface KnownConfig {
+  readonly name: string
+  readonly revision: number
+  readonly wantedRevision: number
+  readonly state: string
+  readonly reason: string
+}
+
+export interface HourPoint extends Omit<Sample, 'metrics'> {
+  readonly wallMs: number
+  readonly metric: number
+  readonly noMetric?: boolean
+}
+
+/** One member's part of the last hour of a name. Times are Unix milliseconds. */
+export interface HourPart {
+  readonly points: readonly HourPoint[]
+  readonly metric: string
+  /** Members before 0.11.0 lack it: they have only the samples of a live session. */
+  readonly kept?: {
+    readonly member: string
+    readonly starts: readonly { readonly id: string; readonly wallMs: number }[]
+    readonly configs: readonly KnownConfig[]
+    readonly configsMs: number
+    readonly losses: readonly Loss[]
+  }
+}
+
+/** Asks for the one profile of a problem. */
+export interface ProblemCapture {
+  /** Names the problem. No second profile is taken under one key. */
+  readonly key: string
+  /** `cluster/role/instance` */
+  readonly instance: string
+  readonly kind: 'cpu' | 'heap'
+  /** At least. A process that stalls at longer intervals is profiled for one interval. */
+  readonly seconds: number
+}
+
+/** The background profiler, as the list of problems uses it. */
+export interface ProblemProfiler {
+  /** Why keepers may not profile the process by themselves; undefined if they may. */
+  refusal(instance: string): string | undefined
+  /** Resolves with a kept profile, which is of another process if the key had one already. Rejects with the reason. */
+  take(capture: ProblemCapture, signal: AbortSignal): Promise<{ readonly id: string; readonly instance: string }>
+  /** Why there is no CPU profile of the role from before the revision; undefined if there is one. */
+  whyNoneBefore(role: string, revision: number): Promise<string | undefined>
+}

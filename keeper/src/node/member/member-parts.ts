@@ -2,6 +2,7 @@ import { type Durations, timed } from '../../base/durations.js'
 import type { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { Logger } from '../../base/logger.js'
+import { readMemberName } from '../../model/read.js'
 import type { MemoryStorage } from '../../raft/memory-storage.js'
 import { NONE } from '../../raft/types.js'
 import type { MemberDisk } from '../../storage/types.js'
@@ -170,7 +171,13 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   const renewals = new Renewals({ leader, send, nextTurn }, lessor, { incarnation, retryTicks, patienceTicks })
   const propose = (keyspace: Keyspace, revision: number) => host.propose({ kind: 'compact', keyspace, revision })
   const compactor = new Compactor({ store, clock, policy: settings.compaction, propose })
-  const questions = new Questions({ clock, incarnation, send, clusterVersion })
+  const questions = new Questions({
+    clock,
+    incarnation,
+    send,
+    clusterVersion,
+    nameOf: (id) => readMemberName(store, id),
+  })
   const spaceQuota = new SpaceQuota({
     raw,
     store,

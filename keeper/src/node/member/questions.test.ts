@@ -10,6 +10,7 @@ function memberAt(version) {
     clock: new ManualClock(),
     incarnation: 'a',
     clusterVersion: () => version,
+    nameOf: (id) => `n${id}`,
     send: (_to, [message]) => sent.push(message.topic),
   })
   return { sent, ask: (topic) => questions.ask(2, topic, new Uint8Array()) }

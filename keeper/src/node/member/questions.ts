@@ -23,6 +23,7 @@ export interface QuestionsParts {
   readonly clock: Clock
   readonly incarnation: string
   readonly clusterVersion: () => number
+  readonly nameOf: (id: MemberId) => string
   readonly send: (to: MemberId, messages: readonly PeerMessage[]) => void
 }
 
@@ -45,7 +46,9 @@ export class Questions {
     const id = `${this.#parts.incarnation}/${++this.#sequence}`
     return new Promise((resolve, reject) => {
       const late = () =>
-        this.#take(id)?.reject(new KeeperError('E_TIMEOUT', `member ${to} did not answer within ${timeoutMs} ms`))
+        this.#take(id)?.reject(
+          new KeeperError('E_TIMEOUT', `keeper ${this.#parts.nameOf(to)} did not answer within ${timeoutMs} ms`),
+        )
       this.#asked.set(id, { to, resolve, reject, cancel: this.#parts.clock.setTimer(timeoutMs, late) })
       this.#parts.send(to, [{ kind: 'ask', id, topic, body }])
     })
@@ -74,7 +77,9 @@ export class Questions {
   lost(to: MemberId): void {
     for (const [id, asked] of this.#asked)
       if (asked.to === to)
-        this.#take(id)?.reject(new KeeperError('E_CONNECTION', `the connection to member ${to} broke`))
+        this.#take(id)?.reject(
+          new KeeperError('E_CONNECTION', `the connection to keeper ${this.#parts.nameOf(to)} broke`),
+        )
   }
 
   rejectAll(error: KeeperError): void {

@@ -31,6 +31,8 @@ export const topicSince = {
   'problems.report': 8,
   'zookeeper.shut-out': 11,
   'stacks.read': 12,
+  'telemetry.problem-find': 12,
+  'telemetry.problem-take': 12,
 } as const
 
 export type Topic = keyof typeof topicSince

@@ -13,6 +13,7 @@ export interface RevisionUsage {
   'metricsJson'?: (string);
   'histograms'?: (string)[];
   'stallUs'?: (number);
+  'rssGrowthBytes'?: (number | string);
 }
 
 export interface RevisionUsage__Output {
@@ -26,4 +27,5 @@ export interface RevisionUsage__Output {
   'metricsJson': (string);
   'histograms': (string)[];
   'stallUs': (number);
+  'rssGrowthBytes': (number);
 }

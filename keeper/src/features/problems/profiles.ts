@@ -1,0 +1,136 @@
+/** Gets each problem of stalls, errors or memory one profile, during one term of the leader. */
+
+import type { Clock } from '../../base/clock.js'
+import { asKeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { problemPath } from '../../model/problems/list.js'
+import { currentRun, instanceOf, readProcess } from '../../model/process.js'
+import type { ProblemProfile, ProblemRecord } from '../../model/records/problem.js'
+import type { Scope } from '../../runtime/controller.js'
+import type { StoreReader } from '../../store/types.js'
+import type { ProblemCapture, ProblemProfiler } from '../telemetry/types.js'
+
+export interface ProblemProfilesParts {
+  readonly store: StoreReader
+  readonly clock: Clock
+  readonly profiler: ProblemProfiler
+  readonly scope: Pick<Scope, 'signal' | 'wake'>
+}
+
+interface Attempts {
+  profile: ProblemProfile
+  isRunning: boolean
+  /** The sessions of the last attempts that failed. */
+  failed: readonly string[]
+  /** By the monotonic clock. */
+  dueAt: number
+}
+
+type Choice = Pick<ProblemCapture, 'instance' | 'seconds'> & { readonly session: string }
+
+/** The agent's limit, the kernel's SIGKILL, and V8's abort at its heap limit; the last two also as a shell reports them. */
+const memoryExit = /^(?:killed for its memory|killed by SIG(?:KILL|ABRT)|exit code 13[47]\b)/
+
+function kindFor({ kind, reason }: ProblemRecord): ProblemProfile['kind'] | undefined {
+  if (kind === 'crashing') return memoryExit.test(reason) ? 'heap' : undefined
+  return kind === 'slow' || kind === 'errors' || kind === 'blocked' ? 'cpu' : undefined
+}
+
+/** The same for every leader. */
+const keyOf = (record: ProblemRecord): string => `${problemPath(record)} ${record.sinceMs}`
+
+export class ProblemProfiles {
+  readonly #parts: ProblemProfilesParts
+  readonly #attempts = new Map<string, Attempts>()
+  /** Role → the monotonic time from which it may be profiled again. Infinite while a capture runs. */
+  readonly #restsUntil = new Map<string, number>()
+  #running = 0
+
+  constructor(parts: ProblemProfilesParts) {
+    this.#parts = parts
+  }
+
+  /** What the record of a problem shall say. */
+  of(record: ProblemRecord): ProblemProfile | undefined {
+    const kind = kindFor(record)
+    const known = this.#attempts.get(keyOf(record))?.profile ?? record.profile
+    return known ?? (kind && { state: 'pending', kind, id: '', instance: '', beforeRevision: 0, reason: '' })
+  }
+
+  /** Begins the captures that are due, and waits for none. `records`: all that are written. */
+  advance(records: readonly ProblemRecord[]): void {
+    const now = this.#parts.clock.monotonic()
+    const keys = new Set(records.map(keyOf))
+    for (const key of this.#attempts.keys()) if (!keys.has(key)) this.#attempts.delete(key)
+    for (const [role, until] of this.#restsUntil) if (until <= now) this.#restsUntil.delete(role)
+    const due = records.flatMap((record) => {
+      const profile = this.of(record)
+      if (!profile || profile.state === 'taken' || record.endedMs) return []
+      const attempts = this.#attempts.get(keyOf(record)) ?? { profile, isRunning: false, failed: [], dueAt: now }
+      this.#attempts.set(keyOf(record), attempts)
+      return attempts.isRunning || attempts.dueAt > now ? [] : { record, attempts }
+    })
+    for (const { record, attempts } of due.sort((a, b) => a.attempts.dueAt - b.attempts.dueAt)) {
+      if (this.#running >= limits.problemProfilesMax || this.#restsUntil.has(record.role)) continue
+      const choice = this.#choose(record, attempts)
+      if (typeof choice === 'string') attempts.profile = { ...attempts.profile, state: 'none', reason: choice }
+      else if (choice) void this.#take(record, attempts, choice)
+    }
+  }
+
+  /** The worst process that has not failed yet. A text says why there is none; undefined means that one is on its way. */
+  #choose({ processes, kind, sinceMs }: ProblemRecord, { profile, failed }: Attempts): Choice | string | undefined {
+    const { store, clock, profiler } = this.#parts
+    const refusals = processes.map((path) => profiler.refusal(path))
+    if (refusals.every(Boolean)) return refusals[0]
+    const all = processes.filter((_, at) => !refusals[at]).map((path) => readProcess(store, path))
+    const [chosen] = all
+      .flatMap((process) => (process.live ? { ...process.live, process } : []))
+      .sort((a, b) => failed.lastIndexOf(a.session) - failed.lastIndexOf(b.session))
+    if (!chosen) {
+      const isRestarting =
+        kind === 'crashing' && (failed.length > 0 || clock.wall() - sinceMs < limits.problemRelapseMs)
+      return isRestarting ? undefined : 'no affected process has a session'
+    }
+    const { process, session, startedWallMs } = chosen
+    if (profile.kind === 'cpu') return { instance: process.path, session, seconds: limits.backgroundProfileSeconds }
+    // A leaking process must be profiled after its start-up, and before its heap is large or it is killed again.
+    const lifeMs = currentRun(process)?.exits.at(-1)?.ageMs ?? 0
+    const isStarting = Math.abs(clock.wall() - startedWallMs) < Math.min(lifeMs / 20, limits.warmUpMs)
+    const seconds = Math.min(lifeMs / 4_000, limits.backgroundProfileSeconds) / (1 + failed.length)
+    return isStarting ? undefined : { instance: process.path, session, seconds: Math.max(1, Math.floor(seconds)) }
+  }
+
+  /** Never rejects. */
+  async #take(record: ProblemRecord, attempts: Attempts, { session, ...choice }: Choice): Promise<void> {
+    const { clock, profiler, scope } = this.#parts
+    const { kind } = attempts.profile
+    attempts.isRunning = true
+    if (attempts.failed.length === 0) attempts.profile = { ...attempts.profile, state: 'pending', reason: '' }
+    this.#running++
+    this.#restsUntil.set(record.role, Infinity)
+    try {
+      const { id, instance } = await profiler.take({ key: keyOf(record), kind, ...choice }, scope.signal)
+      const comparison = kind === 'cpu' ? await this.#comparison(record) : { beforeRevision: 0, reason: '' }
+      attempts.profile = { state: 'taken', kind, id, instance, ...comparison }
+      this.#restsUntil.set(record.role, clock.monotonic() + limits.problemProfileRestMs)
+    } catch (thrown) {
+      attempts.failed = [...attempts.failed, session].slice(-limits.problemProcessesMax)
+      const failures = attempts.failed.length
+      const reason = `${instanceOf(choice.instance)}: ${asKeeperError(thrown).message}`.slice(0, limits.eventTextChars)
+      attempts.profile = { ...attempts.profile, state: 'none', reason }
+      attempts.dueAt = clock.monotonic() + Math.min(limits.problemLookMs * 2 ** (failures - 1), limits.profileTurnMs)
+      this.#restsUntil.delete(record.role)
+    }
+    attempts.isRunning = false
+    this.#running--
+    scope.wake()
+  }
+
+  async #comparison({ role, suspects }: ProblemRecord): Promise<Pick<ProblemProfile, 'beforeRevision' | 'reason'>> {
+    const [suspect] = suspects
+    if (!suspect) return { beforeRevision: 0, reason: 'the problem has no suspect' }
+    const reason = await this.#parts.profiler.whyNoneBefore(role, suspect.revision)
+    return reason === undefined ? { beforeRevision: suspect.revision, reason: '' } : { beforeRevision: 0, reason }
+  }
+}

@@ -1,0 +1,49 @@
+/** Samples of deployed programs that send none: those without an SDK, and hung ones. Their agents measure them. */
+
+import { limits } from '../../base/limits.js'
+import { batchesOf, groupBy } from '../../base/lists.js'
+import { currentRun, readProcess } from '../../model/process.js'
+import { hasRecord, readPaths } from '../../model/read.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { isProxied } from '../../model/role.js'
+import type { StoreReader } from '../../store/types.js'
+import type { LastHour } from './last-hour.js'
+
+export interface AgentSampling {
+  readonly store: StoreReader
+  readonly hour: Pick<LastHour, 'add'>
+  /** Whether a process has its stream here. */
+  readonly isHere: (path: string) => boolean
+  /** By path: what the processes of a host use. Rejects when its agent does not answer. */
+  readonly usageAt: (host: string) => Promise<Readonly<Record<string, { cores: number; rssBytes: number }>>>
+}
+
+/** An agent may send any number. */
+const whole = (value: number, max: number): number => Math.min(max, Math.max(0, Math.round(value) || 0))
+
+/** Asks each agent with a stream here that runs a process without a session. Never rejects. */
+export async function sampleByAgents({ store, hour, isHere, usageAt }: AgentSampling): Promise<void> {
+  const silent = readPaths(store, DEFAULT_NAMESPACE, 'placement').flatMap((path) => {
+    if (hasRecord(store, 'instance', path)) return []
+    const process = readProcess(store, path)
+    const [{ placement }, run] = [process, currentRun(process)]
+    if (!placement || run?.state !== 'running' || !isHere(`${AGENT_ROLE}/${placement.host}`)) return []
+    const hadSession = run.hasJoined || isProxied(placement.program)
+    const start = hadSession ? undefined : { id: `${placement.host} ${run.pid}`, at: run.sinceWallMs }
+    return { path, host: placement.host, start }
+  })
+  for (const hosts of batchesOf([...groupBy(silent, ({ host }) => host)], limits.sampledAgentsMax))
+    await Promise.all(
+      hosts.map(async ([host, processes]) => {
+        // The chart has a gap where the agent is silent.
+        const usage = await usageAt(host).catch(() => undefined)
+        for (const { path, start } of processes) {
+          const used = usage?.[path]
+          if (!used?.rssBytes) continue
+          const [cpu, rssBytes] = [whole(used.cores * 1_000, 2 ** 31), whole(used.rssBytes, Number.MAX_SAFE_INTEGER)]
+          hour.add(path, { cpu, rssBytes, lagUs: 0, stallUs: 0, metrics: {} }, start)
+        }
+      }),
+    )
+}

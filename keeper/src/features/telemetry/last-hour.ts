@@ -1,0 +1,253 @@
+/** What this member knows of the last hour of each name. It outlives processes, and in a file the keeper, too. */
+
+import { open, rename, writeFile } from 'node:fs/promises'
+import type { Clock } from '../../base/clock.js'
+import { limits } from '../../base/limits.js'
+import { pathOf } from '../../model/process.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import type { Session } from '../../session/stream/session.js'
+import type { LedgerEntry } from '../../session/types.js'
+import { type SavedSeries, Series, type Start } from './series.js'
+import type { HourPart, KnownConfig, Loss, Sample } from './types.js'
+
+export interface LastHourOptions {
+  readonly clock: Clock
+  readonly memberName: string
+  readonly configsOf: (session: Session) => readonly LedgerEntry[]
+}
+
+/** Times are by the monotonic clock. */
+interface Seen {
+  /** Of the last process that read any. */
+  configs: readonly KnownConfig[]
+  configsAt: number
+  seenAt: number
+}
+
+interface Name extends Seen {
+  readonly series: Series
+  session: Session | undefined
+}
+
+/** The first line of the file. Each further line is a `SavedName`. */
+interface Header {
+  readonly v: 1
+  readonly wallMs: number
+  readonly at: number
+  readonly names: number
+  /** The keeper stopped, and took no sample afterwards. */
+  readonly isFinal: boolean
+  readonly losses: readonly Loss[]
+}
+
+type SavedName = Seen & SavedSeries & { readonly path: string }
+
+const WRITE_CHARS = 256 * 1024
+
+/** An estimate of its memory. */
+const bytesOf = ({ series, configs }: Name): number =>
+  configs.reduce(
+    (sum, { reason }) => sum + 100 + reason.length,
+    1_500 + series.length * 64 + series.starts.length * 100,
+  )
+
+export class LastHour {
+  readonly #options: LastHourOptions
+  /** By path. */
+  readonly #names = new Map<string, Name>()
+  /** The names without a session here, with their sizes, in the order in which they were last seen. */
+  readonly #idle = new Map<string, number>()
+  #idleBytes = 0
+  #losses: readonly Loss[] = []
+
+  constructor(options: LastHourOptions) {
+    this.#options = options
+  }
+
+  opened(session: Session): void {
+    if (session.namespace !== DEFAULT_NAMESPACE) return
+    this.#change(pathOf(session.identity), (name) => {
+      Object.assign(name, this.#seen(name), { session })
+      name.series.started(session.identity.incarnation, session.openedWallMs - this.#wallOffset)
+    })
+  }
+
+  /** The session must still have its configs. */
+  ended(session: Session): void {
+    const path = pathOf(session.identity)
+    if (this.#names.get(path)?.session === session)
+      this.#change(path, (name) => Object.assign(name, this.#seen(name), { session: undefined }))
+  }
+
+  /** `start` names a process that has no session, with the Unix time of its beginning. */
+  add(path: string, sample: Sample, start?: Start): void {
+    this.#change(path, (name) => {
+      name.seenAt = this.#options.clock.monotonic()
+      if (start) name.series.started(start.id, start.at - this.#wallOffset)
+      name.series.add(sample, name.seenAt)
+    })
+  }
+
+  /** Records that samples are gone; by default, those of this member's whole hour. */
+  lost(cause: Loss['cause'], more: Partial<Loss> = {}): void {
+    const { clock, memberName: member } = this.#options
+    const loss = { cause, member, fromMs: clock.wall() - limits.seriesMs, untilMs: clock.wall(), ...more }
+    const others = this.#recentLosses().filter((one) => cause !== 'limit' || one.cause !== 'limit')
+    this.#losses = [...others, loss].slice(-limits.seriesLossesMax)
+  }
+
+  of(path: string): HourPart {
+    const { clock, memberName: member } = this.#options
+    const offset = this.#wallOffset
+    const name = this.#names.get(path)
+    const seen = name && this.#seen(name)
+    const points = (name?.series.all() ?? [])
+      .filter(({ at }) => clock.monotonic() - at <= limits.seriesMs)
+      .map(({ at, metric, ...figures }) => ({
+        ...figures,
+        wallMs: Math.round(at + offset),
+        metric: metric || 0,
+        noMetric: Number.isNaN(metric),
+      }))
+    const kept = {
+      member,
+      starts: (name?.series.starts ?? []).map(({ id, at }) => ({ id, wallMs: Math.round(at + offset) })),
+      configs: seen?.configs ?? [],
+      configsMs: seen ? Math.round(seen.configsAt + offset) : 0,
+      losses: this.#recentLosses(),
+    }
+    return { points, metric: name?.series.metric ?? '', kept }
+  }
+
+  /** Forgets the names that were not seen for an hour. */
+  expire(): void {
+    const oldest = this.#options.clock.monotonic() - limits.seriesMs
+    for (const path of this.#idle.keys()) if ((this.#names.get(path)?.seenAt ?? 0) < oldest) this.#forget(path)
+  }
+
+  /** Adds what an earlier run saved, and records what that lacks. False if there is no file. Never rejects. */
+  async load(file: string): Promise<boolean> {
+    try {
+      const handle = await open(file)
+      await this.#restore(handle.readLines()).finally(() => handle.close())
+    } catch (thrown) {
+      if ((thrown as NodeJS.ErrnoException).code === 'ENOENT') return false
+      this.lost('crash')
+    }
+    this.expire()
+    return true
+  }
+
+  /** Resolves with the file's length. Rejects when the disk fails; the old file stays then. */
+  async save(file: string, isFinal: boolean): Promise<number> {
+    const { clock } = this.#options
+    // The order of the idle names is that of their eviction.
+    const names = [...this.#names].sort(([, a], [, b]) => a.seenAt - b.seenAt)
+    const times = { wallMs: clock.wall(), at: clock.monotonic() }
+    const header: Header = { v: 1, ...times, names: names.length, isFinal, losses: this.#recentLosses() }
+    const savedOf = (path: string, name: Name): SavedName => ({ path, ...this.#seen(name), ...name.series.saved() })
+    let length = 0
+    // Other work runs between two parts.
+    function* parts(): Iterable<string> {
+      let part = `${JSON.stringify(header)}\n`
+      for (const [path, name] of names) {
+        const line = `${JSON.stringify(savedOf(path, name))}\n`
+        length += line.length
+        part += line
+        if (part.length < WRITE_CHARS) continue
+        yield part
+        part = ''
+      }
+      yield part
+    }
+    await writeFile(`${file}.new`, parts(), { mode: 0o600 })
+    await rename(`${file}.new`, file)
+    return length
+  }
+
+  async #restore(lines: AsyncIterable<string>): Promise<void> {
+    let header: Header | undefined
+    let count = 0
+    for await (const line of lines) {
+      if (!header) {
+        header = JSON.parse(line) as Header
+        if (header.v !== 1) break
+        this.#losses = [...header.losses, ...this.#losses]
+        continue
+      }
+      const saved = JSON.parse(line) as SavedName
+      // A clock that went back must not put the saved samples into the future.
+      const shiftMs = Math.round(Math.min(header.wallMs, this.#options.clock.wall()) - header.at - this.#wallOffset)
+      const isKnown = this.#names.has(saved.path)
+      this.#change(saved.path, (name) => {
+        name.series.restore(saved, shiftMs)
+        if (!isKnown) name.seenAt = saved.seenAt + shiftMs
+        if (name.configs.length === 0)
+          Object.assign(name, { configs: [...saved.configs], configsAt: saved.configsAt + shiftMs })
+      })
+      count++
+    }
+    if (header?.names !== count) this.lost('crash')
+    else if (!header.isFinal) this.lost('crash', { fromMs: header.wallMs })
+  }
+
+  get #wallOffset(): number {
+    const { clock } = this.#options
+    return clock.wall() - clock.monotonic()
+  }
+
+  #recentLosses(): Loss[] {
+    return this.#losses.filter(({ untilMs }) => this.#options.clock.wall() - untilMs < limits.seriesMs)
+  }
+
+  /** The ledger has the configs of a live process, so they are copied only when it ends. */
+  #seen({ session, configs, configsAt, seenAt }: Name): Seen {
+    if (!session) return { configs, configsAt, seenAt }
+    const now = Math.round(this.#options.clock.monotonic())
+    const live = this.#options.configsOf(session).map(({ name, revision, wantedRevision, state, reason }) => ({
+      name,
+      revision,
+      wantedRevision,
+      state,
+      reason: reason.slice(0, limits.eventTextChars),
+    }))
+    // A process that dies at its start has not asked for its configs yet.
+    const isEarly = live.length === 0 && this.#options.clock.wall() - session.openedWallMs < limits.seriesMs
+    return {
+      ...(isEarly && configs.length > 0 ? { configs, configsAt } : { configs: live, configsAt: now }),
+      seenAt: now,
+    }
+  }
+
+  /** Changes a name, which may be new, and keeps the idle names within their limit. */
+  #change(path: string, change: (name: Name) => void): void {
+    const now = this.#options.clock.monotonic()
+    const known = this.#names.get(path)
+    const name = known ?? { series: new Series(), session: undefined, configs: [], configsAt: now, seenAt: now }
+    change(name)
+    if (this.#idle.has(path)) this.#forget(path)
+    this.#names.set(path, name)
+    if (name.session) return
+    const bytes = bytesOf(name)
+    this.#idle.set(path, bytes)
+    this.#idleBytes += bytes
+    if (this.#idleBytes > limits.endedSeriesBytesMax) this.#evict()
+  }
+
+  /** Frees a tenth at once, so that a steady churn rarely comes here. */
+  #evict(): void {
+    let until = -Infinity
+    for (const path of this.#idle.keys()) {
+      if (this.#idleBytes <= limits.endedSeriesBytesMax * 0.9) break
+      until = Math.max(until, this.#names.get(path)?.seenAt ?? until)
+      this.#forget(path)
+    }
+    this.lost('limit', { untilMs: Math.round(until + this.#wallOffset) })
+  }
+
+  #forget(path: string): void {
+    this.#idleBytes -= this.#idle.get(path) ?? 0
+    this.#idle.delete(path)
+    this.#names.delete(path)
+  }
+}

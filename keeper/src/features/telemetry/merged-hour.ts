@@ -1,0 +1,92 @@
+/** Joins the members' parts of the last hour of a name. */
+
+import type { SeriesResponse } from '@keeper/proto'
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
+import type { FinalStateRecord } from '../../model/records/process.js'
+import type { HourPart, KnownConfig, Loss } from './types.js'
+
+export interface Known {
+  readonly configs: readonly KnownConfig[]
+  readonly configsMs: number
+}
+
+export interface HourSources {
+  readonly parts: readonly HourPart[]
+  /** The names of the members that gave them. */
+  readonly members: readonly string[]
+  /** How the last session of the name ended. The log has it, so it outlives its keeper. */
+  readonly final: FinalStateRecord | undefined
+  readonly nowMs: number
+}
+
+/** Two minutes of one unbroken series are less far apart. */
+const GAP_MS = 90_000
+/** A final state and the copy of its keeper are of one moment, and the copy says more. */
+const SAME_END_MS = 5_000
+
+export function mergeHour(sources: HourSources): Omit<SeriesResponse, keyof Known> & Known {
+  const { parts, nowMs } = sources
+  const lastMs = ({ points }: HourPart): number => points.at(-1)?.wallMs ?? 0
+  const metric = parts.toSorted((a, b) => lastMs(b) - lastMs(a)).find((part) => part.metric !== '')?.metric ?? ''
+  // Each member that a process came to knows its start.
+  const starts = groupBy(
+    parts.flatMap(({ kept }) => kept?.starts ?? []),
+    ({ id }) => id,
+  )
+  const startsMs = Array.from(starts.values(), (same) => Math.min(...same.map(({ wallMs }) => wallMs)))
+    .filter((wallMs) => nowMs - wallMs <= limits.seriesMs)
+    .sort((a, b) => a - b)
+  const points = parts
+    .flatMap((part) => part.points.map((one) => (part.metric === metric ? one : { ...one, metric: 0, noMetric: true })))
+    .sort((a, b) => a.wallMs - b.wallMs)
+    .map((one, at, all) => ({
+      ...one,
+      first: startsMs.some((startMs) => startMs > (all[at - 1]?.wallMs ?? Infinity) && startMs <= one.wallMs),
+    }))
+  const lagMeasured = points.some(({ lagUs, stallUs }) => lagUs > 0 || stallUs > 0)
+  return { points, metric, startsMs, lagMeasured, losses: lossesOf(sources), ...lastConfigs(sources) }
+}
+
+function lastConfigs({ parts, final }: HourSources): Known {
+  const [newest] = parts
+    .flatMap(({ kept }) => kept ?? [])
+    .sort((a, b) => Math.sign(b.configs.length) - Math.sign(a.configs.length) || b.configsMs - a.configsMs)
+  const { configs = [], configsMs = 0 } = newest ?? {}
+  const logged = Object.entries(final?.applied ?? {}).map(([name, { revision, state }]) => ({
+    name,
+    revision,
+    wantedRevision: 0,
+    state,
+    reason: '',
+  }))
+  return final && logged.length > 0 && final.endedWallMs > configsMs + SAME_END_MS
+    ? { configs: logged, configsMs: final.endedWallMs }
+    : { configs, configsMs }
+}
+
+/** Leaves out the losses during which the name was sampled throughout. */
+function lossesOf({ parts, members, nowMs }: HourSources): Loss[] {
+  const oldestMs = nowMs - limits.seriesMs
+  const ofOlder = members
+    .filter((member) => !parts.some(({ kept }) => kept?.member === member))
+    .map((member): Loss => ({ member, cause: 'release', fromMs: oldestMs, untilMs: nowMs }))
+  // Every member reports a removal.
+  const distinct = groupBy(
+    [...parts.flatMap(({ kept }) => kept?.losses ?? []), ...ofOlder],
+    ({ member, cause, fromMs }) => `${member} ${cause === 'crash' ? fromMs : cause}`,
+  )
+  return Array.from(distinct.values(), ([loss]) => ({ ...loss, fromMs: Math.max(loss.fromMs, oldestMs) })).filter(
+    (loss) => !parts.some((part) => covers(part, loss, oldestMs)),
+  )
+}
+
+function covers({ points, kept }: HourPart, { member, cause, fromMs, untilMs }: Loss, oldestMs: number): boolean {
+  if (cause === 'crash' && kept?.member === member) return false
+  const first = points.findLastIndex(({ wallMs }) => wallMs <= Math.max(fromMs, oldestMs + GAP_MS))
+  const last = points.findIndex(({ wallMs }) => wallMs >= untilMs)
+  if (first < 0 || last < 0) return false
+  return points
+    .slice(first, last + 1)
+    .every(({ wallMs }, at, all) => wallMs - (all[at - 1]?.wallMs ?? wallMs) <= GAP_MS)
+}

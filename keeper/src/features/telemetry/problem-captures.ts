@@ -1,0 +1,107 @@
+/** Takes the profile of a problem at the member of its process, and keeps it while the problem lasts. */
+
+import { delay } from '../../base/clock.js'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { groupBy } from '../../base/lists.js'
+import { roleOf } from '../../model/process.js'
+import { readRecords } from '../../model/read.js'
+import { DEFAULT_NAMESPACE } from '../../model/records.js'
+import { readRole } from '../../model/role.js'
+import { MemberCall } from '../../runtime/member-call.js'
+import type { StoreReader } from '../../store/types.js'
+import type { Platform } from '../feature.js'
+import type { BackgroundProfiles } from './background-profiles.js'
+import { evidenceSince, isBaseline, type KeptProfile, type KeptProfiles } from './kept-profiles.js'
+import type { Profiles } from './profiles.js'
+import type { Samples } from './samples.js'
+import { switchedOff } from './switch.js'
+import type { ProblemCapture, ProblemProfiler } from './types.js'
+
+export interface ProblemCapturesParts extends Pick<Platform, 'member' | 'memberName' | 'clock'> {
+  readonly profiles: Pick<Profiles, 'takeHere' | 'list'>
+  readonly kept: Pick<KeptProfiles, 'list'>
+  readonly background: Pick<BackgroundProfiles, 'pauses'>
+  readonly samples: Pick<Samples, 'stallIntervalMs'>
+}
+
+type Taken = Pick<KeptProfile, 'id' | 'instance'>
+
+export class ProblemCaptures implements ProblemProfiler {
+  readonly #parts: ProblemCapturesParts
+  /** The keys of the captures that run here. */
+  readonly #running = new Set<string>()
+  readonly #take: MemberCall<ProblemCapture, Taken>
+  readonly #find: MemberCall<string, { isRunning: boolean; taken: Taken | undefined }>
+
+  constructor(parts: ProblemCapturesParts) {
+    const { member, kept } = parts
+    this.#parts = parts
+    this.#take = new MemberCall(member, 'telemetry.problem-take', (capture) => this.#takeHere(capture))
+    this.#find = new MemberCall(member, 'telemetry.problem-find', async (key) => ({
+      isRunning: this.#running.has(key),
+      taken: (await kept.list()).find(({ problem }) => problem === key),
+    }))
+  }
+
+  refusal(instance: string): string | undefined {
+    const { store } = this.#parts.member
+    if (store.clusterVersion() < evidenceSince) return 'it needs 0.11.0 on every keeper'
+    if (readRole(store, roleOf(instance)).profileShare === 0) return 'the role file says `profile: off`'
+    return switchedOff(store, instance)?.message
+  }
+
+  async take(capture: ProblemCapture, signal: AbortSignal): Promise<Taken> {
+    // An earlier leader may have asked for it.
+    for (; ; await delay(this.#parts.clock, limits.problemLookMs, signal)) {
+      const { answers } = await this.#find.all(capture.key)
+      const taken = answers.find((one) => one.taken)?.taken
+      if (taken) return taken
+      if (!answers.some(({ isRunning }) => isRunning)) break
+    }
+    signal.throwIfAborted()
+    const timeoutMs = limits.profileSecondsMax * 1_000 + limits.profileGraceMs + limits.peerAskTimeoutMs
+    return await this.#take.memberOf(capture.instance, capture, timeoutMs)
+  }
+
+  async whyNoneBefore(role: string, revision: number): Promise<string | undefined> {
+    const { profiles, unreachableMembers } = await this.#parts.profiles.list({ target: role }, revision)
+    const silent = unreachableMembers.length > 0 ? `; ${unreachableMembers.join(', ')} did not answer` : ''
+    return profiles.length > 0 ? undefined : `no profile from before the suspect is kept${silent}`
+  }
+
+  async #takeHere({ key, instance, kind, seconds: least }: ProblemCapture): Promise<Taken> {
+    const { member, memberName, profiles, background, samples } = this.#parts
+    const refused = (why: string): KeeperError => new KeeperError('E_REJECTED', why)
+    const noRoom = `keeper ${memberName} has no room for profiles`
+    if (member.status().alarms.length > 0) throw refused(noRoom)
+    if (this.#running.has(key)) throw refused('another profile is running')
+    const earlierMs = background.pauses.get(instance) ?? 0
+    if (earlierMs > limits.problemProfilePauseMsMax)
+      throw refused(`its last profile paused it for ${Math.round(earlierMs)} ms`)
+    // With some slack, because stalls keep no exact rhythm.
+    const interval = Math.ceil((samples.stallIntervalMs(instance) * 1.2) / 1_000)
+    const what =
+      kind === 'heap'
+        ? { seconds: least, heap: { allowLongPause: false } }
+        : { seconds: Math.min(limits.profileSecondsMax, Math.max(least, interval)) }
+    this.#running.add(key)
+    const { id, error, pauseMs } = await profiles.takeHere({ instance, ...what, background: { problem: key } })
+    this.#running.delete(key)
+    if (pauseMs !== undefined) background.pauses.set(instance, pauseMs)
+    if (!id) throw refused(error || noRoom)
+    return { id, instance }
+  }
+}
+
+/** The ids of the profiles that problems link to, or compare with. `all`: newest first. */
+export function neededProfiles(store: StoreReader, all: readonly KeptProfile[]): Set<string> {
+  const baselines = groupBy(all.filter(isBaseline), ({ instance }) => roleOf(instance))
+  return new Set(
+    readRecords(store, DEFAULT_NAMESPACE, 'problem').flatMap(({ record: { profile, role, suspects } }) => {
+      if (!profile) return []
+      const before = (baselines.get(role) ?? []).filter(({ revision }) => revision < (suspects[0]?.revision ?? 0))
+      return [profile, ...before.slice(0, limits.pastProfilesMax)].map(({ id }) => id)
+    }),
+  )
+}
