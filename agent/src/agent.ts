@@ -38,7 +38,7 @@ import { Supervisor } from './supervisor.js'
 import { Trials } from './trials.js'
 import { isSameArtefact, wantedBy } from './wanted.js'
 
-const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets']
+const features: readonly Feature[] = ['trials', 'data', 'process-values', 'secrets', 'exits']
 
 /**
  * Runs an agent until `signal` aborts. The caller must then end the process: the programs run on, and the next agent adopts
@@ -99,6 +99,8 @@ export class Agent {
         this.#login(artefact),
       ),
       data: machine.openData(join(options.dataDir, 'data')),
+      exits: machine.openExits(options.dataDir, options.tell),
+      stack: (path) => this.#link.stack(path),
       secrets: new Secrets(),
       informed: new Promise((resolve) => {
         this.#tellInformed = resolve
@@ -133,6 +135,7 @@ export class Agent {
   async close(): Promise<void> {
     for (const supervisor of this.#supervisors.values()) this.#scrub(supervisor)
     await this.#link.leave()
+    await this.#host.exits.flush()
     await Promise.all([...this.#supervisors.values()].map(({ file }) => file.save()))
   }
 
@@ -170,6 +173,7 @@ export class Agent {
 
   async #answerKeepers({ kind, path = '', lines = 0, cursor = '' }: Question): Promise<Omit<Plain.AgentAnswer, 'id'>> {
     if (kind === 'usage') return { usage: await this.#usage() }
+    if (kind === 'exits') return { exits: this.#host.exits.read(path) }
     if (kind === 'logs') {
       const { base64, ...page } = await this.#readLog({ kind, path, lines, cursor })
       return { logs: { ...page, text: Buffer.from(base64, 'base64') } }
@@ -211,7 +215,8 @@ export class Agent {
     const usage: Record<string, Used> = {}
     for (const [path, { running }] of this.#supervisors) {
       await running?.measure(limits.memoryMs)
-      if (running) usage[path] = { ...running.usage, descriptors: await running.tree.descriptors() }
+      const suspended = running?.tree.isSuspended() && { isSuspended: true }
+      if (running) usage[path] = { ...running.usage, ...suspended, descriptors: await running.tree.descriptors() }
     }
     return usage
   }
@@ -247,6 +252,7 @@ export class Agent {
 
   #take({ order, inventory, ask, secrets }: Message): void {
     if (secrets) this.#host.secrets.add(secrets.path, secrets.values)
+    if (secrets) this.#host.exits.scrub(secrets.path, this.#host.secrets.maskOf(secrets.path))
     if (order) this.#takeOrder(order)
     if (inventory) this.#takeInventory(inventory)
     if (ask)
@@ -343,10 +349,11 @@ export class Agent {
 
   /** An operator may copy a data folder here at any time. */
   async #readAbility(): Promise<void> {
-    const { allowed, machine, data } = this.#host
+    const { allowed, machine, data, exits } = this.#host
     const ability: Ability = {
       features,
       ...offerOf(allowed),
+      exits: exits.paths(machine.wallMs()),
       memoryBytes: this.#ability?.memoryBytes ?? machine.memoryBytes(),
       data: (await data.list().catch(() => this.#ability?.data ?? [])).slice(0, limits.dataFoldersMax),
     }

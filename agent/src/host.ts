@@ -1,7 +1,7 @@
 import type { FedConfigs, JoinOptions, Profile } from '@keeper/sdk'
 import type { AllowList } from './allow-list.js'
-import type { ArtefactFolder, DataFolder, Machine } from './machine.js'
-import type { ProcessValues } from './protocol.js'
+import type { ArtefactFolder, DataFolder, ExitFiles, Machine } from './machine.js'
+import type { ProcessValues, Stack } from './protocol.js'
 import type { Secrets } from './secrets.js'
 
 export interface AgentOptions {
@@ -22,8 +22,8 @@ export interface AgentOptions {
     config: Pick<FedConfigs[string], 'value' | 'bytes'>,
     own: ProcessValues,
   ): Promise<string>
-  /** A profile of a Go program. */
-  profile(url: URL, seconds: number, signal: AbortSignal, heap?: object): Promise<Profile>
+  /** A profile of a Go program: of its CPU, with an object as `kind` of its heap, or of its goroutines. */
+  profile(url: URL, seconds: number, signal: AbortSignal, kind?: object | 'goroutine'): Promise<Profile>
   /** A random token for a process. */
   newToken(): string
   /** Prints one line for people. */
@@ -36,6 +36,7 @@ export interface Host extends AgentOptions {
   readonly allowed: AllowList
   readonly artefacts: ArtefactFolder
   readonly data: DataFolder
+  readonly exits: ExitFiles
   readonly secrets: Secrets
   /** The markers of the processes that lived when the agent started. */
   readonly survivors: ReadonlySet<string>
@@ -47,6 +48,8 @@ export interface Host extends AgentOptions {
   diskFault: string
   /** Resolves when the process of a session has drained and stopped, or the keepers cannot tell it to. */
   drain(request: { path: string; session: string; why: string }, signal: AbortSignal): Promise<void>
+  /** Has the keepers take the stack of a process. Never rejects: `error` says why there is none. */
+  stack(path: string): Promise<Stack>
   /** Sends the reports that have changed. Resolves when the keepers have them, or cannot be reached. */
   report(): Promise<void>
 }

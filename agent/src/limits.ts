@@ -83,7 +83,23 @@ export const limits = {
   reportsPerCall: 100,
   /** The orders that an agent names when it connects. */
   followedBytesMax: 900 * 1024,
+  /** In a report. */
   exitsKept: 5,
+  /** On disk for each name, with log lines and stacks. */
+  keptExitsMax: 100,
+  keptExitsBytes: MiB,
+  exitsKeptMs: 86_400_000,
+  recentExitsMs: 3_600_000,
+  /** The longest time between two exits of one series. */
+  exitSeriesMs: 300_000,
+  exitNamesMax: 2_000,
+  exitLines: 100,
+  exitLineChars: 1_000,
+  exitLogChars: 8 * 1024,
+  /** So much of the end of a log is searched for the lines of an exit. */
+  exitSearchBytes: 32 * MiB,
+  /** A restart waits so long for the stack of an unhealthy process. */
+  stackMs: 8_000,
   reasonChars: 500,
   logBytes: 64 * MiB,
   logsKept: 5,

@@ -6,7 +6,7 @@ import { codeOf, reasonOf } from './errors.js'
 import type { AgentOptions } from './host.js'
 import { limits } from './limits.js'
 import { type Machine, type Session, sleep } from './machine.js'
-import type { Following, Message } from './protocol.js'
+import type { Following, Message, Stack } from './protocol.js'
 
 /** Refusals that another attempt does not change. */
 const final: ReadonlySet<string> = new Set([
@@ -83,6 +83,26 @@ export class Link {
       }
     }
     return undefined
+  }
+
+  /** Asks once, and waits for `limits.stackMs` at most. Never rejects. */
+  async stack(path: string): Promise<Stack> {
+    const late = new AbortController()
+    const cancel = this.#machine.setTimer(limits.stackMs, () => late.abort())
+    const signal = AbortSignal.any([late.signal, this.#reach.signal])
+    const answer = await this.#keeper?.call('agent.stack', { path }, { signal }).catch(reasonOf)
+    cancel()
+    if (typeof answer === 'object') return answer
+    const error = signal.aborted || !answer ? 'the keepers did not answer in time' : answer
+    return {
+      instance: path,
+      wallMs: this.#machine.wallMs(),
+      kind: '',
+      threads: [],
+      error,
+      blockedMs: 0,
+      omittedThreads: 0,
+    }
   }
 
   /** A connection keeps the certificate that it began with, and the keepers warn of that one. */

@@ -3,7 +3,7 @@
 import { type BigIntStats, closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
 import { codeOf } from './errors.js'
 import { limits } from './limits.js'
-import { withoutFillers } from './mask.js'
+import { type Mask, withoutFillers } from './mask.js'
 import { textStartOf } from './old-log.js'
 import type { LogPage, LogQuestion } from './protocol.js'
 
@@ -71,16 +71,50 @@ function placeOf(parts: readonly Part[], cursor: string): [age: number, offset: 
   return [offset > (parts[age]?.size ?? 0) ? age + 1 : age, offset]
 }
 
-function lastLines(parts: readonly Part[], lines: number): [age: number, offset: number] {
-  let left = lines
+function* pagesFromEnd(parts: readonly Part[]): Generator<{ age: number; from: number; bytes: Buffer }> {
   for (const [age, part] of parts.entries())
     for (let to = part.size; to > 0; to -= limits.logPageBytes) {
       const { bytes, from } = readPart(part, Math.max(0, to - limits.logPageBytes), to)
-      for (let at = bytes.length - 1; at >= 0; at--)
-        if (bytes[at] === NEWLINE && left-- === 0) return [age, from + at + 1]
       if (bytes.length === 0) break
+      yield { age, from, bytes }
     }
+}
+
+function* newlinesFromEnd(bytes: Buffer): Generator<number> {
+  for (let at = bytes.lastIndexOf(NEWLINE); at >= 0; at = at === 0 ? -1 : bytes.lastIndexOf(NEWLINE, at - 1)) yield at
+}
+
+function lastLines(parts: readonly Part[], lines: number): [age: number, offset: number] {
+  let left = lines
+  for (const { age, from, bytes } of pagesFromEnd(parts))
+    for (const at of newlinesFromEnd(bytes)) if (left-- === 0) return [age, from + at + 1]
   return [parts.length - 1, 0]
+}
+
+/** The last lines behind `start`, masked and then cut. A long line keeps its beginning and its end. */
+export function readTail(file: string, start: string, mask: Mask | undefined): string {
+  const pages: Buffer[] = []
+  let [newlines, size] = [0, 0]
+  for (const { bytes } of pagesFromEnd(partsOf(file))) {
+    pages.unshift(bytes)
+    newlines += [...newlinesFromEnd(bytes)].length
+    size += bytes.length
+    if (newlines > limits.exitLines || size >= limits.exitSearchBytes || bytes.includes(start)) break
+  }
+  const all = Buffer.concat(pages)
+  const at = all.lastIndexOf(start)
+  const own = withoutFillers(at < 0 ? all : all.subarray(at + start.length))
+  const page = mask?.page(own, at < 0)
+  const text = page ? `${page.shown}${mask?.text(page.held.toString())}` : own.toString()
+  const half = limits.exitLineChars / 2
+  const cut = (line: string): string =>
+    line.length <= limits.exitLineChars
+      ? line
+      : `${line.slice(0, half)}… [${line.length - 2 * half} characters] …${line.slice(-half)}`
+  const lines = text.trimEnd().split(/\r?\n/).slice(-limits.exitLines).map(cut)
+  while (lines.join('\n').length > limits.exitLogChars) lines.shift()
+  // A copy has no half characters, and does not keep the long text in memory.
+  return Buffer.from(lines.join('\n')).toString()
 }
 
 /** It begins later than `wanted` in a file with a hole in front. */

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { reasonOf } from './errors.js'
 import { limits } from './limits.js'
-import { readLog } from './log-reader.js'
+import { readLog, readTail } from './log-reader.js'
 import { LogScrubber } from './log-scrubber.js'
 import type { Mask } from './mask.js'
 import { copyAndTruncate } from './old-log.js'
@@ -145,6 +145,15 @@ export class Log {
 
   async read(question: Pick<LogQuestion, 'lines' | 'cursor'>): Promise<LogPage> {
     return readLog(this.#file, question)
+  }
+
+  /** The last lines of the process `pid`, which has ended. Never throws. */
+  tail(pid: number, mask: Mask | undefined): string {
+    try {
+      return readTail(this.#file, ` keeper: started pid ${pid}\n`, mask)
+    } catch (error) {
+      return `keeper: the log cannot be read: ${reasonOf(error)}`
+    }
   }
 
   /** With `isShared` it writes only between two lines of a quiet program. False if it has not written. */

@@ -9,6 +9,7 @@ import { Artefacts, type AskLogin } from './artefacts.js'
 import { removeTree } from './as-user.js'
 import { whyNotRunnable } from './command.js'
 import { DataFolders } from './data.js'
+import { Exits } from './exits.js'
 import type { Host } from './host.js'
 import type { Launch } from './launch.js'
 import { limits } from './limits.js'
@@ -26,9 +27,10 @@ export interface Child extends Pick<Started, 'id' | 'parent' | 'relay'> {
   readonly exited: Promise<number | null>
 }
 
-export type ProcessTree = Pick<Tree, 'find' | 'signal' | 'end' | 'spent' | 'descriptors'>
+export type ProcessTree = Pick<Tree, 'find' | 'signal' | 'end' | 'spent' | 'descriptors' | 'isSuspended'>
 export type Session = Pick<Keeper, 'call' | 'leave' | 'onConnection' | 'status' | 'program'>
-export type ProgramLog = Pick<Log, 'open' | 'begin' | 'tend' | 'end' | 'note' | 'read' | 'scrub'>
+export type ProgramLog = Pick<Log, 'open' | 'begin' | 'tend' | 'end' | 'note' | 'read' | 'scrub' | 'tail'>
+export type ExitFiles = Pick<Exits, 'paths' | 'read' | 'add' | 'scrub' | 'flush'>
 export type SavedFile = Pick<StateFile, 'save' | 'remove'>
 export type ArtefactFolder = Pick<Artefacts, 'fetch' | 'prune'>
 export type DataFolder = Pick<DataFolders, 'list' | 'open' | 'remove' | 'sweep'>
@@ -55,6 +57,7 @@ export interface Machine {
   readStates(dataDir: string, tell: (line: string) => void): Saved[]
   openState(folder: string, saved: Saved, tell: (line: string) => void): SavedFile
   openLog(folder: string): ProgramLog
+  openExits(dataDir: string, tell: (line: string) => void): ExitFiles
   openArtefacts(folder: string, allowed: AllowList, askLogin: AskLogin): ArtefactFolder
   openData(folder: string): DataFolder
   /** Makes a folder that only this user may read. Does nothing on a full disk. */
@@ -93,6 +96,7 @@ export const thisMachine: Machine = {
   readStates,
   openState: (folder, saved, tell) => new StateFile(folder, saved, tell),
   openLog: (folder) => new Log(folder),
+  openExits: (dataDir, tell) => new Exits(dataDir, tell),
   openArtefacts: (folder, allowed, askLogin) => new Artefacts(folder, allowed, askLogin),
   openData: (folder) => new DataFolders(folder),
   makePrivateFolder: (folder, uid) =>

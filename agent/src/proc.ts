@@ -25,6 +25,8 @@ export interface Stat {
   readonly rssBytes: number
   /** It still runs the program of its parent. */
   readonly isFork: boolean
+  /** By a signal or a debugger. */
+  readonly isSuspended: boolean
 }
 
 /** One read takes a whole file, and `readFileSync` would ask for its size and allocate for each. */
@@ -66,6 +68,7 @@ export function statOf(pid: number): Stat | undefined {
     startTicks: Number(fields[19]),
     cpuSeconds: fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0) / TICKS_PER_SECOND,
     rssBytes: Number(fields[21]) * PAGE_BYTES,
+    isSuspended: fields[0]?.toUpperCase() === 'T',
     isFork: (Number(fields[6]) & PF_FORKNOEXEC) !== 0,
   }
 }

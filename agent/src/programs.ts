@@ -2,6 +2,7 @@
 
 export { bindingFault, shareOf } from './bindings.js'
 export { ConfigFiles, type FileRules, type Rendering } from './config-files.js'
+export { goCapture } from './go-capture.js'
 export { limits as programLimits } from './limits.js'
 export { rangeOf } from './port-range.js'
 export { confirmUp, endsProgram, Prober, type ProbeTarget, probe } from './probe.js'

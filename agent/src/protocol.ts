@@ -18,6 +18,8 @@ export type Trial = Plain.AgentTrial
 export type TrialResult = Plain.AgentTrialResult
 export type RunState = Plain.AgentRunState
 export type Exit = Plain.AgentExit
+export type KeptExit = Plain.KeptExit
+export type Stack = Plain.ProcessStack
 export type Report = Plain.AgentRun
 export type Fetched = Plain.AgentFetched
 export type Used = Plain.AgentUsage
@@ -26,7 +28,7 @@ export type Inventory = Plain.AgentInventory
 export type Message = Plain.AgentMessage
 
 /** The values of `Following.features`. */
-export type Feature = 'trials' | 'data' | 'process-values' | 'secrets'
+export type Feature = 'trials' | 'data' | 'process-values' | 'secrets' | 'exits'
 
 /** What a rendered config may ask of its process, by `${ref:process#/…}`. */
 export interface ProcessValues {

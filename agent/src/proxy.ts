@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { Keeper, type Life, silentLogger, type Task } from '@keeper/sdk'
 import { ConfigFiles, type ProgramFiles } from './config-files.js'
 import { codeOf, reasonOf } from './errors.js'
+import { goCapture } from './go-capture.js'
 import type { Host } from './host.js'
 import { hasJoinedBefore, keyOf, lastGoodFolder, noteJoined } from './last-good.js'
 import { identityOf, type Launch, needsProxy, pprofUrl, upTargetOf } from './launch.js'
@@ -204,7 +205,7 @@ export class ProxySession {
           const usage = running()?.usage
           return usage && { ...usage, lagMs: 0 }
         },
-        ...(pprof && { profile: (...asked) => host.profile(pprofUrl(this.launch) ?? pprof, ...asked) }),
+        ...(pprof && { profile: goCapture((...asked) => host.profile(pprofUrl(this.launch) ?? pprof, ...asked)) }),
       },
     })
     this.#keeper = keeper

@@ -4,11 +4,14 @@ import { limits } from './limits.js'
 import type { Child, Machine, ProcessTree } from './machine.js'
 import type { Ending } from './parent.js'
 import type { ProcessId } from './proc.js'
+import type { Stack } from './protocol.js'
 
 /** Why a process is stopped. A fault counts as an exit, and a backoff follows. */
 export interface Stop {
   readonly why: string
   readonly isFault?: boolean
+  /** It is restarted because it is unhealthy. */
+  readonly wantsStack?: boolean | undefined
 }
 
 /** What an agent must remember of a process to adopt it. */
@@ -23,6 +26,8 @@ export interface Started {
   /** The newest `deploy.stopSignal` of its version. */
   stopSignal?: string | undefined
   stop?: Stop
+  /** Taken before its stop. */
+  stack?: Stack
   /** When its `stop` time began. Many programs end at once on a second signal, so the next agent sends none. */
   signalledWallMs?: number
   /** What the main process left behind has got the signal, too. */

@@ -42,7 +42,8 @@ export function reasonToStop(
   // An earlier agent has begun to stop it.
   if (started.stop) return started.stop
   if (isStoppedHere) return { why: 'stopped on its host' }
-  if (order.want === 'stop' || order.want === 'kill' || order.generation !== generation) return { why: order.why }
+  if (order.want === 'stop' || order.want === 'kill') return { why: order.why }
+  if (order.generation !== generation) return { why: order.why, wantsStack: order.wantsStack }
   if (report.state === 'stopping') return { why: report.reason }
   if (host.isShuttingDown) return { why: SHUTDOWN }
   // A process that lost its name is fenced for good: only a new one can have the name again. The other process

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { reasonOf } from './errors.js'
+import { keepExit } from './exits.js'
 import type { Host } from './host.js'
 import { Job } from './job.js'
 import { claimSharedFolders, keyOf, noteJoined } from './last-good.js'
@@ -261,7 +262,7 @@ export class Supervisor {
     this.running = undefined
     this.#forced = running.forced
     await Promise.all([this.log.end(started), this.#closeProxy(exit.reason)])
-    this.#ended(started.launch.order, exit, started.stop)
+    this.#ended(started, exit)
   }
 
   /** The slot of an adopted program without the SDK must be confirmed before its TTL ends. */
@@ -329,6 +330,10 @@ export class Supervisor {
       (!this.#proxy || report.state === 'running')
     this.#say('stopping', why)
     this.#tell(`stops: ${why}`)
+    if (stop.wantsStack && !running.started.stack) {
+      running.started.stack = await this.#host.stack(order.path)
+      if (running.started.stack.error) this.#tell(`no stack: ${running.started.stack.error}`)
+    }
     if (mayDrain) {
       const over = new AbortController()
       const isDraining = (): boolean =>
@@ -341,7 +346,8 @@ export class Supervisor {
     await running.terminate()
   }
 
-  #ended({ isJob, generation }: Order, exit: NonNullable<Running['exit']>, stop?: Stop): void {
+  #ended(started: Started, exit: NonNullable<Running['exit']>): void {
+    const [{ stop }, { isJob, generation }] = [started, started.launch.order]
     this.#job.ended(exit, stop)
     const { session, report } = this.saved
     const isDone = isJob && !stop && exit.code === 0
@@ -352,10 +358,9 @@ export class Supervisor {
       restartFor: undefined,
       ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }),
     }
-    const exits = [
-      ...report.exits,
-      { wallMs: exit.wallMs ?? this.#machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 },
-    ].slice(-limits.exitsKept)
+    const last = { wallMs: exit.wallMs ?? this.#machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 }
+    const exits = [...report.exits, last].slice(-limits.exitsKept)
+    keepExit(this.#host, started, this.log, { ...last, planned: isDone || (wasAsked && !stop.wantsStack) })
     this.saved.started = this.saved.session = undefined
     this.#failures = wasAsked ? 0 : this.#failures + 1
     this.#tell(exit.reason)

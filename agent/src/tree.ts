@@ -123,6 +123,10 @@ export class Tree {
     return { cpuSeconds, rssBytes, peakBytes: this.#peakBytes }
   }
 
+  isSuspended(): boolean {
+    return this.#living().some(([, { isSuspended }]) => isSuspended)
+  }
+
   async descriptors(): Promise<number> {
     let count = 0
     for (const [pid] of this.#living()) count += await proc.descriptorsOf(pid)

@@ -6,6 +6,7 @@ import { captureProfile } from './edge/capture-profile.js'
 import { grpcTransport } from './edge/grpc-transport.js'
 import { readLastGoodKey } from './edge/last-good-seal.js'
 import { defaultStateDir, fileStore, type LastGoodStore, noStore } from './edge/last-good-store.js'
+import { offerStacks } from './edge/offer-stacks.js'
 import { ownName } from './edge/own-name.js'
 import { processUsage } from './edge/process-usage.js'
 import { holdProcess, systemRuntime } from './edge/system-runtime.js'
@@ -28,6 +29,7 @@ export interface JoinParts {
   readonly store: LastGoodStore
   readonly takeUsage?: () => Usage | undefined
   readonly captureProfile?: CaptureProfile
+  readonly offersStacks?: boolean
 }
 
 /** Joins with the machine's clock, files and sockets. */
@@ -44,7 +46,9 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
   const { program, profiling } = options
   const usage = program ? { take: () => program.usage(), close() {} } : processUsage()
   const capture = program ? program.profile : captureProfile
+  const stacks = options.stacks && profiling && !program ? offerStacks(options) : undefined
   const close = () => {
+    stacks?.close()
     release()
     usage.close()
     runtime.close()
@@ -56,8 +60,13 @@ async function joinAlone(options: ResolvedOptions): Promise<KeeperParts> {
       transport: grpcTransport(options.tls, options.token, options.endpoints),
       store,
       takeUsage: usage.take,
+      offersStacks: stacks !== undefined,
       ...(profiling && capture && { captureProfile: capture }),
     })
+    if (stacks) {
+      stacks.prefer(parts.client.connection.endpoint)
+      parts.client.watch(({ state, endpoint }) => stacks.prefer(state === 'live' ? endpoint : undefined))
+    }
     return { ...parts, end: () => parts.end().finally(close) }
   } catch (error) {
     close()
@@ -84,7 +93,8 @@ export async function join(options: ResolvedOptions, parts: JoinParts): Promise<
     log,
     memory,
     goodChanged,
-    sdk,
+    // The keepers remember these marks after the session.
+    sdk: `${sdk}${options.program ? ' +program' : ''}${parts.offersStacks ? ' +stacks' : ''}`,
     ...about(options, runtime),
   })
   const stopTelling = client.watch(teller(log))

@@ -142,4 +142,18 @@ export const limits = {
   /** A stream that lasted this long forgives the failures before it. */
   stableAfterMs: 5_000,
   endpointsMax: 64,
+  stacks: {
+    beatMs: 500,
+    /** After so many missed beats in a row the main thread counts as blocked. */
+    missedBeats: 2,
+    /** A main thread that does not pause within this time is in a native call. */
+    captureMs: 3_000,
+    connectMs: 2_000,
+    /** A keeper answers an offer after 10 s. */
+    offerMs: 12_000,
+    /** The pause after every keeper has failed. */
+    retryMs: 2_000,
+    framesMax: 256,
+    nameChars: 1_000,
+  },
 } as const

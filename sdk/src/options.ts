@@ -40,6 +40,8 @@ export interface JoinOptions {
   readonly version?: string
   /** False forbids profiles of this process, whatever the keepers say. KEEPER_PROFILING=off. */
   readonly profiling?: boolean
+  /** True lets `keeper profile --stack` see where this process hangs. It costs a thread. KEEPER_STACKS=on. */
+  readonly stacks?: boolean
   /** For a process that runs a program: what keepers measure and profile in place of the process itself. */
   readonly program?: RunProgram
   /** Keepers as `host:port`. KEEPER_ENDPOINTS, separated by commas; 127.0.0.1:7400 by default. */
@@ -88,6 +90,7 @@ export interface ResolvedOptions {
   readonly addresses: Readonly<Record<string, string>>
   readonly version: string
   readonly profiling: boolean
+  readonly stacks: boolean
   readonly program: RunProgram | undefined
   readonly endpoints: readonly string[]
   readonly tls: TlsFiles | undefined
@@ -117,6 +120,7 @@ export function resolveOptions(options: JoinOptions, env: NodeJS.ProcessEnv): Re
     labels: mapOf('labels', options, env),
     addresses: mapOf('addresses', options, env),
     profiling: options.profiling ?? env.KEEPER_PROFILING !== 'off',
+    stacks: options.stacks ?? /^(?:on|true|1)$/i.test(env.KEEPER_STACKS ?? ''),
     program: options.program,
     version: String(options.version ?? env.KEEPER_VERSION ?? ''),
     endpoints: endpointsOf(options.endpoints ?? env.KEEPER_ENDPOINTS, logger),

@@ -19,6 +19,7 @@ import { isUsageError } from './report.js'
 import { rolloutBench } from './rollout.js'
 import { scaleBench } from './scale.js'
 import { slowBench } from './slow.js'
+import { stacksBench } from './stacks.js'
 import { telemetryBench } from './telemetry.js'
 import { readsBench, writesBench } from './writes.js'
 import { zooKeeperBench } from './zookeeper.js'
@@ -41,6 +42,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
   failover: failoverBench,
   control: controlBench,
   telemetry: telemetryBench,
+  stacks: stacksBench,
   go: goBench,
   profile: profileTool,
   against: againstBench,
@@ -71,6 +73,7 @@ const help = `npm run bench -- NAME [OPTIONS]
   pauses     how long other clients wait while one deletes, reads or compacts many keys
   slow       one subscriber that reads nothing
   telemetry  what samples and profiles cost a process
+  stacks     500 stacks of a hung process, and the memory that stacks cost at rest
   go         CPU and memory of the Go SDK at rest
   profile    what takes the time in .cpuprofile files
   against    any of these in this tree and in an earlier commit, as ratios

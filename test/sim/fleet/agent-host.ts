@@ -128,7 +128,9 @@ export class AgentHost {
         note() {},
         scrub: () => false,
         read: notSimulated,
+        tail: () => '',
       }),
+      openExits: () => ({ paths: () => [], read: () => [], add() {}, scrub() {}, flush: async () => {} }),
       openArtefacts: () => ({ fetch: (artefact) => this.fetch(artefact).then(() => '/srv'), prune: async () => {} }),
       openData: () => ({
         list: async () => [...this.data].sort(),
@@ -170,6 +172,7 @@ export class AgentHost {
       },
       spent: async () => ({ cpuSeconds: 0, rssBytes: 1e6, peakBytes: 1e6 }),
       descriptors: async () => 0,
+      isSuspended: () => false,
     }
   }
 

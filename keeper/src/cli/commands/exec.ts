@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { goCapture } from '@keeper/agent/programs'
 import type { JoinOptions, Keeper } from '@keeper/sdk'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
@@ -110,7 +111,7 @@ async function exec({ output, signal }: Context, command: readonly string[], opt
     ...joinOptions(options, parseDuration('--timeout', options.timeout), signal, tell),
     program: {
       usage: () => usage?.take(),
-      ...(pprof && { profile: (...asked) => goProfile(pprof, ...asked) }),
+      ...(pprof && { profile: goCapture((...asked) => goProfile(pprof, ...asked)) }),
     },
   }
   const { Keeper } = await import('@keeper/sdk')

@@ -7,6 +7,7 @@ import { type Context, withContext } from '../client/context.js'
 import { placementsOf, untilFinished } from '../client/placements.js'
 import { parseDuration } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
+import { markOld } from '../output/old.js'
 import { ago, paint, table } from '../output/output.js'
 
 interface Options {
@@ -100,7 +101,8 @@ const brakeText = ({ brake, brakeMs }: HostsResponse__Output): string =>
   `the brake went on ${ago(Number(brakeMs), Date.now())}: ${brake}, so nothing is replaced · keeper control resume`
 
 async function list({ client, namespace, output }: Context): Promise<number> {
-  const answer = await client.call('deploy', 'Hosts', { namespace })
+  const answer = await client.call('deploy', 'Hosts', { namespace, orOld: true })
+  markOld(output, answer.oldSinceMs)
   if (output.json) {
     for (const host of answer.hosts)
       output.value({ ...host, sinceMs: Number(host.sinceMs), drainedMs: Number(host.drainedMs) })

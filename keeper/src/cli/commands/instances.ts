@@ -1,5 +1,6 @@
 import { Command } from 'commander'
 import { limits } from '../../base/limits.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
 import { ago, table } from '../output/output.js'
@@ -37,7 +38,11 @@ export function instancesCommand(): Command {
           return 0
         }
         const now = Date.now()
-        const rows = instances.map(({ identity, ...instance }) => [
+        // `keeper host list` shows the agents.
+        const shown = instances.filter(
+          ({ identity }) => target !== '' || `${identity?.cluster}/${identity?.role}` !== AGENT_ROLE,
+        )
+        const rows = shown.map(({ identity, ...instance }) => [
           identity?.instance ?? '',
           identity?.cluster ?? '',
           identity?.role ?? '',

@@ -1,13 +1,17 @@
 import { StringDecoder } from 'node:string_decoder'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { LogsResponse__Output } from '@keeper/proto'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
 import { typedError } from '../input/as-process.js'
+import { markOld } from '../output/old.js'
+import { logPages } from '../profile/log-text.js'
+import { printExits } from '../profile/print-stacks.js'
 
 export interface LogOptions {
   follow?: boolean
+  raw?: boolean
   lines: string
 }
 
@@ -21,32 +25,46 @@ export const bareLogsCommand = (): Command =>
     .argument('<process>', 'its name (room-7), or cluster/role/name')
     .option('-f, --follow', 'go on printing what it writes')
     .option('-n, --lines <number>', 'begin so many lines before the end', '100')
+    .option('--raw', 'the exact bytes, with colours and control characters')
 
 /** `keeper logs`. */
 export const logsCommand = (): Command =>
   bareLogsCommand()
     .description('what a process under an agent wrote to stdout and stderr')
-    .addHelpText('after', '\nExamples:\n  keeper logs room-7\n  keeper logs room-7 -f --lines 0')
+    .addOption(
+      new Option('--exits', 'how its processes ended, each with its last lines and its stack').conflicts([
+        'follow',
+        'raw',
+      ]),
+    )
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper logs room-7\n  keeper logs room-7 -f --lines 0\n  keeper logs room-7 --exits -n 20\n  keeper logs room-7 --raw > room-7.log',
+    )
     .action(
-      withContext<LogOptions, [string]>((context, [target], options) =>
-        printLog(context, options, (from) =>
-          context.client.call('deploy', 'Logs', { namespace: context.namespace, target, ...from }),
-        ),
-      ),
+      withContext<LogOptions & { exits?: boolean }, [string]>(async (context, [target], options) => {
+        if (options.exits) return printExits(context, target, linesOf(options.lines))
+        const { client, namespace, output } = context
+        let wasOld = false
+        return printLog(context, options, async (from) => {
+          const page = await client.call('deploy', 'Logs', { namespace, target, orOld: true, ...from })
+          if (!wasOld) markOld(output, page.oldSinceMs)
+          wasOld = page.oldSinceMs !== '0'
+          return page
+        })
+      }),
     )
 
 /** With `follow` it outlasts keepers, agents and moves of the process. */
 export async function printLog(
   { output, signal }: Context,
-  { follow, lines }: LogOptions,
+  { follow, raw, lines }: LogOptions,
   read: ReadPage,
 ): Promise<number> {
-  if (!/^\d{1,9}$/.test(lines))
-    throw new KeeperError('E_INVALID_ARGUMENT', `--lines: expected a whole number, got "${lines}"`)
-  const decoder = new StringDecoder()
+  const [decoder, asText] = [new StringDecoder(), logPages()]
   let [cursor, trouble] = ['', '']
   while (!signal.aborted) {
-    const page = await read({ lines: Number(lines), cursor }).catch(typedError)
+    const page = await read({ lines: linesOf(lines), cursor }).catch(typedError)
     if (page instanceof KeeperError) {
       if (
         !follow ||
@@ -60,16 +78,20 @@ export async function printLog(
       cursor = page.cursor
       trouble = ''
       const text = decoder.write(page.text)
-      if (!output.json)
-        await new Promise((resolve) => process.stdout.write(output.terminal ? harmless(text) : page.text, resolve))
+      if (!output.json) await write(raw ? page.text : asText(page.text))
       else if (text !== '') output.value({ text })
       if (page.more) continue
       if (!follow) break
     }
     await sleep(POLL_MS)
   }
+  await write(asText())
   return ExitCode.done
 }
 
-/** A log may colour its text, but not steer the terminal. */
-const harmless = (text: string): string => text.replace(/(?![\n\t]|\r\n)\p{Cc}(?!\[[\d;]*m)/gu, '\uFFFD')
+function linesOf(lines: string): number {
+  if (/^\d{1,9}$/.test(lines)) return Number(lines)
+  throw new KeeperError('E_INVALID_ARGUMENT', `--lines: expected a whole number, got "${lines}"`)
+}
+
+const write = (text: string | Buffer): Promise<unknown> => new Promise((resolve) => process.stdout.write(text, resolve))

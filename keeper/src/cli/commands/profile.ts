@@ -1,4 +1,4 @@
-import type { ProfileResponse__Output } from '@keeper/proto'
+import type { KeptProfileRequest, ProfileResponse__Output } from '@keeper/proto'
 import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -7,6 +7,7 @@ import { parseRevision } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
 import { printProfiles } from '../profile/print-profiles.js'
+import { printStacks } from '../profile/print-stacks.js'
 import { targetHelp } from './ps.js'
 
 interface Options {
@@ -16,6 +17,8 @@ interface Options {
   heap?: boolean
   goroutine?: boolean
   mutex?: boolean
+  stack?: boolean
+  id?: string
   yes?: boolean
 }
 
@@ -35,11 +38,26 @@ export function profileCommand(): Command {
         'goroutine',
       ]),
     )
+    .addOption(
+      new Option(
+        '--stack',
+        'where a hung process is at this moment; Node needs deploy.stacks or KEEPER_STACKS=on',
+      ).conflicts(['before', 'heap', 'goroutine', 'mutex', 'out', 'seconds']),
+    )
+    .addOption(
+      new Option('--id <id>', 'show a kept profile, such as one that `keeper status` names').conflicts([
+        'heap',
+        'goroutine',
+        'mutex',
+        'stack',
+        'seconds',
+      ]),
+    )
     .option('--yes', 'take a heap profile even if it pauses a process for more than 100 ms')
     .option('-o, --out <file>', 'write pprof, or a flame graph where the name ends in .html')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper profile push/room\n  keeper profile push/room --before r43     what got dearer since\n  keeper profile push/room --heap           what leaks\n  keeper profile room-7 --goroutine         where a Go process hangs\n  keeper profile room-7 --seconds 30 -o room.html\n  keeper profile push/room -o room.pb.gz && go tool pprof -top room.pb.gz\n  keeper profile off --reason "load test"\n  keeper profile on',
+      '\nExamples:\n  keeper profile push/room\n  keeper profile push/room --before r43     what got dearer since\n  keeper profile push/room --heap           what leaks\n  keeper profile room-7 --stack             where it hangs\n  keeper profile room-7 --goroutine         what the goroutines of a Go process wait for\n  keeper profile room-7 --seconds 30 -o room.html\n  keeper profile push/room -o room.pb.gz && go tool pprof -top room.pb.gz\n  keeper profile off --reason "load test"\n  keeper profile on',
     )
     .action(withContext<Options, [string]>(run))
     .addCommand(switchCommand('off', 'forbid profiles everywhere, until `keeper profile on`'))
@@ -58,6 +76,8 @@ async function take(context: Context, target: string, options: Options): Promise
   const { revision: beforeRevision = 0 } = parseRevision(before)
   if (before !== undefined && beforeRevision === 0)
     throw new KeeperError('E_INVALID_ARGUMENT', `--before: expected a revision such as r43, got "${before}"`)
+  if (options.id !== undefined)
+    return await kept(context, { id: options.id, beforeRevision, withPprof: options.out !== undefined })
   output.progress(options.goroutine ? `profiling ${target}` : `profiling ${target} for ${seconds} s`)
   const kind = options.goroutine
     ? 'PROFILE_KIND_GOROUTINE'
@@ -74,14 +94,39 @@ async function take(context: Context, target: string, options: Options): Promise
   return answer
 }
 
+/** A kept profile in the form of a new one. Rejects E_NOT_FOUND. */
+async function kept(
+  { client, namespace, output }: Context,
+  request: KeptProfileRequest,
+): Promise<ProfileResponse__Output> {
+  const { info, profile, pprof, before, unreachableMembers } = await client.call('telemetry', 'KeptProfile', {
+    namespace,
+    ...request,
+  })
+  const { instance = '', wallMs = 0 } = info ?? {}
+  if (!output.json) output.line(`${instance}, taken at ${new Date(Number(wallMs)).toISOString()}`)
+  return {
+    processes: 1,
+    profiles: [{ instance, id: '', profile, pprof, error: '', longPause: false }],
+    before,
+    unreachableMembers,
+  }
+}
+
 async function run(context: Context, [target]: [string], options: Options): Promise<number> {
   const { output } = context
+  if (options.stack) return await printStacks(context, target)
   const answer = await take(context, target, options)
   if (!answer || answer.processes === 0) {
-    output.error(`nobody is ${target}: \`keeper ps\` lists processes`)
+    output.error(`nobody is ${target}: \`keeper ps\` lists processes, and --stack reaches one that hangs`)
     return ExitCode.failed
   }
-  return await printProfiles(context, target, answer, options)
+  for (const member of answer.unreachableMembers)
+    output.error(`${member} did not answer: its profiles from before are missing`)
+  const code = await printProfiles(context, target, answer, options)
+  if (output.terminal)
+    for (const { instance, id } of answer.profiles) if (id) output.line(`${instance}: kept, --id ${id}`)
+  return code
 }
 
 function switchCommand(name: 'off' | 'on', description: string): Command {

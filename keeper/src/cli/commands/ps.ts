@@ -10,6 +10,7 @@ import { limits } from '../../base/limits.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
+import { markOld } from '../output/old.js'
 import { ago, table } from '../output/output.js'
 
 export const targetHelp = 'a role (push/room), an instance (room-7) or labels (role=room,zone=bj)'
@@ -68,6 +69,9 @@ const usageJson = (used: ProcessUsage__Output | undefined) =>
     ...(used.version !== '' && { version: used.version }),
     metrics: JSON.parse(used.metricsJson || '{}'),
   }
+
+/** Nothing measures the delays of a program without the SDK. */
+const hasLag = ({ lagUs, stallUs }: ProcessUsage__Output): boolean => lagUs > 0 || stallUs > 0
 
 /** Of a core. */
 export const percentOf = (thousandths: number): string => `${(thousandths / 10).toFixed(thousandths < 100 ? 1 : 0)} %`
@@ -146,7 +150,7 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[]): [str
     LOAD: load === undefined ? undefined : `${Math.round(load * 100)} %`,
     CPU: usage && percentOf(usage.cpu),
     MEMORY: usage && megabytesOf(usage.rssBytes),
-    LAG: used && lagOf(used.lagUs),
+    LAG: used && hasLag(used) ? (used.lagUs < 50 ? '<0.1 ms' : lagOf(used.lagUs)) : undefined,
     STALL: used?.stallUs ? lagOf(used.stallUs) : undefined,
     ...Object.fromEntries(metrics.map((metric) => [metric, rounded(metricsOf(row)[metric])])),
     VERSION: used?.version || placed?.version || undefined,
@@ -224,7 +228,12 @@ const orders: Readonly<Record<'cpu' | 'memory' | 'lag' | 'stall' | 'load', (row:
 }
 
 async function rowsOf(context: Context, target: string): Promise<Row[]> {
-  const { processes, membersWithoutUsage } = await listProcesses(context, { target, withAgentUsage: true })
+  const { processes, membersWithoutUsage, oldSinceMs } = await listProcesses(context, {
+    target,
+    withAgentUsage: true,
+    orOld: true,
+  })
+  markOld(context.output, oldSinceMs)
   for (const member of membersWithoutUsage)
     context.output.error(`${member} did not answer: what its processes use is unknown`)
   return (

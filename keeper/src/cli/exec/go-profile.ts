@@ -11,9 +11,14 @@ export function parsePprof(text: string): URL {
   throw new KeeperError('E_INVALID_ARGUMENT', `--pprof: expected a URL such as http://127.0.0.1:6060, got "${text}"`)
 }
 
-/** Fetches a CPU profile of a Go program, or with `heap` its heap profile. Rejects when it gives none, or one that cannot be read. */
-export async function goProfile(base: URL, seconds: number, signal: AbortSignal, heap?: object): Promise<Profile> {
-  const page = heap ? 'heap' : `profile?seconds=${seconds}`
+/** Fetches a CPU profile of a Go program, its goroutines, or with an object as `kind` its heap profile. Rejects when it gives none, or one that cannot be read. */
+export async function goProfile(
+  base: URL,
+  seconds: number,
+  signal: AbortSignal,
+  kind?: object | 'goroutine',
+): Promise<Profile> {
+  const page = kind === 'goroutine' ? kind : kind ? 'heap' : `profile?seconds=${seconds}`
   const url = new URL(`${base.pathname.replace(/\/+$/, '')}/debug/pprof/${page}`, base)
   const [timeoutMs, bytesMax] = [seconds * 1_000 + limits.profileGraceMs / 2, limits.profileBytesMax]
   const { response, bytes } = await download(url, { timeoutMs, bytesMax, signal }).catch((cause: unknown) => {

@@ -89,6 +89,8 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   }
   const instance = readRecord(store, namespace, 'instance', path)?.record
   const exit = run.exits.at(-1)
+  const last = readRecord(store, namespace, 'lastword', path)?.record
+  const isTold = last && last.reason === exit?.reason && last.endedWallMs >= (before?.sinceWallMs ?? 0)
   if (ended && ended.session !== instance?.session) endSlotOf(tx, path, ended.session)
   if (instance && instance.session === ended?.session) {
     const { identity } = instance
@@ -97,11 +99,7 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
     const configs = unknownConfigs(readRecord(store, namespace, 'lastword', path)?.record)
     tx.set('lastword', path, { v: 1, identity, endedWallMs: wallMs, why, reason: ended.reason, ...configs })
     tx.revokes.push({ kind: 'leaseRevoke', id: BigInt(instance.session) })
-  } else if (
-    exit &&
-    exit.wallMs !== before?.exits.at(-1)?.wallMs &&
-    exit.reason !== readRecord(store, namespace, 'lastword', path)?.record.reason
-  ) {
+  } else if (exit && exit.wallMs !== before?.exits.at(-1)?.wallMs && !isTold) {
     const text = `${instanceOf(path)} of ${roleOf(path)} ended on ${host}`
     tx.note({
       kind: 'left',

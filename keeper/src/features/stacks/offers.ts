@@ -108,10 +108,11 @@ export class Offers {
     for (const capture of this.#captures.values()) capture.end()
   }
 
+  /** A further offer is asked again: the one before may have been left from an earlier hang. */
   #match(capture: Capture | undefined, offer: Offer): void {
-    if (!capture || capture.id !== undefined || !isFrom(capture, offer.request)) return
-    capture.id = Buffer.from(this.#platform.random.bytes(8)).toString('hex')
-    this.#endIn(capture, limits.stackCaptureMs)
+    if (!capture || !isFrom(capture, offer.request)) return
+    if (capture.id === undefined) this.#endIn(capture, limits.stackCaptureMs)
+    capture.id ??= Buffer.from(this.#platform.random.bytes(8)).toString('hex')
     offer.answer(capture.id)
   }
 

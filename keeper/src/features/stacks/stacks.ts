@@ -77,7 +77,9 @@ export class Stacks {
       return { error: 'it does not answer: it has ended, is suspended, or cannot reach the keepers' }
     if (isOlderNode(sdk)) return { error: `it does not answer, and ${OLDER_SDK}` }
     const how = placement ? 'put `stacks: true` under `deploy` in its role file' : 'start it with KEEPER_STACKS=on'
-    return { error: `it does not answer, and its stacks are off: ${how}, or give Keeper.join \`stacks: true\`` }
+    return {
+      error: `it does not answer, and its stacks are off: ${how}, or give Keeper.join \`stacks: true\`; profiling must be allowed`,
+    }
   }
 
   /** Go answers with its goroutines. The Node SDK refuses the order, which proves that its event loop runs. */

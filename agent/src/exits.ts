@@ -1,0 +1,146 @@
+/** The exits of the names of this host, with their last log lines: `processes/<name>/exits.json`. */
+
+import { readdirSync, readFileSync } from 'node:fs'
+import { rename, rm, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { reasonOf } from './errors.js'
+import type { Host } from './host.js'
+import { versionOf } from './launch.js'
+import { limits } from './limits.js'
+import type { ProgramLog } from './machine.js'
+import type { Mask } from './mask.js'
+import type { KeptExit } from './protocol.js'
+import type { Started } from './running.js'
+import { folderOf } from './state-file.js'
+
+const FILE = 'exits.json'
+
+/** Keeps the end of a process whose last output is written. */
+export function keepExit(
+  { exits, secrets, name }: Host,
+  { id: { pid }, launch, stack }: Started,
+  log: ProgramLog,
+  end: Pick<KeptExit, 'wallMs' | 'reason' | 'ageMs' | 'planned'>,
+): void {
+  const { path, program } = launch.order
+  exits.add(path, {
+    ...end,
+    reason: secrets.hide(path, end.reason),
+    host: name,
+    pid,
+    version: versionOf(program),
+    log: log.tail(pid, secrets.maskOf(path)),
+    omittedBefore: 0,
+    ...(stack && { stack }),
+  })
+}
+
+/** Exits that follow each other closely, and differ only in their times and sizes, are one series. */
+function goesOn(before: KeptExit, exit: KeptExit): boolean {
+  const kindOf = ({ planned, version, reason }: KeptExit): string =>
+    planned ? '' : `${version} ${reason.replace(/ after [\d.]+ s.*/s, '')}`
+  const isClose = exit.planned || exit.omittedBefore > 0 || exit.wallMs - before.wallMs <= limits.exitSeriesMs
+  return isClose && kindOf(before) === kindOf(exit)
+}
+
+/** Drops the oldest exits from the inside of a series, so that its first ones and its last one stay. */
+export function bounded(all: readonly KeptExit[]): KeptExit[] {
+  const exits = [...all]
+  const isInside = (_exit: KeptExit, at: number): boolean =>
+    [-2, -1, 0].every((step) => {
+      const [before, exit] = [exits[at + step], exits[at + step + 1]]
+      return before && exit && goesOn(before, exit)
+    })
+  const isTooMuch = (): boolean =>
+    exits.length > limits.keptExitsMax || Buffer.byteLength(JSON.stringify(exits)) > limits.keptExitsBytes
+  while (exits.length > 2 && isTooMuch()) {
+    const hourAgoMs = (exits.at(-1)?.wallMs ?? 0) - limits.recentExitsMs
+    const inside = exits.findIndex(isInside)
+    // Without a series, the old ones go first, then the middle.
+    const at = inside >= 0 ? inside : (exits[0]?.wallMs ?? 0) < hourAgoMs ? 0 : exits.length >> 1
+    const [dropped, next] = exits.slice(at) as [KeptExit, KeptExit]
+    exits.splice(at, 2, { ...next, omittedBefore: dropped.omittedBefore + 1 + next.omittedBefore })
+  }
+  return exits
+}
+
+/** Writes in the background, so that a slow or full disk delays no restart. */
+export class Exits {
+  readonly #dataDir: string
+  readonly #tell: (line: string) => void
+  /** By path: the time of its newest exit. */
+  readonly #newest = new Map<string, number>()
+  /** Lists that are not on disk yet. */
+  readonly #unsaved = new Map<string, readonly KeptExit[]>()
+  #writing: Promise<void> = Promise.resolve()
+
+  constructor(dataDir: string, tell: (line: string) => void) {
+    this.#dataDir = dataDir
+    this.#tell = tell
+    for (const name of readdirSync(join(dataDir, 'processes'))) {
+      const kept = readFile(join(dataDir, 'processes', name))
+      if (kept) this.#newest.set(kept.path, kept.exits.at(-1)?.wallMs ?? 0)
+    }
+  }
+
+  /** The names that have exits. Those of a name go together, a day after the newest one. */
+  paths(nowMs: number): string[] {
+    for (const [path, wallMs] of this.#newest) if (nowMs - wallMs > limits.exitsKeptMs) this.#save(path, [])
+    return [...this.#newest.keys()].slice(-limits.exitNamesMax).sort()
+  }
+
+  /** Oldest first. */
+  read(path: string): readonly KeptExit[] {
+    if (!this.#newest.has(path)) return []
+    return this.#unsaved.get(path) ?? readFile(folderOf(this.#dataDir, path))?.exits ?? []
+  }
+
+  add(path: string, exit: KeptExit): void {
+    const exits = this.read(path)
+    // An agent that died before it saved its state sees the same end again.
+    const last = exits.at(-1)
+    if (last?.pid === exit.pid && last.wallMs >= exit.wallMs - exit.ageMs) return
+    this.#save(path, bounded([...exits, exit]))
+  }
+
+  /** An agent that has just started may have kept lines before it knew the secrets. */
+  scrub(path: string, mask: Mask | undefined): void {
+    const exits = this.read(path)
+    const masked = exits.map((exit) => ({ ...exit, log: exit.log.replace(/.+/g, (line) => mask?.text(line) ?? line) }))
+    if (masked.some(({ log }, at) => log !== exits[at]?.log)) this.#save(path, masked)
+  }
+
+  /** Resolves when all is on disk, or could not be written. */
+  flush(): Promise<void> {
+    return this.#writing
+  }
+
+  #save(path: string, exits: readonly KeptExit[]): void {
+    const [file, last] = [join(folderOf(this.#dataDir, path), FILE), exits.at(-1)]
+    this.#newest.delete(path)
+    if (last) this.#newest.set(path, last.wallMs)
+    this.#unsaved.set(path, exits)
+    const write = async (): Promise<void> => {
+      if (this.#unsaved.get(path) !== exits) return
+      if (last) {
+        await writeFile(`${file}.new`, JSON.stringify({ v: 1, path, exits }), { mode: 0o600, flush: true })
+        await rename(`${file}.new`, file)
+      } else await rm(file, { force: true })
+      if (this.#unsaved.get(path) === exits) this.#unsaved.delete(path)
+    }
+    this.#writing = this.#writing
+      .then(write)
+      .catch((error: unknown) => this.#tell(`${path}: its exits are not saved: ${reasonOf(error)}`))
+  }
+}
+
+/** Undefined for a file that is missing or damaged. */
+function readFile(folder: string): { path: string; exits: KeptExit[] } | undefined {
+  try {
+    const { v, path, exits } = JSON.parse(readFileSync(join(folder, FILE), 'utf8'))
+    const isWhole = exits.every(({ log, reason }: KeptExit) => typeof log === 'string' && typeof reason === 'string')
+    return v === 1 && typeof path === 'string' && isWhole ? { path, exits } : undefined
+  } catch {
+    return undefined
+  }
+}
