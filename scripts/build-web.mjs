@@ -5,6 +5,7 @@ import { buildSync } from 'esbuild'
 
 const source = 'keeper/src/web'
 const outdir = 'keeper/dist/web'
+const noticeOf = (name) => `/*! Contains ${name}.\n${readFileSync(`node_modules/${name}/LICENSE`, 'utf8')}*/`
 const { outputFiles } = buildSync({
   entryPoints: [`${source}/main.tsx`, `${source}/styles/console.css`],
   entryNames: 'console-[hash]',
@@ -13,7 +14,7 @@ const { outputFiles } = buildSync({
   minify: true,
   charset: 'utf8',
   target: 'es2022',
-  banner: { js: `/*! Contains Preact.\n${readFileSync('node_modules/preact/LICENSE', 'utf8')}*/` },
+  banner: { js: ['preact', 'diff'].map(noticeOf).join('\n') },
   write: false,
 })
 const files = new Map(outputFiles.map(({ path, text }) => [basename(path), text]))

@@ -41,6 +41,7 @@ const packageFolders: Record<string, readonly string[]> = {
   pino: ['base/json-logger.ts'],
   'prom-client': ['http'],
   preact: ['web'],
+  diff: ['web'],
   'cross-spawn': ['cli'],
   yauzl: ['cli/import/zip.ts'],
   commander: ['cli'],
@@ -95,7 +96,13 @@ function isAllowed(from: string, to: string): boolean {
   if (target === 'main.ts') return module === 'cli'
   if (module === 'cli') return true
   if (module === 'web')
-    return ['features/console/types.ts', 'model/problems/words.ts', 'base/safe-text.ts'].includes(to)
+    return [
+      'features/console/types.ts',
+      'model/problems/words.ts',
+      'base/safe-text.ts',
+      'base/profile/ranking.ts',
+      'base/limits/console.ts',
+    ].includes(to)
   if (module.startsWith('features/'))
     return target in platform || to === 'features/feature.ts' || /^features\/[^/]+\/types\.ts$/.test(to)
   return platform[module]?.includes(target) ?? false

@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { actions } from '../../keeper/src/features/console/actions.js'
 import { followCommand, keeperCommand } from '../harness/command-line.js'
 import { KeeperProcess, until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
@@ -10,6 +11,8 @@ import { chromiumPath, launchBrowser, visit } from './browser.js'
 const accessFile = `
 - { who: 'token:admin', may: [all] }
 - { who: 'token:oncall', may: [read, undo], on: [push/] }
+- { who: 'token:ops', may: [read, command, publish], on: [push/] }
+- { who: 'token:lead', may: [read, deploy, approve, undo], on: [push/] }
 - { who: 'token:guest', may: [read], on: [push/] }
 `
 
@@ -20,9 +23,10 @@ describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 
   const environment = () => ({ KEEPER_ENDPOINTS: keeper.endpoint, KEEPER_TOKEN: tokens.admin ?? '' })
   const command = async (...args) => (await keeperCommand(args, environment())).stdout.trim()
   const apply = async (files) => command('apply', await writeTree(join(folder, 'config'), files))
-  const ask = (who, route) =>
+  const ask = (who, route, body) =>
     fetch(`http://${keeper.ready.http}/v1/console/${route}`, {
-      headers: who ? { authorization: `Bearer ${tokens[who]}` } : {},
+      headers: { 'content-type': 'application/json', ...(who && { authorization: `Bearer ${tokens[who]}` }) },
+      ...(body && { method: 'POST', body: JSON.stringify(body) }),
     })
 
   async function logIn(token) {
@@ -32,7 +36,7 @@ describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 
 
   /** Presses a button, types the reason, and closes the dialog once it has the answer. */
   async function press(name, reason, answer = 'Accepted') {
-    await page.getByRole('button', { name }).first().press('Enter')
+    await page.getByRole('button', { name }).and(page.locator(':enabled')).first().press('Enter')
     expect(await page.locator('dialog [type=submit]').isDisabled()).toBe(true)
     await page.getByLabel('Reason').fill(reason)
     await tab.shows(name, 'dialog [type=submit]:enabled')
@@ -48,7 +52,8 @@ describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 
     folder = await mkdtemp(join(tmpdir(), 'keeper-console-'))
     browser = await launchBrowser()
     keeper = await KeeperProcess.start({ dataDir: join(folder, 'data') })
-    for (const name of ['admin', 'oncall', 'guest']) tokens[name] = await command('token', 'create', name)
+    for (const name of ['admin', 'oncall', 'guest', 'ops', 'lead'])
+      tokens[name] = await command('token', 'create', name)
     await apply({ '_keeper/access.yaml': accessFile, 'push/room.yaml': 'port: 1\n', 'billing/rates.yaml': 'a: 1\n' })
     await apply({ 'push/room.yaml': 'port: 2\n' })
     tab = await visit(browser, keeper.ready.http)
@@ -70,12 +75,15 @@ describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 
     expect((await ask(undefined, route)).status).toBe(401)
   })
 
-  test('a link opens after the login, and a button needs the permission of its command', async () => {
+  test('a link opens after the login, and a forbidden button says so before the click', async () => {
     await tab.go('config/push/room')
     await logIn('mistyped')
     await tab.shows('token', '[role=alert]')
     await logIn(tokens.guest)
-    await press('Undo r', 'just trying', 'token:guest')
+    await tab.shows('You lack the permission undo on push/room.')
+    await tab.shows('You lack the permission publish on push/room.')
+    expect(await page.locator('main .act:enabled').count()).toBe(0)
+    await tab.fitsPhone('forbidden')
     await page.getByText('Log out').click()
   })
 
@@ -132,5 +140,57 @@ describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 
     await press('Drain host h1', 'bad memory')
     await tab.go('')
     await tab.shows(/gate-0 is stopped.*it still leaks.*Host h1 takes no processes.*bad memory/, '.also')
+  })
+
+  test('a host is resumed, a process is started, and control is paused and resumed', async () => {
+    await tab.go('hosts')
+    await tab.shows(/h1.*drained.*bad memory/, 'tr')
+    await tab.fitsPhone('hosts')
+    await press('Resume host h1', 'new memory')
+    await tab.go('')
+    await press('Start push/gate/gate-0', 'it is mended')
+    await tab.go('roles')
+    await tab.shows('push/gate11', 'tr')
+    await press('Pause control', 'network works')
+    await press('Resume control', 'they are done')
+  })
+
+  test('a role is scaled up and watched; scaling down waits for an approval, and is rejected', async () => {
+    const scale = async (count, plan) => {
+      await page.getByRole('button', { name: 'Scale push/gate' }).click()
+      await page.getByLabel('Count').fill(count)
+      await tab.shows(plan, 'dialog')
+      await page.getByLabel('Reason').fill('for the final')
+      await page.click('dialog [type=submit]')
+    }
+    await scale('2', /deploy.count . → 2/)
+    await tab.shows('2 of 2 processes have it and are healthy', 'dialog')
+    await page.keyboard.press('Escape')
+    await tab.shows(/push.gate22.*held/, 'tr')
+    await tab.fitsPhone('roles')
+    await scale('0', 'It will be parked')
+    await tab.shows('it waits for approval', 'dialog')
+    await tab.go('rollouts')
+    await press('Reject', 'too few')
+    await tab.shows('No change set is parked')
+  })
+
+  test('the route `permission` predicts the verdict of each action', async () => {
+    const json = async (...args) => (await ask(...args)).json()
+    for (const who of ['guest', 'ops', 'lead'])
+      for (const action of Object.keys(actions)) {
+        const { revision, path } = await json('admin', 'file?name=push/room')
+        const targets = [
+          [/^(undo|approve|reject)$/, `r${revision}`],
+          [/^(rollback|plan|edit|release)$/, 'push/room'],
+          [/^(scale|pause|resume)$/, 'push/gate'],
+          [/./, 'push/gate/gate-9'],
+        ]
+        const [, target] = targets.find(([names]) => names.test(action))
+        const { lacks } = await json(who, `permission?action=${action}&target=${target}`)
+        const request = { target, reason: 'test', revision, path, text: 'port: 3\n', count: 2 }
+        const { status } = await ask(who, `actions/${action}`, request)
+        expect([who, action, status === 403]).toEqual([who, action, lacks !== undefined])
+      }
   })
 })

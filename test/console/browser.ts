@@ -30,6 +30,8 @@ export interface Visit {
   go(path: string): Promise<unknown>
   /** Waits until the page has this text. Rejects with the text that it has instead. */
   shows(text: string | RegExp, selector?: string): Promise<void>
+  /** Rejects if the view is wider than 380 px on a phone. With `KEEPER_SCREENSHOTS`, it writes both pictures into that folder. */
+  fitsPhone(name: string): Promise<void>
 }
 
 /** A tab of a new browser profile for the console at `host:port`. */
@@ -45,6 +47,15 @@ export async function visit(browser: Browser, address: string, options: BrowserC
     page,
     faults,
     go: (path) => page.goto(`/#/${path}`),
+    async fitsPhone(name) {
+      const folder = process.env.KEEPER_SCREENSHOTS
+      for (const width of [380, 1280]) {
+        await page.setViewportSize({ width, height: 720 })
+        if (folder) await page.screenshot({ path: join(folder, `${name}-${width}.png`), fullPage: true })
+        const needed: number = await page.evaluate('document.documentElement.scrollWidth')
+        if (needed > width) throw new Error(`${name} needs ${needed} of ${width} px`)
+      }
+    },
     shows: (hasText, selector = 'main') =>
       page
         .locator(selector, { hasText })

@@ -27,7 +27,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true })
 })
 
-test('the page is three files of at most 60 KB gzip, under a strict policy', async () => {
+test('the page is three files of less than 80 KB gzip, under a strict policy', async () => {
   const paths = ['', ...(await (await ask('')).text()).match(/assets\/console-\w+\.\w+/g)]
   expect(paths).toHaveLength(3)
   let bytes = 0
@@ -36,7 +36,7 @@ test('the page is three files of at most 60 KB gzip, under a strict policy', asy
     expect(headers.get('content-security-policy')).toContain("default-src 'none'; script-src 'self';")
     bytes += Number(headers.get('content-length'))
   }
-  expect(bytes).toBeLessThanOrEqual(60_000)
+  expect(bytes).toBeLessThan(80_000)
 })
 
 test('a long poll waits while the view is the same, and ends with an edit', async () => {

@@ -110,11 +110,11 @@ describe.skipIf(!chromiumPath)('the console of three keepers', { timeout: 90_000
     )
   })
 
-  test('a slow process has the change before it, and four charts with a line at the revision', async () => {
+  test('a slow process has the change before it, and five charts with a line at the revision', async () => {
     await tab.go('process/room-1')
     await tab.shows(/room-1 is slow.*Beforer\d+ push/, 'article')
     await tab.shows(new RegExp(`connections.*${revision}`), '.chart')
-    expect(await page.locator('.chart path').count()).toBe(4)
+    expect(await page.locator('.chart path').count()).toBe(5)
     await page.getByRole('slider').press('ArrowLeft')
     await tab.shows(/\d\d:\d\d:\d\d/, '.chart b')
   })
@@ -143,8 +143,10 @@ describe.skipIf(!chromiumPath)('the console of three keepers', { timeout: 90_000
     for (const [path, ...texts] of [
       ['', '处异常', markup],
       ['processes', '19 个进程', markup],
-      [`process/${encodeURIComponent(markup)}`, '命令', markup],
+      [`process/${encodeURIComponent(markup)}`, '获取调用栈', markup],
       ['config/push/room', '当前值', markup],
+      ['roles', '2 个角色'],
+      ['hosts', '尚无主机'],
       ['rollouts', '下发中的配置'],
       ['timeline', '新的在前', markup],
       [profilePath, '下载 pprof'],
@@ -169,11 +171,18 @@ describe.skipIf(!chromiumPath)('the console of three keepers', { timeout: 90_000
     await tab.shows(/Keeper n2 does not answer.*at n2 are unknown.*If one more fails.*s ago/, 'article')
     await page.getByText('which processes are unknown').click()
     await tab.shows(new RegExp(`19 processes.* ${rows.length} unknown`), 'h1')
+    await tab.go('process/room-3')
+    await tab.shows('Keeper n2 does not answer: its part is missing.')
   })
 
   test('without a quorum the page says so; without its keeper it keeps what it had', async () => {
     await tab.go('')
     await scene.cluster.kill('n3', 'SIGKILL')
+    await tab.shows('The keepers have no leader')
+    await tab.go('config/push/room')
+    await tab.shows('/maxConnections250000push/room.yaml:2')
+    await tab.shows('has had no quorum since', 'header')
+    await tab.go('')
     await tab.shows('The keepers have no leader')
     await scene.cluster.kill('n1', 'SIGKILL')
     await tab.shows('no news from its keeper', 'header')

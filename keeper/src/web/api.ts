@@ -18,7 +18,9 @@ import { namespace, settings } from './settings.js'
 const waitSeconds = 10
 /** A keeper that takes this much longer than it was asked to wait counts as silent. */
 const graceMs = 10_000
-const retryMs = 2_000
+/** A profile is the longest action. */
+const actionMs = 45_000
+export const retryMs = 2_000
 const hiddenPauseMs = 30_000
 
 /** A failed request. Status 0: there was no answer. */
@@ -33,6 +35,9 @@ export class ApiError extends Error {
 
 export const asApiError = (thrown: unknown): ApiError =>
   thrown instanceof ApiError ? thrown : new ApiError(0, String(thrown))
+
+/** The same request may work later. An action may have been done in spite of such an error. */
+export const mayPass = ({ status }: ApiError): boolean => status === 0 || status === 429 || status > 501
 
 let clockOffsetMs = 0
 
@@ -60,7 +65,7 @@ async function send(url: string, init: RequestInit = {}): Promise<Response> {
   throw new ApiError(response.status, isJson ? (await response.json()).error.message : await response.text())
 }
 
-const getDetail = async <Name extends keyof Details>(name: Name, query: Query): Promise<Details[Name]> =>
+export const getDetail = async <Name extends keyof Details>(name: Name, query: QueryOf<Name>): Promise<Details[Name]> =>
   (await send(urlOf(name, query), { signal: AbortSignal.timeout(3 * graceMs) })).json()
 
 /** Reads a live view once. */
@@ -78,7 +83,7 @@ export async function act<Given extends ActionRequest>(
 ): Promise<ActionResult> {
   // The second header tells the keeper behind a proxy that this is its own page.
   const headers = { 'content-type': 'application/json', 'x-keeper-console': '1' }
-  const init = { method: 'POST', headers, body: JSON.stringify(request) }
+  const init = { method: 'POST', headers, body: JSON.stringify(request), signal: AbortSignal.timeout(actionMs) }
   return (await send(urlOf(`actions/${name}`), init)).json()
 }
 
@@ -112,14 +117,49 @@ export function useDetail<Name extends keyof Details, Given extends QueryOf<Name
       },
       (thrown) => {
         const error = asApiError(thrown)
-        const mayPass = error.status === 0 || error.status === 429 || error.status > 501
-        setLoaded((old) => ({ ...(mayPass && old), error }))
-        if (mayPass) setTimeout(() => end(`failed at ${Date.now()}`), retryMs)
+        setLoaded((old) => ({ ...(mayPass(error) && old), error }))
+        if (mayPass(error)) setTimeout(() => end(`failed at ${Date.now()}`), retryMs)
         else end(key)
       },
     )
   }, [key, answered])
   return loaded
+}
+
+export interface Work<Data> extends Loaded<Data> {
+  readonly isBusy?: true
+}
+
+/** The state of a request that the reader starts. */
+export function useWork<Data>(): [Work<Data>, follow: (request: Promise<Data>) => void] {
+  const [work, setWork] = useState<Work<Data>>({})
+  const follow = (request: Promise<Data>): void => {
+    setWork({ isBusy: true })
+    request.then(
+      (data) => setWork({ data }),
+      (thrown) => setWork({ error: asApiError(thrown) }),
+    )
+  }
+  return [work, follow]
+}
+
+/** Repeats `step` while `key` stays the same. A step gives the milliseconds until the next one, or nothing to end. */
+export function useRepeated(
+  key: readonly unknown[],
+  firstMs: number,
+  step: (isWanted: () => boolean) => Promise<number | undefined>,
+): void {
+  useEffect(() => {
+    let isWanted = true
+    const run = async (): Promise<void> => {
+      const ms = isWanted ? await step(() => isWanted) : undefined
+      if (ms !== undefined) setTimeout(run, ms)
+    }
+    setTimeout(run, firstMs)
+    return () => {
+      isWanted = false
+    }
+  }, key)
 }
 
 export interface Live extends Loaded<LiveViews[keyof LiveViews] & { readonly summary: Summary }> {
@@ -172,3 +212,6 @@ export function useLive(page: string, name: keyof LiveViews, given: Query): Live
 }
 
 export const needsLogin = ({ status }: ApiError): boolean => status === 401 || status === 403
+
+/** A version for `useDetail` that changes as often as processes send samples. */
+export const sampleTick = (): number => Math.floor(now() / 10_000)

@@ -1,15 +1,19 @@
-/** A profile as the flame graph and its table need it. All times are shares of one core, as in `keeper profile`. */
+/** A profile as the flame graph and its table need it. Amounts and ranks are those of `keeper profile`. */
 
+import {
+  type ComparedFunction,
+  comparable,
+  compareFunctions,
+  frameOf,
+  keyOf,
+  placeOf,
+  unitOf,
+} from '../base/profile/ranking.js'
 import type { Stacks } from '../features/console/types.js'
 
-export interface FunctionTime {
-  readonly name: string
-  /** `file:line`; empty for native code. */
+export interface FunctionTime extends ComparedFunction {
+  /** Empty for native code. */
   readonly place: string
-  self: number
-  /** With all that it calls. */
-  total: number
-  selfBefore: number
 }
 
 /** A function at one place in the tree. */
@@ -28,11 +32,12 @@ export interface CallTree {
   readonly root: Call
   /** Level by level, from left to right. */
   readonly calls: readonly Call[]
-  /** The greatest own time first. */
+  /** The program's own functions first, by the growth of their cost. */
   readonly functions: readonly FunctionTime[]
 }
 
-const newFunction = (name: string, place: string): FunctionTime => ({ name, place, self: 0, total: 0, selfBefore: 0 })
+const zero = { self: 0, total: 0, cost: 0 }
+const whole: FunctionTime = { name: '', file: '', line: 0, place: '', own: false, ...zero, before: zero }
 
 const newCall = (of: FunctionTime, parent?: Call): Call => ({
   of,
@@ -44,41 +49,27 @@ const newCall = (of: FunctionTime, parent?: Call): Call => ({
   totalBefore: 0,
 })
 
-export function callTreeOf(profile: Stacks, before?: Stacks): CallTree {
-  const functions = new Map<string, FunctionTime>()
-  const root = newCall(newFunction('', ''))
-
-  /** Each stack as its calls from the innermost to the root, with its share. */
-  function* pathsOf({ frames, stacks, durationMs }: Stacks): Generator<[Call[], number]> {
-    const known = frames.map(([name, file, line]) => {
-      const place = file && `${file}:${line}`
-      const found = functions.get(`${name} ${place}`) ?? newFunction(name, place)
-      functions.set(`${name} ${place}`, found)
-      return found
-    })
-    for (const [stack, us] of stacks) {
-      const path = [root]
+export function callTreeOf(profile: Stacks, before: Stacks = { ...profile, frames: [], stacks: [] }): CallTree {
+  const functions = compareFunctions(before, profile).map((one) => ({ ...one, place: placeOf(frameOf(one)) }))
+  const byKey = new Map(functions.map((one) => [keyOf(frameOf(one)), one]))
+  const root = newCall(whole)
+  const add = (one: Stacks, field: 'total' | 'totalBefore'): void => {
+    const known = one.frames.map((frame) => byKey.get(keyOf(frame)))
+    for (const [stack, value] of one.stacks) {
+      const amount = value / unitOf(one)
       let parent = root
+      root[field] += amount
       for (const of of stack.flatMap((frame) => known[frame] ?? []).reverse()) {
         const call = parent.children.get(of) ?? newCall(of, parent)
         parent.children.set(of, call)
-        path.push(call)
+        call[field] += amount
         parent = call
       }
-      yield [path.reverse(), us / Math.max(1, durationMs * 1_000)]
     }
   }
-
-  for (const [path, share] of pathsOf(profile)) {
-    for (const call of path) call.total += share
-    // A recursive function counts once.
-    for (const of of new Set(path.map((call) => call.of))) of.total += share
-    if (path[0]) path[0].of.self += share
-  }
-  for (const [path, share] of before ? pathsOf(before) : []) {
-    for (const call of path) call.totalBefore += share
-    if (path[0]) path[0].of.selfBefore += share
-  }
+  const [earlier, later] = comparable(before, profile)
+  add(later, 'total')
+  add(earlier, 'totalBefore')
   const calls = [root]
   for (const call of calls) {
     let { start } = call
@@ -88,7 +79,7 @@ export function callTreeOf(profile: Stacks, before?: Stacks): CallTree {
       calls.push(child)
     }
   }
-  return { root, calls, functions: [...functions.values()].sort((a, b) => b.self - a.self) }
+  return { root, calls, functions }
 }
 
 /** The widest first. */

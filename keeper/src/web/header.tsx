@@ -5,7 +5,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { LiveViews, Summary } from '../features/console/types.js'
 import { hrefOf } from './address.js'
 import { getView, now } from './api.js'
-import { Dialog } from './parts/commands.js'
+import { Dialog } from './parts/dialog.js'
 import { instanceOf } from './parts/inline.js'
 import { zoneName } from './parts/time.js'
 import { choose, namespace, settings, switchTime } from './settings.js'
@@ -18,10 +18,12 @@ const tabs = [
   ['rollouts', 'Rollouts'],
   ['timeline', 'Timeline'],
   ['profiles', 'Profiles'],
+  ['roles', 'Roles'],
+  ['hosts', 'Hosts'],
 ] as const
 
 const keys = [
-  ['1 … 6', 'the views'],
+  ['1 … 8', 'the views'],
   ['/', 'Go to a process or config'],
   ['j k ↑ ↓', 'rows of a table'],
   ['Enter', 'open'],
@@ -44,7 +46,7 @@ function moveInRows(step: number): void {
 function onKey(event: KeyboardEvent, showKeys: () => void): void {
   const target = event.target as HTMLElement
   if (event.ctrlKey || event.metaKey || event.altKey || element('dialog[open]')) return
-  if (target.matches('input, select')) {
+  if (target.matches('input, select, textarea')) {
     if (event.key === 'Escape') target.blur()
     return
   }

@@ -7,16 +7,21 @@ import type { LiveViews } from '../features/console/types.js'
 import { currentAddress, hrefOf, type ViewProps } from './address.js'
 import { type Live, needsLogin, useLive } from './api.js'
 import { Header } from './header.js'
-import { Acting, ActionDialog, type Intent } from './parts/commands.js'
 import { errorLine, mark } from './parts/inline.js'
 import { clock } from './parts/time.js'
+import { ActionDialog } from './repair/action-dialog.js'
+import { Acting, type Intent } from './repair/actions.js'
+import { Editor } from './repair/editor.js'
 import { choose, redraw, settings } from './settings.js'
 import { Config } from './views/config.js'
+import { Hosts } from './views/hosts.js'
 import { Login } from './views/login.js'
 import { Now } from './views/now.js'
 import { Process } from './views/process.js'
 import { Processes } from './views/processes.js'
-import { Profile, Profiles } from './views/profile.js'
+import { Profile } from './views/profile.js'
+import { Profiles } from './views/profiles.js'
+import { Roles } from './views/roles.js'
 import { Rollouts } from './views/rollouts.js'
 import { Timeline } from './views/timeline.js'
 import { type Phrase, sentence, t } from './words.js'
@@ -38,6 +43,9 @@ const pages = new Map([
   ['processes', page('Processes', 'processes', Processes)],
   ['process', page('Processes', 'process', Process)],
   ['config', page('Configs', 'config', Config)],
+  ['edit', page('Configs', 'config', Editor)],
+  ['roles', page('Roles', 'roles', Roles)],
+  ['hosts', page('Hosts', 'hosts', Hosts)],
   ['rollouts', page('Rollouts', 'rollouts', Rollouts)],
   ['timeline', page('Timeline', 'summary', Timeline)],
   ['profiles', page('Profiles', 'summary', Profiles)],
@@ -49,6 +57,7 @@ const footer = ({ data, readMs = 0 }: Live): ComponentChildren =>
   data && (
     <footer>
       <span>{sentence('Keeper {0} {1}, as of {2}', data.summary.keeper, data.summary.version, clock(readMs))}</span>
+      <span>{t('cluster {0}', data.summary.cluster)}</span>
       <span class="grow" />
       {data.summary.principal}
       {settings.token ? (
@@ -78,6 +87,7 @@ function App(): VNode {
   useLayoutEffect(() => {
     document.querySelector('main')?.focus()
     scrollTo(0, 0)
+    ask(undefined)
   }, [id, given.page, given.until])
   const content = (): ComponentChildren => {
     if (error && needsLogin(error)) return <Login error={error} />
@@ -85,7 +95,9 @@ function App(): VNode {
     return errorLine(error) ?? <p class="dim">{t('Loading…')}</p>
   }
   return (
-    <Acting.Provider value={{ isLoggedIn: Boolean(data?.summary.principal), ask }}>
+    <Acting.Provider
+      value={{ isLoggedIn: Boolean(data?.summary.principal), lastChange: data?.summary.lastChange ?? 0, ask }}
+    >
       <header id="top">
         <Header tab={tab} summary={data?.summary} />
         {isCutOff && readMs && (
@@ -98,12 +110,20 @@ function App(): VNode {
             {error.status > 0 && error.message}
           </p>
         )}
+        {!isCutOff && data && data.summary.oldSinceMs > 0 && (
+          <p class="cut wrong" role="note">
+            {sentence(
+              'This keeper has had no quorum since {0}. What it shows may be old.',
+              clock(data.summary.oldSinceMs),
+            )}
+          </p>
+        )}
       </header>
       <main tabIndex={-1} class={isCutOff ? 'cut-off' : ''}>
         {content()}
       </main>
       {footer(live)}
-      {intent && <ActionDialog {...intent} onClose={() => ask(undefined)} />}
+      {intent && <ActionDialog key={JSON.stringify(intent)} intent={intent} onClose={() => ask(undefined)} />}
     </Acting.Provider>
   )
 }

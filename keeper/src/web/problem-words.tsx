@@ -1,11 +1,12 @@
 /** Shows the sentences of a problem in the reader's language, with links. */
 
-import type { ComponentChildren } from 'preact'
+import type { ComponentChildren, VNode } from 'preact'
 import type { Problem } from '../features/console/types.js'
 import { type Part, type Sentence, wordingOf } from '../model/problems/words.js'
 import { hrefOf } from './address.js'
 import { Command, keeperCommand } from './parts/commands.js'
-import { configLink, instanceOf, mono, processLink, some } from './parts/inline.js'
+import { configLink, mono, processLink, some } from './parts/inline.js'
+import { Action } from './repair/actions.js'
 import { type Phrase, sentence, t } from './words.js'
 
 export interface Shown {
@@ -14,34 +15,59 @@ export interface Shown {
   readonly advice: ComponentChildren
 }
 
-/** A process that is gone has no page. */
-function shownPart(part: Part, { kind }: Problem): ComponentChildren {
+function shownPart(part: Part): ComponentChildren {
   if (typeof part !== 'object') return part
   if (!('processes' in part)) return 'name' in part ? mono(part.name) : configLink(part.config)
-  return some(part.processes, kind === 'lost' ? (path) => mono(instanceOf(path)) : processLink, part.count)
+  return some(part.processes, processLink, part.count)
 }
 
-/** The view that has the proof. */
-function linkOf({ kind, processes, count }: Problem): ComponentChildren {
-  if (kind === 'slow') return <a href={hrefOf('profiles', processes[0])}>{t('where its time goes')}</a>
+/** The view that has what the problem's command would print. */
+function viewOf(
+  { kind, processes: [first = ''], count, profile, subject }: Problem,
+  [, verb]: readonly string[],
+): [href: string, Phrase] | undefined {
   if (kind === 'keeper-silent' && count > 0)
-    return <a href={hrefOf('processes', '', { health: 'unknown' })}>{t('which processes are unknown')}</a>
-  return undefined
+    return [hrefOf('processes', '', { health: 'unknown' }), 'which processes are unknown']
+  if (kind === 'blocked') return [hrefOf('process', first), 'where it hangs']
+  if (verb === 'profile' && !profile?.id) return [hrefOf('profiles', first), 'where its time goes']
+  if (verb === 'logs') return [hrefOf('process', first), 'its log and exits']
+  if (verb === 'host') return [hrefOf('hosts'), 'the hosts']
+  if (verb === 'ps') return [hrefOf('roles', '', { q: subject }), 'the role']
+  return verb === 'rollout' ? [hrefOf('rollouts'), 'the rollout'] : undefined
+}
+
+const see = (href: string, text: string): VNode => <p>{sentence('See {0}.', <a href={href}>{text}</a>)}</p>
+
+/** The profile that the keepers take by themselves. */
+function profileOf({ profile }: Problem): ComponentChildren {
+  if (!profile) return undefined
+  const { state, kind, id, beforeRevision: before, reason } = profile
+  if (state !== 'taken')
+    return <p class="dim">{state === 'pending' ? t('Keeper is taking a profile.') : t('No profile: {0}', reason)}</p>
+  const what = t(kind === 'heap' ? 'where its memory goes' : 'where its time goes')
+  return see(hrefOf('profile', id, { before }), before ? t('{0}, compared with before {1}', what, `r${before}`) : what)
+}
+
+function commandOf(words: readonly string[]): ComponentChildren {
+  const [program, verb, mode] = words
+  if (program !== 'keeper') return program && <Command words={words} />
+  if (verb === 'control') return <Action name={mode === 'pause' ? 'control-pause' : 'control-resume'} target="" />
+  return keeperCommand(...words.slice(1))
 }
 
 export function shownProblem(problem: Problem): Shown {
-  const { title, detail, advice, command } = wordingOf(problem)
+  const { title, detail, advice, command = [] } = wordingOf(problem)
   // `web.test.ts` checks that each phrase has a translation.
-  const say = ([phrase, ...parts]: Sentence): ComponentChildren[] =>
-    sentence(phrase as Phrase, ...parts.map((part) => shownPart(part, problem)))
-  const link = linkOf(problem)
+  const say = ([phrase, ...parts]: Sentence): ComponentChildren[] => sentence(phrase as Phrase, ...parts.map(shownPart))
+  const view = viewOf(problem, command)
   return {
     title: say(title).join(''),
     detail: detail.map((one, at) => [at > 0 && ' ', say(one)]),
     advice: [
       advice.map((one) => <p>{say(one)}</p>),
-      command && (command[0] === 'keeper' ? keeperCommand(...command.slice(1)) : <Command words={command} />),
-      link && <p>{sentence('See {0}.', link)}</p>,
+      commandOf(command),
+      profileOf(problem),
+      view && view[0] !== location.hash && see(view[0], t(view[1])),
     ],
   }
 }

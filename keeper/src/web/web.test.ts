@@ -53,6 +53,6 @@ test('a call tree counts recursion once, and compares profiles of different leng
   const before = { frames: [walk, main], stacks: [[[0, 1], 500_000]], durationMs: 4_000 }
   const { root, calls, functions } = callTreeOf(now, before)
   expect(root).toMatchObject({ total: 0.75, totalBefore: 0.125 })
-  expect(functions[0]).toEqual({ name: 'walk', place: 'a.js:9', self: 0.5, total: 0.5, selfBefore: 0.125 })
+  expect(functions[0]).toMatchObject({ name: 'walk', place: 'a.js:9', self: 0.5, total: 0.5, before: { self: 0.125 } })
   expect(calls.map(({ of }) => of.name)).toEqual(['', 'main', 'walk', 'walk'])
 })

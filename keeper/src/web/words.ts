@@ -30,11 +30,15 @@ const withUnit = (value: number, unit: string): string =>
 export const percent = (share: number): string => withUnit(share * 100, '%')
 export const milliseconds = (ms: number): string => withUnit(ms, 'ms')
 export const bytes = (value: number): string =>
-  value < 1e9 ? withUnit(value / 1e6, 'MB') : withUnit(value / 1e9, 'GB')
+  value > 0 && value < 1e5
+    ? withUnit(value / 1e3, 'kB')
+    : value < 1e9
+      ? withUnit(value / 1e6, 'MB')
+      : withUnit(value / 1e9, 'GB')
 export const quoted = (text: string): string => `“${text}”`
 
 /** `Ann` of `Ann <ann@example.org>`. */
-export const person = (author: string): string => author.replace(/ <\S+@\S+>$/, '')
+export const person = (author: string): string => author.replace(/ <\S+@\S+>/, '')
 
 export function duration(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1_000))
@@ -43,3 +47,6 @@ export function duration(ms: number): string {
   if (minutes < 60) return t('{0} min', minutes)
   return minutes < 48 * 60 ? t('{0} h', Math.floor(minutes / 60)) : t('{0} d', Math.floor(minutes / (24 * 60)))
 }
+
+export const orDash = (value: number | undefined, format: (value: number) => string): string =>
+  value === undefined ? '–' : format(value)

@@ -1,5 +1,7 @@
 /** The part of `types.ts` that is about changes from the page. */
 
+import type { StackTrace } from './evidence-types.js'
+
 export type ActionName =
   | 'undo'
   | 'rollback'
@@ -20,6 +22,7 @@ export type ActionName =
   | 'host-resume'
   | 'profile'
   | 'heap-profile'
+  | 'stack'
   | 'profiling-off'
   | 'profiling-on'
 
@@ -47,6 +50,7 @@ export interface ActionResult {
   readonly profile?: string
   /** Why a heap profile needs `allowLongPause`. */
   readonly longPause?: string
+  readonly stack?: StackTrace
   readonly plan?: Plan
 }
 
@@ -81,16 +85,14 @@ export interface Plan {
   }[]
   /** Why it would wait for an approval. */
   readonly guards: readonly string[]
-  readonly rollouts: readonly { readonly role: string; readonly steps: number; readonly estimateMs: number }[]
 }
 
 /** One source file of a live config. */
 export interface LiveFile {
   readonly path: string
   readonly text: string
-  /** Of the config, as are `source` and `paths`. */
+  /** Of the config, as are `paths`. */
   readonly revision: number
-  readonly source: string
   readonly paths: readonly string[]
 }
 

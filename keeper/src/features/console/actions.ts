@@ -8,6 +8,7 @@ import { needed } from '../../model/needed-permission.js'
 import type { Permission } from '../../model/records/access.js'
 import { roleFileName } from '../../model/role.js'
 import { author, edit, planOf, scale } from './edits.js'
+import { stackOf } from './evidence.js'
 import { oneOf, required } from './query.js'
 import type { Question } from './question.js'
 import type { ActionName, ActionRequest, ActionResult, Details } from './types.js'
@@ -151,6 +152,15 @@ export const actions: Readonly<Record<ActionName, Action>> = {
     permits: on(itself, 'command'),
     run: ({ client }, { target, reason }) =>
       client.call('deploy', 'Restart', { target, author, reason }).then(() => ({})),
+  },
+  stack: {
+    needs: ['target'],
+    permits: on(itself, 'command'),
+    async run({ client }, { target }) {
+      const [stack] = (await client.call('stacks', 'Take', { target })).stacks
+      if (!stack) throw new KeeperError('E_NOT_FOUND', `no process ${target} runs`)
+      return { stack: stackOf(stack) }
+    },
   },
   pause: pausing(true),
   resume: pausing(false),

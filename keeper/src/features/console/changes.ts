@@ -19,9 +19,9 @@ export function changeOf(set: ChangeSetView__Output, name: string = set.names[0]
 }
 
 /** Recent change sets that touched the file of a role or a config of its processes, newest first. */
-export function changesOfRole({ ledger, changeSets }: Facts, role: string): Change[] {
+export function changesOfRole({ ledger, changeSets }: Facts, role: string, configs: readonly string[] = []): Change[] {
   const [cluster, roleName] = role.split('/')
-  const names = new Set([roleFileName(role), role])
+  const names = new Set([roleFileName(role), role, ...configs])
   for (const row of ledger) if (row.role === roleName && row.cluster === cluster) names.add(row.name)
   return changeSets.flatMap((set) => {
     const name = [...set.names, ...set.removed].find((one) => names.has(one))

@@ -74,8 +74,8 @@ export class Client {
   }
 
   /** Lines of the timeline, newest first. */
-  async events(after = 0, last = 0): Promise<TimelineEvent[]> {
-    const batches = await this.all('control', 'Events', { after, last, orOld: true })
+  async events(after = 0, last = 0, of?: { process: string; configs: string[] }): Promise<TimelineEvent[]> {
+    const batches = await this.all('control', 'Events', { after, last, orOld: true, ...of })
     return batches.flatMap(({ events }) => events.map(withNumbers)).reverse()
   }
 }

@@ -34,13 +34,13 @@ async function readFile(
 export async function liveFile(question: Question<'file'>): Promise<LiveFile> {
   const name = required(question.query, 'name')
   const file = await readFile(question, name, question.query.path)
-  const { path, paths, source, bytes } = file
+  const { path, paths, bytes } = file
   if (bytes.length > limits.consoleEditBytesMax)
     throw new KeeperError(
       'E_TOO_LARGE',
       `${path} has more than ${limits.consoleEditBytesMax} bytes: use \`keeper edit ${name}\``,
     )
-  return { path, paths, source, revision: Number(file.revision), text: question.editing.editableText(file) }
+  return { path, paths, revision: Number(file.revision), text: question.editing.editableText(file) }
 }
 
 export const edit = (
@@ -64,20 +64,14 @@ export async function scale(
   return edit(question, { target, revision: Number(file.revision), path: file.path, text, reason }, dryRun)
 }
 
-type Planned = Pick<Plan, 'deltas'> &
-  Partial<Pick<PublishResult__Output, 'status' | 'diagnostics' | 'parked' | 'rollouts'>>
+type Planned = Pick<Plan, 'deltas'> & Partial<Pick<PublishResult__Output, 'status' | 'diagnostics' | 'parked'>>
 
-export const planOf = ({ deltas, status, diagnostics = [], parked, rollouts = [] }: Planned): Plan => ({
+export const planOf = ({ deltas, status, diagnostics = [], parked }: Planned): Plan => ({
   refusal: status?.message ?? '',
   diagnostics,
   total: deltas.length,
   deltas: deltas.slice(0, limits.consoleListedMax),
   guards: parked?.guards ?? [],
-  rollouts: rollouts.map(({ role, steps, estimateMs }) => ({
-    role,
-    steps: steps.length,
-    estimateMs: Number(estimateMs),
-  })),
 })
 
 export const preview = (question: Question<'preview'>): Promise<Plan> => dryRunOf(question).then(planOf)

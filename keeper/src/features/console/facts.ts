@@ -6,6 +6,7 @@ import type {
   MemberStatus__Output,
   PendingSet__Output,
   ProcessEntry__Output,
+  RoleSummary__Output,
   StatusResponse__Output,
 } from '@keeper/proto'
 import { asKeeperError } from '../../base/errors.js'
@@ -25,6 +26,7 @@ export interface Facts {
   /** Members that have processes and did not say how these are. */
   readonly unreachable: ReadonlySet<string>
   readonly processes: readonly ProcessEntry__Output[]
+  readonly roles: readonly RoleSummary__Output[]
   readonly ledger: readonly LedgerRow__Output[]
   readonly automation: AutomationView__Output | undefined
   readonly pending: readonly PendingSet__Output[]
@@ -60,7 +62,7 @@ export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
     ask(hasLeader, () => client.call('control', 'Pending', {})),
     ask(hasLeader, () => client.call('control', 'ChangeSets', { limit: limits.consoleRecentChanges })),
     ask(hasLeader && hasRoles, () => client.call('rollouts', 'List', {})),
-    ask(hasLeader && hasRoles, () => client.call('deploy', 'Hosts', {})),
+    ask(hasRoles, () => client.call('deploy', 'Hosts', { orOld: true })),
     ask(true, () => client.call('problems', 'List', {})),
   ])
   const incomplete = unread.slice(0, 1).map((reason) => problemOf('unread', status.memberName, { reason }))
@@ -70,6 +72,7 @@ export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
     members: members?.members ?? [],
     unreachable: new Set([list, ledger].flatMap((answer) => answer?.unreachableMembers ?? [])),
     processes: list?.processes ?? [],
+    roles: list?.roles ?? [],
     ledger: ledger?.rows ?? [],
     automation,
     fleet,

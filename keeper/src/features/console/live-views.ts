@@ -3,10 +3,12 @@
 import type { HeldName__Output, LedgerRow__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
+import { searchFor } from '../../model/timeline/filter.js'
 import { changeOf } from './changes.js'
 import type { Facts } from './facts.js'
+import { compare, hostList, roleList } from './fleet.js'
 import { countsOf, type Process, processesOf } from './processes.js'
-import { oneOf, type Query, required, searchFor, wholeNumber } from './query.js'
+import { oneOf, pageOf, type Query, required } from './query.js'
 import type {
   ConfigProgress,
   Health,
@@ -30,9 +32,6 @@ export interface Overview {
   readonly problems: readonly Problem[]
 }
 
-/** `room-2` comes before `room-10`. */
-const { compare } = new Intl.Collator('en', { numeric: true })
-
 export function overviewOf(facts: Facts): Overview {
   const processes = processesOf(facts).sort((a, b) => compare(a.row.path, b.row.path))
   return { facts, processes, rows: processes.map(({ row }) => row), problems: facts.problems.map(shown) }
@@ -54,6 +53,8 @@ const problemsOfProcess = ({ problems }: Facts, { row }: Process): Problem[] =>
 
 export const summaryOf = ({ facts, problems }: Overview, principal: string, hasAccessFile: boolean): Summary => ({
   keeper: facts.status.memberName,
+  cluster: facts.status.clusterId,
+  oldSinceMs: Number(facts.status.noLeaderSinceMs),
   version: facts.status.version,
   problems: problems.length,
   hasAccessFile,
@@ -71,6 +72,8 @@ export const liveViews: { readonly [Name in keyof LiveViews]: LiveView<LiveViews
   summary: { of: () => ({}) },
   now: { of: now },
   processes: { of: processList },
+  roles: { of: roleList },
+  hosts: { of: hostList },
   process: { of: oneProcess },
   config: { of: oneConfig },
   rollouts: { of: rollouts },
@@ -149,26 +152,25 @@ const textOf = ({ path, host, version, condition, member, labels }: ProcessRow):
   )
 
 function processList({ facts, rows }: Overview, query: Query<'processes'>): LiveViews['processes'] {
-  const { role, zone = '*', q } = query
+  const { role, host, zone = '*', q } = query
   const health = oneOf(query, 'health', healths)
   const isFound = searchFor(q)
   const matching = rows.filter(
-    (row) => (!role || row.role === role) && isInZone(row, zone) && (!q || isFound(textOf(row))),
+    (row) =>
+      (!role || row.role === role) &&
+      (!host || row.host === host) &&
+      isInZone(row, zone) &&
+      (!q || isFound(textOf(row))),
   )
   const found = matching
     .filter((row) => !health || row.health === health)
     .sort(orders[oneOf(query, 'sort', Object.keys(orders)) ?? 'state'])
-  const size = limits.consoleRowsPerPage
-  const pages = Math.max(1, Math.ceil(found.length / size))
-  const page = Math.min(pages, wholeNumber(query, 'page') || 1)
   return {
     counts: countsOf(rows),
     keepers: keepersOf(facts),
     ...mapOf(rows),
     matching: countsOf(matching),
-    page,
-    pages,
-    rows: found.slice((page - 1) * size, page * size),
+    ...pageOf(found, query),
   }
 }
 

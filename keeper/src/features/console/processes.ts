@@ -5,6 +5,7 @@ import { limits } from '../../base/limits.js'
 import type { HealthState } from '../../model/health.js'
 import { kindsByCause } from '../../model/problems/list.js'
 import { pathOf, roleOf } from '../../model/process.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import type { Facts } from './facts.js'
 import type { Counts, Health, ProcessRow } from './types.js'
 
@@ -27,7 +28,10 @@ export function processesOf(facts: Facts): Process[] {
     all.set(pathOf(row), reports)
     reports.ledger.push(row)
   }
-  return [...all].map(([path, reports]) => ({ ...reports, row: rowOf(path, reports, facts) }))
+  // Agents stand in the list of hosts.
+  return [...all]
+    .filter(([path]) => roleOf(path) !== AGENT_ROLE)
+    .map(([path, reports]) => ({ ...reports, row: rowOf(path, reports, facts) }))
 }
 
 const stateOf = ({ life, placement }: Reports): string =>
@@ -76,6 +80,7 @@ function rowOf(path: string, reports: Reports, { unreachable }: Facts): ProcessR
     : (conditions.find(([, , applies]) => applies(reports)) ?? ([state, 'fine'] as const))
   const role = roleOf(path)
   const identity = life ?? session?.identity ?? placement
+  const pid = placement?.pid || session?.identity?.pid
   const version = usage?.version || placement?.version
   return {
     path,
@@ -98,6 +103,7 @@ function rowOf(path: string, reports: Reports, { unreachable }: Facts): ProcessR
     deployed: Boolean(placement),
     ...(life && life.epoch !== '0' && { slot: { number: life.slot, epoch: Number(life.epoch) } }),
     ...(usage && { cpu: usage.cpu / 1_000, rssBytes: Number(usage.rssBytes), lagMs: usage.lagUs / 1_000 }),
+    ...(pid && { pid }),
     ...(version && { version }),
   }
 }

@@ -1,7 +1,8 @@
 /** Parameters of the console's routes. Each reader throws E_INVALID_ARGUMENT. */
 
+import { limits } from '../../base/limits.js'
 import { invalid } from '../../http/query.js'
-import type { ParameterOf, RouteName } from './types.js'
+import type { Paged, ParameterOf, RouteName } from './types.js'
 
 /** Has no empty values. */
 export type Query<Route extends RouteName = RouteName> = Values<ParameterOf<Route>>
@@ -32,11 +33,10 @@ export function oneOf<Name extends string>(
   return value
 }
 
-/** Tells whether a text has all words of `search`, in any letter case. */
-export function searchFor(search = ''): (text: string) => boolean {
-  const words = [...new Set(search.toLowerCase().split(/\s+/))]
-  return (text) => {
-    const lower = text.toLowerCase()
-    return words.every((word) => lower.includes(word))
-  }
+/** The rows of the page that the query asks for. */
+export function pageOf<Row>(all: readonly Row[], query: Values<'page'>): Paged<Row> {
+  const size = limits.consoleRowsPerPage
+  const pages = Math.max(1, Math.ceil(all.length / size))
+  const page = Math.min(pages, wholeNumber(query, 'page') || 1)
+  return { page, pages, rows: all.slice((page - 1) * size, page * size) }
 }

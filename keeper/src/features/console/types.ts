@@ -3,8 +3,10 @@
 import type { Change, Problem as Listed } from '../../model/records/problem.js'
 
 import type { Arrival, LiveFile, PathChange, Plan } from './action-types.js'
+import type { Exit, ProfileInfo, RevisionFigures, Series, Stacks } from './evidence-types.js'
 
 export type * from './action-types.js'
+export type * from './evidence-types.js'
 export type { Change }
 
 export type Health = 'wrong' | 'unknown' | 'change' | 'fine'
@@ -13,6 +15,9 @@ export type Counts = Record<Health, number>
 /** Part of every live view. */
 export interface Summary {
   readonly keeper: string
+  readonly cluster: string
+  /** The keeper has had no quorum since then, so all may be old. 0: it has one. */
+  readonly oldSinceMs: number
   readonly version: string
   readonly problems: number
   readonly hasAccessFile: boolean
@@ -48,6 +53,7 @@ export interface ProcessRow {
   readonly rssBytes?: number
   readonly lagMs?: number
   readonly version?: string
+  readonly pid?: number
 }
 
 /** As in `keeper ledger --output json`. */
@@ -77,6 +83,10 @@ export interface TimelineEvent extends Authored {
   readonly text: string
   readonly source: string
   readonly names: readonly string[]
+  /** It reports a fault. Only a request with `fold` gets this mark. */
+  readonly bad?: boolean
+  /** It stands for a crash loop, and has the time and reason of the last exit. */
+  readonly loop?: { readonly process: string; readonly exits: number; readonly firstWallMs: number }
 }
 
 /** It names three processes at most. */
@@ -143,6 +153,45 @@ export interface MapCell {
   readonly squares: readonly Pick<ProcessRow, 'path' | 'health'>[]
 }
 
+export interface Paged<Row> {
+  /** From 1. */
+  readonly page: number
+  readonly pages: number
+  readonly rows: readonly Row[]
+}
+
+export interface RoleRow {
+  readonly role: string
+  /** Absent for a job, and where no role file says it. */
+  readonly wanted?: number
+  readonly healthy: number
+  readonly counts: Counts
+  readonly slots: number
+  readonly slotsHeld: number
+  readonly versions: readonly string[]
+  /** The name of its role file; empty if it has none. */
+  readonly file: string
+  readonly deployed: boolean
+  readonly job: boolean
+  /** Its role file is held. */
+  readonly held: boolean
+}
+
+/** As in `keeper host list --output json`. The figures are sums of the processes that the caller may read. */
+export interface HostRow {
+  readonly name: string
+  readonly state: string
+  readonly sinceMs: number
+  readonly labels: Readonly<Record<string, string>>
+  readonly processes: number
+  readonly up: number
+  readonly drainedBy: string
+  readonly drainedReason: string
+  readonly memoryBytes: number
+  readonly cpu?: number
+  readonly rssBytes?: number
+}
+
 /** Routes that take long polls. */
 export interface LiveViews {
   readonly summary: object
@@ -156,7 +205,9 @@ export interface LiveViews {
     readonly lastChange: Change | undefined
     readonly events: readonly TimelineEvent[]
   }
-  readonly processes: {
+  readonly roles: Paged<RoleRow> & { readonly total: number; readonly short: number; readonly paused: boolean }
+  readonly hosts: Paged<HostRow> & { readonly total: number; readonly down: number; readonly brake: string }
+  readonly processes: Paged<ProcessRow> & {
     readonly counts: Counts
     readonly keepers: readonly KeeperRow[]
     /** `*` alone stands for all zones. */
@@ -164,9 +215,6 @@ export interface LiveViews {
     readonly map: readonly { readonly role: string; readonly cells: readonly MapCell[] }[]
     /** Of the processes that pass all filters but `health`. */
     readonly matching: Counts
-    readonly page: number
-    readonly pages: number
-    readonly rows: readonly ProcessRow[]
   }
   readonly process: {
     /** Several where roles share the name of an instance. */
@@ -196,33 +244,6 @@ export interface HistoryEntry extends Authored {
   readonly source: string
   readonly file: string
   readonly removed: boolean
-}
-
-export interface SeriesPoint {
-  readonly wallMs: number
-  readonly cpu: number
-  readonly rssBytes: number
-  readonly lagMs: number
-  /** 0: not measured. */
-  readonly stallMs: number
-  readonly metric: number
-}
-
-export interface ProfileInfo {
-  readonly id: string
-  /** `cluster/role/instance` */
-  readonly instance: string
-  readonly wallMs: number
-  readonly revision: number
-}
-
-/** A CPU profile: see ProcessProfile in telemetry.proto. */
-export interface Stacks {
-  readonly frames: readonly (readonly [name: string, file: string, line: number, column?: number])[]
-  readonly stacks: readonly (readonly [readonly number[], number])[]
-  readonly samples: number
-  readonly durationMs: number
-  readonly pauseMs: number
 }
 
 /** Routes that answer at once. */
@@ -258,11 +279,12 @@ export interface Details {
     readonly more: boolean
     readonly kinds: readonly string[]
   }
-  readonly series: {
-    readonly points: readonly SeriesPoint[]
-    readonly metric: string
-    readonly changes: readonly Change[]
-  }
+  readonly series: Series & { readonly changes: readonly Change[] }
+  /** One page of a log. `more`: the next one is there already. */
+  readonly logs: { readonly base64: string; readonly cursor: string; readonly more: boolean }
+  /** Newest first. `missing` says which part is missing and why. */
+  readonly exits: { readonly instance: string; readonly exits: readonly Exit[]; readonly missing: readonly string[] }
+  readonly revisions: { readonly revisions: readonly RevisionFigures[]; readonly unreachable: readonly string[] }
   readonly profiles: {
     readonly profiles: readonly ProfileInfo[]
     readonly offBy: string
@@ -272,6 +294,7 @@ export interface Details {
     readonly info: ProfileInfo
     readonly profile: Stacks
     readonly before: Stacks | undefined
+    readonly unreachable: readonly string[]
     /** Changes that reached the process before the profile was taken, newest first. */
     readonly changes: readonly Change[]
   }
@@ -281,7 +304,9 @@ export interface Details {
 export const routeParameters = {
   summary: [],
   now: [],
-  processes: ['role', 'zone', 'health', 'q', 'sort', 'page'],
+  processes: ['role', 'zone', 'host', 'health', 'q', 'sort', 'page'],
+  roles: ['q', 'page'],
+  hosts: ['q', 'page'],
   process: ['name'],
   config: ['name'],
   rollouts: [],
@@ -294,9 +319,12 @@ export const routeParameters = {
   file: ['name', 'path'],
   arrival: ['revision'],
   permission: ['action', 'target'],
-  events: ['kind', 'q', 'process', 'after', 'until'],
+  events: ['kind', 'q', 'process', 'after', 'until', 'from', 'to', 'fold'],
+  logs: ['name', 'cursor'],
+  exits: ['name'],
+  revisions: ['name'],
   series: ['name'],
-  profiles: ['target'],
+  profiles: ['target', 'kinds'],
   profile: ['id', 'before'],
   pprof: ['id'],
 } as const satisfies Record<keyof LiveViews | keyof Details | 'pprof', readonly string[]>

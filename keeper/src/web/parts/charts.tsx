@@ -9,9 +9,15 @@ const minuteMs = 60_000
 
 interface Chart {
   readonly title: string
-  readonly field: keyof SeriesPoint
+  readonly field: 'cpu' | 'lagMs' | 'stallMs' | 'rssBytes' | 'metric'
   readonly format: (value: number) => string
 }
+
+/** Three samples are missing. */
+const gapMs = 35_000
+
+const continues = ({ first, wallMs }: SeriesPoint, before: SeriesPoint | undefined): boolean =>
+  !first && before !== undefined && wallMs - before.wallMs < gapMs
 
 /** The next round number. */
 function roundUp(value: number): number {
@@ -19,8 +25,8 @@ function roundUp(value: number): number {
   return power * ([1, 1.5, 2, 3, 4, 5, 6, 8].find((step) => step * power >= value) ?? 10)
 }
 
-/** Charts on one time axis, with a line at each config revision and one cursor for all. */
-export function Charts({ points, metric, changes }: Details['series']): VNode {
+/** Charts on one time axis, with lines at config revisions and starts, and one cursor for all. */
+export function Charts({ points, metric, changes, lagMeasured, startsMs }: Details['series']): VNode {
   const [cursor, setCursor] = useState<number>()
   const last = points.length - 1
   const shown = points[cursor ?? last] ?? points[last]
@@ -34,11 +40,17 @@ export function Charts({ points, metric, changes }: Details['series']): VNode {
     .map((back) => (Math.floor(end / tickMs) - back) * tickMs)
     .filter((ms) => x(ms) > 5 && x(ms) < 95)
   const marks = changes.filter(({ wallMs }) => x(wallMs) > 0)
+  // A label stands left of its line, and gives way to a newer one.
+  const labelled = marks.filter(
+    ({ wallMs }, at) => x(wallMs) > 8 && x(marks[at - 1]?.wallMs ?? Infinity) - x(wallMs) > 18,
+  )
   const charts: Chart[] = [
     { title: 'CPU', field: 'cpu', format: percent },
-    { title: t('Event-loop lag p99'), field: 'lagMs', format: milliseconds },
     { title: t('Memory'), field: 'rssBytes', format: bytes },
   ]
+  if (lagMeasured) charts.push({ title: t('Event-loop lag p99'), field: 'lagMs', format: milliseconds })
+  if (points.some(({ stallMs }) => stallMs > 0))
+    charts.push({ title: t('Longest stall'), field: 'stallMs', format: milliseconds })
   if (metric) charts.push({ title: metric, field: 'metric', format: count })
 
   const onKey = ({ key }: KeyboardEvent): void => {
@@ -52,6 +64,7 @@ export function Charts({ points, metric, changes }: Details['series']): VNode {
   }
   const vertical = (kind: string, ms: number): VNode => <line class={kind} x1={x(ms)} x2={x(ms)} y1="0" y2="100" />
   const draw = ({ title, field, format }: Chart): VNode => {
+    const measured = points.filter(({ noMetric }) => field !== 'metric' || !noMetric)
     const most = Math.max(0, ...points.map((point) => point[field]))
     const top = roundUp(field === 'cpu' ? Math.max(1, most) : most * 1.2)
     return (
@@ -59,8 +72,8 @@ export function Charts({ points, metric, changes }: Details['series']): VNode {
         <p>
           {title}
           <b>
-            {cursor !== undefined && `${dateTime(shown.wallMs).slice(11)}\u2002`}
-            {format(shown[field])}
+            {(cursor !== undefined || end - shown.wallMs > gapMs) && `${dateTime(shown.wallMs).slice(11)}\u2002`}
+            {measured.includes(shown) ? format(shown[field]) : '–'}
           </b>
         </p>
         <div class="plot" onPointerMove={onPointer} onPointerLeave={() => setCursor(undefined)}>
@@ -68,13 +81,19 @@ export function Charts({ points, metric, changes }: Details['series']): VNode {
             {[0, 50].map((y) => (
               <line x1="0" x2="100" y1={y} y2={y} />
             ))}
+            {startsMs.map((ms) => vertical('start', ms))}
             {marks.map(({ wallMs }) => vertical('change', wallMs))}
             <path
-              d={`M${points.map((point) => `${x(point.wallMs)} ${100 - (point[field] / top) * 100}`).join('L')}h0.5`}
+              d={measured
+                .map(
+                  (point, at) =>
+                    `${continues(point, measured[at - 1]) ? 'L' : 'M'}${x(point.wallMs)} ${100 - (point[field] / top) * 100}h0.01`,
+                )
+                .join('')}
             />
             {cursor !== undefined && vertical('cursor', shown.wallMs)}
           </svg>
-          {marks.toReversed().map(({ wallMs, revision }) => (
+          {labelled.map(({ wallMs, revision }) => (
             <span class="change" style={{ left: `${x(wallMs)}%` }}>
               r{revision}
             </span>

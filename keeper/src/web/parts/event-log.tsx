@@ -2,20 +2,29 @@ import type { ComponentChildren, VNode } from 'preact'
 import { shownValue } from '../../base/safe-text.js'
 import type { Health, PathChange, TimelineEvent } from '../../features/console/types.js'
 import { useDetail } from '../api.js'
-import { person, t } from '../words.js'
+import { person, sentence, t } from '../words.js'
 import { configLink, mark, processLink, revisionLink, some } from './inline.js'
 import { ago, clock } from './time.js'
 
-const wrongKinds = ['problem', 'refused', 'process-rejected', 'process-failed', 'gap', 'lost', 'slow']
 const changeKinds = ['published', 'secret', 'stopped', 'started', 'takeover']
-const processKinds = ['joined', 'active', 'draining', 'slot', 'slow', 'process-rejected', 'process-failed']
+const processKinds = [
+  'left',
+  'lost',
+  'joined',
+  'active',
+  'draining',
+  'slot',
+  'slow',
+  'process-rejected',
+  'process-failed',
+]
 const configKinds = ['held', 'released', 'process-rejected', 'process-failed']
 
 /** Lines from the top that show changed values: each needs a request. */
 const linesWithPaths = 10
 
-const healthOf = (kind: string): Health =>
-  wrongKinds.includes(kind) ? 'wrong' : changeKinds.includes(kind) ? 'change' : 'fine'
+const healthOf = ({ kind, bad }: TimelineEvent): Health =>
+  bad ? 'wrong' : changeKinds.includes(kind) ? 'change' : 'fine'
 
 const short = (json: string): string => (json.length > 40 ? `${json.slice(0, 40)}…` : json || '–')
 
@@ -46,19 +55,25 @@ export function ChangedPaths({ name, revision }: { readonly name: string; readon
 
 /** The keeper's own line, with links for the names in it. */
 function linkedText({ kind, text, names }: TimelineEvent): ComponentChildren {
+  // The page of a process that is gone needs its whole path.
+  const role = / of ([^\s,:/]+\/[^\s,:/]+)/.exec(kind.startsWith('process-') ? '' : text)?.[1]
   return text.split(/([\s,:]+)/).map((word) => {
     if (!names.includes(word)) return word
     if (word.includes('/')) return configKinds.includes(kind) ? configLink(word) : word
-    return processKinds.includes(kind) ? processLink(word) : word
+    return processKinds.includes(kind) ? processLink(role ? `${role}/${word}` : word) : word
   })
 }
 
 function line(event: TimelineEvent, withPaths: boolean): VNode {
-  const { kind, names, text, author, reason, revision } = event
+  const { kind, names, text, author, reason, revision, loop } = event
   if (kind !== 'published')
     return (
       <>
-        <span>{linkedText(event)}</span> {!text.includes(reason) && <span class="dim">{reason}</span>}
+        <span>
+          {linkedText(event)}
+          {loop && [' ', sentence('since {0}', clock(loop.firstWallMs))]}
+        </span>{' '}
+        {!text.includes(reason) && <span class="dim">{reason}</span>}
       </>
     )
   const [name] = names
@@ -96,7 +111,7 @@ export function EventLog({
             <td class="narrow-off">{ago(event.wallMs)}</td>
             <td class="narrow-off">{revisionLink(event.revision)}</td>
             <td>
-              {mark(healthOf(event.kind))}
+              {mark(healthOf(event))}
               <span class="kind">{event.kind}</span>
             </td>
             <td class="wide gaps">{line(event, at < linesWithPaths || event.revision === chosen)}</td>

@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { visible } from '../../base/safe-text.js'
 import { type Call, type CallTree, calleesOf, matches } from '../call-tree.js'
-import { percent, t } from '../words.js'
+import { t } from '../words.js'
 
 const rowPx = 24
 /** Browsers limit the height of a canvas. */
@@ -14,10 +14,11 @@ interface Props {
   readonly search: string
   /** Colours the calls that take more time than before. */
   readonly isCompared: boolean
+  readonly format: (amount: number) => string
   readonly onChoose: (call: Call) => void
 }
 
-export const nameOf = (call: Call): string => (call.parent ? call.of.name : t('all of its busy time'))
+export const nameOf = (call: Call): string => (call.parent ? call.of.name : t('all of it'))
 
 /** Left and right edge, where `zoom` fills the width. */
 function edgesOf({ start, total }: Call, zoom: Call, width: number): [number, number] {
@@ -47,7 +48,7 @@ function paint(canvas: HTMLCanvasElement, zoom: Call, { tree, chosen, search, is
     pen.rect(left, call.depth * rowPx, right - left - 1, rowPx - 1)
     pen.clip()
     pen.globalAlpha = opacity
-    pen.fillStyle = css(/^$|^node:|node_modules/.test(call.of.place) ? '--soft' : '--line')
+    pen.fillStyle = css(call.of.own ? '--line' : '--soft')
     pen.fill()
     pen.globalAlpha = opacity * Math.min(1, grown * 2.5) * Number(css('--grown'))
     pen.fillStyle = css('--change-fill')
@@ -84,7 +85,7 @@ export function FlameGraph(props: Props): VNode {
   }
   const onMove = (event: MouseEvent): void => {
     const call = callAt(event)
-    canvas.current?.setAttribute('title', call ? `${visible(nameOf(call))} ${percent(call.total)}` : '')
+    canvas.current?.setAttribute('title', call ? `${visible(nameOf(call))} ${props.format(call.total)}` : '')
   }
   const onKey = (event: KeyboardEvent): void => {
     const siblings = chosen.parent ? calleesOf(chosen.parent) : []

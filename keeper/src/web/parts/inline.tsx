@@ -1,8 +1,8 @@
 /** Links and marks that stand inside sentences and cells. */
 
 import type { ComponentChildren, VNode } from 'preact'
-import type { Health, ProcessRow } from '../../features/console/types.js'
-import { hrefOf, setQuery } from '../address.js'
+import type { Health, Paged, ProcessRow } from '../../features/console/types.js'
+import { hrefOf, hrefWith, setQuery } from '../address.js'
 import type { ApiError } from '../api.js'
 import { type Phrase, stateWord, t } from '../words.js'
 
@@ -74,3 +74,28 @@ export const searchField = (hint: Phrase, value = ''): VNode => (
     onInput={(event) => setQuery({ q: event.currentTarget.value })}
   />
 )
+
+/** A narrow screen breaks such a name behind its slashes. */
+export const breakable = (name: string): ComponentChildren => name.split(/(?<=\/)/).map((part) => [part, <wbr />])
+
+export const pager = ({ page, pages }: Paged<unknown>): ComponentChildren =>
+  pages > 1 && (
+    <p class="bar">
+      {t('Page {0} of {1}', page, pages)}
+      {page > 1 && <a href={hrefWith({ page: page - 1 })}>{t('previous')}</a>}
+      {page < pages && <a href={hrefWith({ page: page + 1 })}>{t('next')}</a>}
+    </p>
+  )
+
+/** Names the keepers whose data a view lacks. */
+export const missingParts = (members: readonly string[]): ComponentChildren =>
+  members.length > 0 && (
+    <p role="note">
+      {mark('unknown')}
+      {t(
+        'Keeper {1} does not answer: its part is missing.|Keepers {1} do not answer: their parts are missing.',
+        members.length,
+        members.join(t(', ')),
+      )}
+    </p>
+  )

@@ -1,8 +1,8 @@
 import type { VNode } from 'preact'
 import type { Change, Problem } from '../../features/console/types.js'
 import { shownProblem } from '../problem-words.js'
+import { Action, EditButton } from '../repair/actions.js'
 import { duration, person, sentence, t } from '../words.js'
-import { Action } from './commands.js'
 import { ChangedPaths } from './event-log.js'
 import { configLink, mark, mono, revisionLink, some } from './inline.js'
 import { when } from './time.js'
@@ -96,6 +96,9 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
                     <p>{t('If you decide to take {0} back:', target)}</p>
                     <Action name="undo" target={target} reason={title} />
                   </>
+                )}{' '}
+                {problem.before && problem.before.action !== 'secret' && !isRepeated && (
+                  <EditButton name={problem.before.name} />
                 )}
               </div>
             </div>

@@ -36,3 +36,11 @@ export const when = (ms: number): VNode =>
   ) : (
     <span class="dim">{t('not recorded')}</span>
   )
+
+/** A typed time or date without a zone means the zone that the page shows, not the keeper's. */
+export function withZone(typed = ''): string {
+  const text = typed.replace(/^\d{4}-\d\d-\d\d$/, '$& 00:00')
+  if (!/(?:^|[T\s])\d\d?:\d\d[:.\d]*$/i.test(text)) return text
+  const minutes = offsetMinutes(now())
+  return `${text}${minutes < 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`
+}

@@ -1,13 +1,16 @@
 import type { ComponentChildren, VNode } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { ConfigProgress, Health, HistoryEntry, LedgerRow } from '../../features/console/types.js'
+import type { ConfigProgress, Health, LedgerRow } from '../../features/console/types.js'
 import { hrefOf, setQuery, type ViewProps } from '../address.js'
 import { useDetail } from '../api.js'
-import { Action, keeperCommand } from '../parts/commands.js'
+import { keeperCommand } from '../parts/commands.js'
 import { errorLine, mono, processLink, revisionLink, searchField, shareBar } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { ago, clock } from '../parts/time.js'
+import { Action, EditButton } from '../repair/actions.js'
+import { wayBack } from '../repair/plan.js'
 import { person, quoted, sentence, stateWord, t } from '../words.js'
+import { Difference, History } from './config-history.js'
 import { standstillLine } from './now.js'
 
 type Props = ViewProps<'config'>
@@ -140,84 +143,6 @@ function LiveValue({ name, query: { as = '' }, data: { summary, progress } }: Pr
   )
 }
 
-function Difference({ name, from, to }: { readonly name: string; readonly from: number; readonly to: number }): VNode {
-  const { data, error } = useDetail('diff', { name, from, to })
-  return (
-    <>
-      <h2>{t('What changed from {0} to {1}', `r${from}`, `r${to}`)}</h2>
-      {errorLine(error)}
-      {data?.outcomes.length === 0 && <p class="dim">{t('Nothing: both have the same values.')}</p>}
-      {data?.outcomes.map(({ overlays, paths, pathsTotal }) => (
-        <>
-          {overlays.length > 0 && <p class="dim">{t('with {0}', overlays.join(', '))}</p>}
-          {paths.length === 0 ? (
-            <p>{t('The whole value was added or removed.')}</p>
-          ) : (
-            <Table
-              rows={paths}
-              keyOf={({ pointer }) => pointer}
-              columns={[
-                { title: t('Path'), class: 'wrap', cell: ({ pointer }) => mono(pointer || '/') },
-                { title: `r${from}`, class: 'wrap', cell: ({ beforeJson }) => <span class="m was">{beforeJson}</span> },
-                {
-                  title: `r${to}`,
-                  class: 'wrap',
-                  cell: ({ afterJson }) => <b class="m">{afterJson || t('removed')}</b>,
-                },
-              ]}
-            />
-          )}
-          {pathsTotal > paths.length && <p class="dim">{t('{0} more are not shown.', pathsTotal - paths.length)}</p>}
-        </>
-      ))}
-    </>
-  )
-}
-
-function history({ name, query }: Props, entries: readonly HistoryEntry[]): VNode {
-  const to = Number(query.to) || (entries[0]?.revision ?? 0)
-  const from = Number(query.from) || (entries.find(({ revision }) => revision < to)?.revision ?? 0)
-  const radio =
-    (side: 'from' | 'to', title: string) =>
-    ({ revision }: HistoryEntry): VNode => (
-      <input
-        type="radio"
-        name={side}
-        aria-label={`${title} r${revision}`}
-        checked={revision === { from, to }[side]}
-        onChange={() => setQuery({ to, [side]: revision })}
-      />
-    )
-  return (
-    <section>
-      {from > 0 && <Difference key={`${from} ${to}`} name={name} from={from} to={to} />}
-      <h2>{t('History')}</h2>
-      <Table
-        rows={entries}
-        keyOf={({ revision }) => revision}
-        columns={[
-          { title: t('Old'), class: 'tight', cell: radio('from', t('Old')) },
-          { title: t('New'), class: 'tight', cell: radio('to', t('New')) },
-          { title: t('Revision'), cell: ({ revision }) => revisionLink(revision) },
-          { title: t('Time'), class: 'narrow-off', cell: ({ wallMs }) => clock(wallMs) },
-          {
-            title: t('Reason'),
-            class: 'wide',
-            cell: ({ action, author, reason }) => (
-              <>
-                {reason}{' '}
-                <span class="dim">
-                  {action} · {person(author)}
-                </span>
-              </>
-            ),
-          },
-        ]}
-      />
-    </section>
-  )
-}
-
 function OneConfig(props: Props): VNode {
   const { name, data } = props
   const { progress, hold, summary } = data
@@ -247,17 +172,26 @@ function OneConfig(props: Props): VNode {
             )}{' '}
             {last.reason && quoted(last.reason)}
           </p>
-          <Action name="undo" target={`r${last.revision}`} />
+          <div class="cmds row">
+            {!last.removed && <EditButton name={name} />}
+            <Action name="undo" target={`r${last.revision}`} />
+          </div>
+          {!summary.hasAccessFile && (
+            <p class="dim">
+              {sentence('To edit and repair in this page, set up a login with {0}.', mono('keeper access init'))}
+            </p>
+          )}
         </>
       )}
-      {hold && standstillLine(hold)}
+      {hold && [standstillLine(hold), wayBack(name)]}
       {data.exceptions.length > 0 && exceptionTable(data)}
       {past.data && (
         <div class="two uneven">
           {!last?.removed && <LiveValue {...props} />}
-          {history(props, past.data.entries)}
+          <Difference {...props} entries={past.data.entries} />
         </div>
       )}
+      {past.data && <History {...props} entries={past.data.entries} />}
     </div>
   )
 }

@@ -1,13 +1,14 @@
 import type { ComponentChildren, VNode } from 'preact'
 import type { LiveViews, Standstill } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
-import { keeperCommand } from '../parts/commands.js'
 import { EventLog } from '../parts/event-log.js'
-import { configLink, mark, mono } from '../parts/inline.js'
+import { configLink, errorLine, mark, mono } from '../parts/inline.js'
 import { changeLink, Problems } from '../parts/problems.js'
 import { ago } from '../parts/time.js'
+import { Action, type Intent } from '../repair/actions.js'
 import { bytes, person, sentence, t } from '../words.js'
 import { rolloutState, rolloutTitle } from './rollouts.js'
+import { useEvents } from './timeline.js'
 
 /** The change that most problems followed; without problems, the last change. */
 function lead({ problems, lastChange }: LiveViews['now']): ComponentChildren {
@@ -24,11 +25,11 @@ function lead({ problems, lastChange }: LiveViews['now']): ComponentChildren {
   return lastChange && sentence('The last change was {0}, {1}.', changeLink(lastChange), ago(lastChange.wallMs))
 }
 
-/** What stands still, and the command that lets it go on. */
-const standstills: Readonly<Record<Standstill['kind'], (name: string) => [ComponentChildren, string[]?]>> = {
-  paused: () => [t('Slots, events and schedules are paused.'), ['control', 'resume']],
-  stopped: (name) => [sentence('{0} is stopped.', mono(name)), ['start', name]],
-  held: (name) => [sentence('{0} is held: its source cannot change it.', configLink(name)), ['release', name]],
+/** What stands still, and the action that lets it go on. */
+const standstills: Readonly<Record<Standstill['kind'], (name: string) => [ComponentChildren, Intent['name']?]>> = {
+  paused: () => [t('Slots, events and schedules are paused.'), 'control-resume'],
+  stopped: (name) => [sentence('{0} is stopped.', mono(name)), 'start'],
+  held: (name) => [sentence('{0} is held: its source cannot change it.', configLink(name)), 'release'],
   parked: (name) => [
     sentence(
       'Change set {0} waits.',
@@ -37,11 +38,11 @@ const standstills: Readonly<Record<Standstill['kind'], (name: string) => [Compon
       </a>,
     ),
   ],
-  drained: (name) => [sentence('Host {0} takes no processes.', mono(name)), ['host', 'resume', name]],
+  drained: (name) => [sentence('Host {0} takes no processes.', mono(name)), 'host-resume'],
 }
 
 export function standstillLine({ kind, name, author, reason, wallMs }: Standstill): VNode {
-  const [text, command] = standstills[kind](name)
+  const [text, action] = standstills[kind](name)
   return (
     <div class="standstill" key={`${kind} ${name}`}>
       <p>
@@ -53,13 +54,14 @@ export function standstillLine({ kind, name, author, reason, wallMs }: Standstil
         </span>{' '}
         {wallMs > 0 && ago(wallMs)}
       </p>
-      {command && keeperCommand(...command)}
+      {action && <Action name={action} target={kind === 'paused' ? '' : name} />}
     </div>
   )
 }
 
 export function Now({ data }: ViewProps<'now'>): VNode {
   const { summary, problems, counts, keepers, zookeeper } = data
+  const recent = useEvents({}, summary.lastEvent)
   const answering = keepers.filter(({ active }) => active).map(({ name }) => name)
   return (
     <>
@@ -108,7 +110,7 @@ export function Now({ data }: ViewProps<'now'>): VNode {
           <a href={hrefOf('timeline')}>{t('all of it')}</a>
         </small>
       </h2>
-      <EventLog events={data.events} />
+      {recent.data ? <EventLog events={recent.data.events.slice(0, 10)} /> : errorLine(recent.error)}
     </>
   )
 }

@@ -1,25 +1,20 @@
 import type { VNode } from 'preact'
-import type { LedgerRow, ProcessRow } from '../../features/console/types.js'
+import type { Details, LedgerRow, ProcessRow, Series } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
-import { now, useDetail } from '../api.js'
+import { sampleTick, useDetail } from '../api.js'
 import { Charts } from '../parts/charts.js'
-import { Action, keeperCommand } from '../parts/commands.js'
 import { EventLog } from '../parts/event-log.js'
-import { errorLine, processState, revisionLink } from '../parts/inline.js'
+import { Exits, Stack } from '../parts/exits.js'
+import { configLink, errorLine, missingParts, processState, revisionLink } from '../parts/inline.js'
+import { LiveLog } from '../parts/live-log.js'
 import { Problems } from '../parts/problems.js'
 import { Table } from '../parts/table.js'
 import { clock, when } from '../parts/time.js'
-import { stateWord, t } from '../words.js'
+import { Action } from '../repair/actions.js'
+import { sentence, stateWord, t } from '../words.js'
 import { healthOfStanding } from './config.js'
-import { ProfileList } from './profile.js'
+import { ProfileList } from './profiles.js'
 import { useEvents } from './timeline.js'
-
-const sampleMs = 10_000
-
-function LastHour({ path, lastChange }: { readonly path: string; readonly lastChange: number }): VNode {
-  const { data, error } = useDetail('series', { name: path }, `${lastChange} ${Math.floor(now() / sampleMs)}`)
-  return data ? <Charts {...data} /> : <p class="dim">{error?.message}</p>
-}
 
 function Events({ path, lastEvent }: { readonly path: string; readonly lastEvent: number }): VNode {
   const { data, error } = useEvents({ process: path }, lastEvent)
@@ -43,7 +38,6 @@ function Origin({ name, revision }: LedgerRow): VNode {
 }
 
 function configTable({ instance, role, labels }: ProcessRow, configs: readonly LedgerRow[]): VNode {
-  if (configs.length === 0) return <p class="dim">{t('It reads no config.')}</p>
   // Labels also name a process whose instance name is not unique, or that has no session.
   const [cluster, roleName] = role.split('/')
   const as = Object.entries({ instance, cluster, role: roleName, ...labels })
@@ -87,7 +81,11 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
     return (
       <>
         <h1>{t('No process {0} runs.', name)}</h1>
-        <Events path={name} lastEvent={summary.lastEvent} />
+        {name.split('/').length === 3 ? (
+          <Evidence path={name} data={data} />
+        ) : (
+          <Events path={name} lastEvent={summary.lastEvent} />
+        )}
       </>
     )
   if (matches.length > 1)
@@ -111,8 +109,9 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
     [t('Slot'), process.slot?.number.toString()],
     [t('Version'), process.version],
     [t('Host'), host],
+    ['pid', process.pid?.toString()],
     ['Keeper', member],
-    ...Object.entries(process.labels),
+    ...Object.entries(process.labels).filter(([key, value]) => key !== 'host' || value !== host),
     [t('Reason'), process.reason],
   ]
   return (
@@ -143,39 +142,88 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
           {t('It is registered through the ZooKeeper port. It reports nothing, and takes no commands.')}
         </p>
       ) : (
-        details(process, data)
+        <>
+          {commands(process)}
+          <Evidence path={process.path} data={data} />
+        </>
       )}
     </>
   )
 }
 
-function details(process: ProcessRow, { configs, summary }: ViewProps<'process'>['data']): VNode {
-  const { path, health, host, deployed } = process
+/** The configs of a name that has no session. */
+const lastConfigs = ({ configs, configsMs }: Series): VNode =>
+  configs.length === 0 ? (
+    <p class="dim">{t('No config is known for it.')}</p>
+  ) : (
+    <>
+      <p class="dim">{sentence('As last seen at {0}.', clock(configsMs))}</p>
+      <Table
+        rows={configs}
+        keyOf={({ name }) => name}
+        columns={[
+          { title: t('Config'), cell: ({ name }) => configLink(name) },
+          { title: t('Runs'), class: 'num', cell: ({ revision }) => (revision ? revisionLink(revision) : '–') },
+          {
+            title: t('State'),
+            class: 'wide',
+            cell: ({ state, wantedRevision }) => `r${wantedRevision} ${stateWord(state)}`,
+          },
+        ]}
+      />
+    </>
+  )
+
+const lastHour = (series: Details['series']): VNode => (
+  <>
+    <Charts {...series} />
+    {missingParts(series.unreachable)}
+    {series.losses.map(({ member, fromMs, untilMs }) => (
+      <p class="dim" role="note">
+        {sentence('Keeper {0} may have lost samples from {1} to {2}.', member, clock(fromMs), clock(untilMs))}
+      </p>
+    ))}
+  </>
+)
+
+/** What Keeper has of a name. Its process may be gone. */
+function Evidence({
+  path,
+  data: {
+    matches: [process],
+    configs,
+    summary,
+  },
+}: Pick<ViewProps<'process'>, 'data'> & { readonly path: string }): VNode {
+  const { data, error } = useDetail('series', { name: path }, `${summary.lastChange} ${sampleTick()}`)
+  const isHung = process?.condition === 'blocked' || process?.condition === 'away'
   return (
     <>
-      {health !== 'unknown' && <LastHour path={path} lastChange={summary.lastChange} />}
+      {process && <Stack path={path} isHung={isHung} />}
+      {data ? lastHour(data) : <p class="dim">{error?.message}</p>}
+      {process?.deployed !== false && (
+        <Exits path={path} version={`${process?.state} ${process?.pid} ${sampleTick()}`} />
+      )}
+      {process?.deployed && process.host && <LiveLog path={path} />}
       <div class="two">
         <section>
           <h2>{t('Configs')}</h2>
-          {configTable(process, configs)}
+          {process && configs.length > 0 ? configTable(process, configs) : data && lastConfigs(data)}
         </section>
         <section>
           <h2>{t('Profiles')}</h2>
-          <ProfileList target={path} rowsMax={5} lastEvent={summary.lastEvent} />
+          <ProfileList target={path} isGone={!process} rowsMax={5} lastEvent={summary.lastEvent} />
         </section>
       </div>
       <Events path={path} lastEvent={summary.lastEvent} />
-      <h2>{t('Commands')}</h2>
-      <div class="cmds row">
-        {deployed && (
-          <>
-            {keeperCommand('logs', path, '-f')}
-            <Action name="restart" target={path} />
-          </>
-        )}
-        {process.condition === 'stopped' ? keeperCommand('start', path) : <Action name="stop" target={path} />}
-        {deployed && host && <Action name="drain" target={host} />}
-      </div>
     </>
   )
 }
+
+const commands = ({ path, host, deployed, condition }: ProcessRow): VNode => (
+  <div class="cmds row">
+    {deployed && <Action name="restart" target={path} />}
+    <Action name={condition === 'stopped' ? 'start' : 'stop'} target={path} />
+    {deployed && host && <Action name="drain" target={host} />}
+  </div>
+)

@@ -1,15 +1,22 @@
 import type { VNode } from 'preact'
 import type { Counts, LiveViews, MapCell, ProcessRow } from '../../features/console/types.js'
 import { hrefOf, hrefWith, type ViewProps } from '../address.js'
-import { instanceOf, mark, mono, processLink, processState, searchField, shareBar } from '../parts/inline.js'
+import {
+  breakable,
+  instanceOf,
+  mark,
+  mono,
+  pager,
+  processLink,
+  processState,
+  searchField,
+  shareBar,
+} from '../parts/inline.js'
 import { type Column, Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
-import { bytes, count, milliseconds, percent, stateWord, t } from '../words.js'
+import { bytes, count, milliseconds, orDash, percent, stateWord, t } from '../words.js'
 
 const total = (counts: Counts): number => counts.wrong + counts.unknown + counts.change + counts.fine
-
-const orDash = (value: number | undefined, format: (value: number) => string): string =>
-  value === undefined ? '–' : format(value)
 
 const filters = [
   ['wrong', 'Wrong'],
@@ -41,7 +48,7 @@ const columns = (): Column<ProcessRow>[] => [
     sort: 'lag',
     class: 'num',
     cell: ({ lagMs, condition }) => (
-      <span class={condition === 'slow' ? 'wrong' : ''}>{orDash(lagMs, milliseconds)}</span>
+      <span class={condition === 'slow' ? 'wrong' : ''}>{orDash(lagMs || undefined, milliseconds)}</span>
     ),
   },
   { title: t('Memory'), sort: 'memory', class: 'num narrow-off', cell: ({ rssBytes }) => orDash(rssBytes, bytes) },
@@ -86,7 +93,7 @@ const processMap = ({ zones, map }: LiveViews['processes']): VNode => (
       {map.map(({ role, cells }) => (
         <tr key={role}>
           <th scope="row">
-            <a href={hrefWith({ role })}>{role}</a>
+            <a href={hrefWith({ role })}>{breakable(role)}</a>
           </th>
           {cells.map((cell, at) => (
             <td>{total(cell.counts) > 0 && mapCell(role, zones[at], cell)}</td>
@@ -98,7 +105,7 @@ const processMap = ({ zones, map }: LiveViews['processes']): VNode => (
 )
 
 export function Processes({ data, query }: ViewProps<'processes'>): VNode {
-  const { counts, matching, rows, page, pages } = data
+  const { counts, matching, rows } = data
   return (
     <>
       <h1>
@@ -133,7 +140,7 @@ export function Processes({ data, query }: ViewProps<'processes'>): VNode {
           </a>
         ))}
         <span class="grow" />
-        {['role', 'zone'].map(
+        {['role', 'zone', 'host'].map(
           (name) =>
             query[name] && (
               <a href={hrefWith({ [name]: '' })} title={t('remove')}>
@@ -149,13 +156,7 @@ export function Processes({ data, query }: ViewProps<'processes'>): VNode {
           {t('No process matches.')} <a href={hrefOf('processes')}>{t('Show all')}</a>
         </p>
       )}
-      {pages > 1 && (
-        <p class="bar">
-          {t('Page {0} of {1}', page, pages)}
-          {page > 1 && <a href={hrefWith({ page: page - 1 })}>{t('previous')}</a>}
-          {page < pages && <a href={hrefWith({ page: page + 1 })}>{t('next')}</a>}
-        </p>
-      )}
+      {pager(data)}
     </>
   )
 }

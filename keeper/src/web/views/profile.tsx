@@ -1,54 +1,21 @@
 import type { ComponentChildren, VNode } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
-import type { Details } from '../../features/console/types.js'
+import { useContext, useMemo, useState } from 'preact/hooks'
+import { BUSY_LITTLE, coresOf, isGo, isWaiting, SAMPLES_ENOUGH } from '../../base/profile/ranking.js'
+import type { Change, Details, Stacks } from '../../features/console/types.js'
 import { hrefOf, setQuery, type ViewProps } from '../address.js'
-import { type ApiError, act, asApiError, getPprof, useDetail } from '../api.js'
-import { type Call, calleesOf, callTreeOf, type FunctionTime, matches } from '../call-tree.js'
-import { ActionButton, keeperCommand } from '../parts/commands.js'
+import { getPprof, useDetail, useWork } from '../api.js'
+import { type Call, type CallTree, calleesOf, callTreeOf, type FunctionTime, matches } from '../call-tree.js'
+import { keeperCommand } from '../parts/commands.js'
+import { ChangedPaths } from '../parts/event-log.js'
 import { FlameGraph, nameOf } from '../parts/flame-graph.js'
-import { errorLine, instanceOf, processLink, revisionLink, searchField } from '../parts/inline.js'
+import { errorLine, instanceOf, mark, missingParts, processLink, revisionLink, searchField } from '../parts/inline.js'
+import { changeLink } from '../parts/problems.js'
 import { type Column, Table } from '../parts/table.js'
 import { when } from '../parts/time.js'
-import { duration, milliseconds, type Phrase, percent, person, sentence, t } from '../words.js'
+import { Acting, Action, EditButton } from '../repair/actions.js'
+import { bytes, count, duration, milliseconds, type Phrase, percent, person, sentence, stateWord, t } from '../words.js'
 
 const functionsShown = 25
-/** Below these, as in `keeper profile`, the shares say little. */
-const samplesEnough = 200
-const busyEnough = 0.05
-
-/** A button that says when its work runs, and why it failed. */
-function WorkButton({
-  label,
-  busyLabel,
-  work,
-}: {
-  readonly label: Phrase
-  readonly busyLabel: Phrase
-  readonly work: () => Promise<void>
-}): VNode {
-  const [{ isBusy, error }, setState] = useState<{ isBusy?: true; error?: ApiError }>({})
-  const run = (): void => {
-    setState({ isBusy: true })
-    work().then(
-      () => setState({}),
-      (thrown) => setState({ error: asApiError(thrown) }),
-    )
-  }
-  return (
-    <>
-      <button type="button" class="act" disabled={isBusy} onClick={run}>
-        {t(isBusy ? busyLabel : label)}
-      </button>
-      {errorLine(error)}
-    </>
-  )
-}
-
-async function takeProfile(target: string): Promise<void> {
-  const { hash } = location
-  const { profile } = await act('profile', { target, reason: '' })
-  if (location.hash === hash) location.hash = hrefOf('profile', profile)
-}
 
 /** A plain link would carry no token. */
 async function download(id: string): Promise<void> {
@@ -57,65 +24,7 @@ async function download(id: string): Promise<void> {
   URL.revokeObjectURL(href)
 }
 
-export function ProfileList({
-  target,
-  rowsMax,
-  lastEvent,
-}: {
-  readonly target: string
-  readonly rowsMax?: number
-  readonly lastEvent: number
-}): VNode {
-  const { data, error } = useDetail('profiles', { target }, lastEvent)
-  if (!data) return <div>{errorLine(error)}</div>
-  return (
-    <>
-      {data.unreachable.length > 0 && (
-        <p>{t('{0} did not answer: its profiles are missing.', data.unreachable.join(', '))}</p>
-      )}
-      {data.offBy ? (
-        <>
-          <p>{t('{0} switched profiling off.', person(data.offBy))}</p>
-          {keeperCommand('profile', 'on')}
-        </>
-      ) : (
-        <div class="cmds row">
-          {target ? (
-            <WorkButton
-              label="Take a CPU profile, 10 s"
-              busyLabel="Taking it, 10 s…"
-              work={() => takeProfile(target)}
-            />
-          ) : (
-            <ActionButton name="profiling-off" target="" />
-          )}
-        </div>
-      )}
-      {data.profiles.length === 0 ? (
-        <p class="dim">{t('No profile is kept. You can take one on the page of a process.')}</p>
-      ) : (
-        <Table
-          rows={data.profiles.slice(0, rowsMax)}
-          keyOf={({ id }) => id}
-          columns={[
-            { title: t('Profile'), cell: ({ id, wallMs }) => <a href={hrefOf('profile', id)}>{when(wallMs)}</a> },
-            { title: t('Revision'), cell: ({ revision }) => revisionLink(revision) },
-            { title: t('Process'), class: 'wide', cell: ({ instance }) => processLink(instance) },
-          ]}
-        />
-      )}
-    </>
-  )
-}
-
-export const Profiles = ({ name, data }: ViewProps<'summary'>): VNode => (
-  <>
-    <h1>{name ? t('Profiles of {0}', instanceOf(name)) : t('Profiles')}</h1>
-    <ProfileList target={name} lastEvent={data.summary.lastEvent} />
-  </>
-)
-
-const growthOf = ({ self, selfBefore }: FunctionTime): number => self - selfBefore
+const growthOf = ({ cost, before }: FunctionTime): number => cost - before.cost
 
 const growthColumn = (revision: number): Column<FunctionTime> => ({
   title: t('since {0}', `r${revision}`),
@@ -128,17 +37,78 @@ const growthColumn = (revision: number): Column<FunctionTime> => ({
   ),
 })
 
-function verdict(top: FunctionTime | undefined, busy: number, comparedWith: number): ComponentChildren {
-  if (!top || busy < busyEnough) return t('The process was mostly idle: the time is not spent in it.')
-  const name = <b class="m">{top.name}</b>
-  if (!comparedWith) return sentence('{0} takes {1} of the time.', name, percent(top.self))
+const formatOf = ({ heap, kind }: Stacks): ((amount: number) => string) =>
+  kind === 'mutex' ? (us) => milliseconds(us / 1_000) : kind ? count : heap ? bytes : percent
+
+function verdict(profile: Stacks, { functions: [top], root }: CallTree, comparedWith: number): ComponentChildren {
+  const { heap, kind, externalBytes = 0 } = profile
+  if (externalBytes > Math.max(1e6, root.total))
+    return t('Most of the new memory lies outside the heap, as that of Buffers: {0}.', bytes(externalBytes))
+  if (!top) return t(heap ? 'The heap did not grow.' : 'No function ran.')
+  const [name, amount] = [<b class="m">{top.name}</b>, formatOf(profile)(top.cost)]
+  if (kind) return sentence('{0} has {1} of {2}.', name, amount, formatOf(profile)(root.total))
+  if (heap) return sentence('{0} allocated {1} that are still in use.', name, amount)
+  if (root.total < BUSY_LITTLE) return t('The process was mostly idle: the time is not spent in it.')
+  if (!comparedWith) return sentence('{0} takes {1} of the time.', name, amount)
   return sentence(
     '{0} takes {1} of the time; before {2} it took {3}.',
     name,
-    percent(top.self),
+    amount,
     revisionLink(comparedWith),
-    percent(top.selfBefore),
+    percent(top.before.cost),
   )
+}
+
+/** What the figures measure, and what they miss. */
+function notesOf(profile: Stacks, whole: number): string {
+  const { wall, heap, kind, samples, externalBytes, pauseMs, pauseTotalMs, pauseUnknown } = profile
+  const [isTime, isNode, cores] = [!heap && !kind, !profile.frames.some(isGo) && !kind, coresOf(profile)]
+  return [
+    isTime &&
+      wall &&
+      t(
+        'Busy {0} of the wall time; CPU {1}; {2} samples.',
+        percent(whole),
+        cores === undefined ? t('unknown') : t('{0} of a core', percent(cores)),
+        samples,
+      ),
+    isTime && !wall && t('CPU {0} of a core; {1} samples.', percent(whole), samples),
+    isTime &&
+      isWaiting(profile) &&
+      t('Much of this time is waiting: in a synchronous call, or for a CPU on a busy host.'),
+    isTime && samples < SAMPLES_ENOUGH && t('These are too few samples to trust small shares.'),
+    isNode && !pauseUnknown && t('The capture paused it for {0} at most.', milliseconds(pauseMs)),
+    pauseTotalMs && t('All pauses took {0}.', milliseconds(pauseTotalMs)),
+    heap && isNode && t('The bytes of Buffers lie outside the heap, and count for no function.'),
+    externalBytes !== undefined && t('Such memory grew by {0}.', bytes(Math.max(0, externalBytes))),
+    isNode &&
+      t('V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining keeps them apart.'),
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/** The change that the profile is compared by, or else the last one before it, with the ways to repair it. */
+const changeLine = (change: Change): VNode => (
+  <div class="standstill">
+    <p>
+      {mark('change')}
+      {changeLink(change)} <ChangedPaths key={change.revision} {...change} />{' '}
+      <span class="dim">
+        {person(change.author)}
+        {change.reason && `: ${change.reason}`}
+      </span>
+    </p>
+    <WorkingUndo revision={change.revision} />
+    <EditButton name={change.name} />
+  </div>
+)
+
+/** Offers an undo only while it would change something. */
+function WorkingUndo({ revision }: { readonly revision: number }): VNode | null {
+  const target = `r${revision}`
+  const { data } = useDetail('preview', { action: 'undo', target }, useContext(Acting).lastChange)
+  return data?.deltas.some(({ kind }) => kind !== 'removed') ? <Action name="undo" target={target} /> : null
 }
 
 function OneProfile({
@@ -146,15 +116,20 @@ function OneProfile({
   profile,
   before,
   changes,
+  unreachable,
   revision,
   search,
 }: Details['profile'] & { readonly revision: number; readonly search: string }): VNode {
   const tree = useMemo(() => callTreeOf(profile, before), [profile, before])
   const [picked, choose] = useState<Call>()
-  const functions = tree.functions.toSorted((a, b) => growthOf(b) - growthOf(a))
+  const [downloading, follow] = useWork<void>()
+  const { functions } = tree
+  const format = formatOf(profile)
+  const isTime = !profile.heap && !profile.kind
+  const change = revision ? changes.find((one) => one.revision === revision) : changes[0]
   const found = functions.filter((one) => matches(one, search))
   const shown = found
-    .filter((one) => search || Math.max(one.total, one.selfBefore) >= tree.root.total / 100)
+    .filter((one) => search || Math.max(one.total, one.before.cost) >= tree.root.total / 100)
     .slice(0, functionsShown)
   const widestCall = (of: FunctionTime | undefined): Call =>
     tree.calls.filter((call) => call.of === of).sort((a, b) => b.total - a.total)[0] ?? tree.root
@@ -165,7 +140,7 @@ function OneProfile({
       {calls.length === 0 && '–'}
       {calls.slice(0, 5).map((call) => (
         <p>
-          {percent(call.total)}{' '}
+          {format(call.total)}{' '}
           <button type="button" class="link m" onClick={() => choose(call)}>
             {nameOf(call)}
           </button>
@@ -178,23 +153,19 @@ function OneProfile({
       <h1>
         {processLink(info.instance)}{' '}
         <small>
-          CPU {duration(profile.durationMs)}&emsp;{when(info.wallMs)}
+          {isTime ? t(profile.wall ? 'wall time' : 'CPU time') : stateWord(info.kind)} {duration(profile.durationMs)}
+          &emsp;{when(info.wallMs)}
         </small>
       </h1>
-      <p class="lead">{verdict(functions[0], tree.root.total, before ? revision : 0)}</p>
-      <p class="dim">
-        {t(
-          'Busy {0}; {1} samples; the capture paused it for {2}.',
-          percent(tree.root.total),
-          profile.samples,
-          milliseconds(profile.pauseMs),
-        )}{' '}
-        {profile.samples < samplesEnough && t('These are too few samples to trust small shares.')}
-      </p>
+      <p class="lead">{verdict(profile, tree, before ? revision : 0)}</p>
+      <p class="dim">{notesOf(profile, tree.root.total)}</p>
+      {revision > 0 && missingParts(unreachable)}
+      {change && changeLine(change)}
       <div class="bar">
         {searchField('function or file', search)}
         <select
           aria-label={t('Compare')}
+          hidden={!isTime}
           value={revision || ''}
           onChange={(event) => setQuery({ before: event.currentTarget.value })}
         >
@@ -208,7 +179,10 @@ function OneProfile({
         {revision > 0 && !before && <span class="dim">{t('No profile from before {0} is kept.', `r${revision}`)}</span>}
         <span class="grow" />
         <a href={hrefOf('profiles', info.instance)}>{t('Profiles of {0}', instanceOf(info.instance))}</a>
-        <WorkButton label="Download pprof" busyLabel="Loading…" work={() => download(info.id)} />
+        <button type="button" disabled={downloading.isBusy} onClick={() => follow(download(info.id))}>
+          {t('Download pprof')}
+        </button>
+        {errorLine(downloading.error)}
       </div>
       <div class="prof">
         <div>
@@ -217,8 +191,9 @@ function OneProfile({
             keyOf={({ name, place }) => `${name} ${place}`}
             selected={chosen.of}
             columns={[
-              { title: t('Self'), class: 'num', cell: ({ self }) => percent(self) },
-              { title: t('Total'), class: 'num', cell: ({ total }) => percent(total) },
+              { title: t('Cost'), class: 'num', cell: ({ cost }) => (cost ? format(cost) : '–') },
+              { title: t('Self'), class: 'num narrow-off', cell: ({ self }) => format(self) },
+              { title: t('Total'), class: 'num', cell: ({ total }) => format(total) },
               ...(before ? [growthColumn(revision)] : []),
               {
                 title: t('Function'),
@@ -240,19 +215,27 @@ function OneProfile({
               },
             ]}
           />
+          <p class="dim">{t('Cost is a function with the libraries that it calls.')}</p>
           {found.length > shown.length && (
             <p class="dim">{t('{0} more are not shown.', found.length - shown.length)}</p>
           )}
           {found.length === 0 && <p>{t('No function matches.')}</p>}
         </div>
         <div>
-          <FlameGraph tree={tree} chosen={chosen} search={search} isCompared={before !== undefined} onChoose={choose} />
+          <FlameGraph
+            format={format}
+            tree={tree}
+            chosen={chosen}
+            search={search}
+            isCompared={before !== undefined}
+            onChoose={choose}
+          />
           <div class="under" aria-live="polite">
             <p>
               <b class="m">{nameOf(chosen)}</b> <span class="m dim">{chosen.of.place}</span>
             </p>
             <p>
-              {t('{0} with what it calls', percent(chosen.total))}
+              {t('{0} with what it calls', format(chosen.total))}
               {before && t('; before {0}: {1}', `r${revision}`, percent(chosen.totalBefore))}
             </p>
             <div class="two">
@@ -260,7 +243,12 @@ function OneProfile({
               {callList('Calls', calleesOf(chosen))}
             </div>
           </div>
-          {keeperCommand('profile', info.instance, ...(revision ? ['--before', `r${revision}`] : []))}
+          {keeperCommand(
+            'profile',
+            info.instance,
+            ...(isTime ? [] : [`--${info.kind}`]),
+            ...(revision ? ['--before', `r${revision}`] : []),
+          )}
         </div>
       </div>
     </>

@@ -1,10 +1,11 @@
 import type { VNode } from 'preact'
 import type { ParkedSet, Rollout } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
-import { Action, keeperCommand } from '../parts/commands.js'
+import { keeperCommand } from '../parts/commands.js'
 import { configLink, mark, mono, revisionLink, shareBar, some } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { clock, when } from '../parts/time.js'
+import { Action } from '../repair/actions.js'
 import { duration, percent, person, quoted, stateWord, t } from '../words.js'
 import { progressWords } from './config.js'
 
@@ -69,7 +70,7 @@ function underWay(rollout: Rollout): VNode {
         </span>
       </p>
       <div class="cmds row">
-        {keeperCommand('rollout', rollout.state === 'paused' ? 'resume' : 'pause', role)}
+        <Action name={rollout.state === 'paused' ? 'resume' : 'pause'} target={role} />
         <Action name="undo" target={`r${revision}`} />
         <Action name="approve" target={`r${revision}`} />
       </div>
@@ -98,7 +99,7 @@ const parkedSet = ({ id, names, changes, guards, stale, author, reason, wallMs }
     <div class="cmds row">
       {keeperCommand('pending', id)}
       {!stale && <Action name="approve" target={id} />}
-      {keeperCommand('reject', id)}
+      <Action name="reject" target={id} />
     </div>
   </section>
 )

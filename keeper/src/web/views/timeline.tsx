@@ -5,23 +5,56 @@ import { hrefOf, hrefWith, searchOf, setQuery, type ViewProps } from '../address
 import { type Exact, type Loaded, type QueryOf, useDetail } from '../api.js'
 import { EventLog } from '../parts/event-log.js'
 import { errorLine, searchField } from '../parts/inline.js'
-import { t } from '../words.js'
+import { withZone } from '../parts/time.js'
+import { type Phrase, t } from '../words.js'
 
 type Lines = Details['events']
 
-/** The newest lines that pass a filter: a page that is read once, and the lines after it. At most two pages. */
+/** A keeper may read its whole timeline to count a crash loop, so a page asks at most this often. */
+const refreshMs = 2_000
+
+/** The newest lines that pass a filter. */
 export function useEvents<Given extends QueryOf<'events'>>(
   given: Exact<Given, QueryOf<'events'>>,
   lastEvent: number,
 ): Loaded<Lines> {
-  const filter: QueryOf<'events'> = given
-  const first = useDetail('events', filter)
-  const [after] = useState(lastEvent)
-  const later = useDetail('events', { ...filter, after }, filter.until ? 0 : lastEvent).data
-  if (!first.data || !later) return first
-  if (later.more) return { data: later }
-  const older = first.data.events.filter(({ revision }) => revision <= after)
-  return { data: { ...first.data, events: [...later.events, ...older] } }
+  const filter: QueryOf<'events'> = { fold: 'loops', ...given }
+  const [asked, setAsked] = useState({ lastEvent, atMs: 0 })
+  useEffect(() => {
+    if (asked.lastEvent === lastEvent) return
+    const timer = setTimeout(
+      () => setAsked({ lastEvent, atMs: Date.now() }),
+      Math.max(0, asked.atMs + refreshMs - Date.now()),
+    )
+    return () => clearTimeout(timer)
+  }, [lastEvent])
+  return useDetail('events', filter, filter.until ? 0 : asked.lastEvent)
+}
+
+/** A filter that applies when the reader has finished typing. */
+function Field({
+  name,
+  label,
+  hint,
+  value = '',
+}: {
+  readonly name: string
+  readonly label: Phrase
+  readonly hint: string
+  readonly value: string | undefined
+}): VNode {
+  return (
+    <label>
+      {t(label)}
+      <input
+        key={value}
+        size={hint.length}
+        placeholder={hint}
+        defaultValue={value}
+        onChange={(event) => setQuery({ [name]: event.currentTarget.value.trim(), until: '' })}
+      />
+    </label>
+  )
 }
 
 const isReading = (): boolean =>
@@ -30,8 +63,17 @@ const isReading = (): boolean =>
 export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'>): VNode {
   const chosen = Number(name.replace('r', '')) || 0
   const { kind, q, process } = query
+  const fold = query.every || chosen ? 'none' : 'loops'
   // A link to a revision also shows what came right after it.
-  const filter = { kind, q, process, until: query.until ?? (chosen && chosen + 20) }
+  const filter = {
+    kind,
+    q,
+    process,
+    fold,
+    from: withZone(query.from),
+    to: withZone(query.to),
+    until: query.until ?? (chosen && chosen + 20),
+  }
   const { data, error } = useEvents(filter, summary.lastEvent)
   // The list stands still while the reader is in it.
   const shown = useRef<{ lines: Lines | undefined; search: string }>()
@@ -68,12 +110,19 @@ export function Timeline({ name, query, data: { summary } }: ViewProps<'summary'
             <option value={one}>{one}</option>
           ))}
         </select>
-        {process && (
-          <a href={hrefWith({ process: '' })} title={t('remove')}>
-            {process} ×
-          </a>
-        )}
-        {search && <a href={hrefOf('timeline')}>{t('Show all')}</a>}
+        <Field name="process" label="Process" hint="room-7, push/room" value={process} />
+        <Field name="from" label="Since" hint="15m, 14:05" value={query.from} />
+        <Field name="to" label="Until" hint="5m, 14:30" value={query.to} />
+        <label>
+          <input
+            type="checkbox"
+            checked={fold === 'none'}
+            disabled={chosen > 0}
+            onChange={() => setQuery({ every: query.every ? '' : 'line' })}
+          />
+          {t('every line of a crash loop')}
+        </label>
+        {(chosen > 0 || searchOf(query)) && <a href={hrefOf('timeline')}>{t('Show all')}</a>}
         {waiting > 0 && (
           <button type="button" onClick={showWaiting}>
             {t('{0} new', waiting)}

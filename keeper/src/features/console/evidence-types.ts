@@ -1,0 +1,91 @@
+/** The part of `types.ts` that is about samples, profiles, stacks and exits. */
+
+import type { Sampled } from '../../base/profile/ranking.js'
+
+export interface SeriesPoint {
+  readonly wallMs: number
+  readonly cpu: number
+  readonly rssBytes: number
+  readonly lagMs: number
+  /** 0: not measured. */
+  readonly stallMs: number
+  readonly metric: number
+  /** `metric` was not read. */
+  readonly noMetric: boolean
+  /** The point before it is of an earlier process. */
+  readonly first: boolean
+}
+
+/** The last hour of one name: see SeriesResponse in telemetry.proto. */
+export interface Series {
+  readonly points: readonly SeriesPoint[]
+  readonly metric: string
+  readonly lagMeasured: boolean
+  readonly startsMs: readonly number[]
+  /** As they were at `configsMs`. */
+  readonly configs: readonly {
+    readonly name: string
+    readonly revision: number
+    readonly wantedRevision: number
+    readonly state: string
+  }[]
+  readonly configsMs: number
+  readonly unreachable: readonly string[]
+  readonly losses: readonly { readonly member: string; readonly fromMs: number; readonly untilMs: number }[]
+}
+
+/** Means of the processes that ran a revision of a config. */
+export interface RevisionFigures extends Pick<SeriesPoint, 'cpu' | 'rssBytes' | 'lagMs' | 'stallMs'> {
+  readonly revision: number
+  readonly processes: number
+  readonly samples: number
+  readonly metrics: Readonly<Record<string, unknown>>
+  /** Metrics whose value is the upper bound of a p99. */
+  readonly histograms: readonly string[]
+}
+
+export interface ProfileInfo {
+  readonly id: string
+  /** `cpu`, `heap`, `goroutine` or `mutex` */
+  readonly kind: string
+  /** `cluster/role/instance` */
+  readonly instance: string
+  readonly wallMs: number
+  readonly revision: number
+}
+
+/** A profile: see `Profile` in proto/src/pprof.ts. */
+export interface Stacks extends Sampled {
+  readonly kind?: 'goroutine' | 'mutex'
+  readonly samples: number
+  readonly pauseMs: number
+  readonly pauseTotalMs?: number
+  readonly pauseUnknown?: true
+  readonly wall?: true
+  readonly externalBytes?: number
+}
+
+/** Where a process is at one moment: see ProcessStack in agent.proto. */
+export interface StackTrace {
+  readonly kind: string
+  readonly error: string
+  readonly blockedMs: number
+  readonly omittedThreads: number
+  readonly threads: readonly {
+    readonly count: number
+    readonly omittedFrames: number
+    readonly frames: readonly { readonly name: string; readonly file: string; readonly line: number }[]
+  }[]
+}
+
+/** See KeptExit in agent.proto. */
+export interface Exit {
+  readonly wallMs: number
+  readonly reason: string
+  readonly ageMs: number
+  readonly host: string
+  readonly planned: boolean
+  readonly log: string
+  readonly stack: StackTrace | undefined
+  readonly omittedBefore: number
+}

@@ -1,0 +1,127 @@
+/** The details about what processes did: samples, logs, exits and profiles. */
+
+import type { ProcessStack__Output, SeriesPoint__Output } from '@keeper/proto'
+import { KeeperError } from '../../base/errors.js'
+import { limits } from '../../base/limits.js'
+import { addProfiles, unpackProfile } from '../../base/profile/profile.js'
+import { changesOfRole } from './changes.js'
+import { withNumbers } from './client.js'
+import { oneOf, required, wholeNumber } from './query.js'
+import type { Question } from './question.js'
+import type { Change, Details, SeriesPoint, StackTrace } from './types.js'
+
+/** `configs` are those of a process that has ended, which the ledger lacks. */
+const changesOfProcess = async ({ overview }: Question, path: string, configs?: readonly string[]): Promise<Change[]> =>
+  changesOfRole((await overview()).facts, path.split('/', 2).join('/'), configs)
+
+const figuresOf = (
+  wire: Pick<SeriesPoint__Output, 'cpu' | 'rssBytes' | 'lagUs' | 'stallUs'>,
+): Pick<SeriesPoint, 'cpu' | 'rssBytes' | 'lagMs' | 'stallMs'> => ({
+  cpu: wire.cpu / 1_000,
+  rssBytes: Number(wire.rssBytes),
+  lagMs: wire.lagUs / 1_000,
+  stallMs: wire.stallUs / 1_000,
+})
+
+export async function series(question: Question<'series'>): Promise<Details['series']> {
+  const instance = required(question.query, 'name')
+  const kept = await question.client.call('telemetry', 'Series', { instance })
+  return {
+    points: kept.points.map(({ wallMs, metric, noMetric, first, ...figures }) => ({
+      wallMs: Number(wallMs),
+      ...figuresOf(figures),
+      metric,
+      noMetric,
+      first,
+    })),
+    metric: kept.metric,
+    lagMeasured: kept.lagMeasured,
+    startsMs: kept.startsMs.map(Number),
+    configs: kept.configs.map((one) => ({
+      ...one,
+      revision: Number(one.revision),
+      wantedRevision: Number(one.wantedRevision),
+    })),
+    configsMs: Number(kept.configsMs),
+    unreachable: kept.unreachableMembers,
+    losses: kept.losses.map((loss) => ({ ...loss, fromMs: Number(loss.fromMs), untilMs: Number(loss.untilMs) })),
+    changes: await changesOfProcess(
+      question,
+      instance,
+      kept.configs.map(({ name }) => name),
+    ),
+  }
+}
+
+export async function revisions({ client, query }: Question<'revisions'>): Promise<Details['revisions']> {
+  const sums = await client.call('telemetry', 'Revisions', { name: required(query, 'name') })
+  return {
+    revisions: sums.revisions.map(({ revision, processes, samples, metricsJson, histograms, ...figures }) => ({
+      revision: Number(revision),
+      processes,
+      samples,
+      ...figuresOf(figures),
+      metrics: JSON.parse(metricsJson || '{}'),
+      histograms,
+    })),
+    unreachable: sums.unreachableMembers,
+  }
+}
+
+export async function logs({ client, query }: Question<'logs'>): Promise<Details['logs']> {
+  const request = { target: required(query, 'name'), cursor: query.cursor, lines: limits.consoleLogLines, orOld: true }
+  const { text, cursor, more } = await client.call('deploy', 'Logs', request)
+  return { base64: text.toString('base64'), cursor, more }
+}
+
+export const stackOf = ({ kind, error, threads, omittedThreads, blockedMs }: ProcessStack__Output): StackTrace => ({
+  kind,
+  error,
+  threads,
+  omittedThreads,
+  blockedMs: Number(blockedMs),
+})
+
+export async function exits({ client, query }: Question<'exits'>): Promise<Details['exits']> {
+  const kept = await client.call('stacks', 'Exits', { target: required(query, 'name'), orOld: true })
+  return {
+    instance: kept.instance,
+    missing: kept.missing,
+    exits: kept.exits.map(({ wallMs, ageMs, stack, reason, host, planned, log, omittedBefore }) => ({
+      wallMs: Number(wallMs),
+      ageMs: Number(ageMs),
+      stack: stack ? stackOf(stack) : undefined,
+      reason,
+      host,
+      planned,
+      log,
+      omittedBefore,
+    })),
+  }
+}
+
+export async function profiles({ client, query }: Question<'profiles'>): Promise<Details['profiles']> {
+  const kept = await client.call('telemetry', 'KeptProfiles', {
+    target: query.target,
+    allKinds: oneOf(query, 'kinds', ['all']) !== undefined,
+  })
+  return { profiles: kept.profiles.map(withNumbers), offBy: kept.offBy, unreachable: kept.unreachableMembers }
+}
+
+export async function profile(question: Question<'profile'>): Promise<Details['profile']> {
+  const { client, query } = question
+  const id = required(query, 'id')
+  const kept = await client.call('telemetry', 'KeptProfile', {
+    id,
+    beforeRevision: wholeNumber(query, 'before'),
+  })
+  if (!kept.info) throw new KeeperError('E_NOT_FOUND', `no profile ${id}`)
+  const info = withNumbers(kept.info)
+  return {
+    info,
+    unreachable: kept.unreachableMembers,
+    profile: unpackProfile(kept.profile),
+    before: kept.before.length > 0 ? addProfiles(kept.before.map((one) => unpackProfile(one.profile))) : undefined,
+    changes: (await changesOfProcess(question, info.instance)).filter(({ revision }) => revision <= info.revision),
+  }
+}

@@ -1,0 +1,90 @@
+/** The live views of roles and hosts. Those that lack something come first. */
+
+import { groupBy } from '../../base/lists.js'
+import { roleFileName } from '../../model/role.js'
+import { searchFor } from '../../model/timeline/filter.js'
+import type { Facts } from './facts.js'
+import { countsOf, type Process } from './processes.js'
+import { pageOf, type Query } from './query.js'
+import type { HostRow, LiveViews, RoleRow } from './types.js'
+
+interface Fleet {
+  readonly facts: Facts
+  readonly processes: readonly Process[]
+}
+
+/** `room-2` comes before `room-10`. */
+export const { compare } = new Intl.Collator('en', { numeric: true })
+
+const isShort = ({ wanted = 0, healthy, slots, slotsHeld }: RoleRow): boolean => healthy < wanted || slotsHeld < slots
+
+export function roleList({ facts, processes }: Fleet, query: Query<'roles'>): LiveViews['roles'] {
+  const byRole = groupBy(processes, ({ row }) => row.role)
+  const files = new Map(facts.roles.map((one) => [one.role, one]))
+  const held = new Set(facts.status.held.map(({ name }) => name))
+  const all = [...new Set([...files.keys(), ...byRole.keys()])].map((role): RoleRow => {
+    const some = byRole.get(role) ?? []
+    const rows = some.map(({ row }) => row)
+    const { wanted, slots = 0, deployed = false, job = false } = files.get(role) ?? {}
+    return {
+      role,
+      ...(typeof wanted === 'number' && !job && { wanted }),
+      healthy: some.filter(({ health, row }) => health?.state === 'healthy' && row.health !== 'unknown').length,
+      counts: countsOf(rows),
+      slots,
+      slotsHeld: rows.filter(({ slot }) => slot).length,
+      versions: [...new Set(rows.flatMap(({ version }) => version ?? []))],
+      file: files.has(role) ? roleFileName(role) : '',
+      deployed,
+      job,
+      held: held.has(roleFileName(role)),
+    }
+  })
+  const isFound = searchFor(query.q)
+  const found = all
+    .filter(({ role }) => isFound(role))
+    .sort((a, b) => Number(isShort(b)) - Number(isShort(a)) || compare(a.role, b.role))
+  return {
+    total: all.length,
+    short: all.filter(isShort).length,
+    paused: Boolean(facts.automation?.pausedBy),
+    ...pageOf(found, query),
+  }
+}
+
+const isDown = ({ state }: HostRow): boolean => state !== 'up'
+
+export function hostList({ facts: { fleet }, processes }: Fleet, query: Query<'hosts'>): LiveViews['hosts'] {
+  const sampled = groupBy(
+    processes.filter(({ usage, placement }) => usage && placement),
+    ({ row }) => row.host,
+  )
+  const all = (fleet?.hosts ?? []).map(
+    ({ name, state, labels, processes, up, drainedBy, drainedReason, ...host }): HostRow => {
+      const here = sampled.get(name) ?? []
+      const sum = (figure: 'cpu' | 'rssBytes'): number => here.reduce((total, { row }) => total + (row[figure] ?? 0), 0)
+      return {
+        name,
+        state,
+        labels,
+        processes,
+        up,
+        drainedBy,
+        drainedReason,
+        sinceMs: Number(host.sinceMs),
+        memoryBytes: Number(host.memoryBytes),
+        ...(here.length > 0 && { cpu: sum('cpu'), rssBytes: sum('rssBytes') }),
+      }
+    },
+  )
+  const isFound = searchFor(query.q)
+  const found = all
+    .filter(({ name, state, labels }) =>
+      isFound([name, state, ...Object.entries(labels).map((pair) => pair.join('='))].join(' ')),
+    )
+    .sort(
+      (a, b) =>
+        Number(isDown(b)) - Number(isDown(a)) || b.processes - b.up - (a.processes - a.up) || compare(a.name, b.name),
+    )
+  return { total: all.length, down: all.filter(isDown).length, brake: fleet?.brake ?? '', ...pageOf(found, query) }
+}

@@ -1,0 +1,111 @@
+/** Where a process hangs, and how the earlier processes of its name ended. */
+
+import type { VNode } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { ActionResult, Exit, StackTrace } from '../../features/console/types.js'
+import { act, useDetail, useWork } from '../api.js'
+import { plainLine } from '../log-tail.js'
+import { GuardedButton, useRefusal } from '../repair/actions.js'
+import { duration, t } from '../words.js'
+import { errorLine, mark } from './inline.js'
+import { when } from './time.js'
+
+function stackView({ kind, error, blockedMs, threads, omittedThreads }: StackTrace): VNode {
+  if (error) return <p>{t('No stack: {0}', error)}</p>
+  if (kind === 'responsive') return <p>{t('Its event loop is not blocked. A profile shows where its time goes.')}</p>
+  return (
+    <div class="lines stack">
+      {threads.map(({ count, frames, omittedFrames }) => [
+        <div class="dim">
+          {kind === 'blocked' ? t('Blocked for {0} in', duration(blockedMs)) : t('{0} goroutine|{0} goroutines', count)}
+        </div>,
+        frames.map(({ name, file, line }) => (
+          <div>
+            {'  '}
+            <b>{name}</b> <span class="dim">{file && `${file}:${line}`}</span>
+          </div>
+        )),
+        omittedFrames > 0 && <div class="dim">{t('{0} more are not shown.', omittedFrames)}</div>,
+      ])}
+      {omittedThreads > 0 && <div class="dim">{t('{0} more are not shown.', omittedThreads)}</div>}
+    </div>
+  )
+}
+
+/** The stack of a hung process is taken without a click, because a pause cannot harm it. */
+export function Stack({ path, isHung }: { readonly path: string; readonly isHung: boolean }): VNode {
+  const [{ data, error, isBusy }, follow] = useWork<ActionResult>()
+  const take = (): void => follow(act('stack', { target: path, reason: '' }))
+  const isDue = useRefusal('stack', path) === '' && isHung
+  useEffect(() => {
+    if (isDue) take()
+  }, [isDue])
+  return (
+    <section>
+      <GuardedButton action="stack" target={path} isBusy={isBusy} onClick={take}>
+        {t(isBusy ? 'Taking the stack…' : 'Take the stack')}
+      </GuardedButton>
+      {errorLine(error)}
+      {data?.stack && stackView(data.stack)}
+    </section>
+  )
+}
+
+const exitsShown = 3
+
+const exitView = (
+  { wallMs, reason, ageMs, host, planned, log, stack, omittedBefore }: Exit,
+  isOpen: boolean,
+): VNode => (
+  <div key={wallMs}>
+    <details open={isOpen}>
+      <summary class="gaps">
+        <span>
+          {mark(planned ? 'change' : 'wrong')}
+          {when(wallMs)}
+        </span>{' '}
+        <b>{reason}</b> <span class="dim">{t('after {0} on {1}', duration(ageMs), host)}</span>
+      </summary>
+      {stack && stackView(stack)}
+      <div class="lines">
+        {log
+          ? log
+              .trimEnd()
+              .split('\n')
+              .map((line) => <div>{plainLine(line)}</div>)
+          : t('It wrote nothing.')}
+      </div>
+    </details>
+    {omittedBefore > 0 && <p class="dim">{t('{0} more are not shown.', omittedBefore)}</p>}
+  </div>
+)
+
+export function Exits({ path, version }: { readonly path: string; readonly version: string }): VNode | null {
+  const { data, error } = useDetail('exits', { name: path }, version)
+  const [showsAll, setShowsAll] = useState(false)
+  const { exits = [], missing = [] } = data ?? {}
+  if (exits.length + missing.length === 0 && (!error || error.status === 404)) return null
+  const lastBad = exits.find(({ planned }) => !planned)
+  const shown = exits.filter((exit, at) => showsAll || at < exitsShown || exit === lastBad)
+  return (
+    <section class="exits">
+      <h2>
+        {t('Exits')}
+        <small>{t('each with its last log lines')}</small>
+      </h2>
+      {errorLine(error)}
+      {missing.map((text) => (
+        <p role="note">
+          {mark('unknown')}
+          {text}
+        </p>
+      ))}
+      {shown.map((exit) => exitView(exit, exit === lastBad))}
+      {shown.length < exits.length && (
+        <button type="button" class="act" onClick={() => setShowsAll(true)}>
+          {t('Show all {0} exits', exits.length)}
+        </button>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,93 @@
+import type { VNode } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { consoleLimits } from '../../base/limits/console.js'
+import { type ApiError, asApiError, getDetail, retryMs, useRepeated } from '../api.js'
+import { type LogLine, LogTail, plainLine } from '../log-tail.js'
+import { t } from '../words.js'
+import { keeperCommand } from './commands.js'
+import { errorLine } from './inline.js'
+
+const pollMs = 1_000
+
+interface Log {
+  readonly lines?: readonly LogLine[]
+  /** More lines came since the last request than the page keeps. */
+  readonly isFlood?: boolean
+  readonly error?: ApiError
+}
+
+/** Follows the end of a log. A page that falls behind begins again at the end, so a flood costs a bounded share. */
+function useLog(name: string, isPaused: boolean): Log {
+  const [log, setLog] = useState<Log>({})
+  let [tail, cursor, linesRead] = [new LogTail(), '', 0]
+  let wasBehind = false
+  useRepeated([name, isPaused], 0, async (isWanted) => {
+    if (isPaused) return undefined
+    if (document.hidden) return pollMs
+    try {
+      const page = await getDetail('logs', { name, cursor })
+      cursor = page.cursor
+      linesRead += tail.add(Uint8Array.from(atob(page.base64), (char) => char.charCodeAt(0)))
+      const isFlood = linesRead > 2 * consoleLimits.consoleLogLines
+      if (isWanted()) setLog({ lines: tail.lines, isFlood: isFlood || wasBehind })
+      if (page.more && !isFlood) return 0
+      linesRead = 0
+      wasBehind = page.more
+      if (wasBehind) [tail, cursor] = [new LogTail(), '']
+      return pollMs
+    } catch (thrown) {
+      setLog((old) => ({ ...old, error: asApiError(thrown) }))
+      return retryMs
+    }
+  })
+  return log
+}
+
+export function LiveLog({ path }: { readonly path: string }): VNode {
+  const [isPaused, setPaused] = useState(false)
+  const [search, setSearch] = useState('')
+  const { lines, isFlood, error } = useLog(path, isPaused)
+  const box = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    if (!isPaused) box.current?.scrollTo(0, box.current.scrollHeight)
+  }, [lines, isPaused, search])
+  // The log stands still while the reader looks at earlier lines.
+  const onScroll = (): void => {
+    const { scrollHeight = 0, scrollTop = 0, clientHeight = 0 } = box.current ?? {}
+    if (scrollHeight - scrollTop - clientHeight > 40) setPaused(true)
+  }
+  const found = lines?.filter(({ text }) => plainLine(text).toLowerCase().includes(search.toLowerCase()))
+  return (
+    <section>
+      <h2>
+        {t('Log')}
+        <small>{isPaused ? t('paused') : t('the last {0} lines', consoleLimits.consoleLogLines)}</small>
+      </h2>
+      <div class="bar close">
+        <input
+          type="search"
+          aria-label={t('Filter the log')}
+          placeholder={t('Filter the log')}
+          onInput={(event) => setSearch(event.currentTarget.value)}
+        />
+        <button type="button" onClick={() => setPaused(!isPaused)}>
+          {t(isPaused ? 'Follow the log' : 'Pause the log')}
+        </button>
+        {keeperCommand('logs', path, '-f')}
+      </div>
+      {errorLine(error)}
+      <div ref={box} class="lines" role="log" aria-live="off" aria-label={t('Log')} hidden={!found} onScroll={onScroll}>
+        {found?.map(({ text, cut }) => (
+          <div>
+            {plainLine(text)}
+            {cut > 0 && <span class="dim"> {t('… {0} more characters', cut)}</span>}
+          </div>
+        ))}
+        {found?.length === 0 && <span class="dim">{t('No lines to show.')}</span>}
+      </div>
+      {isFlood && (
+        <p class="dim">{t('It writes faster than the page shows, so lines are skipped. The command prints all.')}</p>
+      )}
+    </section>
+  )
+}

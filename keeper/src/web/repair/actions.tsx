@@ -1,0 +1,182 @@
+/** The buttons that change something. A reader without a login gets their commands. */
+
+import { type ComponentChildren, createContext, type VNode } from 'preact'
+import { useContext, useEffect, useState } from 'preact/hooks'
+import type { ActionName, Details } from '../../features/console/types.js'
+import { hrefOf } from '../address.js'
+import { getDetail } from '../api.js'
+import { keeperCommand } from '../parts/commands.js'
+import { settings } from '../settings.js'
+import { type Phrase, t } from '../words.js'
+
+export const actions = {
+  undo: {
+    command: ['undo'],
+    label: 'Undo {0}',
+    effect: 'The values from before this change set become live again. Their names are held until you release them.',
+  },
+  rollback: {
+    command: ['rollback'],
+    label: 'Roll {0} back to {1}',
+    effect: 'The values of that revision become live again. The name is held until you release it.',
+  },
+  scale: {
+    command: ['scale'],
+    label: 'Scale {0}',
+    effect: 'This edits the count in the role file. That file is held until you release it.',
+  },
+  release: {
+    command: ['release'],
+    label: 'Release {0}',
+    effect: 'Its source may change it again. If the files lack the repair, they overwrite it.',
+  },
+  approve: { command: ['approve'], label: 'Approve {0}', effect: 'The change set goes to all its processes.' },
+  reject: { command: ['reject'], label: 'Reject {0}', effect: 'The change set is not published.' },
+  pause: {
+    command: ['rollout', 'pause'],
+    label: 'Pause the rollout of {0}',
+    effect: 'No further step begins until you resume it.',
+  },
+  resume: {
+    command: ['rollout', 'resume'],
+    label: 'Resume the rollout of {0}',
+    effect: 'The rollout goes on with its steps.',
+  },
+  'control-pause': {
+    command: ['control', 'pause'],
+    label: 'Pause control',
+    effect: 'Keeper assigns no slot, and holds back events and schedules, until you resume it.',
+  },
+  'control-resume': {
+    command: ['control', 'resume'],
+    label: 'Resume control',
+    effect: 'Slots, events and schedules go on, and the brake is released.',
+  },
+  restart: {
+    command: ['restart'],
+    label: 'Restart {0}',
+    effect: 'The process drains and stops. Its agent starts it again.',
+  },
+  stop: {
+    command: ['stop'],
+    label: 'Drain and stop {0}',
+    effect: 'The process drains, then stands by until you start it.',
+  },
+  start: { command: ['start'], label: 'Start {0}', effect: 'The stopped processes start again.' },
+  drain: {
+    command: ['host', 'drain'],
+    label: 'Drain host {0}',
+    effect: 'All processes of this host move to other hosts.',
+  },
+  'host-resume': { command: ['host', 'resume'], label: 'Resume host {0}', effect: 'The host takes processes again.' },
+  'profiling-off': {
+    command: ['profile', 'off'],
+    label: 'Switch profiling off',
+    effect: 'No process is profiled until you switch profiling on.',
+  },
+  'profiling-on': {
+    command: ['profile', 'on'],
+    label: 'Switch profiling on',
+    effect: 'Processes may be profiled again.',
+  },
+} as const satisfies Partial<Record<ActionName, { command: readonly string[]; label: Phrase; effect: Phrase }>>
+
+export interface Intent {
+  readonly name: keyof typeof actions
+  readonly target: string
+  /** Of a rollback. */
+  readonly revision?: number
+  /** The count that a role has before it is scaled. */
+  readonly count?: number
+}
+
+export const titleOf = ({ name, target, revision }: Intent): string => t(actions[name].label, target, `r${revision}`)
+
+/** The dialog belongs to the page, not to its button, so that new data neither closes it nor changes its target. */
+export const Acting = createContext({ isLoggedIn: false, lastChange: 0, ask: (_intent: Intent): void => {} })
+
+export const useLogin = (): boolean => useContext(Acting).isLoggedIn
+
+/** The rows of a table share a request. */
+const inFlight = new Map<string, Promise<Details['permission']>>()
+
+/** Why the reader may not do it: empty if nothing forbids it, undefined until the keeper has answered. */
+export function useRefusal(action: ActionName, target: string): string | undefined {
+  const { lastChange } = useContext(Acting)
+  const key = JSON.stringify([action, target, settings.token])
+  const [answers, setAnswers] = useState<Readonly<Record<string, Details['permission']>>>({})
+  useEffect(() => {
+    // Without an answer the button works, because the keeper checks the action itself.
+    const request = inFlight.get(key) ?? getDetail('permission', { action, target }).catch(() => ({}))
+    inFlight.set(key, request)
+    void request.then((answer) => {
+      inFlight.delete(key)
+      setAnswers((old) => ({ ...old, [key]: answer }))
+    })
+  }, [key, lastChange])
+  const lacks = answers[key]?.lacks
+  if (!lacks) return answers[key] && ''
+  return lacks.name
+    ? t('You lack the permission {0} on {1}.', lacks.permission, lacks.name)
+    : t('You lack the permission {0}.', lacks.permission)
+}
+
+interface GuardedProps {
+  readonly action: ActionName
+  readonly target: string
+  /** The whole name of a button in a table. Such a button has the cause of a refusal as a tooltip. */
+  readonly label?: string | undefined
+  readonly isBusy?: boolean | undefined
+  readonly onClick: () => void
+  readonly children: ComponentChildren
+}
+
+/** A button that says before the click if it is forbidden. */
+export function GuardedButton({ action, target, label, isBusy, onClick, children }: GuardedProps): VNode {
+  const refusal = useRefusal(action, target)
+  return (
+    <span class="guarded">
+      <button
+        type="button"
+        class="act"
+        aria-label={label}
+        title={refusal}
+        disabled={isBusy || refusal !== ''}
+        onClick={onClick}
+      >
+        {children}
+      </button>
+      {refusal && <small class="dim">{label ? t('forbidden') : refusal}</small>}
+    </span>
+  )
+}
+
+/** `short` is its text in a row that names the target already. */
+export function ActionButton({ short, ...intent }: Intent & { readonly short?: Phrase }): VNode {
+  const { ask } = useContext(Acting)
+  return (
+    <GuardedButton
+      action={intent.name}
+      target={intent.target}
+      label={short && titleOf(intent)}
+      onClick={() => ask(intent)}
+    >
+      {short ? t(short) : titleOf(intent)}…
+    </GuardedButton>
+  )
+}
+
+/** A button after a login, and else the command. */
+export function Action({ name, target, reason }: Intent & { readonly reason?: string }): VNode {
+  if (useLogin()) return <ActionButton name={name} target={target} />
+  return keeperCommand(...actions[name].command, ...(target ? [target] : []), ...(reason ? ['--reason', reason] : []))
+}
+
+export function EditButton({ name }: { readonly name: string }): VNode | null {
+  if (!useLogin()) return null
+  return (
+    <GuardedButton action="edit" target={name} onClick={() => location.assign(hrefOf('edit', name))}>
+      {t('Edit {0}', name)}
+    </GuardedButton>
+  )
+}

@@ -1,0 +1,38 @@
+/** The text in the editor, and the live file that it was made from. */
+
+import { applyPatch, type StructuredPatch, structuredPatch } from 'diff'
+import { consoleLimits } from '../../base/limits/console.js'
+import type { LiveFile } from '../../features/console/types.js'
+
+export interface Draft {
+  readonly base: LiveFile
+  /** As a text area has it: with line feeds, and without a byte order mark. */
+  readonly text: string
+}
+
+export const editorText = ({ text }: LiveFile): string => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+
+export const draftOf = (base: LiveFile): Draft => ({ base, text: editorText(base) })
+
+export const isEdited = ({ base, text }: Draft): boolean => text !== editorText(base)
+
+/** With the byte order mark and the first line end of the live file, so that `keeper pull` changes only the edited lines. */
+export const fileText = ({ base, text }: Draft): string =>
+  (base.text.startsWith('\ufeff') ? '\ufeff' : '') + text.replaceAll('\n', /\r\n?|\n/.exec(base.text)?.[0] ?? '\n')
+
+/** Undefined if too many lines differ. */
+export const patchOf = (before: string, after: string, context: number): StructuredPatch | undefined =>
+  structuredPatch('', '', before, after, '', '', { context, maxEditLength: consoleLimits.consoleDiffLinesMax })
+
+/** The text with both the draft's changes and those of a newer file. Undefined if they touch the same lines. */
+export function merged({ base, text }: Draft, live: LiveFile): string | undefined {
+  const original = editorText(base)
+  const [mine, theirs] = [text, editorText(live)].map((after) => patchOf(original, after, 0))
+  if (!mine || !theirs) return undefined
+  const hunks = [...mine.hunks, ...theirs.hunks].sort((a, b) => a.oldStart - b.oldStart)
+  const overlaps = hunks.some(
+    ({ oldStart, oldLines }, at) =>
+      (hunks[at + 1]?.oldStart ?? Number.POSITIVE_INFINITY) < oldStart + Math.max(1, oldLines),
+  )
+  return overlaps ? undefined : applyPatch(original, { ...mine, hunks }) || undefined
+}

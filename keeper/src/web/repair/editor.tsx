@@ -1,0 +1,205 @@
+/** `keeper edit` in the page: the keeper plans each text, and publishes only a text whose plan the reader sees. */
+
+import type { VNode } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import type { ActionResult, LiveFile, Plan } from '../../features/console/types.js'
+import { hrefWith, type ViewProps } from '../address.js'
+import { act, asApiError, type Loaded, mayPass, retryMs, useDetail, useRepeated } from '../api.js'
+import { keeperCommand } from '../parts/commands.js'
+import { configLink, errorLine, mark, mono, revisionLink } from '../parts/inline.js'
+import { namespace } from '../settings.js'
+import { standstillLine } from '../views/now.js'
+import { person, quoted, sentence, t } from '../words.js'
+import { useLogin, useRefusal } from './actions.js'
+import { type Draft, draftOf, editorText, fileText, isEdited, merged, patchOf } from './draft.js'
+import { ActionForm, outcomeOf } from './outcome.js'
+import { planView, wayBack } from './plan.js'
+import { TextField } from './text-field.js'
+
+type Props = ViewProps<'config'>
+
+/** The plan waits for a pause in typing. */
+const typingMs = 400
+
+/** The reader's changes. They last as long as the tab, also through a reload and a new login. */
+function useDraft(key: string): [Draft | undefined, (draft?: Draft) => void] {
+  const [draft, setDraft] = useState((): Draft | undefined => {
+    try {
+      return JSON.parse(sessionStorage.getItem(key) ?? '')
+    } catch {
+      return undefined
+    }
+  })
+  const keep = (next?: Draft): void => {
+    const edited = next && isEdited(next) ? next : undefined
+    setDraft(edited)
+    try {
+      sessionStorage.removeItem(key)
+      if (edited) sessionStorage.setItem(key, JSON.stringify(edited))
+    } catch {
+      // Without storage the draft lasts as long as the view.
+    }
+  }
+  return [draft, keep]
+}
+
+const requestOf = (target: string, draft: Draft): { target: string; revision: number; path: string; text: string } => ({
+  target,
+  revision: draft.base.revision,
+  path: draft.base.path,
+  text: fileText(draft),
+})
+
+/** The plan of exactly this draft. It is made again after each change set, because the text may refer to other configs. */
+function usePlan(name: string, draft: Draft | undefined, lastChange: number): Loaded<Plan | undefined> {
+  const [planned, setPlanned] = useState<Loaded<Plan | undefined> & { of?: Draft }>({})
+  useRepeated([draft, lastChange], typingMs, async (isWanted) => {
+    if (!draft) return undefined
+    const loaded: Loaded<Plan | undefined> = await act('plan', { ...requestOf(name, draft), reason: '' }).then(
+      ({ plan }) => ({ data: plan }),
+      (thrown) => ({ error: asApiError(thrown) }),
+    )
+    if (isWanted()) setPlanned({ ...loaded, of: draft })
+    return loaded.error && mayPass(loaded.error) ? retryMs : undefined
+  })
+  return planned.of === draft ? planned : {}
+}
+
+function TextDiff({ before, after }: { readonly before: string; readonly after: string }): VNode {
+  const patch = useMemo(() => patchOf(before, after, 1), [before, after])
+  if (!patch) return <p class="dim">{t('Too many lines differ to show them.')}</p>
+  return (
+    <>
+      {patch.hunks.map(({ lines }) => (
+        <div class="lines">
+          {lines.map((line) => (
+            <div class={{ '-': 'was', '+': 'b' }[line.charAt(0)] ?? 'dim'}>{line.replaceAll('\t', '    ')}</div>
+          ))}
+        </div>
+      ))}
+    </>
+  )
+}
+
+interface ConflictProps {
+  readonly name: string
+  readonly draft: Draft
+  readonly live: LiveFile
+  readonly keep: (draft?: Draft) => void
+}
+
+function Conflict({ name, draft, live, keep }: ConflictProps): VNode {
+  const entry = useDetail('history', { name }, live.revision).data?.entries.find(
+    ({ revision }) => revision === live.revision,
+  )
+  const both = useMemo(() => merged(draft, live), [draft, live])
+  return (
+    <div role="alert">
+      <p class="wrong b">
+        {mark('wrong')}
+        {sentence('{0} published {1} while you edited.', person(entry?.author ?? '…'), revisionLink(live.revision))}{' '}
+        {entry?.reason && quoted(entry.reason)}
+      </p>
+      <TextDiff before={editorText(draft.base)} after={editorText(live)} />
+      {both === undefined && (
+        <p>{t('You changed the same lines. If you keep your text, the plan shows what it overwrites.')}</p>
+      )}
+      <button type="button" class="act" onClick={() => keep({ base: live, text: both ?? draft.text })}>
+        {t(both === undefined ? 'Keep my text' : 'Merge both changes')}
+      </button>
+    </div>
+  )
+}
+
+function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly live: LiveFile }): VNode {
+  const [edited, keep] = useDraft(JSON.stringify(['draft', namespace, name, live.path]))
+  const [result, setResult] = useState<ActionResult>()
+  const draft = edited ?? draftOf(live)
+  const hasMoved = live.revision !== draft.base.revision
+  const { data: plan, error } = usePlan(name, hasMoved ? undefined : edited, summary.lastChange)
+  const onDone = (done: ActionResult): void => {
+    setResult(done)
+    keep()
+  }
+  // The answer was lost, or another page sent the same text.
+  if (hasMoved && editorText(live) === draft.text) onDone({ changed: true, revision: live.revision })
+  if (result)
+    return (
+      <div class="outcome">
+        {outcomeOf(result)}
+        {hold && [standstillLine(hold), wayBack(name)]}
+        <button type="button" class="act" onClick={() => setResult(undefined)}>
+          {t('Edit again')}
+        </button>
+      </div>
+    )
+  return (
+    <div class="two">
+      <section>
+        <h2>
+          {mono(live.path)}
+          <small>r{draft.base.revision}</small>
+        </h2>
+        <TextField
+          label={t('Text of {0}', live.path)}
+          text={draft.text}
+          diagnostics={plan?.diagnostics.filter(({ file, line }) => file === live.path && line > 0) ?? []}
+          onInput={(text) => keep({ ...draft, text })}
+        />
+        <button type="button" class="act" disabled={!edited} onClick={() => keep()}>
+          {t('Discard my changes')}
+        </button>
+      </section>
+      <section>
+        <h2>{t('Plan')}</h2>
+        <ActionForm
+          name="edit"
+          request={requestOf(name, draft)}
+          title={t('Publish')}
+          isReady={plan?.refusal === '' && plan.total > 0}
+          onDone={onDone}
+        >
+          <div aria-live="polite">
+            {hasMoved ? (
+              <Conflict name={name} draft={draft} live={live} keep={keep} />
+            ) : plan ? (
+              [planView(plan), !plan.refusal && <TextDiff before={editorText(draft.base)} after={draft.text} />]
+            ) : (
+              (errorLine(error) ?? <p class="dim">{t(edited ? 'Checking…' : 'Change the text to see the plan.')}</p>)
+            )}
+          </div>
+          <p class="when-cut-off">{t('This tab keeps your text. You can paste it into the page of another keeper.')}</p>
+          <p>
+            {t('It goes to all processes at once, without the steps of a rollout.')}{' '}
+            {sentence('An edit holds {0}: its source cannot change it until you release it.', mono(name))}
+          </p>
+        </ActionForm>
+        {wayBack(name)}
+      </section>
+    </div>
+  )
+}
+
+export function Editor(props: Props): VNode {
+  const { name, query, data } = props
+  const { data: live, error } = useDetail('file', { name, path: query.path }, data.summary.lastChange)
+  const isLoggedIn = useLogin()
+  const refusal = useRefusal('edit', name) || (isLoggedIn ? '' : t('The page edits only after a login.'))
+  return (
+    <>
+      <h1>{sentence('Edit {0}', configLink(name))}</h1>
+      {refusal && [<p class="lead">{refusal}</p>, keeperCommand('edit', name, '--reason', 'REASON')]}
+      {errorLine(error)}
+      {live && live.paths.length > 1 && (
+        <p class="bar">
+          {live.paths.map((path) => (
+            <a class="m" href={hrefWith({ path })} aria-current={path === live.path || undefined}>
+              {path}
+            </a>
+          ))}
+        </p>
+      )}
+      {live && !refusal && <FileEditor key={live.path} {...props} live={live} />}
+    </>
+  )
+}

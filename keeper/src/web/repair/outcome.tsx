@@ -1,0 +1,138 @@
+/** Sends an action with its reason, and follows what comes of it. */
+
+import type { ComponentChildren, VNode } from 'preact'
+import { useMemo, useState } from 'preact/hooks'
+import type { ActionName, ActionRequest, ActionResult, Arrival } from '../../features/console/types.js'
+import { hrefOf } from '../address.js'
+import { act, asApiError, getDetail, type Loaded, mayPass, retryMs, useRepeated, useWork } from '../api.js'
+import { errorLine, mark, processLink, revisionLink, shareBar } from '../parts/inline.js'
+import { person, sentence, stateWord, t } from '../words.js'
+import { ActionButton } from './actions.js'
+
+interface FormProps {
+  readonly name: ActionName
+  readonly request: Omit<ActionRequest, 'reason' | 'requestId'>
+  readonly title: string
+  readonly isReady: boolean
+  readonly onDone: (result: ActionResult) => void
+  readonly children: ComponentChildren
+}
+
+export function ActionForm({ name, request, title, isReady, onDone, children }: FormProps): VNode {
+  // A second try after a lost answer has the same id, so that the keepers act once.
+  const requestId = useMemo(() => crypto.getRandomValues(new Uint32Array(4)).join('-'), Object.values(request))
+  const [reason, setReason] = useState('')
+  const [sentId, setSentId] = useState('')
+  const [work, follow] = useWork<void>()
+  const error = sentId === requestId ? work.error : undefined
+  const isUncertain = error && mayPass(error)
+  // Configs.Release records no reason.
+  const needsReason = name !== 'release'
+  const submit = (event: Event): void => {
+    event.preventDefault()
+    setSentId(requestId)
+    follow(act(name, { ...request, reason, requestId }).then(onDone))
+  }
+  return (
+    <form onSubmit={submit}>
+      {children}
+      {needsReason && (
+        <label>
+          {t('Reason')}
+          <input value={reason} onInput={(event) => setReason(event.currentTarget.value)} />
+        </label>
+      )}
+      {errorLine(error)}
+      {isUncertain && <p>{t('It may have been done. You can send it again: it is done only once.')}</p>}
+      <button
+        type="submit"
+        disabled={work.isBusy || !(isReady || isUncertain) || (needsReason && reason.trim() === '')}
+      >
+        {work.isBusy ? t('Sending…') : title}
+      </button>
+    </form>
+  )
+}
+
+export function outcomeOf({ parked, changed, revision }: ActionResult): VNode {
+  if (parked)
+    return (
+      <div>
+        <p role="status">{t('Nothing has changed yet: it waits for approval as {0}.', parked)}</p>
+        <ActionButton name="approve" target={parked} />
+      </div>
+    )
+  if (changed === false) return <p role="status">{t('Nothing had to change.')}</p>
+  return (
+    <div>
+      <p role="status">{revision ? t('Accepted as {0}.', `r${revision}`) : t('Accepted.')}</p>
+      {changed && revision && <Arriving revision={revision} />}
+    </div>
+  )
+}
+
+/** A process may still fail after a change has arrived, so the page keeps looking. */
+const arrivedPauseMs = 5_000
+
+function Arriving({ revision }: { readonly revision: number }): VNode {
+  const [{ data, error }, setLoaded] = useState<Loaded<Arrival>>({})
+  useRepeated([revision], 0, async () => {
+    if (document.hidden) return retryMs
+    try {
+      const data = await getDetail('arrival', { revision })
+      setLoaded({ data })
+      // Each request reads all processes of the change, so a large one is asked less often.
+      return data.replacedBy ? undefined : (data.done ? arrivedPauseMs : 500) + data.processes
+    } catch (thrown) {
+      const error = asApiError(thrown)
+      setLoaded({ error })
+      return mayPass(error) ? retryMs : undefined
+    }
+  })
+  return (
+    <div class="arrival" aria-live="polite">
+      {data ? arrivalView(data, revision) : (errorLine(error) ?? <p class="dim">{t('Loading…')}</p>)}
+    </div>
+  )
+}
+
+function arrivalView(
+  { replacedBy, processes, applied, failed, unconfirmed, skipped, done, missing }: Arrival,
+  revision: number,
+): VNode {
+  if (replacedBy)
+    return (
+      <p>
+        {mark('change')}
+        {sentence('{0} replaced it with {1}.', person(replacedBy.author), revisionLink(replacedBy.revision))}{' '}
+        {replacedBy.reason}
+      </p>
+    )
+  return (
+    <>
+      <p class={failed > 0 ? 'wrong b' : 'b'}>
+        {done && processes === 0
+          ? t('No process that runs reads it.')
+          : t(
+              '{0} of {1} processes has it and is healthy.|{0} of {1} processes have it and are healthy.',
+              applied,
+              processes,
+            )}{' '}
+        {!done && failed === 0 && <a href={hrefOf('rollouts')}>{t('It is on its way.')}</a>}
+      </p>
+      {shareBar([
+        ['fine', applied],
+        ['wrong', failed],
+        ['todo', processes - applied - failed],
+      ])}
+      {unconfirmed > 0 && <p>{t('{0} got the file. Nothing shows that the program uses it.', unconfirmed)}</p>}
+      {skipped > 0 && <p>{t('Not counted: {0} stopped, scheduled or unknown.', skipped)}</p>}
+      {missing.map(({ path, state, reason }) => (
+        <p>
+          {processLink(path)} {stateWord(state)} <span class="dim">{reason}</span>
+        </p>
+      ))}
+      {failed > 0 && <ActionButton name="undo" target={`r${revision}`} />}
+    </>
+  )
+}

@@ -1,0 +1,47 @@
+import type { VNode } from 'preact'
+import type { Diagnostic, Plan } from '../../features/console/types.js'
+import { keeperCommand } from '../parts/commands.js'
+import { pathList } from '../parts/event-log.js'
+import { mark } from '../parts/inline.js'
+import { stateWord, t } from '../words.js'
+
+export const diagnosticText = ({ pointer, message }: Diagnostic): string =>
+  pointer ? `${pointer}: ${message}` : message
+
+/** What a change would do. It may have more configs than the one whose button was pressed. */
+export const planView = ({ refusal, diagnostics, deltas, total, guards }: Plan): VNode => (
+  <div class="plan">
+    {refusal && !diagnostics.some(({ severity }) => severity === 'error') && <p class="wrong">{refusal}</p>}
+    {diagnostics.map((one) => (
+      <p class={one.severity === 'error' ? 'wrong' : 'change'}>
+        <span class="m">{[one.file, one.line, one.column].filter(Boolean).join(':')}</span> {diagnosticText(one)}
+      </p>
+    ))}
+    {deltas.map(({ name, paths, kind, reaches }) => (
+      <p>
+        <b class="m">{name}</b> {paths.length > 0 ? pathList(paths) : stateWord(kind)}{' '}
+        {reaches !== undefined && !name.startsWith('_') && (
+          <span class="dim">{t('reaches {0} process|reaches {0} processes', reaches)}</span>
+        )}
+      </p>
+    ))}
+    {total > deltas.length && <p>{t('{0} more are not shown.', total - deltas.length)}</p>}
+    {total === 0 && !refusal && <p>{t('Nothing would change.')}</p>}
+    {guards.map((guard) => (
+      <p>
+        {mark('change')}
+        {t('It will be parked: {0}', guard)}
+      </p>
+    ))}
+  </div>
+)
+
+/** How a held config gets back into the files. */
+export const wayBack = (name: string): VNode => (
+  <div class="way-back">
+    <p>
+      {t('To bring the live text into the files, run this in their config folder and commit. Then release the name.')}
+    </p>
+    {keeperCommand('pull', name, '-o', '.')}
+  </div>
+)

@@ -1,0 +1,161 @@
+/** The revisions of a config: how they differ, what they did to the processes, and the way back to each. */
+
+import type { VNode } from 'preact'
+import type { HistoryEntry, RevisionFigures } from '../../features/console/types.js'
+import { setQuery, type ViewProps } from '../address.js'
+import { sampleTick, useDetail } from '../api.js'
+import { errorLine, missingParts, mono, revisionLink } from '../parts/inline.js'
+import { type Column, Table } from '../parts/table.js'
+import { clock } from '../parts/time.js'
+import { ActionButton, useLogin } from '../repair/actions.js'
+import { namespace } from '../settings.js'
+import { bytes, count, milliseconds, percent, person, t } from '../words.js'
+
+type Props = ViewProps<'config'> & { readonly entries: readonly HistoryEntry[] }
+
+function compared({ query, entries }: Props): { from: number; to: number } {
+  const to = Number(query.to) || (entries[0]?.revision ?? 0)
+  return { to, from: Number(query.from) || (entries.find(({ revision }) => revision < to)?.revision ?? 0) }
+}
+
+export function Difference(props: Props): VNode {
+  const { from, to } = compared(props)
+  return <section>{from > 0 && <ChangedValues key={`${from} ${to}`} name={props.name} from={from} to={to} />}</section>
+}
+
+function ChangedValues({
+  name,
+  from,
+  to,
+}: {
+  readonly name: string
+  readonly from: number
+  readonly to: number
+}): VNode {
+  const { data, error } = useDetail('diff', { name, from, to })
+  return (
+    <>
+      <h2>{t('What changed from {0} to {1}', `r${from}`, `r${to}`)}</h2>
+      {errorLine(error)}
+      {data?.outcomes.length === 0 && <p class="dim">{t('Nothing: both have the same values.')}</p>}
+      {data?.outcomes.map(({ overlays, paths, pathsTotal }) => (
+        <>
+          {overlays.length > 0 && <p class="dim">{t('with {0}', overlays.join(', '))}</p>}
+          {paths.length === 0 ? (
+            <p>{t('The whole value was added or removed.')}</p>
+          ) : (
+            <Table
+              rows={paths}
+              keyOf={({ pointer }) => pointer}
+              columns={[
+                { title: t('Path'), class: 'wrap', cell: ({ pointer }) => mono(pointer || '/') },
+                { title: `r${from}`, class: 'wrap', cell: ({ beforeJson }) => <span class="m was">{beforeJson}</span> },
+                {
+                  title: `r${to}`,
+                  class: 'wrap',
+                  cell: ({ afterJson }) => <b class="m">{afterJson || t('removed')}</b>,
+                },
+              ]}
+            />
+          )}
+          {pathsTotal > paths.length && <p class="dim">{t('{0} more are not shown.', pathsTotal - paths.length)}</p>}
+        </>
+      ))}
+    </>
+  )
+}
+
+function Figures({ name }: { readonly name: string }): VNode | null {
+  const { data, error } = useDetail('revisions', { name }, sampleTick())
+  if (!error && !data?.revisions.length && !data?.unreachable.length) return null
+  const { revisions = [], unreachable = [] } = data ?? {}
+  const metrics = [...new Set(revisions.flatMap((one) => Object.keys(one.metrics)))]
+  const figure = (title: string, cell: Column<RevisionFigures>['cell'], more = ''): Column<RevisionFigures> => ({
+    title,
+    class: `num ${more}`,
+    cell,
+  })
+  return (
+    <section class="figures">
+      <h2>
+        {t('Figures of each revision')}
+        <small>{t('means of one process')}</small>
+      </h2>
+      {errorLine(error)}
+      {missingParts(unreachable)}
+      <Table
+        rows={revisions}
+        keyOf={({ revision }) => revision}
+        columns={[
+          { title: t('Revision'), cell: ({ revision }) => revisionLink(revision) },
+          figure(t('Processes'), ({ processes }) => count(processes), 'narrow-off'),
+          figure(t('Samples'), ({ samples }) => count(samples), 'narrow-off'),
+          figure('CPU', ({ cpu }) => percent(cpu)),
+          figure(t('Memory'), ({ rssBytes }) => bytes(rssBytes)),
+          figure(t('Lag p99'), ({ lagMs }) => (lagMs ? milliseconds(lagMs) : '–')),
+          figure(t('Longest stall'), ({ stallMs }) => (stallMs ? milliseconds(stallMs) : '–')),
+          ...metrics.map((metric) =>
+            figure(metric, ({ metrics: { [metric]: value }, histograms }) =>
+              typeof value === 'number' ? `${histograms.includes(metric) ? 'p99 ≤ ' : ''}${count(value)}` : '–',
+            ),
+          ),
+        ]}
+      />
+    </section>
+  )
+}
+
+export function History(props: Props): VNode {
+  const { name, entries } = props
+  const { from, to } = compared(props)
+  const isLoggedIn = useLogin()
+  const radio =
+    (side: 'from' | 'to', title: string) =>
+    ({ revision }: HistoryEntry): VNode => (
+      <input
+        type="radio"
+        name={side}
+        aria-label={`${title} r${revision}`}
+        checked={revision === { from, to }[side]}
+        onChange={() => setQuery({ to, [side]: revision })}
+      />
+    )
+  return (
+    <section>
+      {(namespace || 'default') === 'default' && <Figures name={name} />}
+      <h2>{t('History')}</h2>
+      <Table
+        rows={entries}
+        keyOf={({ revision }) => revision}
+        columns={[
+          { title: t('Old'), class: 'tight', cell: radio('from', t('Old')) },
+          { title: t('New'), class: 'tight', cell: radio('to', t('New')) },
+          { title: t('Revision'), cell: ({ revision }) => revisionLink(revision) },
+          { title: t('Time'), class: 'narrow-off', cell: ({ wallMs }) => clock(wallMs) },
+          {
+            title: t('Reason'),
+            class: 'wide',
+            cell: ({ action, author, reason }) => (
+              <>
+                {reason}{' '}
+                <span class="dim">
+                  {action} · {person(author)}
+                </span>
+              </>
+            ),
+          },
+          {
+            title: '',
+            class: 'acts',
+            cell: (entry) =>
+              isLoggedIn &&
+              entry !== entries[0] &&
+              !entry.removed && (
+                <ActionButton name="rollback" target={name} revision={entry.revision} short="Roll back" />
+              ),
+          },
+        ]}
+      />
+    </section>
+  )
+}

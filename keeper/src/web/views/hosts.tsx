@@ -1,0 +1,87 @@
+import type { VNode } from 'preact'
+import type { HostRow } from '../../features/console/types.js'
+import { hrefOf, type ViewProps } from '../address.js'
+import { keeperCommand } from '../parts/commands.js'
+import { mark, pager, searchField } from '../parts/inline.js'
+import { Table } from '../parts/table.js'
+import { when } from '../parts/time.js'
+import { Action, ActionButton, useLogin } from '../repair/actions.js'
+import { bytes, orDash, percent, person, stateWord, t } from '../words.js'
+
+function stateOf({ state, drainedBy }: HostRow): VNode {
+  const health = state !== 'up' ? 'wrong' : drainedBy ? 'change' : 'fine'
+  return (
+    <span class={health}>
+      {mark(health)}
+      {stateWord(health === 'change' ? 'drained' : state)}
+    </span>
+  )
+}
+
+const noteOf = ({ labels, drainedBy, drainedReason }: HostRow): string =>
+  [
+    ...Object.entries(labels).map((pair) => pair.join('=')),
+    drainedBy && `· ${person(drainedBy)}: ${drainedReason}`,
+  ].join(' ')
+
+export function Hosts({ data, query }: ViewProps<'hosts'>): VNode {
+  const isLoggedIn = useLogin()
+  if (data.total === 0)
+    return (
+      <>
+        <h1>{t('No host is known. A host appears when its agent joins.')}</h1>
+        {keeperCommand('agent', '--help')}
+      </>
+    )
+  return (
+    <>
+      <h1>
+        {t('{0} host|{0} hosts', data.total)} <small>{t('{0} without an answer from the agent', data.down)}</small>
+      </h1>
+      {data.brake && [
+        <p class="lead wrong">{t('The brake is on: {0}', data.brake)}</p>,
+        <Action name="control-resume" target="" />,
+      ]}
+      <div class="bar">{searchField('name, state, label', query.q)}</div>
+      <Table
+        rows={data.rows}
+        keyOf={({ name }) => name}
+        columns={[
+          {
+            title: t('Host'),
+            class: 'name',
+            cell: ({ name }) => (
+              <a class="m" href={hrefOf('processes', '', { host: name })}>
+                {name}
+              </a>
+            ),
+          },
+          { title: t('State'), cell: stateOf },
+          { title: t('Since'), class: 'narrow-off', cell: ({ sinceMs }) => when(sinceMs) },
+          { title: t('Processes up'), class: 'num', cell: ({ up, processes }) => `${up}/${processes}` },
+          { title: t('Their CPU'), class: 'num narrow-off', cell: ({ cpu }) => orDash(cpu, percent) },
+          { title: t('Their memory'), class: 'num narrow-off', cell: ({ rssBytes }) => orDash(rssBytes, bytes) },
+          {
+            title: t('Host memory'),
+            class: 'num narrow-off',
+            cell: ({ memoryBytes }) => orDash(memoryBytes || undefined, bytes),
+          },
+          { title: t('Labels'), class: 'wide narrow-off', cell: noteOf },
+          {
+            title: '',
+            class: 'acts',
+            cell: ({ name, drainedBy }) =>
+              isLoggedIn && (
+                <ActionButton
+                  name={drainedBy ? 'host-resume' : 'drain'}
+                  target={name}
+                  short={drainedBy ? 'Resume' : 'Drain'}
+                />
+              ),
+          },
+        ]}
+      />
+      {pager(data)}
+    </>
+  )
+}

@@ -1,0 +1,88 @@
+import type { VNode } from 'preact'
+import { hrefOf, type ViewProps } from '../address.js'
+import { act, sampleTick, useDetail, useWork } from '../api.js'
+import { errorLine, instanceOf, missingParts, processLink, revisionLink } from '../parts/inline.js'
+import { Table } from '../parts/table.js'
+import { when } from '../parts/time.js'
+import { Action, ActionButton, GuardedButton } from '../repair/actions.js'
+import { type Phrase, person, stateWord, t } from '../words.js'
+
+interface TakeProps {
+  readonly action: 'profile' | 'heap-profile'
+  readonly label: Phrase
+  readonly target: string
+}
+
+/** Opens the profile when it is taken. A long pause needs a second click. */
+function TakeProfile({ action, label, target }: TakeProps): VNode {
+  const [{ isBusy, error, data: longPause }, follow] = useWork<string | undefined>()
+  const take = async (): Promise<string | undefined> => {
+    const { hash } = location
+    const result = await act(action, { target, reason: '', allowLongPause: longPause !== undefined })
+    if (result.profile && location.hash === hash) location.hash = hrefOf('profile', result.profile)
+    return result.longPause
+  }
+  return (
+    <div>
+      <GuardedButton action={action} target={target} isBusy={isBusy} onClick={() => follow(take())}>
+        {t(isBusy ? 'Taking it, 10 s…' : longPause ? 'Take it in spite of the pause' : label)}
+      </GuardedButton>
+      {longPause && <p role="alert">{longPause}</p>}
+      {errorLine(error)}
+    </div>
+  )
+}
+
+interface ListProps {
+  /** Empty: all processes. */
+  readonly target: string
+  readonly isGone?: boolean
+  readonly rowsMax?: number
+  readonly lastEvent: number
+}
+
+export function ProfileList({ target, isGone, rowsMax, lastEvent }: ListProps): VNode {
+  const { data, error } = useDetail('profiles', { target, kinds: 'all' }, `${lastEvent} ${sampleTick()}`)
+  if (!data) return <div>{errorLine(error)}</div>
+  return (
+    <>
+      {missingParts(data.unreachable)}
+      {data.offBy ? (
+        <>
+          <p>{t('{0} switched profiling off.', person(data.offBy))}</p>
+          <Action name="profiling-on" target="" />
+        </>
+      ) : (
+        <div class="cmds row">
+          {!target && <ActionButton name="profiling-off" target="" />}
+          {target &&
+            !isGone && [
+              <TakeProfile action="profile" label="Take a CPU profile, 10 s" target={target} />,
+              <TakeProfile action="heap-profile" label="Take a heap profile, 10 s" target={target} />,
+            ]}
+        </div>
+      )}
+      {data.profiles.length === 0 ? (
+        <p class="dim">{t('No profile is kept. You can take one on the page of a process.')}</p>
+      ) : (
+        <Table
+          rows={data.profiles.slice(0, rowsMax)}
+          keyOf={({ id }) => id}
+          columns={[
+            { title: t('Profile'), cell: ({ id, wallMs }) => <a href={hrefOf('profile', id)}>{when(wallMs)}</a> },
+            { title: t('Kind'), cell: ({ kind }) => (kind && kind !== 'cpu' ? stateWord(kind) : t('time')) },
+            { title: t('Revision'), class: 'narrow-off', cell: ({ revision }) => revisionLink(revision) },
+            { title: t('Process'), class: 'wide', cell: ({ instance }) => processLink(instance) },
+          ]}
+        />
+      )}
+    </>
+  )
+}
+
+export const Profiles = ({ name, data }: ViewProps<'summary'>): VNode => (
+  <>
+    <h1>{name ? t('Profiles of {0}', instanceOf(name)) : t('Profiles')}</h1>
+    <ProfileList target={name} lastEvent={data.summary.lastEvent} />
+  </>
+)

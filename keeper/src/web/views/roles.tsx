@@ -1,0 +1,74 @@
+import type { VNode } from 'preact'
+import type { RoleRow } from '../../features/console/types.js'
+import { hrefOf, type ViewProps } from '../address.js'
+import { keeperCommand } from '../parts/commands.js'
+import { breakable, mark, mono, pager, searchField, shareBar, some } from '../parts/inline.js'
+import { Table } from '../parts/table.js'
+import { Action, ActionButton, useLogin } from '../repair/actions.js'
+import { count, orDash, t } from '../words.js'
+
+const against = (have: number, wanted = 0): VNode => (
+  <span class={have < wanted ? 'wrong b' : ''}>
+    {have < wanted && mark('wrong')}
+    {count(have)}
+  </span>
+)
+
+const roleLink = ({ role }: RoleRow): VNode => (
+  <a class="m" href={hrefOf('processes', '', { role })}>
+    {breakable(role)}
+  </a>
+)
+
+export function Roles({ data, query }: ViewProps<'roles'>): VNode {
+  const isLoggedIn = useLogin()
+  return (
+    <>
+      <h1>
+        {t('{0} role|{0} roles', data.total)}{' '}
+        <small>{t('{0} with fewer healthy processes or slot holders than wanted', data.short)}</small>
+      </h1>
+      <div class="bar">
+        {searchField('name', query.q)}
+        <span class="grow" />
+        <Action name={data.paused ? 'control-resume' : 'control-pause'} target="" />
+      </div>
+      <Table
+        rows={data.rows}
+        keyOf={({ role }) => role}
+        columns={[
+          { title: t('Role'), class: 'wrap', cell: roleLink },
+          { title: t('Wanted'), class: 'num', cell: ({ wanted, job }) => (job ? t('job') : orDash(wanted, count)) },
+          { title: t('Healthy'), class: 'num', cell: ({ healthy, wanted }) => against(healthy, wanted) },
+          {
+            title: t('Slots'),
+            class: 'num',
+            cell: ({ slots, slotsHeld }) => (slots ? [against(slotsHeld, slots), `/${slots}`] : '–'),
+          },
+          { title: t('Processes'), class: 'narrow-off', cell: ({ counts }) => shareBar(Object.entries(counts)) },
+          { title: t('Version'), class: 'narrow-off', cell: ({ versions }) => some(versions, mono) },
+          {
+            title: t('Role file'),
+            class: 'narrow-off',
+            cell: ({ file, held }) =>
+              file && (
+                <a href={hrefOf('config', file)}>
+                  {mono(file)} {held && <span class="change">{t('held')}</span>}
+                </a>
+              ),
+          },
+          {
+            title: '',
+            class: 'acts',
+            cell: ({ role, deployed, wanted }) =>
+              isLoggedIn &&
+              deployed &&
+              wanted !== undefined && <ActionButton name="scale" target={role} count={wanted} short="Scale" />,
+          },
+        ]}
+      />
+      {pager(data)}
+      {!isLoggedIn && keeperCommand('scale', 'ROLE', 'COUNT')}
+    </>
+  )
+}
