@@ -4,10 +4,10 @@ import { execFileSync, spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { parseArgs } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { isInClone, unpack } from '../harness/older-keeper.js'
 import { commonOptions, give, median, positive, progress, UsageError } from './report.js'
 import { adopt, withScratch } from './subjects/scratch.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- against COMMIT [--pairs 4] [--json FILE] [--output json] -- BENCH [OPTIONS]
 

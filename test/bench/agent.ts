@@ -5,11 +5,11 @@ import { parseArgs } from 'node:util'
 import { Keeper, silentLogger } from '@keeper/sdk'
 import { otherPids, shareOf, statOf } from '../../agent/src/proc.js'
 import { startTraffic } from '../../examples/deployment/src/traffic.js'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { Deployment } from '../harness/deployment.js'
 import { cpuSeconds, residentBytes, until } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 import { commonOptions, give, median, pause, positive, progress, UsageError } from './report.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- agent [OPTIONS]
 

@@ -1,10 +1,10 @@
-import { table } from '../../keeper/src/cli/output/output.js'
 import { Crew } from './load/crew.js'
 import { quantileMs } from './load/histogram.js'
 import { pause, progress } from './report.js'
 import type { MakeBlueprint } from './subjects/all.js'
 import { Cluster } from './subjects/cluster.js'
 import { withScratch } from './subjects/scratch.js'
+import { table } from './table.js'
 
 const processes = 8
 const loops = 256

@@ -1,11 +1,11 @@
 import { parseArgs } from 'node:util'
 import { limits } from '../../keeper/src/base/limits.js'
-import { table } from '../../keeper/src/cli/output/output.js'
 import type { CompileOutput } from '../../keeper/src/features/config/compile/types.js'
 import { CompileWorker } from '../../keeper/src/features/config/compile/worker/worker.js'
 import { type Edit, type Scene, scenesOf } from './compile-edits.js'
 import type { Files, Sizes } from './compile-trees.js'
 import { give, median, pause, positive } from './report.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- compile [--configs 10000] [--overlaid 100] [--overlays 50] [--refs 1000] [--schemas 1000] [--edits 20] [--only WORDS]
 

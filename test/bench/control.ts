@@ -3,13 +3,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { type Instance, Keeper, type Peers, scattered, silentLogger } from '@keeper/sdk'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { cpuSeconds, residentBytes, until, withFolder } from '../harness/keeper-process.js'
 import { ServiceProcess, type ServiceScope } from '../harness/service-process.js'
 import { writeTree } from '../harness/tree.js'
 import { CountingProxy } from './push/counting-proxy.js'
 import { commonOptions, give, median, positive, progress } from './report.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- control [--instances 2000] [--rounds 3] [--fleet] [--json FILE] [--output json]
 

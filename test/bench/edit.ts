@@ -1,12 +1,12 @@
 import { mkdir, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { readTree } from '../../keeper/src/features/config/compile/source/read-tree.js'
 import { CompileWorker } from '../../keeper/src/features/config/compile/worker/worker.js'
 import { KeeperProcess, until, withFolder } from '../harness/keeper-process.js'
 import { Fleet } from './push/fleet.js'
 import { quantile } from './push/run.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- edit [--files 3000] [--edits 50] [--pace 150] [--poll 1s]
 

@@ -1,5 +1,4 @@
 import { parseArgs } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { type CalmReport, calm, renderCalm } from './calm.js'
 import type { ClientKind } from './clients/client.js'
 import { longestGaps } from './gaps.js'
@@ -9,6 +8,7 @@ import { commonHelp, commonOptions, give, median, pause, positive, progress, Usa
 import { type MakeBlueprint, subjects } from './subjects/all.js'
 import { Cluster } from './subjects/cluster.js'
 import { withScratch } from './subjects/scratch.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- failover [OPTIONS]
 npm run bench -- failover --calm SECONDS [OPTIONS]

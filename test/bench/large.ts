@@ -2,10 +2,10 @@ import { mkdir, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { Keeper } from '../../sdk/src/index.js'
 import { forgetPeak, KeeperProcess, peakBytes, residentBytes, until, withFolder } from '../harness/keeper-process.js'
 import { CountingProxy } from './push/counting-proxy.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- large [--lines 200000] [--sessions 10] [--changed 1,100] [--more 10] [--yaml]
 

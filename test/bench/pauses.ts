@@ -2,11 +2,11 @@ import { randomBytes } from 'node:crypto'
 import { parseArgs } from 'node:util'
 import { Keeper } from '@keeper/sdk'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { give, pause, positive, progress } from './report.js'
 import { Cluster } from './subjects/cluster.js'
 import { keeperBlueprint } from './subjects/keeper.js'
 import { withScratch } from './subjects/scratch.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- pauses [OPTIONS]
 

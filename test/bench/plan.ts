@@ -4,12 +4,13 @@ import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import type { Context } from '../../keeper/src/cli/client/context.js'
 import { sendTree } from '../../keeper/src/cli/client/send-tree.js'
 import { fetchPlan } from '../../keeper/src/cli/commands/plan.js'
-import { createOutput, table } from '../../keeper/src/cli/output/output.js'
+import { createOutput } from '../../keeper/src/cli/output/output.js'
 import type { SourceTree } from '../../keeper/src/features/config/compile/types.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { withFolder } from '../harness/keeper-process.js'
 import { Fleet } from './push/fleet.js'
 import { give, median, positive, progress } from './report.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- plan [--sessions 3000] [--members 3] [--configs 1000] [--rounds 5] [--json FILE] [--output json]
 

@@ -1,11 +1,11 @@
 import { createConnection, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { cpuSeconds, KeeperProcess, residentBytes, until, withFolder } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 import { positive } from './report.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- polls [--polls 3000] [--kib 1,1024] [--output json]
 

@@ -1,7 +1,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- profile [--top 25] [--together] FILE|FOLDER...
 

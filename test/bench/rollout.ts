@@ -1,12 +1,12 @@
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { Keeper } from '@keeper/sdk'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { KeeperCluster } from '../harness/keeper-cluster.js'
 import { cpuSeconds, until, withFolder } from '../harness/keeper-process.js'
 import { writeTree } from '../harness/tree.js'
 import { commonOptions, give, median, pause, positive, progress } from './report.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- rollout [OPTIONS]
 

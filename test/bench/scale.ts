@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto'
 import { parseArgs } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { until } from '../harness/keeper-process.js'
 import { type BenchClient, type ClientKind, openClient } from './clients/client.js'
 import { commonHelp, commonOptions, give, positive, progress } from './report.js'
 import { subjects } from './subjects/all.js'
 import { type Blueprint, Cluster, readMetrics } from './subjects/cluster.js'
 import { withScratch } from './subjects/scratch.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- scale [OPTIONS]
 

@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { residentBytes, until, withFolder } from '../harness/keeper-process.js'
 import { Fleet } from './push/fleet.js'
 import { quantile, type Subject } from './push/run.js'
 import { keeperSubject } from './push/subjects.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- slow [--sessions 50] [--updates 10000] [--bytes 1000]
 

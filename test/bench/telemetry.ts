@@ -4,12 +4,12 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { captureProfile } from '../../sdk/src/edge/capture-profile.js'
 import { cpuSeconds, KeeperProcess, residentBytes, withFolder } from '../harness/keeper-process.js'
 import { ServiceProcess, type ServiceScope } from '../harness/service-process.js'
 import { writeTree } from '../harness/tree.js'
 import { commonOptions, give, median, pause, positive, progress } from './report.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- telemetry [OPTIONS]
 

@@ -1,10 +1,10 @@
 import { mkdir } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
 import type { Operation } from './clients/client.js'
 import { commonHelp, commonOptions, give, positive, UsageError } from './report.js'
 import { subjects } from './subjects/all.js'
+import { table } from './table.js'
 import { type Measured, measureThroughput, type ThroughputOptions } from './throughput.js'
 
 const loadHelp = `  --loops N         closed loops, all processes together (256)

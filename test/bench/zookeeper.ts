@@ -2,7 +2,6 @@
 
 import { loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { Op } from '../../keeper/src/features/zookeeper/wire.js'
 import { freePorts } from '../../keeper/src/transport/testing/free-address.js'
 import { create, get, type Request, set, sync, ZkClient } from '../zookeeper/client.js'
@@ -10,6 +9,7 @@ import { commonHelp, commonOptions, give, median, positive, progress, UsageError
 import { subjects } from './subjects/all.js'
 import { type Blueprint, Cluster } from './subjects/cluster.js'
 import { withScratch } from './subjects/scratch.js'
+import { table } from './table.js'
 
 const options = {
   ...commonOptions,

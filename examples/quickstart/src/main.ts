@@ -24,7 +24,7 @@ const keeper = await startKeeper({
   listenHttp: { host: '127.0.0.1', port: Number(process.env.KEEPER_HTTP_PORT ?? 7480) },
   logger: createLogger('error', true),
 }).catch((error) => {
-  output.error(`keeper: ${error.message}\n        ${error.kind?.fix ?? ''}`)
+  output.error([`keeper: ${error.message}`, `        ${error.kind?.fix ?? ''}`])
   process.exit(1)
 })
 const narrator = new Narrator(keeper, output)
@@ -119,6 +119,6 @@ async function end(): Promise<void> {
   await Promise.all(alive.map((child) => new Promise((resolve) => child.once('exit', resolve))))
   await keeper.close()
   const failure = keeper.failure()
-  if (failure) output.error(`keeper: ${failure.message}\n        ${failure.kind.fix}`)
+  if (failure) output.error([`keeper: ${failure.message}`, `        ${failure.kind.fix}`])
   process.exit(failure ? 1 : 0)
 }

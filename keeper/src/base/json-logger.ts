@@ -1,5 +1,7 @@
 import { type DestinationStream, pino } from 'pino'
 import type { Logger } from './logger.js'
+import { oneLine } from './one-line.js'
+import { safeLine } from './safe-text.js'
 
 /**
  * JSON lines on standard error. On a terminal people read them: plain lines, and only warnings and worse. `narrated`:
@@ -38,6 +40,6 @@ interface LogLine {
 export function plainLine({ level, time, msg, error, err = error }: LogLine): string {
   const word = level >= 50 ? 'error' : level >= 40 ? 'warning' : level >= 30 ? 'info' : 'debug'
   const why = err?.message && !msg.includes(err.message) ? `: ${err.message}` : ''
-  const text = `${msg}${why}`.replace(/\p{Cc}+/gu, ' ')
+  const text = safeLine(oneLine(`${msg}${why}`))
   return `${new Date(time).toTimeString().slice(0, 8)} ${word} · ${text}`
 }

@@ -6,6 +6,19 @@ const invisible = /[\p{Cc}\p{Cf}\u2028\u2029]/gu
 export const visible = (text: string): string =>
   text.replace(invisible, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)
 
+/** What a terminal acts on: C0, C1 and bidirectional controls, and line separators. Joiners stay, because scripts need them. */
+const controls = /(?![\n\t])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu
+
+/** Replaces controls by �. Line feeds and tabs stay. */
+export const safeLines = (text: string): string => text.replace(controls, '\uFFFD')
+
+/** As `safeLines`, but breaks and tabs become a space, so that the text adds no row and no column. */
+export const safeLine = (text: string): string => safeLines(text.replace(/[\t\r\n\u2028\u2029]\s*/g, ' '))
+
+/** JSON of the same value, with escapes for the controls that `JSON.stringify` leaves. */
+export const safeJson = (json: string): string =>
+  json.replace(controls, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
+
 const escapedBytes = (char: string): string =>
   [...new TextEncoder().encode(char)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('')
 

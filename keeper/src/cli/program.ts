@@ -4,6 +4,7 @@ import { version } from '../base/version.js'
 import { loadCommands } from './commands.js'
 import { tuneHeap } from './heap.js'
 import { exitCodeOf } from './output/exit-codes.js'
+import { createOutput } from './output/output.js'
 
 const examples = `
 Examples:
@@ -26,6 +27,7 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
   const fromEnv = (name: string): string | undefined => env[name] || undefined
   return new Command('keeper')
     .description('Typed configuration for clusters of processes: checked, pushed, applied, and undone.')
+    .configureOutput({ outputError: (text) => createOutput(false).error(hanging(text)) })
     .version(version, '-V, --version')
     .option(
       '--endpoints <host:port,…>',
@@ -117,15 +119,20 @@ export async function run(argv: readonly string[]): Promise<number> {
   }
 }
 
+/** Further lines of an error are indented, so that none passes for a message of its own. */
+const hanging = (text: string): string[] =>
+  text
+    .trimEnd()
+    .split('\n')
+    .map((line, at) => (at === 0 ? line : `        ${line.trimStart()}`))
+
 function report(error: KeeperError, json: boolean): number {
-  if (json) {
-    process.stderr.write(
-      `${JSON.stringify({ error: { code: error.code, message: error.message, ...error.details } })}\n`,
-    )
-  } else {
-    process.stderr.write(`keeper: ${error.message} (${error.code})\n        ${error.kind.fix}\n`)
+  const output = createOutput(json, process.stderr)
+  if (json) output.value({ error: { code: error.code, message: error.message, ...error.details } })
+  else {
+    output.error(hanging(`keeper: ${error.message} (${error.code})\n${error.kind.fix}`))
     if (error.code === 'E_INTERNAL' && process.env.KEEPER_DEBUG)
-      process.stderr.write(`${error.stack}\n${String(error.cause)}\n`)
+      output.error(hanging(`${error.stack}\n${String(error.cause)}`))
   }
   return error.kind.exit
 }

@@ -1,5 +1,5 @@
-import { table } from '../../../keeper/src/cli/output/output.js'
 import { median } from '../report.js'
+import { table } from '../table.js'
 import type { Figures, Scene } from './scenes.js'
 
 /** One scene of one subject. */

@@ -1,6 +1,6 @@
-import { table } from '../../../keeper/src/cli/output/output.js'
 import { cpuSeconds } from '../../harness/keeper-process.js'
 import { pause } from '../report.js'
+import { table } from '../table.js'
 import { Fleet } from './fleet.js'
 import type { Subject } from './run.js'
 

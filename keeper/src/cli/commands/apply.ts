@@ -130,7 +130,7 @@ async function send(context: Context, header: ApplyHeader, tree: SourceTree): Pr
 
 async function isAccepted({ output }: Context, message: string, path: string): Promise<boolean> {
   if (!output.terminal || process.stdin.isTTY !== true) return false
-  output.line(`${message}\nno schema says which is right (\`keeper schema init ${path}\` writes one to review)`)
+  output.line([message, `no schema says which is right (\`keeper schema init ${path}\` writes one to review)`])
   return confirm('publish it all the same?')
 }
 

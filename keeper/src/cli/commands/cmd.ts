@@ -149,7 +149,7 @@ function listCommand(): Command {
           ago(Number(one.startedMs), now),
           one.author,
         ])
-        output.line(`\n${table(['ID', 'COMMAND', 'TARGET', 'STATE', 'DONE', 'BEGUN', 'BY'], rows, 'none was run')}`)
+        output.line(['', ...table(['ID', 'COMMAND', 'TARGET', 'STATE', 'DONE', 'BEGUN', 'BY'], rows, 'none was run')])
         return ExitCode.done
       }),
     )

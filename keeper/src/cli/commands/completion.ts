@@ -18,7 +18,7 @@ Examples:
     )
     .action(
       withContext<object, [Shell]>(async ({ output }, [shell]) => {
-        output.line(completionScript(command.parent ?? command, shell).trimEnd())
+        output.data(completionScript(command.parent ?? command, shell).trimEnd())
         return 0
       }),
     )

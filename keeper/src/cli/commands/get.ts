@@ -1,6 +1,7 @@
 import type { ConfigView__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
+import { safeJson } from '../../base/safe-text.js'
 import { withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
 import { atPointer, parseAs, parseRevision } from '../input/arguments.js'
@@ -49,9 +50,9 @@ export function getCommand(): Command {
         const value: unknown = JSON.parse(view.valueJson)
         const part = path === undefined ? value : atPointer(value, path)
         if (part === undefined) throw new KeeperError('E_NOT_FOUND', `${name} has nothing at ${path}`)
-        if (options.raw && typeof part === 'string') output.line(part)
+        if (options.raw && typeof part === 'string') output.data(part)
         else if (output.json) output.value({ name, revision: Number(view.revision), value: part, ...oldSince(view) })
-        else output.line(JSON.stringify(part, null, output.terminal ? 2 : undefined))
+        else output.data(output.terminal ? safeJson(JSON.stringify(part, null, 2)) : JSON.stringify(part))
         return 0
       }),
     )

@@ -128,7 +128,7 @@ function report({ output }: Context, folder: string, written: Written, next: rea
   else {
     const rows = hosts.map((one) => [one.folder, one.address ?? '-', one.duties.join(', ')])
     output.line(table(['FOLDER', 'ADDRESS', 'IS'], rows, ''))
-    if (next.length > 0) output.line(`\nNext:\n${next.map((step, at) => `  ${at + 1}. ${step}`).join('\n')}`)
+    if (next.length > 0) output.line(['', 'Next:', ...next.map((step, at) => `  ${at + 1}. ${step}`)])
   }
   return 0
 }

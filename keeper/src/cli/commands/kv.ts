@@ -219,6 +219,6 @@ function printKey(output: Output, kv: KeyValue__Output, named: boolean, keysOnly
       revision: Number(kv.modRevision),
       version: Number(kv.version),
     })
-  else if (keysOnly) output.line(kv.key.toString())
-  else output.line(named ? `${kv.key.toString()}\t${kv.value.toString()}` : kv.value.toString())
+  else if (keysOnly) output.data(kv.key.toString())
+  else output.data(named ? `${kv.key.toString()}\t${kv.value.toString()}` : kv.value.toString())
 }

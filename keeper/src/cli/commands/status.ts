@@ -52,7 +52,7 @@ async function showStatus(context: Context, { all = false, check = false }: Stat
     output.value(plain({ ...status, configs, ...rest, deploy, problems }))
   } else {
     for (const line of statusLines(output, status, activity, problems, all)) output.line(line)
-    if (configs) output.line(`\n${configTable(configs, all)}`)
+    if (configs) output.line(['', ...configTable(configs, all)])
   }
   if (listed instanceof KeeperError) throw listed
   const hasFailed = !hasLeader || problems.some(({ kind }) => check || kind === 'no-leader')

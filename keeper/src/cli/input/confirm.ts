@@ -1,5 +1,6 @@
 import { createInterface } from 'node:readline/promises'
 import { KeeperError } from '../../base/errors.js'
+import { safeLine } from '../../base/safe-text.js'
 
 /** Asks at a terminal. Without one, `--yes` must have said it. Throws E_INVALID_ARGUMENT. */
 export async function confirmed(question: string, yes: boolean | undefined): Promise<boolean> {
@@ -8,7 +9,7 @@ export async function confirmed(question: string, yes: boolean | undefined): Pro
     throw new KeeperError('E_INVALID_ARGUMENT', `${question} Say --yes where nobody can answer.`)
   const terminal = createInterface({ input: process.stdin, output: process.stderr })
   try {
-    return /^y(es)?$/i.test((await terminal.question(`${question} [y/N] `)).trim())
+    return /^y(es)?$/i.test((await terminal.question(`${safeLine(question)} [y/N] `)).trim())
   } finally {
     terminal.close()
   }

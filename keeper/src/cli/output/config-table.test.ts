@@ -10,8 +10,8 @@ test('of 10,000 configs, status lists those in trouble and counts the others', (
     processes: 10,
     audience: {},
   })) as Parameters<typeof configTable>[0]
-  expect(configTable(configs, false)).toMatch(
+  expect(configTable(configs, false).join('\n')).toMatch(
     /^CONFIG.*\npush\/c9000 .*\npush\/c5 .*\n10000 configs · 1 not applied everywhere · 1 held.*$/,
   )
-  expect(configTable(configs, true).split('\n')).toHaveLength(10_001)
+  expect(configTable(configs, true)).toHaveLength(10_001)
 })

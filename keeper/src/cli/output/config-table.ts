@@ -6,17 +6,17 @@ type Configs = ListConfigsResponse__Output['configs']
 const rowsMax = 40
 
 /** The configs in `keeper status`: all of a few. Of many, the first ones that are held or not applied everywhere, then counts. */
-export function configTable(configs: Configs, all: boolean): string {
+export function configTable(configs: Configs, all: boolean): string[] {
   if (all || configs.length <= rowsMax) return tableOf(configs)
   const live = configs.filter(({ removed }) => !removed)
   const behind = live.filter(({ applied, processes }) => applied < processes)
   const held = configs.filter((config) => config.held)
   const wrong = [...new Set([...behind, ...held])].slice(0, rowsMax)
   const counts = `${live.length} configs · ${behind.length} not applied everywhere · ${held.length} held · ${configs.length - live.length} removed · keeper status --all`
-  return wrong.length > 0 ? `${tableOf(wrong)}\n${counts}` : counts
+  return wrong.length > 0 ? [...tableOf(wrong), counts] : [counts]
 }
 
-function tableOf(configs: Configs): string {
+function tableOf(configs: Configs): string[] {
   const rows = configs.map((config) => [
     config.name,
     `r${config.revision}`,

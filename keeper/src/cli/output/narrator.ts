@@ -66,9 +66,10 @@ export class Narrator {
     if (standby !== this.#standby && standby !== '') this.#output.line(standby)
     this.#standby = standby
     for (const held of heldOf(outcome))
-      this.#output.line(
-        `${paint(this.#output, 'yellow', 'held')} · ${held.name} stays as it is: ${held.action ?? 'rollback'} by ${held.author}\n        keeper release ${held.name}`,
-      )
+      this.#output.line([
+        `${paint(this.#output, 'yellow', 'held')} · ${held.name} stays as it is: ${held.action ?? 'rollback'} by ${held.author}`,
+        `        keeper release ${held.name}`,
+      ])
     if (outcome.kind === 'unchanged' && this.#refusing) this.#output.line('ok again · nothing to change')
     this.#refusing = outcome.kind === 'refused'
     for (const warning of outcome.diagnostics.filter((one) => one.severity === 'warning')) {
@@ -82,8 +83,8 @@ export class Narrator {
     for (const [at, one] of errors.entries())
       this.#output.line(`${head} · ${this.#place(one)}${at === errors.length - 1 ? this.#stays(one) : ''}`)
     if (errors.length > 0) return
-    const remedy = error.kind.exit === ExitCode.conflict ? `\n        ${error.kind.fix}` : ''
-    this.#output.line(`${head} · ${error.message} (${error.code})${remedy}`)
+    const remedy = error.kind.exit === ExitCode.conflict ? [`        ${error.kind.fix}`] : []
+    this.#output.line([`${head} · ${error.message} (${error.code})`, ...remedy])
   }
 
   /** ` · room-1 stays on r4`, for the config that the file belongs to. */

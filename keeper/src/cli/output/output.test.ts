@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { createOutput, paint, table } from './output.js'
 
 /** Output to a terminal, or a pipe, and what came out there. */
@@ -8,24 +8,39 @@ function to(isTTY: boolean) {
   return { output: createOutput(false, stream, stream), said }
 }
 
-const evil = 'why\x1b[2J\x1b]0;owned\x07 \x9b1mand\x00'
+const evil = 'a\x1b[31m\x1b]0;t\x07\x9b1m\u202e\u2066\r\nroom-9\tapplied 房间 👩‍💻'
+const harmless = 'a�[31m�]0;t��1m�� room-9 applied 房间 👩‍💻'
 
-test("nobody's text moves the cursor of a terminal; lines, tabs and colours stay", () => {
-  const { output, said } = to(true)
-  output.line(`a\tb\n${paint(output, 'red', evil)}`)
+test.each([true, false])('foreign text is one line without controls (terminal: %s)', (isTTY) => {
+  const { output, said } = to(isTTY)
+  output.line([evil, 'next'])
   output.error(evil)
-  const harmless = 'why\uFFFD[2J\uFFFD]0;owned\uFFFD \uFFFD1mand\uFFFD'
-  expect(said).toEqual([`a\tb\n${paint(output, 'red', harmless)}\n`, `${harmless}\n`])
+  expect(said).toEqual([`${harmless}\nnext\n`, `${harmless}\n`])
 })
 
-test('a pipe gets every byte as it is', () => {
+test("only the command's own colours reach a terminal", () => {
+  vi.stubEnv('NO_COLOR', '')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const { output, said } = to(true)
+  output.line(paint(output, 'green', evil))
+  output.progress(evil)
+  expect(said).toEqual([`\x1b[32m${harmless}\x1b[0m\n`, `\r\x1b[2K${harmless}`])
+})
+
+test('data is exact in a pipe, and has no controls on a terminal', () => {
+  const [pipe, terminal] = [to(false), to(true)]
+  pipe.output.data(evil)
+  terminal.output.data('a\n\tb\x1b[31m')
+  expect([...pipe.said, ...terminal.said]).toEqual([`${evil}\n`, 'a\n\tb�[31m\n'])
+})
+
+test('JSON keeps its value, and has controls only as escapes', () => {
   const { output, said } = to(false)
-  output.line(evil)
-  expect(said).toEqual([`${evil}\n`])
+  output.value({ evil })
+  expect(JSON.parse(said[0])).toEqual({ evil })
+  expect(said[0].trim()).not.toMatch(/[\p{Cc}\p{Bidi_Control}]/u)
 })
 
 test('a row of a table is one line, whatever stands in its cells', () => {
-  expect(table(['A', 'B'], [['1', 'first\r\nr9  2026-01-01  published  apply by root']])).toBe(
-    'A  B\n1  first r9  2026-01-01  published  apply by root',
-  )
+  expect(table(['A', 'B'], [['1', evil]])).toEqual(['A  B', `1  ${harmless}`])
 })

@@ -1,10 +1,18 @@
 /** What the command line prints: tables and colour on a terminal, plain when piped, JSON when asked. */
 
+import { randomUUID } from 'node:crypto'
+import { safeJson, safeLine, safeLines } from '../../base/safe-text.js'
+
+/** Each string is printed as one line without controls, because any part of it may be another's text. */
+export type Lines = string | readonly string[]
+
 export interface Output {
   readonly json: boolean
   readonly terminal: boolean
-  line(text: string): void
-  error(text: string): void
+  line(text: Lines): void
+  error(text: Lines): void
+  /** A value that scripts read: exact in a pipe, and without controls on a terminal. */
+  data(text: string): void
   /** One JSON value per line. */
   value(value: unknown): void
   /** Replaces the line it wrote last; nothing when piped. */
@@ -27,51 +35,57 @@ export function createOutput(json: boolean, stdout: Stream = process.stdout, std
     terminal: stdout.isTTY === true && !json,
     line(text) {
       endProgress()
-      stdout.write(`${shownOn(stdout, text)}\n`)
+      stdout.write(shownLines(text))
     },
     error(text) {
       endProgress()
-      stderr.write(`${shownOn(stderr, text)}\n`)
+      stderr.write(shownLines(text))
+    },
+    data(text) {
+      endProgress()
+      stdout.write(`${stdout.isTTY === true ? safeLines(text) : text}\n`)
     },
     value(value) {
       endProgress()
-      stdout.write(`${JSON.stringify(value)}\n`)
+      stdout.write(`${safeJson(JSON.stringify(value) ?? 'null')}\n`)
     },
     progress(text) {
       if (stderr.isTTY !== true || json) return
-      stderr.write(`\r\x1b[2K${text}`)
+      stderr.write(`\r\x1b[2K${shown(text)}`)
       open = true
     },
   }
 }
 
-/** Replaces control characters except newlines, tabs and colours by �, so that no value moves the terminal's cursor. */
-const shownOn = ({ isTTY }: Stream, text: string): string =>
-  isTTY === true ? text.replace(/\p{Cc}(\[[0-9;]*m)?/gu, shown) : text
+/** Stands for the escape character in painted text. It is random, so that foreign text cannot contain it. */
+const OWN_ESCAPE = randomUUID()
 
-function shown(found: string, colour = ''): string {
-  const [control = ''] = found
-  const isFine = control === '\n' || control === '\t' || (control === '\x1b' && colour !== '')
-  return isFine ? found : `\uFFFD${colour}`
-}
+const shown = (text: string): string => safeLine(text).replaceAll(OWN_ESCAPE, '\x1b')
+
+const shownLines = (text: Lines): string =>
+  [text]
+    .flat()
+    .map((line) => `${shown(line)}\n`)
+    .join('')
 
 const codes = { red: 31, green: 32, yellow: 33, dim: 2, bold: 1 } as const
 export type Colour = keyof typeof codes
 
+/** Only an `Output` can print the result. */
 export const paint = (output: Output, colour: Colour, text: string): string =>
-  output.terminal && !process.env.NO_COLOR ? `\x1b[${codes[colour]}m${text}\x1b[0m` : text
+  output.terminal && !process.env.NO_COLOR ? `${OWN_ESCAPE}[${codes[colour]}m${text}${OWN_ESCAPE}[0m` : text
 
 /** Aligned columns, two spaces between, each row a line; an empty table is its empty text. */
-export function table(head: readonly string[], given: readonly (readonly string[])[], empty = 'none'): string {
-  if (given.length === 0) return empty
-  const rows = given.map((row) => row.map((cell) => cell.replace(/\s*[\r\n]\s*/g, ' ')))
+export function table(head: readonly string[], given: readonly (readonly string[])[], empty = 'none'): string[] {
+  if (given.length === 0) return [empty]
+  const rows = given.map((row) => row.map(safeLine))
   const widths = head.map((title, at) => Math.max(title.length, ...rows.map((row) => (row[at] ?? '').length)))
   const format = (row: readonly string[]) =>
     row
       .map((cell, at) => (at === row.length - 1 ? cell : cell.padEnd(widths[at] ?? 0)))
       .join('  ')
       .trimEnd()
-  return [head, ...rows].map(format).join('\n')
+  return [head, ...rows].map(format)
 }
 
 /** `3 s ago`, `5 min ago`; `-` for never. */

@@ -119,11 +119,14 @@ function obstacles(output: Output, { holds, guards, refusals }: PlanSummary__Out
       ({ kind, message }) =>
         `${paint(output, 'yellow', 'guard')} · ${kind === 'rollout' || kind === 'hold' ? `an apply ${message}` : `${message}: an apply waits for \`keeper approve\``}`,
     ),
-    ...refusals.map(({ code, message }) => `${paint(output, 'red', 'refused')} · ${message} (${code})${remedy(code)}`),
+    ...refusals.flatMap(({ code, message }) => [
+      `${paint(output, 'red', 'refused')} · ${message} (${code})`,
+      ...remedy(code),
+    ]),
   ]
 }
 
-const remedy = (code: string): string => (isErrorCode(code) ? `\n        ${errorKinds[code].fix}` : '')
+const remedy = (code: string): string[] => (isErrorCode(code) ? [`        ${errorKinds[code].fix}`] : [])
 
 function unknownLines(output: Output, { unknown, unreachableMembers }: PlanSummary__Output): string[] {
   if (unreachableMembers.length === 0) return []

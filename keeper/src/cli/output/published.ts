@@ -128,16 +128,17 @@ const wayLines = (output: Output, { rollouts, changed, revision }: PublishResult
   )
 
 /** What to do, on a line of its own, where the diagnostics do not say it already. */
-const remedy = (code: string): string =>
-  isErrorCode(code) && code !== 'E_INVALID_CONFIG' ? `\n        ${errorKinds[code].fix}` : ''
+const remedy = (code: string): string[] =>
+  isErrorCode(code) && code !== 'E_INVALID_CONFIG' ? [`        ${errorKinds[code].fix}`] : []
 
 function printRefused(output: Output, result: PublishResult__Output): number {
   const code = result.status?.code ?? 'E_INVALID_CONFIG'
   if (output.json) output.value({ ok: false, code, message: result.status?.message ?? '' })
   else
-    output.error(
-      `${paint(output, 'red', 'refused')} · ${result.status?.message ?? 'the files do not compile'} (${code}); nothing was changed${remedy(code)}`,
-    )
+    output.error([
+      `${paint(output, 'red', 'refused')} · ${result.status?.message ?? 'the files do not compile'} (${code}); nothing was changed`,
+      ...remedy(code),
+    ])
   return isErrorCode(code) ? errorKinds[code].exit : ExitCode.failed
 }
 
