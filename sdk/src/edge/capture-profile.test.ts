@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
+import { runInThisContext } from 'node:vm'
 import { expect, onTestFinished, test } from 'vitest'
 import { captureProfile } from './capture-profile.js'
 
@@ -58,4 +59,25 @@ test('a profile finds sources below the sourceRoot of their map', async () => {
   onTestFinished(() => clearInterval(timer))
   const frames = async () => (await captureProfile(0.2, new AbortController().signal)).frames
   await expect.poll(frames, { timeout: 10_000 }).toContainEqual(['run', resolve(folder, '/build/src/room.ts'), 1])
+})
+
+test('a synchronous wait is wall time without CPU, and anonymous functions of one line stay apart', async () => {
+  const enough = new AbortController()
+  const wait = '() => { Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 150) }'
+  setTimeout(() => {
+    for (const work of runInThisContext(`[${wait}, ${wait}]`, 'waits.js')) work()
+    enough.abort()
+  })
+  const { frames, wall, cpuMs, durationMs, pauseMs, pauseTotalMs } = await captureProfile(60, enough.signal)
+  expect(wall).toBe(true)
+  expect(cpuMs).toBeLessThan(durationMs / 2)
+  expect(pauseTotalMs).toBeGreaterThan(pauseMs)
+  for (const column of [2, wait.length + 4]) expect(frames).toContainEqual(['(anonymous)', 'waits.js', 1, column])
+})
+
+test('a heap profile reports the growth of Buffers', async () => {
+  const kept = []
+  setTimeout(() => kept.push(Buffer.alloc(100e6)))
+  const { externalBytes } = await captureProfile(0.02, new AbortController().signal, { allowLongPause: true })
+  expect(externalBytes).toBeGreaterThan(kept[0].length * 0.8)
 })

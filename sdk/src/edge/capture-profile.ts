@@ -90,7 +90,8 @@ function busyStacks({ nodes, samples = [], timeDeltas = [] }: Profiler.Profile):
   for (const [leaf, us] of spent) {
     const stack: CallFrame[] = []
     for (let node = byId.get(leaf); node; node = parents.get(node.id)) stack.push(node.callFrame)
-    stacks.add(stack, us)
+    // Starting and stopping the profiler count as its pause.
+    if (!stack.some(({ url }) => url === 'node:inspector')) stacks.add(stack, us)
   }
   return { stacks, samples: busy }
 }

@@ -209,3 +209,18 @@ describe('the timeline', () => {
     await stop()
   })
 })
+
+test('a full timeline deletes the repeats of a crash loop before a recent publish', async () => {
+  const shop = makeShop()
+  await shop.publish({ 'push/room.yaml': 'max: 1\n' })
+  const recorder = recorderOf(shop)
+  leave(shop, 'room-1', 'expired')
+  await recorder.reconcile()
+  const exits = entries(shop).filter(({ kind }) => kind === 'left')
+  const exit = encodeRecord('event', { v: 1, wallMs: systemClock.wall(), entries: exits })
+  for (let at = 2; at < limits.eventsMax + limits.eventTrimsPerWrite; at++)
+    put(shop.log, recordKey('default', 'event', revisionSuffix(100 + at)), exit)
+  await recorder.reconcile()
+  expect(readRecords(shop.member.store, 'default', 'event')).toHaveLength(limits.eventsMax)
+  expect(kinds(shop)[0]).toBe('published')
+})

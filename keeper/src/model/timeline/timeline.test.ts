@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest'
+import { seededRandom } from '../../base/testing/seeded-random.js'
+import { parseTime } from '../../base/times.js'
+import { timelineFilter } from './filter.js'
+import { foldLoops, isBad } from './folding.js'
+
+const now = Date.parse('2026-03-01T12:00Z')
+
+test.each([
+  ['1h30m', '2026-03-01T10:30Z'],
+  ['15 min ago', '2026-03-01T11:45Z'],
+  ['9:05Z', '2026-03-01T09:05Z'],
+  ['23:50 UTC', '2026-02-28T23:50Z'],
+  ['19:00+0800', '2026-03-01T11:00Z'],
+  ['2026-02-03', '2026-02-03T00:00'],
+  ['2026-02-03 14:05', '2026-02-03T14:05'],
+])('the time %s is %s', (text, iso) => expect(parseTime('t', text, now)).toBe(Date.parse(iso)))
+
+test.each(['', '15', '25:00', '2026-02-30', '2026-13-01', '1h30', 'r12'])('the time "%s" is refused', (text) =>
+  expect(() => parseTime('--since', text, now)).toThrow(/^--since: expected a duration/),
+)
+
+test('each moment of the last day is read back from all its forms', () => {
+  const random = seededRandom(1)
+  for (let round = 0; round < 200; round++) {
+    const seconds = random.below(80_000)
+    const then = new Date(now - seconds * 1_000)
+    for (const text of [
+      `${seconds}s`,
+      then.toISOString(),
+      then.toISOString().slice(11),
+      then.toTimeString().slice(0, 8),
+    ])
+      expect(parseTime('t', text, now)).toBe(then.getTime())
+  }
+})
+
+test('until follows since', () => {
+  expect(timelineFilter({ since: '11:00Z', until: '13:00Z' }, now).untilMs).toBe(now + 3_600_000)
+  expect(() => timelineFilter({ since: '1m', until: '1h' }, now)).toThrow(/is earlier than since/)
+})
+
+const left = (name, verb = 'exited', reason = 'exit code 1') => ({
+  kind: 'left',
+  text: `${name} of p/r ${verb}`,
+  names: [name],
+  reason,
+})
+const joined = (...names) => ({ kind: 'joined', text: `${names.length} of p/r joined: ${names}`, names })
+const slot = { kind: 'slot', text: 'a got slot 0 of p/r, epoch 2', names: ['a'] }
+const fold = (lines, stepMs = 1) => foldLoops(lines.map((line, at) => ({ ...line, revision: at, wallMs: at * stepMs })))
+
+test('interleaved loops are one line each; a publish, another process and the recovery stay', () => {
+  const round = [left('a'), left('b'), joined('a', 'b'), slot]
+  const between = [{ kind: 'published', text: 'apply' }, joined('a', 'c')]
+  expect(
+    fold([...round, ...between, ...round, left('b'), left('a', 'ended on h1', 'SIGKILL'), joined('a')]),
+  ).toMatchObject([
+    ...between,
+    { text: 'b of p/r exited 3 times', bad: true },
+    { reason: 'SIGKILL', wallMs: 11, loop: { process: 'p/r/a', exits: 3, firstWallMs: 0 } },
+    joined('a'),
+  ])
+})
+
+test('rare exits, orderly stops and two reports of one exit make no loop', () => {
+  expect(fold(Array(3).fill(left('a')), 3_600_000)).toHaveLength(3)
+  expect(fold(Array(3).fill(left('a', 'left', 'SIGTERM')))).toHaveLength(3)
+  expect(fold([left('a'), left('a', 'fell silent'), left('a', 'ended on h1')])).toHaveLength(3)
+})
+
+test.each([
+  ['exited', 'exit code 0', true],
+  ['ended on h1', 'exit code 0', false],
+  ['left', 'exit code 3 after 1.0 s', true],
+  ['left', 'exit code 143 after 1.0 s', false],
+])('a process that %s with %s is bad: %s', (verb, reason, bad) =>
+  expect(isBad({ ...left('a', verb, reason), revision: 1, wallMs: 1 })).toBe(bad),
+)
