@@ -27,7 +27,6 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
   const fromEnv = (name: string): string | undefined => env[name] || undefined
   return new Command('keeper')
     .description('Typed configuration for clusters of processes: checked, pushed, applied, and undone.')
-    .configureOutput({ outputError: (text) => createOutput(false).error(hanging(text)) })
     .version(version, '-V, --version')
     .option(
       '--endpoints <host:port,…>',
@@ -66,7 +65,9 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
     .configureHelp({ showGlobalOptions: true })
     .showSuggestionAfterError()
     .showHelpAfterError('(--help says more)')
-    .configureOutput({ outputError: (text, write) => write(text.replace(/-----BEGIN[^']*/g, '-----BEGIN…')) })
+    .configureOutput({
+      outputError: (text) => createOutput(false).error(hanging(text.replace(/-----BEGIN[^']*/g, '-----BEGIN…'))),
+    })
     .exitOverride()
     .hook('preAction', (_, command) => {
       refuseNothing(command)

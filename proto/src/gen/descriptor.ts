@@ -6618,6 +6618,10 @@ export const descriptor: object = {
         "diff": {
          "type": "bool",
          "id": 3
+        },
+        "orOld": {
+         "type": "bool",
+         "id": 10
         }
        }
       },
@@ -6627,6 +6631,10 @@ export const descriptor: object = {
          "rule": "repeated",
          "type": "ChangeSetView",
          "id": 1
+        },
+        "oldSinceMs": {
+         "type": "uint64",
+         "id": 10
         }
        }
       },

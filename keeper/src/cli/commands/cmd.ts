@@ -7,6 +7,7 @@ import type {
 } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
+import { safeJson } from '../../base/safe-text.js'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
 import { following } from '../client/repeating.js'
@@ -93,7 +94,7 @@ function print({ output }: Context, answer: CommandAnswer__Output): void {
     output.value({ instance, state, ...(reason !== '' && { reason }), ...result })
   } else
     output.line(
-      `${instance}  ${paint(output, state === 'done' ? 'green' : 'red', state)}  ${reason || resultJson}`.trimEnd(),
+      `${instance}  ${paint(output, state === 'done' ? 'green' : 'red', state)}  ${reason || safeJson(resultJson)}`.trimEnd(),
     )
 }
 

@@ -60,6 +60,7 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   const signal = follow ? abortedAt(untilMs + LATE_LINES_MS, context.signal) : context.signal
   const whose = await processOf(context, options.process)
   const request = () => ({ namespace, after, last: after === 0 ? last : 0, follow, orOld: true, ...whose })
+  let found = 0
   try {
     for await (const batch of following({ ...context, signal }, 'control', 'Events', request, () => follow)) {
       if (whose.process && !batch.byProcess)
@@ -70,7 +71,9 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
       const lines = batch.events
         .filter((event) => isBy(event, options.by))
         .map((event) => ({ ...event, revision: Number(event.revision), wallMs: Number(event.wallMs) }))
-      view.take(lines.filter(passes))
+        .filter(passes)
+      view.take(lines)
+      found += lines.length
       after = Number(batch.revision)
       if (!batch.caughtUp) continue
       markOld(output, batch.oldSinceMs)
@@ -80,6 +83,8 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   } finally {
     view.end()
   }
+  if (found === 0 && whose.process && !output.json)
+    output.error(`no line of ${whose.process} passes the filters: \`keeper ps\` lists processes`)
   return 0
 }
 

@@ -120,8 +120,8 @@ const approvedWords = (reason: string, approvedBy: string): string =>
   approvedBy === '' ? reason : `${reason}${reason === '' ? '' : ' · '}approved by ${approvedBy}`
 
 /** A table with lines below each of its rows. */
-const withBelow = (text: string, below: readonly (readonly string[])[]): string[] =>
-  text.split('\n').flatMap((line, at) => [line, ...(below[at - 1] ?? [])])
+const withBelow = (lines: readonly string[], below: readonly (readonly string[])[]): string[] =>
+  lines.flatMap((line, at) => [line, ...(below[at - 1] ?? [])])
 
 interface RollbackOptions extends WaitOptions, GuardOptions {
   to: string

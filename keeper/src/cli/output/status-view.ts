@@ -92,7 +92,7 @@ function standstills(
     ...parked.map((one) => row(`parked ${one.action}`, one, one.name, `keeper approve ${one.name}`)),
   ]
   if (rows.length === 0) return []
-  const [, ...lines] = table(['', '', ''], rows).split('\n')
+  const [, ...lines] = table(['', '', ''], rows)
   return lines.map((line) => paint(output, 'yellow', line))
 }
 

@@ -68,7 +68,7 @@ export class RevisionUsage {
   /** The versions, and the command that goes back. `entries`: newest first. */
   linesBelow(name: string, entries: readonly Entry[]): string[] {
     const rows = this.#answer.versions.map((one) => [one.version, String(one.processes), ...this.#cells(one)])
-    const lines = rows.length === 0 ? [] : ['', table(['VERSION', 'PROCESSES', ...this.#titles()], rows)]
+    const lines = rows.length === 0 ? [] : ['', ...table(['VERSION', 'PROCESSES', ...this.#titles()], rows)]
     const back = this.#wayBack(entries)
     return back ? [...lines, `  back to r${back}: keeper rollback ${name} --to r${back} --reason "…"`] : lines
   }

@@ -67,13 +67,13 @@ test('a crash loop is one line, and the filters find an ended process with its c
 }, 60_000)
 
 test('a refusal makes no false row in apply --wait, and a raw value stays exact', async () => {
-  const evil = 'no\x1b[31m\u202e\nroom-9  applied'
+  const evil = 'no\x1b[0m\u202e\nroom-9  applied'
   const validate = (value) => {
     if (value.text) throw new Error(value.text)
     return value
   }
   await (await server.join('room', 'room-2')).config('push/room', { validate })
   const folder = server.directoryWith('push/room.json', JSON.stringify({ text: evil }))
-  expect((await keeper('apply', folder, '--takeover', '--wait', '100%')).stderr).toContain('no�[31m� room-9  applied')
+  expect((await keeper('apply', folder, '--takeover', '--wait', '100%')).stderr).toContain('no�[0m� room-9  applied')
   expect((await keeper('get', 'push/room', '--path', '/text', '--raw')).stdout).toBe(`${evil}\n`)
 }, 60_000)

@@ -5,10 +5,12 @@ export interface ChangeSetsRequest {
   'namespace'?: (string);
   'limit'?: (number);
   'diff'?: (boolean);
+  'orOld'?: (boolean);
 }
 
 export interface ChangeSetsRequest__Output {
   'namespace': (string);
   'limit': (number);
   'diff': (boolean);
+  'orOld': (boolean);
 }
