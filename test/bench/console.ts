@@ -1,10 +1,10 @@
 import { parseArgs } from 'node:util'
 import type { Browser } from 'playwright-core'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { launchBrowser, type Visit, visit } from '../console/browser.js'
 import { roomConfig, Scene, services } from '../console/scene.js'
 import { cpuSeconds, withFolder } from '../harness/keeper-process.js'
 import { commonOptions, give, median, pause, positive, progress } from './report.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- console [OPTIONS]
 

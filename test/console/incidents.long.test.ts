@@ -37,7 +37,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
       [`shop/${role}.yaml`]: `${text}\n`,
     }))
     await shop.open(Object.assign({}, ...files))
-    tab = await shop.logIn('ann')
+    tab = await shop.logIn('oncall')
     page = tab.page
     await tab.shows('5 processes are fine')
     for (const role of ['stock', 'order', 'mail', 'cart']) await begin(role)
@@ -60,6 +60,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await article.getByRole('link', { name: 'where it hangs' }).click()
     await tab.shows(/Blocked for.*splitBatches.*shop.mjs:\d+/, '.stack')
     await tab.fitsPhone('loop')
+    expect(await page.locator('.chart b', { hasText: /(^|\s)0\sms/ }).count()).toBe(0)
     await undo('mail')
     await tab.shows('splitBatches', '.exits .stack')
     await tab.shows('1 of 1 processes has it and is healthy', 'dialog')

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { withFolder } from '../harness/keeper-process.js'
 import { launchBrowser, type Visit, visit } from './browser.js'
 import { roomConfig, Scene, services } from './scene.js'
+import { Shop } from './shop.js'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -74,3 +75,17 @@ await withFolder(async (folder) => {
     await scene.end()
   }
 })
+
+const shop = await Shop.begin(1)
+try {
+  await shop.open({ ...shop.role('stock', { count: 3 }), 'shop/stock.yaml': 'database: db\npool: 10\nbatch: 10\n' })
+  const tab = await shop.logIn('oncall')
+  await tab.shows('3 processes are fine')
+  await tab.page.setViewportSize({ width: 1280, height: 520 })
+  await tab.go('edit/shop/stock')
+  await tab.page.getByLabel('Text of').fill('database: db\npool: 40\nbatch: 10\n')
+  await tab.page.getByLabel('Reason').fill('More connections for the sale')
+  await shoot(tab, 'editor', 'reaches 3 processes')
+} finally {
+  await shop.end()
+}

@@ -6,11 +6,11 @@ import { Deployment } from '../harness/deployment.js'
 import { writeTree } from '../harness/tree.js'
 import { launchBrowser, type Visit, visit } from './browser.js'
 
-/** Keepers with access, an agent that can run shop.mjs, and a browser. The tokens `ann` and `bob` may do everything. */
+/** Keepers with access, an agent that can run shop.mjs, and a browser. The tokens `oncall` and `ops` may do everything. */
 export class Shop {
   readonly deployment: Deployment
   readonly #browser: Browser
-  readonly #tokens = { ann: '', bob: '' }
+  readonly #tokens = { oncall: '', ops: '' }
   readonly #tabs: Visit[] = []
 
   private constructor(deployment: Deployment, browser: Browser) {
@@ -27,8 +27,8 @@ export class Shop {
     await writeTree(this.deployment.folder, {
       'srv/shop.mjs': await readFile(join(import.meta.dirname, 'shop.mjs'), 'utf8'),
     })
-    for (const name of ['bob', 'ann'] as const) this.#tokens[name] = await this.command('token', 'create', name)
-    await this.deployment.startAgent('h1', [], { KEEPER_TOKEN: this.#tokens.ann })
+    for (const name of ['ops', 'oncall'] as const) this.#tokens[name] = await this.command('token', 'create', name)
+    await this.deployment.startAgent('h1', [], { KEEPER_TOKEN: this.#tokens.oncall })
     await this.publish('First values', { ...files, '_keeper/access.yaml': "- { who: 'token:*', may: [all] }\n" })
   }
 
@@ -39,7 +39,7 @@ export class Shop {
   }
 
   async command(...args: string[]): Promise<string> {
-    const env = { ...this.deployment.env, KEEPER_TOKEN: this.#tokens.ann, KEEPER_AUTHOR: 'ci' }
+    const env = { ...this.deployment.env, KEEPER_TOKEN: this.#tokens.oncall, KEEPER_AUTHOR: 'ci' }
     const { code, stdout, stderr } = await keeperCommand(args, env)
     if (code !== 0) throw new Error(`keeper ${args.join(' ')}: ${stdout}${stderr}`)
     return stdout.trim()
@@ -52,7 +52,7 @@ export class Shop {
     return `r${JSON.parse(result).revision}`
   }
 
-  async logIn(who: 'ann' | 'bob', keeper = 'n1'): Promise<Visit> {
+  async logIn(who: 'oncall' | 'ops', keeper = 'n1'): Promise<Visit> {
     const tab = await visit(this.#browser, this.deployment.cluster.process(keeper).ready.http)
     this.#tabs.push(tab)
     await tab.go('')

@@ -39,13 +39,16 @@ function viewOf(
 const see = (href: string, text: string): VNode => <p>{sentence('See {0}.', <a href={href}>{text}</a>)}</p>
 
 /** The profile that the keepers take by themselves. */
-function profileOf({ profile }: Problem): ComponentChildren {
+function profileOf({ profile, before: suspect }: Problem): ComponentChildren {
   if (!profile) return undefined
   const { state, kind, id, beforeRevision: before, reason } = profile
   if (state !== 'taken')
     return <p class="dim">{state === 'pending' ? t('Keeper is taking a profile.') : t('No profile: {0}', reason)}</p>
   const what = t(kind === 'heap' ? 'where its memory goes' : 'where its time goes')
-  return see(hrefOf('profile', id, { before }), before ? t('{0}, compared with before {1}', what, `r${before}`) : what)
+  return see(
+    hrefOf('profile', id, { before, suspect: suspect?.revision }),
+    before ? t('{0}, compared with before {1}', what, `r${before}`) : what,
+  )
 }
 
 function commandOf(words: readonly string[]): ComponentChildren {
@@ -66,7 +69,7 @@ export function shownProblem(problem: Problem): Shown {
     advice: [
       advice.map((one) => <p>{say(one)}</p>),
       commandOf(command),
-      profileOf(problem),
+      (problem.kind !== 'blocked' || problem.profile?.id) && profileOf(problem),
       view && view[0] !== location.hash && see(view[0], t(view[1])),
     ],
   }

@@ -98,6 +98,8 @@ export interface LiveFile {
 
 /** How far a change set has come, as `--wait` judges it. */
 export interface Arrival {
+  /** As in the history: `edit`, `undo`, … */
+  readonly action: string
   readonly processes: number
   /** They have it and are healthy. */
   readonly applied: number
@@ -107,8 +109,13 @@ export interface Arrival {
   /** Stopped or unknown. They are not among the processes. */
   readonly skipped: number
   readonly done: boolean
-  /** The first processes that hold it up. */
-  readonly missing: readonly { readonly path: string; readonly state: string; readonly reason: string }[]
+  /** The first processes that hold it up. `hangs`: it takes no change until its agent restarts it. */
+  readonly missing: readonly {
+    readonly path: string
+    readonly state: string
+    readonly reason: string
+    readonly hangs: boolean
+  }[]
   /** A later change set of the same configs. The counts say nothing about the earlier one then. */
   readonly replacedBy?: { readonly revision: number; readonly author: string; readonly reason: string }
 }

@@ -89,7 +89,7 @@ async function dryRunOf(question: Question<'preview'>): Promise<Planned> {
   return { deltas: (await client.call('control', 'Pending', { id: target })).sets[0]?.deltas ?? [] }
 }
 
-export async function arrival({ client, query }: Question<'arrival'>): Promise<Arrival> {
+export async function arrival({ client, query, overview }: Question<'arrival'>): Promise<Arrival> {
   const revision = wholeNumber(query, 'revision')
   const { set } = await client.call('changes', 'FindChangeSet', { changeSet: `r${revision}` })
   const names = set ? [...set.names, ...set.removed] : []
@@ -111,14 +111,23 @@ export async function arrival({ client, query }: Question<'arrival'>): Promise<A
       reason,
     })),
   ]
+  const hung = new Set(
+    (await overview()).rows.flatMap(({ path, deployed, condition }) =>
+      deployed && condition === 'blocked' ? path : [],
+    ),
+  )
   return {
+    action: set?.action ?? '',
     processes,
     applied,
     failed: view.rejected + view.failed + (settling?.unhealthy ?? 0),
     unconfirmed: view.written + view.signalled,
     skipped: settling?.skippedCount ?? 0,
     done: view.enough && !later,
-    missing: missing.sort((a, b) => Number(!a.reason) - Number(!b.reason)).slice(0, limits.consoleListedMax),
+    missing: missing
+      .sort((a, b) => Number(!a.reason) - Number(!b.reason))
+      .slice(0, limits.consoleListedMax)
+      .map((one) => ({ ...one, hangs: hung.has(one.path) })),
     ...(later && { replacedBy: changeOf(later) }),
   }
 }

@@ -82,7 +82,6 @@ export interface StackTrace {
 export interface Exit {
   readonly wallMs: number
   readonly reason: string
-  readonly ageMs: number
   readonly host: string
   readonly planned: boolean
   readonly log: string

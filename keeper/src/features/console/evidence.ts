@@ -87,9 +87,8 @@ export async function exits({ client, query }: Question<'exits'>): Promise<Detai
   return {
     instance: kept.instance,
     missing: kept.missing,
-    exits: kept.exits.map(({ wallMs, ageMs, stack, reason, host, planned, log, omittedBefore }) => ({
+    exits: kept.exits.map(({ wallMs, stack, reason, host, planned, log, omittedBefore }) => ({
       wallMs: Number(wallMs),
-      ageMs: Number(ageMs),
       stack: stack ? stackOf(stack) : undefined,
       reason,
       host,

@@ -19,6 +19,10 @@ const gapMs = 35_000
 const continues = ({ first, wallMs }: SeriesPoint, before: SeriesPoint | undefined): boolean =>
   !first && before !== undefined && wallMs - before.wallMs < gapMs
 
+/** The agent samples a hung process, and knows neither its lag nor its stalls. */
+const isMeasured = (point: SeriesPoint, field: Chart['field']): boolean =>
+  field === 'metric' ? !point.noMetric : field === 'cpu' || point[field] > 0
+
 /** The next round number. */
 function roundUp(value: number): number {
   const power = 10 ** Math.floor(Math.log10(value || 1))
@@ -64,7 +68,7 @@ export function Charts({ points, metric, changes, lagMeasured, startsMs }: Detai
   }
   const vertical = (kind: string, ms: number): VNode => <line class={kind} x1={x(ms)} x2={x(ms)} y1="0" y2="100" />
   const draw = ({ title, field, format }: Chart): VNode => {
-    const measured = points.filter(({ noMetric }) => field !== 'metric' || !noMetric)
+    const measured = points.filter((point) => isMeasured(point, field))
     const most = Math.max(0, ...points.map((point) => point[field]))
     const top = roundUp(field === 'cpu' ? Math.max(1, most) : most * 1.2)
     return (

@@ -53,10 +53,7 @@ export function Stack({ path, isHung }: { readonly path: string; readonly isHung
 
 const exitsShown = 3
 
-const exitView = (
-  { wallMs, reason, ageMs, host, planned, log, stack, omittedBefore }: Exit,
-  isOpen: boolean,
-): VNode => (
+const exitView = ({ wallMs, reason, host, planned, log, stack, omittedBefore }: Exit, isOpen: boolean): VNode => (
   <div key={wallMs}>
     <details open={isOpen}>
       <summary class="gaps">
@@ -64,7 +61,7 @@ const exitView = (
           {mark(planned ? 'change' : 'wrong')}
           {when(wallMs)}
         </span>{' '}
-        <b>{reason}</b> <span class="dim">{t('after {0} on {1}', duration(ageMs), host)}</span>
+        <b>{reason}</b> <span class="dim">{host}</span>
       </summary>
       {stack && stackView(stack)}
       <div class="lines">

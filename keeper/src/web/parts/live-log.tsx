@@ -47,6 +47,7 @@ export function LiveLog({ path }: { readonly path: string }): VNode {
   const [isPaused, setPaused] = useState(false)
   const [search, setSearch] = useState('')
   const { lines, isFlood, error } = useLog(path, isPaused)
+  const lastTop = useRef(0)
   const box = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     if (!isPaused) box.current?.scrollTo(0, box.current.scrollHeight)
@@ -54,7 +55,8 @@ export function LiveLog({ path }: { readonly path: string }): VNode {
   // The log stands still while the reader looks at earlier lines.
   const onScroll = (): void => {
     const { scrollHeight = 0, scrollTop = 0, clientHeight = 0 } = box.current ?? {}
-    if (scrollHeight - scrollTop - clientHeight > 40) setPaused(true)
+    if (scrollTop < lastTop.current && scrollHeight - scrollTop - clientHeight > 40) setPaused(true)
+    lastTop.current = scrollTop
   }
   const found = lines?.filter(({ text }) => plainLine(text).toLowerCase().includes(search.toLowerCase()))
   return (

@@ -97,7 +97,7 @@ function Arriving({ revision }: { readonly revision: number }): VNode {
 }
 
 function arrivalView(
-  { replacedBy, processes, applied, failed, unconfirmed, skipped, done, missing }: Arrival,
+  { action, replacedBy, processes, applied, failed, unconfirmed, skipped, done, missing }: Arrival,
   revision: number,
 ): VNode {
   if (replacedBy)
@@ -127,12 +127,13 @@ function arrivalView(
       ])}
       {unconfirmed > 0 && <p>{t('{0} got the file. Nothing shows that the program uses it.', unconfirmed)}</p>}
       {skipped > 0 && <p>{t('Not counted: {0} stopped, scheduled or unknown.', skipped)}</p>}
-      {missing.map(({ path, state, reason }) => (
+      {missing.map(({ path, state, reason, hangs }) => (
         <p>
-          {processLink(path)} {stateWord(state)} <span class="dim">{reason}</span>
+          {processLink(path)} {stateWord(state)} <span class="dim">{reason}</span>{' '}
+          {hangs && <ActionButton name="restart" target={path} short="Restart" />}
         </p>
       ))}
-      {failed > 0 && <ActionButton name="undo" target={`r${revision}`} />}
+      {failed > 0 && action !== 'undo' && <ActionButton name="undo" target={`r${revision}`} />}
     </>
   )
 }

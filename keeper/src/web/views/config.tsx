@@ -4,7 +4,7 @@ import type { ConfigProgress, Health, LedgerRow } from '../../features/console/t
 import { hrefOf, setQuery, type ViewProps } from '../address.js'
 import { useDetail } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
-import { errorLine, mono, processLink, revisionLink, searchField, shareBar } from '../parts/inline.js'
+import { breakable, errorLine, mono, processLink, revisionLink, searchField, shareBar } from '../parts/inline.js'
 import { Table } from '../parts/table.js'
 import { ago, clock } from '../parts/time.js'
 import { Action, EditButton } from '../repair/actions.js'
@@ -58,7 +58,7 @@ function ConfigList({ name, query: { q }, data: { summary, unfinished } }: Props
           return (
             <li key={config.name}>
               <a href={hrefOf('config', config.name, { q })} aria-current={config.name === name ? 'page' : undefined}>
-                {mono(config.name)}
+                <span class="m">{breakable(config.name)}</span>
                 <span class={isWrong ? 'wrong' : 'dim'}>
                   {config.removed
                     ? t('removed')

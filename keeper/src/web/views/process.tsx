@@ -199,7 +199,7 @@ function Evidence({
   const isHung = process?.condition === 'blocked' || process?.condition === 'away'
   return (
     <>
-      {process && <Stack path={path} isHung={isHung} />}
+      {process && <Stack key={process.pid} path={path} isHung={isHung} />}
       {data ? lastHour(data) : <p class="dim">{error?.message}</p>}
       {process?.deployed !== false && (
         <Exits path={path} version={`${process?.state} ${process?.pid} ${sampleTick()}`} />

@@ -88,7 +88,7 @@ function notesOf(profile: Stacks, whole: number): string {
     .join(' ')
 }
 
-/** The change that the profile is compared by, or else the last one before it, with the ways to repair it. */
+/** The change that the profile is compared by, or the suspect of its problem, with the ways to repair it. */
 const changeLine = (change: Change): VNode => (
   <div class="standstill">
     <p>
@@ -119,14 +119,15 @@ function OneProfile({
   unreachable,
   revision,
   search,
-}: Details['profile'] & { readonly revision: number; readonly search: string }): VNode {
+  suspect,
+}: Details['profile'] & { readonly revision: number; readonly suspect: number; readonly search: string }): VNode {
   const tree = useMemo(() => callTreeOf(profile, before), [profile, before])
   const [picked, choose] = useState<Call>()
   const [downloading, follow] = useWork<void>()
   const { functions } = tree
   const format = formatOf(profile)
   const isTime = !profile.heap && !profile.kind
-  const change = revision ? changes.find((one) => one.revision === revision) : changes[0]
+  const change = changes.find((one) => one.revision === (revision || suspect))
   const found = functions.filter((one) => matches(one, search))
   const shown = found
     .filter((one) => search || Math.max(one.total, one.before.cost) >= tree.root.total / 100)
@@ -257,7 +258,15 @@ function OneProfile({
 
 export function Profile({ name, query }: ViewProps<'summary'>): VNode {
   const { data, error } = useDetail('profile', { id: name, before: query.before })
-  if (data) return <OneProfile {...data} revision={Number(query.before) || 0} search={query.q ?? ''} />
+  if (data)
+    return (
+      <OneProfile
+        {...data}
+        revision={Number(query.before) || 0}
+        suspect={Number(query.suspect)}
+        search={query.q ?? ''}
+      />
+    )
   return (
     <>
       <h1>{t('Profile')}</h1>
