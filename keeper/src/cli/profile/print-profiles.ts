@@ -123,7 +123,7 @@ const fewWords = (samples: number): string =>
   samples < SAMPLES_ENOUGH ? ' · too few samples to trust small shares' : ''
 
 const inlining =
-  'V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining keeps them apart.'
+  'V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining --no-use-osr keeps them apart.'
 
 function timeNotes(all: AddedProfile): string[] {
   const [busy, cores] = [wholeOf(all), coresOf(all)]
