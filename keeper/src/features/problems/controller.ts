@@ -18,7 +18,7 @@ import { entriesOf } from './entries.js'
 import { delayOf, type Finding, Findings, keyOf, type Now } from './findings.js'
 import type { Question, Report } from './member-reports.js'
 import { ProcessSymptoms, processWatches } from './process-symptoms.js'
-import { ProblemProfiles } from './profiles.js'
+import { ProblemProfiles, profileKindOf } from './profiles.js'
 import { outageOf, reportedSymptoms } from './reported.js'
 import { Suspects } from './suspects.js'
 import type { ProblemSources } from './types.js'
@@ -102,11 +102,9 @@ class Problems implements Reconciler {
     const reported = reportedSymptoms(platform.member.store, answers, (path) => this.#processes.healthOf(path))
     this.#counted = reported.counted
     const found = bounded(this.#findings.of([...logged, ...reported.symptoms], now), now)
-    const writes = [
-      ...(await this.#openings(found)),
-      ...this.#others(found, new Set(unreachable), now),
-      ...this.#outage(answers, now),
-    ]
+    const openings = await this.#openings(found)
+    // Of two writes of one record, the later one counts.
+    const writes = [...this.#others(found, new Set(unreachable), now), ...openings, ...this.#outage(answers, now)]
     await this.#write(writes, now)
     this.#profiles.advance([...this.#records().values()].flatMap(({ record }) => (record.profile ? record : [])))
     return found.size + this.#gone.size > 0 ? limits.problemLookMs : limits.problemCalmLookMs
@@ -137,11 +135,13 @@ class Problems implements Reconciler {
     const { platform, reports } = this.#parts
     const opening = [...found].flatMap(([key, { namespace, problem, hasLasted }]) => {
       const before = this.#continued(key)
+      const isOtherCrash = !!before && this.#isOtherCrash(namespace, before, problem)
       const isNew =
         !before ||
+        isOtherCrash ||
         before.rollout !== problem.rollout ||
         (!!before.endedMs && before.config?.wanted !== problem.config?.wanted)
-      return hasLasted && (isNew || before.endedMs) ? { key, namespace, problem, before, isNew } : []
+      return hasLasted && (isNew || before.endedMs) ? { key, namespace, problem, before, isNew, isOtherCrash } : []
     })
     const processes = opening.flatMap(({ problem, isNew }) => (isNew && problem.role ? problem.processes : []))
     const answers = processes.length > 0 ? (await reports.all({ counted: [], processes })).answers : []
@@ -149,9 +149,9 @@ class Problems implements Reconciler {
     const writes: Write[] = []
     for (const [namespace, some] of groupBy(opening, (one) => one.namespace)) {
       const finder = new Suspects(platform.member.store, namespace, configsOf)
-      for (const { key, problem, before, isNew } of some) {
+      for (const { key, problem, before, isNew, isOtherCrash } of some) {
         const earlier = before?.suspects ?? []
-        const added = isNew ? finder.of(problem) : []
+        const added = isNew ? finder.of(isOtherCrash ? { ...problem, sinceMs: platform.clock.wall() } : problem) : []
         const others = earlier.filter(({ revision }) => !added.some((one) => one.revision === revision))
         const suspects = [...added, ...others].slice(0, limits.suspectsMax)
         const sinceMs = before?.sinceMs ?? problem.sinceMs
@@ -167,10 +167,18 @@ class Problems implements Reconciler {
     return writes
   }
 
+  /** Exits for memory follow other exits, or the reverse, and the suspect of the earlier ones is no longer live. */
+  #isOtherCrash(namespace: string, before: ProblemRecord, problem: Finding['problem']): boolean {
+    if (profileKindOf(before) === profileKindOf(problem)) return false
+    const [suspect] = before.suspects
+    return !suspect || !this.#parts.sources.canUndo(namespace, suspect.revision)
+  }
+
   /** Only processes of the default namespace can be profiled. */
   #withProfile(namespace: string, record: ProblemRecord, before: ProblemRecord | undefined): ProblemRecord {
     const profile = namespace === DEFAULT_NAMESPACE && this.#profiles.of({ ...record, profile: before?.profile })
-    return profile ? { ...record, profile } : record
+    const { profile: _earlier, ...bare } = record
+    return profile ? { ...bare, profile } : bare
   }
 
   /** Brings open problems up to date, closes the cured ones, and forgets those that can no longer come back. */

@@ -31,7 +31,11 @@ type Choice = Pick<ProblemCapture, 'instance' | 'seconds'> & { readonly session:
 /** The agent's limit, the kernel's SIGKILL, and V8's abort at its heap limit; the last two also as a shell reports them. */
 const memoryExit = /^(?:killed for its memory|killed by SIG(?:KILL|ABRT)|exit code 13[47]\b)/
 
-function kindFor({ kind, reason }: ProblemRecord): ProblemProfile['kind'] | undefined {
+/** Undefined for a problem that gets no profile. */
+export function profileKindOf({
+  kind,
+  reason,
+}: Pick<ProblemRecord, 'kind' | 'reason'>): ProblemProfile['kind'] | undefined {
   if (kind === 'crashing') return memoryExit.test(reason) ? 'heap' : undefined
   return kind === 'slow' || kind === 'errors' || kind === 'blocked' ? 'cpu' : undefined
 }
@@ -52,9 +56,10 @@ export class ProblemProfiles {
 
   /** What the record of a problem shall say. */
   of(record: ProblemRecord): ProblemProfile | undefined {
-    const kind = kindFor(record)
+    const kind = profileKindOf(record)
+    if (!kind) return undefined
     const known = this.#attempts.get(keyOf(record))?.profile ?? record.profile
-    return known ?? (kind && { state: 'pending', kind, id: '', instance: '', beforeRevision: 0, reason: '' })
+    return known ?? { state: 'pending', kind, id: '', instance: '', beforeRevision: 0, reason: '' }
   }
 
   /** Begins the captures that are due, and waits for none. `records`: all that are written. */

@@ -4,10 +4,14 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { systemClock } from '../../base/clock.js'
 import { silentLogger } from '../../base/logger.js'
+import { encodeRecord, recordKey } from '../../model/records.js'
 import { Controllers } from '../../runtime/controller.js'
-import { makeShop } from '../config/testing/shop.js'
+import { ManualClock } from '../../session/testing/manual-clock.js'
+import { makeShop, put } from '../config/testing/shop.js'
 import { BackgroundProfiles } from './background-profiles.js'
+import { Captures } from './captures.js'
 import { KeptProfiles } from './kept-profiles.js'
+import { neededProfiles } from './problem-captures.js'
 
 function newFolder() {
   const folder = mkdtempSync(join(tmpdir(), 'keeper-profiles-'))
@@ -85,4 +89,50 @@ test('a role file with a share has that share profiled at once', async () => {
   onTestFinished(new Controllers({ member, clock, logger: silentLogger }).run(background))
   await publish({ '_keeper/roles/push/room.yaml': 'profile: 50%\n' })
   expect(captured).toEqual(['push/room/a', 'push/room/b'])
+})
+
+test('the profile of a problem and the one from before its suspect outlast the seven days', async () => {
+  const { member, log } = makeShop()
+  const kept = new KeptProfiles(newFolder(), (all) => neededProfiles(member.store, all))
+  const later = (text) => kept.add({ instance: 'push/room/a', revision: 9, wallMs: 0 }, Buffer.from(text))
+  const [, id] = [await add(kept, 'before'), await later('linked'), await later('other')]
+  const problem = { v: 1, role: 'push/room', suspects: [{ revision: 5 }], profile: { id } }
+  put(log, recordKey('default', 'problem', 'slow/push/room'), encodeRecord('problem', problem))
+  await add(kept, 'new', 8)
+  expect(await texts(kept)).toEqual(['new', 'linked', 'before'])
+})
+
+test('a role without a profile gets one after its warm-up, and another attempt after a failure', async () => {
+  const { member, publish } = makeShop()
+  await publish({ '_keeper/roles/push/off.yaml': 'profile: "off"\n' })
+  const [clock, captured] = [new ManualClock(), []]
+  const openedWallMs = clock.wall()
+  const here = new Map(
+    ['new', 'known', 'off'].map((role) => [`push/${role}/a`, { identity: { cluster: 'push', role }, openedWallMs }]),
+  )
+  const capture = async (path) => (captured.push([path, clock.wall() - openedWallMs]) === 1 ? { error: 'gone' } : {})
+  const background = new BackgroundProfiles({ member, clock, isHere: () => true, capture })
+  for (let at = 0; at < 30; at++, clock.advance(5_000))
+    await background.firstRound(here, [{ instance: 'push/known/b', wallMs: openedWallMs }])
+  expect(captured).toEqual([
+    ['push/new/a', 10_000],
+    ['push/new/a', 25_000],
+  ])
+})
+
+test('a background capture gives way to that of a client, which begins once the process has ended it', async () => {
+  const captures = new Captures({ member: makeShop().member, clock: new ManualClock() })
+  const sent = []
+  const stream = { control: ({ commands }) => sent.push(...commands.commands) }
+  const session = { namespace: 'default', identity: { cluster: 'push', role: 'room', instance: 'a' }, stream }
+  captures.opened(session)
+  const take = (more) => captures.take({ instance: 'push/room/a', seconds: 1, ...more })
+  const [routine, asked] = [take({ background: {} }), take({ heap: {} })]
+  expect(sent).toMatchObject([{}, { id: sent[0].id, cancel: true }])
+  captures.receive(session, { id: sent[0].id, error: 'cancelled' })
+  await expect(routine).rejects.toThrow('another profile is running')
+  await expect.poll(() => sent[2]?.profile.kind).toBe('PROFILE_KIND_HEAP')
+  await expect(take({ background: { problem: 'slow' } })).rejects.toThrow('another profile is running')
+  captures.receive(session, { id: sent[2].id, data: Buffer.from('heap'), last: true })
+  expect(String((await asked).bytes)).toBe('heap')
 })

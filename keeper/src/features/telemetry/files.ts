@@ -1,6 +1,6 @@
 /** Carries a member's sums and its last hour over its restarts. */
 
-import { rm } from 'node:fs/promises'
+import { rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { limits } from '../../base/limits.js'
 import type { Controller, Reconciler } from '../../runtime/controller.js'
@@ -60,6 +60,8 @@ export class TelemetryFiles implements Controller {
     const { member, logger } = this.#platform
     try {
       const hasRoom = !member.status().alarms.includes('disk-low')
+      // The log needs the room, and the next run reports an empty file as a loss.
+      if (!hasRoom) await writeFile(this.#hourFile, '')
       return (hasRoom ? await this.#hour.save(this.#hourFile, isFinal) : 0) + (await this.#sums.save(this.#sumsFile))
     } catch (err) {
       logger.warn({ err }, 'samples are not saved')

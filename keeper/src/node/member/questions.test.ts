@@ -28,3 +28,15 @@ test.each([0, CLUSTER_VERSION])('a member of a cluster of version %i sends every
   for (const topic of Object.keys(topicSince)) void ask(topic)
   expect(sent).toEqual(Object.keys(topicSince))
 })
+
+test('a question without an answer names its keeper', async () => {
+  const clock = new ManualClock()
+  const questions = new Questions({ clock, clusterVersion: () => 0, nameOf: (id) => `n${id}`, send() {} })
+  const asked = [2, 3].map((to) => questions.ask(to, 'space', new Uint8Array(), 5).catch(({ message }) => message))
+  questions.lost(2)
+  clock.advance(5)
+  expect(await Promise.all(asked)).toEqual([
+    'the connection to keeper n2 broke',
+    'keeper n3 did not answer within 5 ms',
+  ])
+})
