@@ -11,6 +11,8 @@ import { writeTree } from '../harness/tree.js'
 
 const timeout = 180_000
 const isAll = process.env.KEEPER_VARIANTS === 'all'
+/** V8 counts inlined functions, and loops that it compiled before the capture, for their callers. */
+const exactFrames = ['--no-turbo-inlining', '--no-use-osr']
 
 /** Each role shows the fault of its name once its config says so. */
 const app = `import { Keeper } from '@keeper/sdk'
@@ -72,7 +74,7 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
     await site.startAgent('h1', [], { KEEPER_ENDPOINTS: site.cluster.endpoints[2] })
     const deployed = (file, role) => ({
       deploy: {
-        command: ['node', '--no-turbo-inlining', join(site.folder, 'srv', file), role],
+        command: ['node', ...exactFrames, join(site.folder, 'srv', file), role],
         limits: { memory: '200MB' },
       },
     })
@@ -132,8 +134,9 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
     const [{ points }, [{ id }]] = [await series('errors'), await kept('shop/errors')]
     await site.cluster.kill('n3', 'SIGKILL')
     site.cluster.process('n2').signal('SIGSTOP')
-    const [history, taken, ...answers] = await Promise.all([
+    const [history, sets, taken, ...answers] = await Promise.all([
       keeper('history', 'shop/errors'),
+      keeper('history', '--changesets'),
       call('telemetry', 'KeptProfile', { id }).catch(({ message }) => message),
       series('errors'),
       call('telemetry', 'KeptProfiles', {}),
@@ -141,7 +144,8 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
     ]).finally(() => site.cluster.process('n2').signal('SIGCONT'))
     for (const { unreachableMembers } of answers) expect(unreachableMembers.toSorted()).toEqual(['n2', 'n3'])
     expect(taken).toMatch(/n\d, n\d did not answer/)
-    expect(history).toMatchObject({ code: 0, stderr: expect.stringContaining('old · no leader since') })
+    for (const one of [history, sets])
+      expect(one).toMatchObject({ code: 0, stderr: expect.stringContaining('old · no leader since') })
     await site.cluster.start('n3')
     await soon('all keepers', async () => (await series('errors')).unreachableMembers.length === 0)
     const back = await series('errors')

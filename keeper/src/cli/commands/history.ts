@@ -68,7 +68,7 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
       output.value({
         ...(plain(entry) as object),
         ...usage,
-        ...(oldSinceMs !== '0' && { oldSinceMs: Number(oldSinceMs) }),
+        ...oldJson(oldSinceMs),
       })
     }
     return
@@ -90,9 +90,10 @@ async function listRevisions(context: Context, request: Listing & { readonly nam
 }
 
 async function listChangeSets({ client, output }: Context, request: Listing): Promise<void> {
-  const { sets } = await client.call('control', 'ChangeSets', request)
+  const { sets, oldSinceMs } = await client.call('control', 'ChangeSets', { ...request, orOld: true })
+  markOld(output, oldSinceMs)
   if (output.json) {
-    for (const set of sets) output.value(plain(set))
+    for (const set of sets) output.value({ ...(plain(set) as object), ...oldJson(oldSinceMs) })
     return
   }
   const rows = sets.map((set) => [
@@ -115,6 +116,8 @@ async function listChangeSets({ client, output }: Context, request: Listing): Pr
     : []
   for (const line of withBelow(table(head, rows, 'no change sets yet: keeper apply DIR'), below)) output.line(line)
 }
+
+const oldJson = (sinceMs: string): object => (sinceMs === '0' ? {} : { oldSinceMs: Number(sinceMs) })
 
 const approvedWords = (reason: string, approvedBy: string): string =>
   approvedBy === '' ? reason : `${reason}${reason === '' ? '' : ' · '}approved by ${approvedBy}`

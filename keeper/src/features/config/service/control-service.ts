@@ -39,13 +39,13 @@ export function controlService(context: ConfigContext, calls: Calls): Omit<Contr
       return pendingSet(viewOf(member.store, request.namespace || DEFAULT_NAMESPACE), record)
     }),
     ChangeSets: calls.unary(async (request, caller) => {
-      await member.linearizableRead({ signal: caller.signal })
+      const oldSinceMs = await context.quorum.read({ orOld: request.orOld, signal: caller.signal })
       const namespace = request.namespace || DEFAULT_NAMESPACE
       const sets = seenBy(caller.rights, viewOf(member.store, namespace)).changeSets(
         Math.min(request.limit || 20, limits.rangeLimitDefault),
       )
       const viewOfSet = (set: Stored<ChangeSetRecord>) => changeSetView(context, namespace, set, request.diff)
-      return { sets: await inTurns(sets, viewOfSet, caller.signal) }
+      return { sets: await inTurns(sets, viewOfSet, caller.signal), oldSinceMs }
     }),
   }
 }
