@@ -129,7 +129,7 @@ export class Agent {
       this.#reported = new WeakSet()
       return { follows: this.#followed(), features }
     }
-    return this.#link.follow(onStream, (message) => this.#take(message))
+    return this.#link.follow(onStream, (message) => this.#take(message), this.#reply)
   }
 
   async close(): Promise<void> {
@@ -170,6 +170,11 @@ export class Agent {
     if (request.kind === 'stop') await supervisor.running?.gone
     return supervisor.saved.order
   }
+
+  readonly #reply = async ({ id, question }: Plain.AgentAsk): Promise<Plain.AgentAnswer> => ({
+    id,
+    ...(await this.#answerKeepers(question).catch((error: unknown) => ({ error: reasonOf(error) }))),
+  })
 
   async #answerKeepers({ kind, path = '', lines = 0, cursor = '' }: Question): Promise<Omit<Plain.AgentAnswer, 'id'>> {
     if (kind === 'usage') return { usage: await this.#usage() }
@@ -256,9 +261,8 @@ export class Agent {
     if (order) this.#takeOrder(order)
     if (inventory) this.#takeInventory(inventory)
     if (ask)
-      this.#answerKeepers(ask.question)
-        .catch((error: unknown) => ({ error: reasonOf(error) }))
-        .then((reply) => this.#link.ask('agent.answer', { id: ask.id, ...reply }))
+      this.#reply(ask)
+        .then((reply) => this.#link.ask('agent.answer', reply))
         .catch(() => {})
   }
 

@@ -1,7 +1,7 @@
 import type { FedConfigs, JoinOptions, Profile } from '@keeper/sdk'
 import type { AllowList } from './allow-list.js'
 import type { ArtefactFolder, DataFolder, ExitFiles, Machine } from './machine.js'
-import type { ProcessValues, Stack } from './protocol.js'
+import type { Answering, ProcessValues, Stack } from './protocol.js'
 import type { Secrets } from './secrets.js'
 
 export interface AgentOptions {
@@ -24,6 +24,8 @@ export interface AgentOptions {
   ): Promise<string>
   /** A profile of a Go program: of its CPU, with an object as `kind` of its heap, or of its goroutines. */
   profile(url: URL, seconds: number, signal: AbortSignal, kind?: object | 'goroutine'): Promise<Profile>
+  /** Takes the keepers' questions without a session, until `signal` aborts. */
+  whileAway?(answer: Answering, signal: AbortSignal): Promise<void>
   /** A random token for a process. */
   newToken(): string
   /** Prints one line for people. */

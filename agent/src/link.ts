@@ -6,7 +6,7 @@ import { codeOf, reasonOf } from './errors.js'
 import type { AgentOptions } from './host.js'
 import { limits } from './limits.js'
 import { type Machine, type Session, sleep } from './machine.js'
-import type { Following, Message, Stack } from './protocol.js'
+import type { Answering, Following, Message, Stack } from './protocol.js'
 
 /** Refusals that another attempt does not change. */
 const final: ReadonlySet<string> = new Set([
@@ -26,6 +26,8 @@ export class Link {
   #certificate = ''
   /** Aborted while the keepers are out of reach. */
   #reach = new AbortController()
+  /** Set while it answers without a session. */
+  #away: AbortController | undefined
   #cancelAway: () => void = () => {}
 
   constructor(options: AgentOptions, machine: Machine) {
@@ -38,8 +40,18 @@ export class Link {
    * Joins and follows the keepers for ever. `onStream` opens each new stream, on which all is said again. Rejects when
    * the keepers refuse the agent, and when another agent takes its name.
    */
-  async follow(onStream: () => Following, onMessage: (message: Message) => void): Promise<never> {
-    const { tell } = this.#options
+  async follow(onStream: () => Following, onMessage: (message: Message) => void, answer: Answering): Promise<never> {
+    const { tell, whileAway } = this.#options
+    const goAway = (): void => {
+      this.#reach.abort()
+      if (this.#away) return
+      this.#away = new AbortController()
+      setMaxListeners(0, this.#away.signal)
+      whileAway?.(answer, this.#away.signal).catch((error: unknown) =>
+        tell(`no logs without a quorum: ${reasonOf(error)}`),
+      )
+    }
+    this.#cancelAway = this.#machine.setTimer(limits.firstOrdersMs, goAway)
     await this.showRenewedCertificate()
     const keeper = await this.#join()
     this.#keeper = keeper
@@ -48,7 +60,7 @@ export class Link {
     keeper.onConnection(({ state, error }) => {
       this.#cancelAway()
       if (state === 'fenced') fenced.abort(error)
-      else if (state !== 'live') this.#cancelAway = this.#machine.setTimer(limits.awayMs, () => this.#reach.abort())
+      else if (state !== 'live') this.#cancelAway = this.#machine.setTimer(limits.awayMs, goAway)
       else if (this.#reach.signal.aborted) this.#reached()
     })
     for (let told = ''; ; await sleep(this.#machine, limits.retryMs)) {
@@ -148,6 +160,9 @@ export class Link {
   }
 
   #reached(): void {
+    this.#cancelAway()
+    this.#away?.abort()
+    this.#away = undefined
     this.#reach = new AbortController()
     // Each process may wait for an answer.
     setMaxListeners(0, this.#reach.signal)

@@ -52,3 +52,6 @@ export interface LogPage {
   readonly cursor: string
   readonly more: boolean
 }
+
+/** Answers a question of the keepers. Never rejects. */
+export type Answering = (ask: Plain.AgentAsk) => Promise<Plain.AgentAnswer>

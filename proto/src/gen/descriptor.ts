@@ -7120,8 +7120,48 @@ export const descriptor: object = {
         "ChangeData": {
          "requestType": "ChangeDataRequest",
          "responseType": "ChangeDataResponse"
+        },
+        "Questions": {
+         "requestType": "AgentQuestionsRequest",
+         "responseType": "AgentAsk",
+         "responseStream": true
+        },
+        "Answer": {
+         "requestType": "AgentAnswerRequest",
+         "responseType": "AgentAnswerResponse"
         }
        }
+      },
+      "AgentQuestionsRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "host": {
+         "type": "string",
+         "id": 2
+        }
+       }
+      },
+      "AgentAnswerRequest": {
+       "fields": {
+        "namespace": {
+         "type": "string",
+         "id": 1
+        },
+        "host": {
+         "type": "string",
+         "id": 2
+        },
+        "answer": {
+         "type": "AgentAnswer",
+         "id": 3
+        }
+       }
+      },
+      "AgentAnswerResponse": {
+       "fields": {}
       },
       "HostsRequest": {
        "fields": {

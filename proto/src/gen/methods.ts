@@ -86,6 +86,8 @@ export interface Methods {
     Runs: { kind: 'unary'; request: import('./keeper/v1/RunsRequest.js').RunsRequest; response: import('./keeper/v1/RunsResponse.js').RunsResponse__Output }
     DataFolders: { kind: 'unary'; request: import('./keeper/v1/DataFoldersRequest.js').DataFoldersRequest; response: import('./keeper/v1/DataFoldersResponse.js').DataFoldersResponse__Output }
     ChangeData: { kind: 'unary'; request: import('./keeper/v1/ChangeDataRequest.js').ChangeDataRequest; response: import('./keeper/v1/ChangeDataResponse.js').ChangeDataResponse__Output }
+    Questions: { kind: 'serverStream'; request: import('./keeper/v1/AgentQuestionsRequest.js').AgentQuestionsRequest; response: import('./keeper/v1/AgentAsk.js').AgentAsk__Output }
+    Answer: { kind: 'unary'; request: import('./keeper/v1/AgentAnswerRequest.js').AgentAnswerRequest; response: import('./keeper/v1/AgentAnswerResponse.js').AgentAnswerResponse__Output }
   }
   stacks: {
     Take: { kind: 'unary'; request: import('./keeper/v1/TakeStacksRequest.js').TakeStacksRequest; response: import('./keeper/v1/TakeStacksResponse.js').TakeStacksResponse__Output }

@@ -6,6 +6,8 @@ import type { AckBatch as _keeper_v1_AckBatch, AckBatch__Output as _keeper_v1_Ac
 import type { AddMemberRequest as _keeper_v1_AddMemberRequest, AddMemberRequest__Output as _keeper_v1_AddMemberRequest__Output } from './keeper/v1/AddMemberRequest.js';
 import type { AgentAbility as _keeper_v1_AgentAbility, AgentAbility__Output as _keeper_v1_AgentAbility__Output } from './keeper/v1/AgentAbility.js';
 import type { AgentAnswer as _keeper_v1_AgentAnswer, AgentAnswer__Output as _keeper_v1_AgentAnswer__Output } from './keeper/v1/AgentAnswer.js';
+import type { AgentAnswerRequest as _keeper_v1_AgentAnswerRequest, AgentAnswerRequest__Output as _keeper_v1_AgentAnswerRequest__Output } from './keeper/v1/AgentAnswerRequest.js';
+import type { AgentAnswerResponse as _keeper_v1_AgentAnswerResponse, AgentAnswerResponse__Output as _keeper_v1_AgentAnswerResponse__Output } from './keeper/v1/AgentAnswerResponse.js';
 import type { AgentArtefact as _keeper_v1_AgentArtefact, AgentArtefact__Output as _keeper_v1_AgentArtefact__Output } from './keeper/v1/AgentArtefact.js';
 import type { AgentAsk as _keeper_v1_AgentAsk, AgentAsk__Output as _keeper_v1_AgentAsk__Output } from './keeper/v1/AgentAsk.js';
 import type { AgentBinding as _keeper_v1_AgentBinding, AgentBinding__Output as _keeper_v1_AgentBinding__Output } from './keeper/v1/AgentBinding.js';
@@ -30,6 +32,7 @@ import type { AgentPathList as _keeper_v1_AgentPathList, AgentPathList__Output a
 import type { AgentProgram as _keeper_v1_AgentProgram, AgentProgram__Output as _keeper_v1_AgentProgram__Output } from './keeper/v1/AgentProgram.js';
 import type { AgentProgramLimits as _keeper_v1_AgentProgramLimits, AgentProgramLimits__Output as _keeper_v1_AgentProgramLimits__Output } from './keeper/v1/AgentProgramLimits.js';
 import type { AgentQuestion as _keeper_v1_AgentQuestion, AgentQuestion__Output as _keeper_v1_AgentQuestion__Output } from './keeper/v1/AgentQuestion.js';
+import type { AgentQuestionsRequest as _keeper_v1_AgentQuestionsRequest, AgentQuestionsRequest__Output as _keeper_v1_AgentQuestionsRequest__Output } from './keeper/v1/AgentQuestionsRequest.js';
 import type { AgentReport as _keeper_v1_AgentReport, AgentReport__Output as _keeper_v1_AgentReport__Output } from './keeper/v1/AgentReport.js';
 import type { AgentRun as _keeper_v1_AgentRun, AgentRun__Output as _keeper_v1_AgentRun__Output } from './keeper/v1/AgentRun.js';
 import type { AgentSecrets as _keeper_v1_AgentSecrets, AgentSecrets__Output as _keeper_v1_AgentSecrets__Output } from './keeper/v1/AgentSecrets.js';
@@ -278,6 +281,8 @@ export interface ProtoGrpcType {
       AddMemberRequest: MessageTypeDefinition<_keeper_v1_AddMemberRequest, _keeper_v1_AddMemberRequest__Output>
       AgentAbility: MessageTypeDefinition<_keeper_v1_AgentAbility, _keeper_v1_AgentAbility__Output>
       AgentAnswer: MessageTypeDefinition<_keeper_v1_AgentAnswer, _keeper_v1_AgentAnswer__Output>
+      AgentAnswerRequest: MessageTypeDefinition<_keeper_v1_AgentAnswerRequest, _keeper_v1_AgentAnswerRequest__Output>
+      AgentAnswerResponse: MessageTypeDefinition<_keeper_v1_AgentAnswerResponse, _keeper_v1_AgentAnswerResponse__Output>
       AgentArtefact: MessageTypeDefinition<_keeper_v1_AgentArtefact, _keeper_v1_AgentArtefact__Output>
       AgentAsk: MessageTypeDefinition<_keeper_v1_AgentAsk, _keeper_v1_AgentAsk__Output>
       AgentBinding: MessageTypeDefinition<_keeper_v1_AgentBinding, _keeper_v1_AgentBinding__Output>
@@ -302,6 +307,7 @@ export interface ProtoGrpcType {
       AgentProgram: MessageTypeDefinition<_keeper_v1_AgentProgram, _keeper_v1_AgentProgram__Output>
       AgentProgramLimits: MessageTypeDefinition<_keeper_v1_AgentProgramLimits, _keeper_v1_AgentProgramLimits__Output>
       AgentQuestion: MessageTypeDefinition<_keeper_v1_AgentQuestion, _keeper_v1_AgentQuestion__Output>
+      AgentQuestionsRequest: MessageTypeDefinition<_keeper_v1_AgentQuestionsRequest, _keeper_v1_AgentQuestionsRequest__Output>
       AgentReport: MessageTypeDefinition<_keeper_v1_AgentReport, _keeper_v1_AgentReport__Output>
       AgentRun: MessageTypeDefinition<_keeper_v1_AgentRun, _keeper_v1_AgentRun__Output>
       AgentSecrets: MessageTypeDefinition<_keeper_v1_AgentSecrets, _keeper_v1_AgentSecrets__Output>

@@ -80,22 +80,33 @@ function capture(load: Load, { beats, limits }: ThreadData, beat: number): Promi
       file: cut(fileOf(urls.get(location.scriptId) ?? '')),
       line: Math.max(0, location.lineNumber + 1),
     })
-    const end = (describe: () => Captured): void => {
+    let frames: Plain.StackFrame[] | undefined
+    let isOver = false
+    const pause = (): unknown => isOver || session.post('Debugger.pause')
+    const end = (): void => {
+      isOver = true
       const isStillBlocked = Atomics.load(beats, 0) === beat
       clearTimeout(timer)
       // This resumes the main thread. Node must not lose a session inside one of that session's callbacks.
       setImmediate(() => {
         session.disconnect()
-        resolve(isStillBlocked ? describe() : wentOn)
+        resolve(isStillBlocked ? (frames ? { frames } : inNativeCall()) : wentOn)
       })
     }
     session.connectToMainThread()
-    const timer = setTimeout(() => end(inNativeCall), limits.captureMs)
+    const timer = setTimeout(end, limits.captureMs)
     session.on('Debugger.scriptParsed', ({ params }) => urls.set(params.scriptId, params.url))
-    session.once('Debugger.paused', ({ params }) =>
-      end(() => ({ frames: params.callFrames.slice(0, limits.framesMax).map(frameOf) })),
-    )
-    session.post('Debugger.enable', (error) => error || session.post('Debugger.pause'))
+    let tries = 0
+    session.on('Debugger.paused', ({ params }) => {
+      if (isOver) return
+      frames = params.callFrames.slice(0, limits.framesMax).map(frameOf)
+      // Between two microtasks the stack has only Node's own frames.
+      if (++tries < limits.triesMax && frames.every(({ file }) => file.startsWith('node:')))
+        session.post('Debugger.resume')
+      else end()
+    })
+    session.on('Debugger.resumed', () => setTimeout(pause, 2))
+    session.post('Debugger.enable', (error) => error || pause())
   })
 }
 

@@ -104,6 +104,7 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
   const endpoints = parseEndpoints(options.endpoints)
   const isOneMachine = endpoints.every((endpoint) => /^(?:127\.|localhost:|\[::1\])/.test(endpoint))
   const tls = tlsFiles(options)
+  const connection = { endpoints, ...(tls && { tls }), tokenFile: options.tokenFile }
   return {
     name,
     labels,
@@ -111,7 +112,9 @@ function agentOptions({ output, namespace }: Context, options: Options): AgentOp
     dataDir: options.dataDir ?? join(stateHome(), name),
     allowUsers: options.allowUser ?? [],
     allowDirs: options.allowDir ?? [],
-    connection: { endpoints, ...(tls && { tls }), tokenFile: options.tokenFile },
+    connection,
+    whileAway: async (...given) =>
+      (await import('../client/answer-keepers.js')).answerKeepers(name, connection, ...given),
     newToken: () => `${TOKEN_PREFIX}${randomBytes(32).toString('base64url')}`,
     // Only programs without the SDK need these modules.
     render: async (...asked) => (await import('../exec/targets.js')).rendered(...asked),

@@ -239,6 +239,8 @@ export const table: Readonly<Record<string, Rule>> = {
   'Deploy.Runs': reader,
   'Deploy.Restart': onTarget('command'),
   'Deploy.Logs': onTarget('read'),
+  'Deploy.Questions': on('agent', 'host'),
+  'Deploy.Answer': on('agent', 'host'),
   'Stacks.Take': onEndedTarget('command'),
   'Stacks.Exits': onEndedTarget('read'),
   'Stacks.Offer': {

@@ -14,12 +14,14 @@ interface Reply {
   readonly error?: string
 }
 
-type Stream = CallStream<'agent.follow'>
+type Stream = Pick<CallStream<'agent.follow'>, 'signal' | 'send'>
 
 /** Asks agents for what never enters the log: logs, exits and usage. A question goes by the member that has the agent's stream. */
 export class Questions {
   readonly #platform: Platform
   readonly #streams = new Map<string, Stream>()
+  /** Those of `Deploy.Questions`, from agents without a session. */
+  readonly #spares = new Map<string, Stream>()
   /** By `host/id`. */
   readonly #waiting = new Map<string, (reply: Reply) => void>()
   /** By host, so that one agent that hangs leaves room for the questions to others. */
@@ -31,9 +33,10 @@ export class Questions {
     this.#call = new MemberCall(platform.member, 'deploy.ask', ({ host, question }) => this.#askHere(host, question))
   }
 
-  attach(host: string, stream: Stream): void {
-    this.#streams.set(host, stream)
-    stream.signal.addEventListener('abort', () => this.#streams.get(host) === stream && this.#streams.delete(host))
+  attach(host: string, stream: Stream, isSpare = false): void {
+    const streams = isSpare ? this.#spares : this.#streams
+    streams.set(host, stream)
+    stream.signal.addEventListener('abort', () => streams.get(host) === stream && streams.delete(host))
   }
 
   answered(host: string, { id, error, logs, usage, exits }: Plain.AgentAnswer): void {
@@ -43,21 +46,27 @@ export class Questions {
 
   /** Rejects E_HOST_SILENT, E_TOO_MANY, and E_NOT_FOUND with the agent's words. */
   async ask<Answer>(host: string, question: Question): Promise<Answer> {
-    const { answer, error } = await this.#call
-      .memberOf(`${AGENT_ROLE}/${host}`, { host, question }, limits.agentAnswerMs)
-      .catch((thrown: unknown): Reply => {
-        if (asKeeperError(thrown).code === 'E_TOO_MANY') throw thrown
-        return {}
-      })
+    const isLeaderless = this.#platform.member.status().leader === 0
+    const spare = isLeaderless && ['logs', 'exits', 'usage'].includes(question.kind) && this.#spares.get(host)
+    const asked = spare
+      ? this.#askHere(host, question, spare)
+      : this.#call.memberOf(`${AGENT_ROLE}/${host}`, { host, question }, limits.agentAnswerMs)
+    const { answer, error } = await asked.catch((thrown: unknown): Reply => {
+      if (asKeeperError(thrown).code === 'E_TOO_MANY') throw thrown
+      return {}
+    })
     if (error !== undefined) throw new KeeperError('E_NOT_FOUND', error)
-    if (!answer) throw new KeeperError('E_HOST_SILENT', `the agent of ${host} does not answer`)
+    if (!answer)
+      throw new KeeperError(
+        'E_HOST_SILENT',
+        `the agent of ${host} does not answer${isLeaderless ? ', and the keepers have no quorum: keeper agent logs works on that host' : ''}`,
+      )
     return answer as Answer
   }
 
   /** Resolves with an empty reply when the agent gives none. */
-  async #askHere(host: string, question: Question): Promise<Reply> {
+  async #askHere(host: string, question: Question, stream = this.#streams.get(host)): Promise<Reply> {
     const { clock, random } = this.#platform
-    const stream = this.#streams.get(host)
     if (!stream) return {}
     if (!this.#shares.hasRoom(host, limits.agentQuestionsMax))
       throw new KeeperError('E_TOO_MANY', `${limits.agentQuestionsMax} questions to agents wait already`)

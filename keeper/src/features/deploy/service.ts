@@ -1,3 +1,4 @@
+import { once as onceEvent } from 'node:events'
 import type { LogPage, Used } from '@keeper/agent'
 import type {
   ChangeHostRequest__Output,
@@ -11,6 +12,7 @@ import type {
   RestartRequest__Output,
   RunsRequest__Output,
 } from '@keeper/proto'
+import { type AgentAsk, fromPlain, type Plain, toPlain } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { isUnmanaged, roleOf } from '../../model/process.js'
@@ -59,6 +61,21 @@ export function deployService(context: Context, all: Calls): DeployHandlers {
     DataFolders: reading((_context, { after }: DataFoldersRequest__Output, { rights }) =>
       listData(context, after, rights),
     ),
+    Questions: calls.serverStream(async ({ host }, sink, { signal }) => {
+      if (!readRecord(member.store, namespace, 'host', host))
+        throw new KeeperError('E_NOT_FOUND', 'there is no such host')
+      if (signal.aborted) return
+      context.questions.attach(
+        host,
+        { signal, send: ({ ask }) => sink.send(fromPlain('AgentAsk', ask) as AgentAsk) },
+        true,
+      )
+      await onceEvent(signal, 'abort')
+    }),
+    Answer: calls.unary(({ host, answer }) => {
+      if (answer) context.questions.answered(host, toPlain('AgentAnswer', answer) as Plain.AgentAnswer)
+      return {}
+    }),
     ChangeData: calls.unary((request, caller) => changeData(context, request, caller)),
     ChangeHost: calls.unary((request, caller) => once(context, changeHost, request, caller)),
     Restart: calls.unary((request, caller) => once(context, restart, request, caller)),

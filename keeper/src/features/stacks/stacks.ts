@@ -60,21 +60,23 @@ export class Stacks {
     const isProxied = (up ?? render ?? pprof) !== undefined || sdk.includes(' +program')
     // A process may hang before its first session.
     const mayOffer = !isProxied && (sdk.includes(' +stacks') || (!live && env?.KEEPER_STACKS === 'on'))
+    const mayGive = mayOffer || isProxied || !isNode(sdk)
     let cancel = (): void => {}
     const found = await new Promise<Found | undefined>((resolve) => {
-      cancel = clock.setTimer(limits.stackWaitMs + (mayOffer ? limits.stackCaptureMs : 0), () => resolve(undefined))
+      cancel = clock.setTimer(limits.stackWaitMs + (mayGive ? limits.stackCaptureMs : 0), () => resolve(undefined))
       const ways = [live && this.#bySession(path, sdk, isProxied), mayOffer ? this.#byOffer(process) : undefined]
       void Promise.allSettled(ways.map((way) => way?.then((one) => one && resolve(one)))).then(() => resolve(undefined))
     })
     cancel()
-    if (found) return found
+    if (found?.kind || found?.blockedMs) return found
     if (await this.#isSuspended(process))
       return { error: `it is suspended, as by SIGSTOP: kill -CONT -${run?.pid} on ${placement?.host} continues it` }
+    if (found) return found
     if (mayOffer && member.store.clusterVersion() < stacksSince)
       return { error: 'it does not answer at this keeper: stacks need 0.11.0 or later at every keeper' }
     if (!mayOffer && (isProxied ? !live : sdk === '')) return { error: `it has no session: ${WITHOUT_SDK}` }
-    if (mayOffer || isProxied || !isNode(sdk))
-      return { error: 'it does not answer: it has ended, is suspended, or cannot reach the keepers' }
+    if (mayGive)
+      return { error: 'it does not answer: it has ended, is suspended or overloaded, or cannot reach the keepers' }
     if (isOlderNode(sdk)) return { error: `it does not answer, and ${OLDER_SDK}` }
     const how = placement ? 'put `stacks: true` under `deploy` in its role file' : 'start it with KEEPER_STACKS=on'
     return {

@@ -2,6 +2,10 @@
 
 import type * as grpc from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
+import type { AgentAnswerRequest as _keeper_v1_AgentAnswerRequest, AgentAnswerRequest__Output as _keeper_v1_AgentAnswerRequest__Output } from '../../keeper/v1/AgentAnswerRequest.js';
+import type { AgentAnswerResponse as _keeper_v1_AgentAnswerResponse, AgentAnswerResponse__Output as _keeper_v1_AgentAnswerResponse__Output } from '../../keeper/v1/AgentAnswerResponse.js';
+import type { AgentAsk as _keeper_v1_AgentAsk, AgentAsk__Output as _keeper_v1_AgentAsk__Output } from '../../keeper/v1/AgentAsk.js';
+import type { AgentQuestionsRequest as _keeper_v1_AgentQuestionsRequest, AgentQuestionsRequest__Output as _keeper_v1_AgentQuestionsRequest__Output } from '../../keeper/v1/AgentQuestionsRequest.js';
 import type { ChangeDataRequest as _keeper_v1_ChangeDataRequest, ChangeDataRequest__Output as _keeper_v1_ChangeDataRequest__Output } from '../../keeper/v1/ChangeDataRequest.js';
 import type { ChangeDataResponse as _keeper_v1_ChangeDataResponse, ChangeDataResponse__Output as _keeper_v1_ChangeDataResponse__Output } from '../../keeper/v1/ChangeDataResponse.js';
 import type { ChangeHostRequest as _keeper_v1_ChangeHostRequest, ChangeHostRequest__Output as _keeper_v1_ChangeHostRequest__Output } from '../../keeper/v1/ChangeHostRequest.js';
@@ -20,6 +24,15 @@ import type { RunsRequest as _keeper_v1_RunsRequest, RunsRequest__Output as _kee
 import type { RunsResponse as _keeper_v1_RunsResponse, RunsResponse__Output as _keeper_v1_RunsResponse__Output } from '../../keeper/v1/RunsResponse.js';
 
 export interface DeployClient extends grpc.Client {
+  Answer(argument: _keeper_v1_AgentAnswerRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
+  Answer(argument: _keeper_v1_AgentAnswerRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
+  Answer(argument: _keeper_v1_AgentAnswerRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
+  Answer(argument: _keeper_v1_AgentAnswerRequest, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
+  answer(argument: _keeper_v1_AgentAnswerRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
+  answer(argument: _keeper_v1_AgentAnswerRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
+  answer(argument: _keeper_v1_AgentAnswerRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
+  answer(argument: _keeper_v1_AgentAnswerRequest, callback: grpc.requestCallback<_keeper_v1_AgentAnswerResponse__Output>): grpc.ClientUnaryCall;
+  
   ChangeData(argument: _keeper_v1_ChangeDataRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
   ChangeData(argument: _keeper_v1_ChangeDataRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
   ChangeData(argument: _keeper_v1_ChangeDataRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_ChangeDataResponse__Output>): grpc.ClientUnaryCall;
@@ -74,6 +87,11 @@ export interface DeployClient extends grpc.Client {
   placements(argument: _keeper_v1_PlacementsRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
   placements(argument: _keeper_v1_PlacementsRequest, callback: grpc.requestCallback<_keeper_v1_PlacementsResponse__Output>): grpc.ClientUnaryCall;
   
+  Questions(argument: _keeper_v1_AgentQuestionsRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_keeper_v1_AgentAsk__Output>;
+  Questions(argument: _keeper_v1_AgentQuestionsRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_keeper_v1_AgentAsk__Output>;
+  questions(argument: _keeper_v1_AgentQuestionsRequest, metadata: grpc.Metadata, options?: grpc.CallOptions): grpc.ClientReadableStream<_keeper_v1_AgentAsk__Output>;
+  questions(argument: _keeper_v1_AgentQuestionsRequest, options?: grpc.CallOptions): grpc.ClientReadableStream<_keeper_v1_AgentAsk__Output>;
+  
   Restart(argument: _keeper_v1_RestartRequest, metadata: grpc.Metadata, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
   Restart(argument: _keeper_v1_RestartRequest, metadata: grpc.Metadata, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
   Restart(argument: _keeper_v1_RestartRequest, options: grpc.CallOptions, callback: grpc.requestCallback<_keeper_v1_RestartResponse__Output>): grpc.ClientUnaryCall;
@@ -95,6 +113,8 @@ export interface DeployClient extends grpc.Client {
 }
 
 export interface DeployHandlers extends grpc.UntypedServiceImplementation {
+  Answer: grpc.handleUnaryCall<_keeper_v1_AgentAnswerRequest__Output, _keeper_v1_AgentAnswerResponse>;
+  
   ChangeData: grpc.handleUnaryCall<_keeper_v1_ChangeDataRequest__Output, _keeper_v1_ChangeDataResponse>;
   
   ChangeHost: grpc.handleUnaryCall<_keeper_v1_ChangeHostRequest__Output, _keeper_v1_ChangeHostResponse>;
@@ -107,6 +127,8 @@ export interface DeployHandlers extends grpc.UntypedServiceImplementation {
   
   Placements: grpc.handleUnaryCall<_keeper_v1_PlacementsRequest__Output, _keeper_v1_PlacementsResponse>;
   
+  Questions: grpc.handleServerStreamingCall<_keeper_v1_AgentQuestionsRequest__Output, _keeper_v1_AgentAsk>;
+  
   Restart: grpc.handleUnaryCall<_keeper_v1_RestartRequest__Output, _keeper_v1_RestartResponse>;
   
   Runs: grpc.handleUnaryCall<_keeper_v1_RunsRequest__Output, _keeper_v1_RunsResponse>;
@@ -114,12 +136,14 @@ export interface DeployHandlers extends grpc.UntypedServiceImplementation {
 }
 
 export interface DeployDefinition extends grpc.ServiceDefinition {
+  Answer: MethodDefinition<_keeper_v1_AgentAnswerRequest, _keeper_v1_AgentAnswerResponse, _keeper_v1_AgentAnswerRequest__Output, _keeper_v1_AgentAnswerResponse__Output>
   ChangeData: MethodDefinition<_keeper_v1_ChangeDataRequest, _keeper_v1_ChangeDataResponse, _keeper_v1_ChangeDataRequest__Output, _keeper_v1_ChangeDataResponse__Output>
   ChangeHost: MethodDefinition<_keeper_v1_ChangeHostRequest, _keeper_v1_ChangeHostResponse, _keeper_v1_ChangeHostRequest__Output, _keeper_v1_ChangeHostResponse__Output>
   DataFolders: MethodDefinition<_keeper_v1_DataFoldersRequest, _keeper_v1_DataFoldersResponse, _keeper_v1_DataFoldersRequest__Output, _keeper_v1_DataFoldersResponse__Output>
   Hosts: MethodDefinition<_keeper_v1_HostsRequest, _keeper_v1_HostsResponse, _keeper_v1_HostsRequest__Output, _keeper_v1_HostsResponse__Output>
   Logs: MethodDefinition<_keeper_v1_LogsRequest, _keeper_v1_LogsResponse, _keeper_v1_LogsRequest__Output, _keeper_v1_LogsResponse__Output>
   Placements: MethodDefinition<_keeper_v1_PlacementsRequest, _keeper_v1_PlacementsResponse, _keeper_v1_PlacementsRequest__Output, _keeper_v1_PlacementsResponse__Output>
+  Questions: MethodDefinition<_keeper_v1_AgentQuestionsRequest, _keeper_v1_AgentAsk, _keeper_v1_AgentQuestionsRequest__Output, _keeper_v1_AgentAsk__Output>
   Restart: MethodDefinition<_keeper_v1_RestartRequest, _keeper_v1_RestartResponse, _keeper_v1_RestartRequest__Output, _keeper_v1_RestartResponse__Output>
   Runs: MethodDefinition<_keeper_v1_RunsRequest, _keeper_v1_RunsResponse, _keeper_v1_RunsRequest__Output, _keeper_v1_RunsResponse__Output>
 }
