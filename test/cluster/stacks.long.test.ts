@@ -34,7 +34,8 @@ import ("net/http"; _ "net/http/pprof"; "os")
 func spin() {
   for {}
 }
-func main() { go spin(); http.ListenAndServe("127.0.0.1:"+os.Getenv("KEEPER_PORT_HTTP"), nil) }`
+func main() { go spin()
+  http.ListenAndServe("127.0.0.1:"+os.Getenv("KEEPER_PORT_HTTP"), nil) }`
 
 const loud = `head -c 10000000 /dev/zero | tr '\\0' x; echo; seq 50000; printf '\\033[2J\\tend\\n'; exec sleep 600`
 
@@ -113,10 +114,10 @@ describe.concurrent('stacks', { timeout: 120_000 }, () => {
       const lines = [
         { who: 'token:admin', may: ['all'] },
         { who: 'token:ops', may: ['read', 'command'], on: ['shop/'] },
-        { who: 'token:app', role: 'shop/alone', may: ['join'] },
-{ who: 'token:app', may: ['read'], on: ['shop/'] },
+        { who: 'token:app', as: 'shop/alone', may: ['join'] },
+        { who: 'token:app', may: ['read'], on: ['shop/'] },
         { who: 'token:other', may: ['read', 'command'], on: ['pay/'] },
-{ who: 'token:other', role: 'pay/api', may: ['join'] },
+        { who: 'token:other', as: 'pay/api', may: ['join'] },
       ]
       const clients = ['', 'ops', 'app', 'other'].map(
         (name) => new KeeperClient(cluster.endpoints, { tls, ...(name && { token: tokenOf(name) }) }),
@@ -137,7 +138,7 @@ describe.concurrent('stacks', { timeout: 120_000 }, () => {
         ['apply', await writeTree(join(site.folder, 'access'), { '_keeper/access.json': JSON.stringify(lines) })],
         env('admin'),
       )
-expect(applied.code, applied.stdout + applied.stderr).toBe(0)
+      expect(applied.code, applied.stdout + applied.stderr).toBe(0)
       await start('safe', env('app')).hang('wait')
       await eventually('the end of its session', async () => !(await entryOf('safe', ops))?.session)
       const [target, denied] = ['safe', { code: 'E_PERMISSION' }]
@@ -154,7 +155,8 @@ expect(applied.code, applied.stdout + applied.stderr).toBe(0)
   test.skipIf(!hasGo)('a Go program gives its goroutines, and a suspended one says so', async () => {
     const [{ pid }] = await site.until('gate-0')
     const { threads, error } = await stackOf('gate-0')
-    expect(threads[0]?.frames.at(-1), error).toMatchObject({ name: 'main.spin', line: 4 })
+    expect(threads[0]?.frames.at(-1), error).toMatchObject({ name: 'main.spin' })
+    expect(threads.flatMap(({ frames }) => frames)).toContainEqual({ name: 'main.main', file: inSrv('gate.go'), line: 7 })
     process.kill(pid, 'SIGSTOP')
     expect((await stackOf('gate-0')).error).toContain('it is suspended')
   })
