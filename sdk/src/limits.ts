@@ -153,8 +153,8 @@ export const limits = {
     offerMs: 12_000,
     /** The pause after every keeper has failed. */
     retryMs: 2_000,
-    /** Pauses of one capture that look for a frame of the program. */
-    triesMax: 20,
+    /** Steps of one capture that look for a frame of the program. */
+    triesMax: 100,
     framesMax: 256,
     nameChars: 1_000,
   },

@@ -156,7 +156,11 @@ describe.concurrent('stacks', { timeout: 120_000 }, () => {
     const [{ pid }] = await site.until('gate-0')
     const { threads, error } = await stackOf('gate-0')
     expect(threads[0]?.frames.at(-1), error).toMatchObject({ name: 'main.spin' })
-    expect(threads.flatMap(({ frames }) => frames)).toContainEqual({ name: 'main.main', file: inSrv('gate.go'), line: 7 })
+    expect(threads.flatMap(({ frames }) => frames)).toContainEqual({
+      name: 'main.main',
+      file: inSrv('gate.go'),
+      line: 7,
+    })
     process.kill(pid, 'SIGSTOP')
     expect((await stackOf('gate-0')).error).toContain('it is suspended')
   })

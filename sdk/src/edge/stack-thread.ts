@@ -82,7 +82,6 @@ function capture(load: Load, { beats, limits }: ThreadData, beat: number): Promi
     })
     let frames: Plain.StackFrame[] | undefined
     let isOver = false
-    const pause = (): unknown => isOver || session.post('Debugger.pause')
     const end = (): void => {
       isOver = true
       const isStillBlocked = Atomics.load(beats, 0) === beat
@@ -102,11 +101,10 @@ function capture(load: Load, { beats, limits }: ThreadData, beat: number): Promi
       frames = params.callFrames.slice(0, limits.framesMax).map(frameOf)
       // Between two microtasks the stack has only Node's own frames.
       if (++tries < limits.triesMax && frames.every(({ file }) => file.startsWith('node:')))
-        session.post('Debugger.resume')
+        session.post('Debugger.stepInto')
       else end()
     })
-    session.on('Debugger.resumed', () => setTimeout(pause, 2))
-    session.post('Debugger.enable', (error) => error || pause())
+    session.post('Debugger.enable', (error) => error || isOver || session.post('Debugger.pause'))
   })
 }
 
