@@ -1,10 +1,10 @@
 import { parseArgs } from 'node:util'
 import type { ProcessStack__Output } from '@keeper/proto'
-import { table } from '../../keeper/src/cli/output/output.js'
 import { Deployment } from '../harness/deployment.js'
 import { Hanging } from '../harness/hanging.js'
 import { residentBytes } from '../harness/keeper-process.js'
 import { commonOptions, give, median, pause, positive, progress } from './report.js'
+import { table } from './table.js'
 
 const help = `npm run bench -- stacks [OPTIONS]
 
