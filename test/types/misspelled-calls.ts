@@ -6,7 +6,7 @@ import { exact } from '../../keeper/src/cli/client/exact.js'
 import { following } from '../../keeper/src/cli/client/repeating.js'
 import { sendEdit } from '../../keeper/src/cli/client/send-edit.js'
 import { fetchPlan } from '../../keeper/src/cli/commands/plan.js'
-import type { Question } from '../../keeper/src/features/console/details.js'
+import type { Question } from '../../keeper/src/features/console/question.js'
 import { required } from '../../keeper/src/features/console/query.js'
 
 const good = { dryRun: true }
