@@ -99,7 +99,7 @@ function standstills(
 /** The state of the keeper that answers. */
 const keeperLines = (output: Output, status: StatusResponse__Output): string[] => [
   `${paint(output, 'bold', `keeper ${status.memberName}`)} ${status.version} · ${status.role} of term ${status.term} · ${status.condition} · up since ${new Date(Number(status.startedUnixMs)).toISOString()}`,
-  `cluster ${status.clusterId} epoch ${status.storeEpoch} · applied ${status.appliedIndex} flushed ${status.flushedIndex} · r${status.systemRevision} · ${status.sessions} sessions, ${status.sessionsHere} of them here · state ${status.stateHash}`,
+  `cluster ${status.clusterId} epoch ${status.storeEpoch} · applied ${status.appliedIndex} flushed ${status.flushedIndex} · r${status.systemRevision} · ${status.sessions} processes, ${status.sessionsHere} of them here · state ${status.stateHash}`,
   ...(status.zookeeper ? [zooKeeperLine(status.zookeeper), ...status.zookeeper.closed.map((text) => `  ${text}`)] : []),
 ]
 
