@@ -79,16 +79,19 @@ async function measure(
     return (((await cpuSeconds(pid)) - before) / seconds) * 100
   }
   const without = await cpuPercent('without pages')
+  let countedMs: number | undefined
   const drawnMs: number[] = []
   for (const path of ['', '', 'processes', 'config/push/room', 'process/room-0']) {
     const tab = await visit(browser, scene.http)
     await tab.go('')
     drawnMs.push(await whenShown(tab, `${refusing} of ${sessions.toLocaleString('en')} processes refuse`))
+    countedMs ??= await whenShown(tab, 'processes are fine')
     if (path) await tab.go(path)
   }
   await pause(2_000)
   return {
     'Now, first page, ms': drawnMs[0] ?? 0,
+    '– its count of fine processes, ms': countedMs ?? 0,
     'Now, further pages, ms': median(drawnMs.slice(1)),
     'keeper without pages, % of a core': without,
     'five pages add, % of a core': (await cpuPercent('with five pages')) - without,

@@ -72,7 +72,7 @@ export const getDetail = async <Name extends keyof Details>(name: Name, query: Q
 export const getView = async <Name extends keyof LiveViews, Given extends QueryOf<Name>>(
   name: Name,
   query: Exact<Given, QueryOf<Name>>,
-): Promise<LiveViews[Name]> => (await send(urlOf(name, query))).json()
+): Promise<LiveViews[Name]> => (await send(urlOf(name, query), { signal: AbortSignal.timeout(graceMs) })).json()
 
 export const getPprof = async (id: string): Promise<Blob> =>
   (await send(urlOf('pprof', { id } satisfies QueryOf<'pprof'>))).blob()

@@ -38,7 +38,7 @@ const page = <Route extends keyof LiveViews>(
   View: ComponentType<ViewProps<Route>>,
 ): Page => ({ tab, route, View: View as Page['View'] })
 
-const home = page('Now', 'now', Now)
+const home = page('Now', 'problems', Now)
 const pages = new Map([
   ['processes', page('Processes', 'processes', Processes)],
   ['process', page('Processes', 'process', Process)],

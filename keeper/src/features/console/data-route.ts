@@ -26,7 +26,7 @@ import type { Platform } from '../feature.js'
 import { type Action, actions, readActionRequest } from './actions.js'
 import { Client } from './client.js'
 import { type Detail, details } from './details.js'
-import { readFacts } from './facts.js'
+import { type Depth, readFacts } from './facts.js'
 import { type LiveView, liveViews, type Overview, overviewOf, summaryOf } from './live-views.js'
 import type { Query } from './query.js'
 import type { Question } from './question.js'
@@ -60,7 +60,7 @@ export class DataRoute implements Route {
   readonly #platform: Platform
   readonly #calls: LocalCalls
   readonly #editing: Editing
-  readonly #readings: Readings<Overview>
+  readonly #readings: Readonly<Record<Depth, Readings<Overview>>>
   readonly #shares = new Shares()
   readonly #open = new Set<AbortController>()
 
@@ -68,13 +68,18 @@ export class DataRoute implements Route {
     this.#editing = editing
     this.#platform = platform
     this.#calls = calls
-    this.#readings = new Readings({
-      clock: platform.clock,
-      revision: () => platform.member.store.revision('system'),
-      // The handlers go through all processes and configs, also for a caller that may see few of them.
-      rowsOf: ({ facts: { status, ledger, events, processes } }) =>
-        status.configs + ledger.length + events.length + processes.length,
-    })
+    const readings = (): Readings<Overview> =>
+      new Readings({
+        clock: platform.clock,
+        revision: () => platform.member.store.revision('system'),
+        // The handlers go through all processes and configs, also for a caller that may see few of them.
+        rowsOf: ({ facts: { status, ledger, events, processes, fleet, rollouts } }) =>
+          status.configs +
+          ledger.length +
+          events.length +
+          (processes.length || [...(fleet?.hosts ?? []), ...rollouts].reduce((sum, one) => sum + one.processes, 0)),
+      })
+    this.#readings = { brief: readings(), whole: readings() }
   }
 
   handle(
@@ -125,7 +130,7 @@ export class DataRoute implements Route {
     const { clock, access } = this.#platform
     const { request, query, rights, signal } = exchange
     const end = clock.monotonic() + readWait(query.wait ?? null)
-    for (let overview = await this.#overview(exchange); ; ) {
+    for (let overview = await this.#overview(exchange, view.depth); ; ) {
       const body = jsonOf({
         summary: summaryOf(overview, this.#loginOf(rights), access.isEnforced),
         ...view.of(overview, query),
@@ -133,7 +138,7 @@ export class DataRoute implements Route {
       const etag = `"${createHash('sha256').update(body).digest('base64url')}"`
       const headers = { ...noStore, etag, 'keeper-read-ms': overview.facts.nowMs }
       if (!knownTags(request).includes(etag)) return valueAnswer(body, headers)
-      for (const seen = overview; overview === seen; overview = await this.#overview(exchange)) {
+      for (const seen = overview; overview === seen; overview = await this.#overview(exchange, view.depth)) {
         if (clock.monotonic() >= end) return emptyAnswer(304, headers)
         await delay(clock, limits.consoleLookMs, signal)
       }
@@ -157,14 +162,21 @@ export class DataRoute implements Route {
         'the console does this only after a login: set up access, or use the command line',
       )
     const result = await action.run(this.#question({ ...exchange, requestId: asked.requestId }), asked)
-    if (!result.plan) this.#readings.refill()
+    if (!result.plan) for (const readings of Object.values(this.#readings)) readings.refill()
     return valueAnswer(jsonOf(result), noStore)
   }
 
   #question(exchange: Exchange): Question {
     const { rights, query, namespace } = exchange
     const client = new Client(this.#calls, exchange, namespace)
-    return { client, rights, query, editing: this.#editing, overview: () => this.#overview(exchange) }
+    return {
+      client,
+      rights,
+      query,
+      nowMs: this.#platform.clock.wall(),
+      editing: this.#editing,
+      overview: () => this.#overview(exchange),
+    }
   }
 
   /** Empty without a login. */
@@ -173,7 +185,7 @@ export class DataRoute implements Route {
   }
 
   /** Callers that may read the same names share a reading, so it does not end with the request that began it. */
-  #overview({ rights, namespace }: Exchange): Promise<Overview> {
+  #overview({ rights, namespace }: Exchange, depth: Depth = 'whole'): Promise<Overview> {
     const { clock } = this.#platform
     const read = async (): Promise<Overview> => {
       const late = new AbortController()
@@ -181,8 +193,8 @@ export class DataRoute implements Route {
         late.abort(new KeeperError('E_TIMEOUT', 'the other keepers did not answer in time')),
       )
       const client = new Client(this.#calls, { rights, signal: late.signal }, namespace)
-      return overviewOf(await readFacts(client, clock.wall()).finally(cancel))
+      return overviewOf(await readFacts(client, clock.wall(), depth).finally(cancel))
     }
-    return this.#readings.get(JSON.stringify([namespace, rights.readScope()]), read, rights.principal)
+    return this.#readings[depth].get(JSON.stringify([namespace, rights.readScope()]), read, rights.principal)
   }
 }

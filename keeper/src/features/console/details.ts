@@ -101,12 +101,12 @@ async function diff(question: Question<'diff'>): Promise<Details['diff']> {
   }
 }
 
-async function events({ client, query, overview }: Question<'events'>): Promise<Details['events']> {
-  const { nowMs, ledger } = (await overview()).facts
+async function events({ client, query, nowMs, overview }: Question<'events'>): Promise<Details['events']> {
   const after = wholeNumber(query, 'after')
   const until = wholeNumber(query, 'until') || Number.POSITIVE_INFINITY
   const { passes } = timelineFilter({ since: query.from, until: query.to, kind: query.kind, search: query.q }, nowMs)
-  const ofProcess = query.process === undefined ? undefined : processRequest(query.process, ledger)
+  const ofProcess =
+    query.process === undefined ? undefined : processRequest(query.process, (await overview()).facts.ledger)
   const fold = oneOf(query, 'fold', ['loops', 'none'])
   const read = async (last: number): Promise<TimelineEvent[]> => {
     const lines = (await client.events(after, last, ofProcess)).filter(passes)

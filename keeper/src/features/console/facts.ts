@@ -39,8 +39,11 @@ export interface Facts {
   readonly problems: readonly Problem[]
 }
 
+/** `brief` leaves out the processes and the ledger, which are most of the work. */
+export type Depth = 'brief' | 'whole'
+
 /** Reads as much as can be read: the page matters most when a part of the cluster is down. */
-export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
+export async function readFacts(client: Client, nowMs: number, depth: Depth): Promise<Facts> {
   const status = await client.call('cluster', 'Status', {})
   const unread: string[] = []
   const failed = (thrown: unknown): undefined => {
@@ -55,8 +58,8 @@ export async function readFacts(client: Client, nowMs: number): Promise<Facts> {
   const hasRoles = client.namespace === DEFAULT_NAMESPACE
   const [members, list, ledger, events, automation, pending, changeSets, rollouts, fleet, listed] = await Promise.all([
     ask(true, () => client.call('members', 'List', { orOld: true })),
-    ask(true, () => client.call('operations', 'List', { orOld: true })),
-    ask(true, () => client.call('configs', 'Ledger', { orOld: true })),
+    ask(depth === 'whole', () => client.call('operations', 'List', { orOld: true })),
+    ask(depth === 'whole', () => client.call('configs', 'Ledger', { orOld: true })),
     client.events(0, limits.consoleRecentEvents).catch(failed),
     ask(hasLeader && hasRoles, () => client.call('operations', 'Automation', {})),
     ask(hasLeader, () => client.call('control', 'Pending', {})),

@@ -5,7 +5,7 @@ import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
 import { searchFor } from '../../model/timeline/filter.js'
 import { changeOf } from './changes.js'
-import type { Facts } from './facts.js'
+import type { Depth, Facts } from './facts.js'
 import { compare, hostList, roleList } from './fleet.js'
 import { countsOf, type Process, processesOf } from './processes.js'
 import { oneOf, pageOf, type Query, required } from './query.js'
@@ -64,12 +64,15 @@ export const summaryOf = ({ facts, problems }: Overview, principal: string, hasA
 })
 
 export interface LiveView<Data, Route extends RouteName = RouteName> {
+  /** Default: `whole`. */
+  readonly depth?: Depth
   /** Throws E_INVALID_ARGUMENT. */
   readonly of: (overview: Overview, query: Query<Route>) => Data
 }
 
 export const liveViews: { readonly [Name in keyof LiveViews]: LiveView<LiveViews[Name], Name> } = {
-  summary: { of: () => ({}) },
+  summary: { of: () => ({}), depth: 'brief' },
+  problems: { of: problemList, depth: 'brief' },
   now: { of: now },
   processes: { of: processList },
   roles: { of: roleList },
@@ -80,7 +83,11 @@ export const liveViews: { readonly [Name in keyof LiveViews]: LiveView<LiveViews
   names: { of: names },
 }
 
-function now({ facts, rows, problems }: Overview): LiveViews['now'] {
+function now(overview: Overview): LiveViews['now'] {
+  return { ...problemList(overview), counts: countsOf(overview.rows), keepers: keepersOf(overview.facts) }
+}
+
+function problemList({ facts, problems }: Overview): LiveViews['problems'] {
   const [last] = facts.changeSets
   const { zookeeper } = facts.status
   return {
@@ -92,8 +99,6 @@ function now({ facts, rows, problems }: Overview): LiveViews['now'] {
       nodes: Number(zookeeper.nodes),
       bytes: Number(zookeeper.bytes),
     },
-    counts: countsOf(rows),
-    keepers: keepersOf(facts),
     lastChange: last && changeOf(last),
     events: facts.events.slice(0, 10),
   }

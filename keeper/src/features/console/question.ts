@@ -10,6 +10,7 @@ export interface Question<Route extends RouteName = RouteName> {
   readonly client: Client
   readonly rights: Rights
   readonly query: Query<Route>
+  readonly nowMs: number
   readonly editing: Editing
   readonly overview: () => Promise<Overview>
 }

@@ -195,6 +195,8 @@ export interface HostRow {
 /** Routes that take long polls. */
 export interface LiveViews {
   readonly summary: object
+  /** `now` without what needs the list of processes, so it comes soon in a large cluster. */
+  readonly problems: Omit<LiveViews['now'], 'counts' | 'keepers'>
   readonly now: {
     readonly problems: readonly Problem[]
     readonly standstills: readonly Standstill[]
@@ -303,6 +305,7 @@ export interface Details {
 /** The parameters that each route takes. A keeper refuses any other. */
 export const routeParameters = {
   summary: [],
+  problems: [],
   now: [],
   processes: ['role', 'zone', 'host', 'health', 'q', 'sort', 'page'],
   roles: ['q', 'page'],

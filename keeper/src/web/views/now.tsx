@@ -1,6 +1,8 @@
 import type { ComponentChildren, VNode } from 'preact'
+import { useState } from 'preact/hooks'
 import type { LiveViews, Standstill } from '../../features/console/types.js'
 import { hrefOf, type ViewProps } from '../address.js'
+import { asApiError, getView, type Loaded, useRepeated } from '../api.js'
 import { EventLog } from '../parts/event-log.js'
 import { configLink, errorLine, mark, mono } from '../parts/inline.js'
 import { changeLink, Problems } from '../parts/problems.js'
@@ -11,7 +13,7 @@ import { rolloutState, rolloutTitle } from './rollouts.js'
 import { useEvents } from './timeline.js'
 
 /** The change that most problems followed; without problems, the last change. */
-function lead({ problems, lastChange }: LiveViews['now']): ComponentChildren {
+function lead({ problems, lastChange }: LiveViews['problems']): ComponentChildren {
   const changes = problems.flatMap(({ before }) => before ?? [])
   const followers = (revision: number): number => changes.filter((one) => one.revision === revision).length
   const [change] = changes.toSorted((a, b) => followers(b.revision) - followers(a.revision))
@@ -59,10 +61,46 @@ export function standstillLine({ kind, name, author, reason, wallMs }: Standstil
   )
 }
 
-export function Now({ data }: ViewProps<'now'>): VNode {
-  const { summary, problems, counts, keepers, zookeeper } = data
-  const recent = useEvents({}, summary.lastEvent)
+const countsMs = 1_000
+
+/** Counting takes long in a large cluster, so it begins after the problems are drawn. */
+function Counts(): VNode {
+  const [{ data, error }, setLoaded] = useState<Loaded<LiveViews['now']>>({})
+  useRepeated([], countsMs / 5, async () => {
+    if (!document.hidden)
+      await getView('now', {}).then(
+        (data) => setLoaded({ data }),
+        (thrown) => setLoaded({ error: asApiError(thrown) }),
+      )
+    return countsMs
+  })
+  const unread = data?.problems.find(({ kind }) => kind === 'unread')
+  if (error || unread)
+    return (
+      <p class="dim">
+        {t(
+          'The processes cannot be counted: {0}',
+          unread?.reason ?? (error?.status ? error.message : t('The keeper does not answer.')),
+        )}
+      </p>
+    )
+  if (!data) return <p class="dim">{t('Counting the processes…')}</p>
+  const { counts, keepers } = data
   const answering = keepers.filter(({ active }) => active).map(({ name }) => name)
+  return (
+    <p>
+      <a href={hrefOf('processes')}>{t('{0} process is fine|{0} processes are fine', counts.fine)}</a>
+      {counts.change > 0 && t(', {0} changing', counts.change)}
+      {counts.unknown > 0 && t(', {0} unknown', counts.unknown)}
+      {t('. ')}
+      {answering.length > 0 && t('Keeper {1} answers.|Keepers {1} answer.', answering.length, answering.join(t(', ')))}
+    </p>
+  )
+}
+
+export function Now({ data }: ViewProps<'problems'>): VNode {
+  const { summary, problems, zookeeper } = data
+  const recent = useEvents({}, summary.lastEvent)
   return (
     <>
       <h1>
@@ -85,14 +123,7 @@ export function Now({ data }: ViewProps<'now'>): VNode {
         {data.standstills
           .filter(({ kind }) => kind !== 'paused' || !problems.some((one) => one.kind === kind))
           .map(standstillLine)}
-        <p>
-          <a href={hrefOf('processes')}>{t('{0} process is fine|{0} processes are fine', counts.fine)}</a>
-          {counts.change > 0 && t(', {0} changing', counts.change)}
-          {counts.unknown > 0 && t(', {0} unknown', counts.unknown)}
-          {t('. ')}
-          {answering.length > 0 &&
-            t('Keeper {1} answers.|Keepers {1} answer.', answering.length, answering.join(t(', ')))}
-        </p>
+        <Counts />
         {zookeeper && (
           <p>
             {t(

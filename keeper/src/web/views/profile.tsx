@@ -82,7 +82,9 @@ function notesOf(profile: Stacks, whole: number): string {
     heap && isNode && t('The bytes of Buffers lie outside the heap, and count for no function.'),
     externalBytes !== undefined && t('Such memory grew by {0}.', bytes(Math.max(0, externalBytes))),
     isNode &&
-      t('V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining --no-use-osr keeps them apart.'),
+      t(
+        'V8 inlines hot functions, which may then count for their callers; node --no-turbo-inlining --no-use-osr keeps them apart.',
+      ),
   ]
     .filter(Boolean)
     .join(' ')
