@@ -6,8 +6,8 @@ import { exact } from '../../keeper/src/cli/client/exact.js'
 import { following } from '../../keeper/src/cli/client/repeating.js'
 import { sendEdit } from '../../keeper/src/cli/client/send-edit.js'
 import { fetchPlan } from '../../keeper/src/cli/commands/plan.js'
-import type { Question } from '../../keeper/src/features/console/question.js'
 import { required } from '../../keeper/src/features/console/query.js'
+import type { Question } from '../../keeper/src/features/console/question.js'
 
 const good = { dryRun: true }
 const bad = { dryrun: true }

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { limits } from '../../base/limits.js'
 import { KeeperClient, type ServiceName } from '../../cli/client/client.js'
 import type { Context } from '../../cli/client/context.js'
-import { baseOf, fetchFiles } from '../../cli/client/live-files.js'
+import { fetchFiles } from '../../cli/client/live-files.js'
 import { sendEdit } from '../../cli/client/send-edit.js'
 import { sendTree } from '../../cli/client/send-tree.js'
 import { storedName } from '../../cli/client/stored-name.js'
@@ -15,6 +15,7 @@ import { createOutput } from '../../cli/output/output.js'
 import { startKeeper } from '../../main.js'
 import { tokenHash } from '../../model/records/access.js'
 import { tree } from '../config/compile/testing/tree.js'
+import { baseOf } from '../config/editing.js'
 
 type Files = Record<string, string>
 

@@ -72,8 +72,8 @@ export interface LiveView<Data, Route extends RouteName = RouteName> {
 
 export const liveViews: { readonly [Name in keyof LiveViews]: LiveView<LiveViews[Name], Name> } = {
   summary: { of: () => ({}), depth: 'brief' },
-  problems: { of: problemList, depth: 'brief' },
   now: { of: now },
+  problems: { of: problemList, depth: 'brief' },
   processes: { of: processList },
   roles: { of: roleList },
   hosts: { of: hostList },
