@@ -19,7 +19,13 @@ function lead(shop = makeShop()) {
   const platform = { member, memberName: 'n1', clock, quorum: { moment: () => ({ nowMs, ledSinceMs: 0 }) } }
   const controller = problemsController({
     platform,
-    sources: { vacantSlots: () => [], rollouts: () => ({}), accessDoubts: () => [], bridgeFaults: () => [] },
+    sources: {
+      profiles: { refusal: () => 'off' },
+      vacantSlots: () => [],
+      rollouts: () => ({}),
+      accessDoubts: () => [],
+      bridgeFaults: () => [],
+    },
     reports: { all: async () => ({ answers: [], unreachable: [] }) },
   })
   const reconciler = controller.open(scopeOf(member, member.status().term, clock))
@@ -82,6 +88,19 @@ test('a restore ends the problems of the snapshot, and its pause is one', async 
   expect(shownProblems(platform, [], 'default')).toEqual([])
   write('paused', 'restore', { author: 'keeper', reason: 'other programs run', wallMs: 7 })
   expect(await round()).toMatchObject([{ kind: 'restored', reason: 'other programs run', sinceMs: 7 }])
+})
+
+test('the problem of a hung process stays until its successor has outlived a session', async () => {
+  const shop = makeShop()
+  const { storeEpoch } = shop.member.status().identity
+  const hung = problemOf('blocked', 'push/room', { role: 'push/room', processes: ['push/room/room-0'], sinceMs: 1 })
+  lead(shop).write('problem', 'blocked/push/room', { ...hung, storeEpoch })
+  const { write, round } = lead(shop)
+  write('run', 'push/room/room-0', { state: 'running', sinceWallMs: 1e12 + limits.problemNewLeaderMs, exits: [] })
+  for (const ms of [0, 0, limits.problemNewLeaderMs]) await round(ms)
+  expect(await round(limits.sessionTtlMs)).toMatchObject([{ kind: 'blocked' }])
+  await round(limits.problemRestartedMs)
+  expect(await round(limits.problemCuredMs)).toEqual([])
 })
 
 test('the list says that it is incomplete while a member runs an older release', () => {
