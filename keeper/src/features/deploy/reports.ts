@@ -7,7 +7,7 @@ import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { instanceOf, roleOf } from '../../model/process.js'
 import { readRecord, readRecords } from '../../model/read.js'
-import type { PlacementRecord, RunRecord } from '../../model/records/deploy.js'
+import { type PlacementRecord, type RunRecord, UNHEALTHY_FOR } from '../../model/records/deploy.js'
 import { placingSince } from '../../model/records/placing.js'
 import { unknownConfigs } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
@@ -59,6 +59,11 @@ export function writePlacement(tx: Tx, path: string, next: PlacementRecord | und
   const before = tx.get('placement', path)
   const credential = readRecord(tx.store, namespace, 'run', path)?.record.credential
   tx.set('placement', path, next)
+  // A hung process has no session whose end would report its restart.
+  if (next?.why.startsWith(UNHEALTHY_FOR) && next.generation !== before?.generation) {
+    const [name, role] = [instanceOf(path), roleOf(path)]
+    tx.note({ kind: 'draining', text: `${name} of ${role} is restarted`, reason: next.why, names: [name], about: role })
+  }
   if (before?.job) writeJobRuns(tx, path, before, next)
   if (next?.host && next.program.data && !tx.get('pin', path)) {
     const isMade = readRecord(tx.store, namespace, 'ability', next.host)?.record.data.includes(path)

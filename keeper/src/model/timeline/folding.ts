@@ -58,17 +58,23 @@ interface Run {
   lastAt: number
   exits: number
   reason: string
-  /** Its session expired, so its agent may still report the same exit. */
-  isSilent: boolean
+  /** The session and the agent may both report an exit. This is the first report, until the second comes. */
+  unpaired?: Line | undefined
 }
+
+const isByAgent = (line: Line): boolean => verbOf(line) === 'ended on'
+
+const isSameExit = (first: Line, second: Line): boolean =>
+  isByAgent(first) !== isByAgent(second) && (first.reason === second.reason || verbOf(first) === 'fell silent')
 
 function withExit(before: Run | undefined, process: string, line: Line, at: number): Run {
   const goesOn = before && line.wallMs - before.last.wallMs <= limits.crashLoopMs
-  const run = goesOn ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '', isSilent: false }
+  const run = goesOn ? before : { process, first: line, last: line, lastAt: at, exits: 0, reason: '' }
   const verb = verbOf(line)
-  if (!run.isSilent || verb !== 'ended on') run.exits++
+  const isRepeated = run.unpaired !== undefined && isSameExit(run.unpaired, line)
+  if (!isRepeated) run.exits++
   const reason = line.reason || (verb === 'gave way' ? 'gave way to a newer process' : verb)
-  return Object.assign(run, { last: line, lastAt: at, reason, isSilent: verb === 'fell silent' })
+  return Object.assign(run, { last: line, lastAt: at, reason, unpaired: isRepeated ? undefined : line })
 }
 
 /** For each line, the latest run of each of its processes. */
@@ -78,7 +84,7 @@ function runsOf(lines: readonly Line[]): (Run | undefined)[][] {
     processesOf(line).map((process) => {
       if (isExit(line)) latest.set(process, withExit(latest.get(process), process, line, at))
       const run = latest.get(process)
-      if (run && line.kind === 'joined') run.isSilent = false
+      if (run && line.kind === 'joined') run.unpaired = undefined
       return run
     }),
   )
@@ -107,6 +113,7 @@ export const unfolded = <One extends Line>(line: One): Folded<One> => ({ ...line
 
 function loopLine<One extends Line>(last: One, { process, exits, first, reason }: Run): Folded<One> {
   const loop = { process, exits, firstWallMs: first.wallMs, firstRevision: first.revision }
-  const text = `${instanceOf(process)} of ${roleOf(process)} exited ${exits} times`
+  const verb = verbOf(last) === 'fell silent' ? 'hung or exited' : 'exited'
+  const text = `${instanceOf(process)} of ${roleOf(process)} ${verb} ${exits} times`
   return { ...last, text, reason, names: [instanceOf(process)], bad: true, loop }
 }

@@ -77,3 +77,9 @@ test.each([
 ])('a process that %s with %s is bad: %s', (verb, reason, bad) =>
   expect(isBad({ ...left('a', verb, reason), revision: 1, wallMs: 1 })).toBe(bad),
 )
+
+test('an exit that both the session and the agent report counts once, in either order', () => {
+  const [session, agent] = [left('a', 'left'), left('a', 'ended on h1')]
+  const lines = [session, joined('a'), agent, session, joined('a'), session, agent, agent]
+  expect(fold(lines)).toMatchObject([{ loop: { exits: 4 } }])
+})
