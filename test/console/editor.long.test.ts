@@ -64,7 +64,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('edits and logs i
   test('of two people who edit one config, the second sees the change of the first and keeps both', async () => {
     await edit(ops, stock(10, 5))
     await type(oncall, stock(20))
-    await oncall.shows('shop/stock /pool 10 → 20 reaches 1 process', '.plan')
+    await oncall.shows('shop/stock /pool 10 → 20 reaches 1 connected process', '.plan')
     await oncall.fitsPhone('editor')
     await send(oncall, 'more connections')
     await oncall.shows(/1 of 1 processes has it.*shop.stock is held.*keeper pull shop.stock/)
@@ -118,7 +118,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('edits and logs i
       await ops.page.keyboard.press('Escape')
     }
     await press(oncall, 'Keep my text')
-    await oncall.shows('/pool 10 → 30 reaches 2 processes', '.plan')
+    await oncall.shows('/pool 10 → 30 reaches 2 connected processes', '.plan')
   })
 
   test('a log shows markup and escapes as text, cuts a line of 10 MB, and keeps up with 10,000 lines a second', async () => {

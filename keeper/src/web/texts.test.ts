@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { seededRandom } from '../base/testing/seeded-random.js'
 import { LogTail } from './log-tail.js'
-import { draftOf, fileText, merged } from './repair/draft.js'
+import { draftOf, excerpts, fileText, merged } from './repair/draft.js'
 
 test.each(['a: 1\nb: 2\n', '\ufeffa: 1\r\nb: 2\r\n', 'a: 1\rb: 2', 'a: 1'])(
   'an edit of %j changes only what was typed',
@@ -51,4 +51,9 @@ test('a log has the same last lines wherever its pages end', () => {
     }
     expect(tail.lines).toEqual(expected)
   }
+})
+
+test('two long values are cut where they differ', () => {
+  const [before, after] = excerpts(...[80, 81].map((port) => `${'x'.repeat(90)} listen ${port}; ${'y'.repeat(90)}`))
+  expect([before, after]).toEqual([expect.stringMatching(/^…x+ listen 80; y+…$/), expect.stringContaining('listen 81')])
 })

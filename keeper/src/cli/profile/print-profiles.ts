@@ -162,10 +162,12 @@ function memory(all: AddedProfile): Measure {
     externalBytes === null
       ? ''
       : ` Such memory ${externalBytes < 0 ? 'shrank' : 'grew'} by ${megabytes(Math.abs(externalBytes))}.`
+  const outside =
+    externalBytes && externalBytes > Math.max(1e6, bytes) ? `, and ${megabytes(externalBytes)} outside the heap` : ''
   const buffers = `The bytes of Buffers and ArrayBuffers lie outside the heap, and count for no function.${growth}`
   return {
     format: megabytes,
-    summary: `${megabytes(bytes)} allocated and still in use · ${pauseWords(all)}`,
+    summary: `${megabytes(bytes)} allocated and still in use${outside} · ${pauseWords(all)}`,
     empty: 'the heap did not grow',
     notes: all.frames.some(isGo) ? [] : [buffers, inlining],
     json: { bytes, externalBytes, ...pauseJson(all) },

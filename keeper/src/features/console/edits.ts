@@ -110,7 +110,7 @@ export async function arrival({ client, query, overview }: Question<'arrival'>):
       state,
       reason,
     })),
-  ]
+  ].sort((a, b) => Number(!a.reason) - Number(!b.reason))
   const hung = new Set(
     (await overview()).rows.flatMap(({ path, deployed, condition }) =>
       deployed && condition === 'blocked' ? path : [],
@@ -124,10 +124,9 @@ export async function arrival({ client, query, overview }: Question<'arrival'>):
     unconfirmed: view.written + view.signalled,
     skipped: settling?.skippedCount ?? 0,
     done: view.enough && !later,
-    missing: missing
-      .sort((a, b) => Number(!a.reason) - Number(!b.reason))
+    missing: [...groupBy(missing, ({ path }) => path).values()]
       .slice(0, limits.consoleListedMax)
-      .map((one) => ({ ...one, hangs: hung.has(one.path) })),
+      .map(([one]) => ({ ...one, hangs: hung.has(one.path) })),
     ...(later && { replacedBy: changeOf(later) }),
   }
 }

@@ -62,3 +62,11 @@ test('30,000 processes give a small page, with the exception first', () => {
   expect(view.rows.slice(0, 4).map(({ instance }) => instance)).toEqual(['room-777', 'room-0', 'room-1', 'room-2'])
   expect(JSON.stringify(view).length).toBeLessThan(20_000)
 })
+
+test('a healthy process that a problem names is not fine, and the suspect config shows that problem', () => {
+  const suspects = [{ name: 'push/common' }]
+  const problems = [problemOf('errors', 'push/room', { role: 'push/room', processes: ['push/room/room-1'], suspects })]
+  const all = overview({ problems, status: { parked: [], stopped: [], held: [] } })
+  expect(all.rows).toMatchObject([{ condition: 'errors', health: 'wrong' }])
+  expect(liveViews.config.of(all, { name: 'push/common' }).problems).toMatchObject([{ kind: 'errors' }])
+})

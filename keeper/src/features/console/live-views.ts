@@ -244,6 +244,9 @@ function oneConfig({ facts, problems }: Overview, query: Query<'config'>): LiveV
   return {
     progress: progressOf(name, rows),
     exceptions: exceptions.slice(0, limits.consoleListedMax).map(ledgerRow),
+    problems: problems
+      .filter(({ before, config }) => !config && before?.name === name)
+      .slice(0, limits.consoleListedMax),
     hold: standstillsOf(facts).find((one) => one.kind === 'held' && one.name === name),
     unfinished: unfinishedOf(facts),
   }

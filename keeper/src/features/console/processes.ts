@@ -6,17 +6,23 @@ import type { HealthState } from '../../model/health.js'
 import { kindsByCause } from '../../model/problems/list.js'
 import { pathOf, roleOf } from '../../model/process.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
+import type { ProblemKind } from '../../model/records/problem.js'
 import type { Facts } from './facts.js'
 import type { Counts, Health, ProcessRow } from './types.js'
 
 /** A program that reads by HTTP has only `ledger`; a process that has not joined yet has only `placement`. */
 interface Reports extends Partial<Pick<ProcessEntry__Output, 'session' | 'life' | 'placement' | 'usage' | 'health'>> {
   readonly ledger: LedgerRow__Output[]
+  /** The kind of an open problem that names it, and that its health does not show. */
+  problem?: ProblemKind
 }
 
 export interface Process extends Readonly<Reports> {
   readonly row: ProcessRow
 }
+
+/** A process may be healthy during these: it has errors, or has only just been restarted. */
+const besideHealth: readonly ProblemKind[] = ['crashing', 'errors', 'slow']
 
 export function processesOf(facts: Facts): Process[] {
   const all = new Map<string, Reports>()
@@ -28,6 +34,8 @@ export function processesOf(facts: Facts): Process[] {
     all.set(pathOf(row), reports)
     reports.ledger.push(row)
   }
+  for (const { kind, processes } of facts.problems.filter(({ kind }) => besideHealth.includes(kind)))
+    for (const reports of processes.flatMap((path) => all.get(path) ?? [])) reports.problem ??= kind
   // Agents stand in the list of hosts.
   return [...all]
     .filter(([path]) => roleOf(path) !== AGENT_ROLE)
@@ -64,6 +72,7 @@ const conditions: readonly (readonly [condition: string, health: Health, applies
   ['unknown', 'unknown', isIn('unknown')],
   ['unknown', 'unknown', stands('unknown')],
   ['unknown', 'unknown', ({ session, ledger }) => !session && ledger.some((row) => !row.connected)],
+  ...besideHealth.map((kind) => [kind, 'wrong', ({ problem }: Reports) => problem === kind] as const),
   ...transitions.map((state) => [state, 'change', (reports: Reports) => stateOf(reports) === state] as const),
   ['starting', 'change', isIn('starting')],
   ['updating', 'change', ({ ledger }) => ledger.some((row) => !row.current)],

@@ -227,6 +227,8 @@ export interface LiveViews {
   readonly config: {
     readonly progress: ConfigProgress
     readonly exceptions: readonly LedgerRow[]
+    /** Those whose first suspect it is, but for its `exceptions`. */
+    readonly problems: readonly Problem[]
     readonly hold: Standstill | undefined
     /** All configs that some process does not run yet. */
     readonly unfinished: readonly ConfigProgress[]

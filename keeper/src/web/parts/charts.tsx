@@ -44,7 +44,7 @@ export function Charts({ points, metric, changes, lagMeasured, startsMs }: Detai
     .map((back) => (Math.floor(end / tickMs) - back) * tickMs)
     .filter((ms) => x(ms) > 5 && x(ms) < 95)
   const marks = changes.filter(({ wallMs }) => x(wallMs) > 0)
-  // A label stands left of its line, and gives way to a newer one.
+  // A label gives way to a newer one.
   const labelled = marks.filter(
     ({ wallMs }, at) => x(wallMs) > 8 && x(marks[at - 1]?.wallMs ?? Infinity) - x(wallMs) > 18,
   )
@@ -98,7 +98,7 @@ export function Charts({ points, metric, changes, lagMeasured, startsMs }: Detai
             {cursor !== undefined && vertical('cursor', shown.wallMs)}
           </svg>
           {labelled.map(({ wallMs, revision }) => (
-            <span class="change" style={{ left: `${x(wallMs)}%` }}>
+            <span class="change" style={{ left: `${Math.min(94, x(wallMs))}%` }}>
               r{revision}
             </span>
           ))}

@@ -2,6 +2,7 @@ import type { ComponentChildren, VNode } from 'preact'
 import { shownValue } from '../../base/safe-text.js'
 import type { Health, PathChange, TimelineEvent } from '../../features/console/types.js'
 import { useDetail } from '../api.js'
+import { excerpts } from '../repair/draft.js'
 import { person, sentence, t } from '../words.js'
 import { configLink, mark, processLink, revisionLink, some } from './inline.js'
 import { ago, clock } from './time.js'
@@ -26,13 +27,11 @@ const linesWithPaths = 10
 const healthOf = ({ kind, bad }: TimelineEvent): Health =>
   bad ? 'wrong' : changeKinds.includes(kind) ? 'change' : 'fine'
 
-const short = (json: string): string => (json.length > 40 ? `${json.slice(0, 40)}…` : json || '–')
-
 /** The first of `total` changed values. */
 export function pathList(paths: readonly PathChange[], total?: number): VNode {
   const texts = paths.map(
     ({ pointer, beforeJson, afterJson }) =>
-      `${pointer} ${short(shownValue(pointer, beforeJson))} → ${short(shownValue(pointer, afterJson))}`,
+      `${pointer} ${excerpts(shownValue(pointer, beforeJson), shownValue(pointer, afterJson)).join(' → ')}`,
   )
   return (
     <span class="m paths">

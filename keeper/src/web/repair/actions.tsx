@@ -118,7 +118,7 @@ export function useRefusal(action: ActionName, target: string): string | undefin
   if (!lacks) return answers[key] && ''
   return lacks.name
     ? t('You lack the permission {0} on {1}.', lacks.permission, lacks.name)
-    : t('You lack the permission {0}.', lacks.permission)
+    : t('You lack the permission {0} on all names.', lacks.permission)
 }
 
 interface GuardedProps {

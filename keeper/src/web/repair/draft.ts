@@ -36,3 +36,18 @@ export function merged({ base, text }: Draft, live: LiveFile): string | undefine
   )
   return overlaps ? undefined : applyPatch(original, { ...mine, hunks }) || undefined
 }
+
+const excerptChars = 40
+
+/** Two values, each cut to the place where they begin to differ. */
+export function excerpts(before: string, after: string): string[] {
+  let same = 0
+  while (same < before.length && before[same] === after[same]) same++
+  const isLong = Math.max(before.length, after.length) > excerptChars
+  const from = isLong ? Math.max(0, same - excerptChars / 2) : 0
+  return [before, after].map(
+    (text) =>
+      `${from > 0 ? '…' : ''}${text.slice(from, from + excerptChars)}${text.length > from + excerptChars ? '…' : ''}` ||
+      '–',
+  )
+}

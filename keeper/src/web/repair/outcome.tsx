@@ -129,7 +129,7 @@ function arrivalView(
       {skipped > 0 && <p>{t('Not counted: {0} stopped, scheduled or unknown.', skipped)}</p>}
       {missing.map(({ path, state, reason, hangs }) => (
         <p>
-          {processLink(path)} {stateWord(state)} <span class="dim">{reason}</span>{' '}
+          {processLink(path)} {(state !== 'not yet' || !reason) && stateWord(state)} <span class="dim">{reason}</span>{' '}
           {hangs && <ActionButton name="restart" target={path} short="Restart" />}
         </p>
       ))}

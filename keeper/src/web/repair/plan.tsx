@@ -21,7 +21,7 @@ export const planView = ({ refusal, diagnostics, deltas, total, guards }: Plan):
       <p>
         <b class="m">{name}</b> {paths.length > 0 ? pathList(paths) : stateWord(kind)}{' '}
         {reaches !== undefined && !name.startsWith('_') && (
-          <span class="dim">{t('reaches {0} process|reaches {0} processes', reaches)}</span>
+          <span class="dim">{t('reaches {0} connected process|reaches {0} connected processes', reaches)}</span>
         )}
       </p>
     ))}

@@ -5,6 +5,7 @@ import { hrefOf, setQuery, type ViewProps } from '../address.js'
 import { useDetail } from '../api.js'
 import { keeperCommand } from '../parts/commands.js'
 import { breakable, errorLine, mono, processLink, revisionLink, searchField, shareBar } from '../parts/inline.js'
+import { Problems } from '../parts/problems.js'
 import { Table } from '../parts/table.js'
 import { ago, clock } from '../parts/time.js'
 import { Action, EditButton } from '../repair/actions.js'
@@ -27,7 +28,7 @@ export const healthOfStanding = (standing: string): Health => healths[standing] 
 
 /** "38 of 40 processes run r214, 2 refuse the new value and run r187". */
 export function progressWords({ groups, processes }: ConfigProgress): ComponentChildren {
-  if (processes === 0) return t('No process reads it')
+  if (processes === 0) return t('No connected process reads it')
   return groups.map(({ standing, revision, count }, at) => {
     const runs = revision ? revisionLink(revision) : t('no value')
     const words: Record<string, ComponentChildren> = {
@@ -183,6 +184,7 @@ function OneConfig(props: Props): VNode {
           )}
         </>
       )}
+      <Problems problems={data.problems} />
       {hold && [standstillLine(hold), wayBack(name)]}
       {data.exceptions.length > 0 && exceptionTable(data)}
       {past.data && (

@@ -80,7 +80,7 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
   if (!process)
     return (
       <>
-        <h1>{t('No process {0} runs.', name)}</h1>
+        <h1>{t(summary.hasAccessFile ? 'No process {0} runs that you may read.' : 'No process {0} runs.', name)}</h1>
         {name.split('/').length === 3 ? (
           <Evidence path={name} data={data} />
         ) : (
@@ -196,6 +196,7 @@ function Evidence({
   },
 }: Pick<ViewProps<'process'>, 'data'> & { readonly path: string }): VNode {
   const { data, error } = useDetail('series', { name: path }, `${summary.lastChange} ${sampleTick()}`)
+  if (error?.status === 403) return <div>{errorLine(error)}</div>
   const isHung = process?.condition === 'blocked' || process?.condition === 'away'
   return (
     <>
