@@ -90,15 +90,18 @@ test('a restore ends the problems of the snapshot, and its pause is one', async 
   expect(await round()).toMatchObject([{ kind: 'restored', reason: 'other programs run', sinceMs: 7 }])
 })
 
-test('the problem of a hung process stays until its successor has outlived a session', async () => {
+test.each([
+  ['blocked', ''],
+  ['crashing', 'killed for its memory limit of 210 MB, after 12.5 s, with 216 MB at most'],
+])('the problem %s stays until a restarted or moved process has proved itself', async (kind, reason) => {
   const shop = makeShop()
   const { storeEpoch } = shop.member.status().identity
-  const hung = problemOf('blocked', 'push/room', { role: 'push/room', processes: ['push/room/room-0'], sinceMs: 1 })
-  lead(shop).write('problem', 'blocked/push/room', { ...hung, storeEpoch })
+  const open = problemOf(kind, 'push/room', { reason, role: 'push/room', processes: ['push/room/room-0'], sinceMs: 1 })
+  lead(shop).write('problem', `${kind}/push/room`, { ...open, storeEpoch })
   const { write, round } = lead(shop)
   write('run', 'push/room/room-0', { state: 'running', sinceWallMs: 1e12 + limits.problemNewLeaderMs, exits: [] })
   for (const ms of [0, 0, limits.problemNewLeaderMs]) await round(ms)
-  expect(await round(limits.sessionTtlMs)).toMatchObject([{ kind: 'blocked' }])
+  expect(await round(limits.sessionTtlMs)).toMatchObject([{ kind }])
   await round(limits.problemRestartedMs)
   expect(await round(limits.problemCuredMs)).toEqual([])
 })

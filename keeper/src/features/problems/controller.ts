@@ -6,7 +6,7 @@ import { limits } from '../../base/limits.js'
 import { batchesOf, groupBy } from '../../base/lists.js'
 import { problemOf, problemPath, worstFirst } from '../../model/problems/list.js'
 import { readSession } from '../../model/process.js'
-import { readMemberName, readNamespaces, readRecord, readRecords } from '../../model/read.js'
+import { readMemberName, readNamespaces, readRecords } from '../../model/read.js'
 import type { ProblemRecord } from '../../model/records/problem.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
 import type { Controller, Reconciler, Scope } from '../../runtime/controller.js'
@@ -17,7 +17,7 @@ import { ClusterSymptoms, clusterWatches } from './cluster-symptoms.js'
 import { entriesOf } from './entries.js'
 import { delayOf, type Finding, Findings, keyOf, type Now } from './findings.js'
 import type { Question, Report } from './member-reports.js'
-import { ProcessSymptoms, processWatches } from './process-symptoms.js'
+import { isOnTrial, ProcessSymptoms, processWatches } from './process-symptoms.js'
 import { ProblemProfiles, profileKindOf } from './profiles.js'
 import { outageOf, reportedSymptoms } from './reported.js'
 import { Suspects } from './suspects.js'
@@ -221,14 +221,7 @@ class Problems implements Reconciler {
     return processes.some((path) => {
       const state = this.#processes.healthOf(path)?.state
       if (state === 'unknown' || (state === 'starting' && kind !== 'not-running')) return true
-      const run = kind === 'blocked' ? readRecord(store, DEFAULT_NAMESPACE, 'run', path)?.record : undefined
-      // A successor that hangs at once looks healthy until its session runs out.
-      if (
-        run?.state === 'running' &&
-        run.sinceWallMs > record.sinceMs &&
-        now.wallMs - run.sinceWallMs < limits.problemRestartedMs
-      )
-        return true
+      if (isOnTrial(store, record, path, now.wallMs)) return true
       const session = unreachable.size > 0 ? readSession(store, path) : undefined
       return session !== undefined && unreachable.has(readMemberName(store, session.record.member))
     })

@@ -10,7 +10,7 @@ import { currentRun, instanceOf, keysTrialOf, processKinds, readProcess, roleOf 
 import { readPaths, readRecord } from '../../model/read.js'
 import { AGENT_ROLE, DEPLOYED_LABEL } from '../../model/records/deploy.js'
 import { jobRunsSince } from '../../model/records/jobs.js'
-import type { ProblemKind } from '../../model/records/problem.js'
+import type { ProblemKind, ProblemRecord } from '../../model/records/problem.js'
 import type { ProcessIdentity } from '../../model/records/process.js'
 import { DEFAULT_NAMESPACE, decodeRecord } from '../../model/records.js'
 import type { RoleSpec } from '../../model/role.js'
@@ -269,6 +269,23 @@ function memoryKillOf(process: Process): MemoryKill | undefined {
     symptom: { kind: 'crashing', subject: role, role, process: path, reason: last.reason, sinceMs },
     untilMs: run.sinceWallMs + Math.max(limits.curedMs, lastsMs),
   }
+}
+
+/**
+ * Is the successor of a hung or leaking process too young to prove a cure? A restart or a move clears its exits, and one
+ * that hangs at once looks healthy until its session runs out.
+ */
+export function isOnTrial(
+  store: StoreReader,
+  { kind, reason, sinceMs }: ProblemRecord,
+  path: string,
+  nowMs: number,
+): boolean {
+  const lifeSeconds = kind === 'crashing' && /^killed for its memory.*? after ([\d.]+) s/.exec(reason)?.[1]
+  const trialMs =
+    kind === 'blocked' ? limits.problemRestartedMs : Math.min(1_500 * Number(lifeSeconds || 0), limits.crashLoopMs)
+  const run = trialMs > 0 ? readRecord(store, namespace, 'run', path)?.record : undefined
+  return run?.state === 'running' && run.sinceWallMs > sinceMs && nowMs - run.sinceWallMs < trialMs
 }
 
 /** A single exit long before a series of quick ones is not the beginning of that series. */
