@@ -273,3 +273,28 @@ test('pull writes nothing outside the folder, not even through a link', async ()
   expect(await run('pull', 'l/room', '-o', out)).toMatchObject({ code: 2, stderr: expect.stringContaining('outside') })
   expect(await readdir(join(folder, 'elsewhere'))).toEqual([])
 })
+
+test('pull and plan name what keeps a folder from being as live is: an undone overlay, a changed reference', async () => {
+  const dir = await directory('back', {
+    'back/db.yaml': 'port: 1\n',
+    'back/room.yaml': `db: \${ref:back/db#/port}\n`,
+  })
+  await run('apply', dir)
+  const overlay = join(dir, 'back/room@zone=bj.yaml')
+  await writeFile(overlay, 'size: 99\n')
+  await run('apply', dir)
+  await run('undo', 'back/room')
+  const pull = () => run('pull', 'back/room', '-o', dir)
+  expect(await pull()).toEqual({
+    code: 0,
+    stdout: '',
+    stderr: expect.stringMatching(/size.*99.*not live: back.room@zone=bj.yaml/s),
+  })
+  await run('release', 'back/room')
+  const { stdout, stderr } = await run('plan', dir)
+  expect(stdout + stderr).toContain('back/room differs from its files')
+  await rm(overlay)
+  expect(await pull()).toMatchObject({ stdout: expect.stringContaining('is as live is'), stderr: '' })
+  await writeFile(join(dir, 'back/db.yaml'), 'port: 2\n')
+  expect((await pull()).stderr).toMatch(/db 1 → 2.*files that it refers to/s)
+})

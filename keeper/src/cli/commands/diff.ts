@@ -1,17 +1,15 @@
-import { resolve } from 'node:path'
 import type { ConfigView__Output, PlannedConfig__Output } from '@keeper/proto'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { diffValues } from '../../features/config/compile/diff/diff.js'
 import { type Context, withContext } from '../client/context.js'
 import { storedName } from '../client/stored-name.js'
-import { readDirectory } from '../files/read-directory.js'
 import { parseAs, parseRevision } from '../input/arguments.js'
 import { paint } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { configLines } from '../output/plan-view.js'
 import { pathChange, printDiagnostics } from '../output/published.js'
-import { fetchPlan } from './plan.js'
+import { planAgainstLive } from './plan.js'
 
 interface Options {
   live?: string
@@ -61,9 +59,7 @@ async function diffRevisions(context: Context, name: string, from: string, to?: 
 }
 
 async function diffLive(context: Context, name: string, dir: string): Promise<number> {
-  const tree = await readDirectory(dir)
-  const header = { source: `dir:${resolve(dir)}`, namespace: context.namespace, againstLive: true }
-  const { summary, configs } = await fetchPlan(context, header, tree)
+  const { summary, configs } = await planAgainstLive(context, dir)
   if (!summary.ok) {
     printDiagnostics(context.output, summary.diagnostics, dir)
     return ExitCode.invalidConfig

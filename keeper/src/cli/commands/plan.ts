@@ -80,6 +80,13 @@ export async function fetchPlan<Header extends Sendable<ApplyHeader>>(
   return { summary, configs: pieces.flatMap(({ config }) => config ?? []) }
 }
 
+/** How a folder differs from live, whatever its source published last. */
+export async function planAgainstLive(context: Context, dir: string): Promise<Plan> {
+  const tree = await readDirectory(dir)
+  const header = { source: `dir:${resolve(dir)}`, namespace: context.namespace, againstLive: true }
+  return fetchPlan(context, header, tree)
+}
+
 function show({ output }: Context, plan: Plan, dir: string): number {
   const { summary, configs } = plan
   const { diagnostics, ...rest } = summary

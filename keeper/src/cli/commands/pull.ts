@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
 import { Command } from 'commander'
@@ -8,6 +9,9 @@ import { baseOf } from '../../features/config/editing.js'
 import { type Context, withContext } from '../client/context.js'
 import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { storedName } from '../client/stored-name.js'
+import { typedError } from '../input/as-process.js'
+import { configLines } from '../output/plan-view.js'
+import { planAgainstLive } from './plan.js'
 
 interface Options {
   o?: string
@@ -51,7 +55,12 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
   if (to === undefined) {
     process.stdout.write(base.bytes)
   } else if (await isFolder(to)) {
-    tell(context, to, await writeAll(to, files), files)
+    // Only a folder that had the config is its source. No other folder is sent to a keeper.
+    const isSource = existsSync(join(to, base.path))
+    const changed = await writeAll(to, files)
+    const warnings = isSource ? await differences(context, name, to, files) : []
+    if (output.json || changed.length > 0 || warnings.length === 0) tell(context, to, changed, files)
+    output.error(warnings)
     return
   } else {
     const changed = await replace(to, base.bytes)
@@ -60,6 +69,25 @@ async function pullOne(context: Context, name: string, files: readonly LiveText[
   }
   if (others.length > 0 && !output.json)
     output.error(`${name} has ${others.map(({ path }) => path).join(', ')} besides: give a folder to get all`)
+}
+
+/** The live texts may give other values in a folder: it has a further overlay, or a file that they refer to differs. */
+async function differences(context: Context, name: string, dir: string, files: readonly LiveText[]): Promise<string[]> {
+  const plan = await planAgainstLive(context, dir).catch(typedError)
+  if (plan instanceof KeeperError || !plan.summary.ok)
+    return [`note · ${dir} was not compared with live: \`keeper diff ${name} --live ${dir}\` says why`]
+  const found = plan.configs.find((config) => config.name === name)
+  if (!found?.outcomes.some(({ changed }) => changed)) return []
+  const extra = [...new Set(found.outcomes.flatMap(({ overlays }) => overlays))].filter(
+    (one) => !files.some(({ path }) => one.startsWith(path)),
+  )
+  return [
+    `warning · ${dir} still gives other values for ${name} than live, and a later apply publishes them:`,
+    ...configLines(context.output, found, false).slice(1),
+    extra.length > 0
+      ? `delete what is not live: ${extra.join(', ')}`
+      : 'change the files that it refers to, or write these values into it',
+  ]
 }
 
 async function pullAll(context: Context, dir: string, files: readonly LiveText[]): Promise<number> {
