@@ -152,6 +152,9 @@ describe.skipIf(!chromiumPath)('the console where access is set up', { timeout: 
     await tab.go('roles')
     await tab.shows('push/gate11', 'tr')
     await press('Pause control', 'network works')
+    await tab.go('process/gate-0')
+    await press('Restart', 'during the pause', /Its restart has not ended yet.*paused/)
+    await tab.go('roles')
     await press('Resume control', 'they are done')
   })
 

@@ -31,7 +31,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
 
   beforeAll(async () => {
     shop = await Shop.begin(1)
-    const deploys = { cart: { limits: { memory: '200MiB' } }, mail: { stacks: true, restartAfter: '15s' } }
+    const deploys = { cart: { limits: { memory: '200MiB' } }, mail: { stacks: true } }
     const files = Object.entries(good).map(([role, text]) => ({
       ...shop.role(role, deploys[role], { drain: '1s' }),
       [`shop/${role}.yaml`]: `${text}\n`,
@@ -54,7 +54,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await tab.shows('1 of 1 processes has it and is healthy')
   })
 
-  test('an endless loop is named by its stack, which stays with the exit', async () => {
+  test('an endless loop is named by its stack, and the undo restarts it', async () => {
     const article = await problem(/mail-0.*where it hangs/)
     await tab.fitsPhone('now')
     await article.getByRole('link', { name: 'where it hangs' }).click()
@@ -62,8 +62,8 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await tab.fitsPhone('loop')
     expect(await page.locator('.chart b', { hasText: /(^|\s)0\sms/ }).count()).toBe(0)
     await undo('mail')
-    await tab.shows('splitBatches', '.exits .stack')
-    await tab.shows('1 of 1 processes has it and is healthy', 'dialog')
+    await tab.shows('1 of 1 processes has it', 'dialog')
+    await tab.fitsPhone('restarted')
   })
 
   test('a crash has its reason in the log of its exit, and its loop is one line of the timeline', async () => {
@@ -109,7 +109,7 @@ describe.skipIf(!chromiumPath || process.platform !== 'linux')('five incidents i
     await tab.shows(/of the wall time; CPU [\d.]+\s% of a core/)
     await tab.fitsPhone('expensive')
     await undo('login')
-    await tab.shows('1 of 1 processes has it and is healthy', 'dialog')
+    await tab.shows(/1 of 1 processes has it\..*Still open: login-0 is slow/, 'dialog')
     await tab.fitsPhone('undo')
     await tab.go('config/shop/login')
     await tab.shows(revisions.login, '.figures')

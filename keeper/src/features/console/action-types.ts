@@ -1,5 +1,6 @@
 /** The part of `types.ts` that is about changes from the page. */
 
+import type { Problem } from '../../model/records/problem.js'
 import type { StackTrace } from './evidence-types.js'
 
 export type ActionName =
@@ -101,7 +102,7 @@ export interface Arrival {
   /** As in the history: `edit`, `undo`, … */
   readonly action: string
   readonly processes: number
-  /** They have it and are healthy. */
+  /** They have it, and no health check fails. */
   readonly applied: number
   readonly failed: number
   /** Of the applied: the file was written, and nothing shows that the program uses it. */
@@ -109,6 +110,8 @@ export interface Arrival {
   /** Stopped or unknown. They are not among the processes. */
   readonly skipped: number
   readonly done: boolean
+  /** Open problems of the roles that get it. */
+  readonly problems: readonly Problem[]
   /** The first processes that hold it up. `hangs`: it takes no change until its agent restarts it. */
   readonly missing: readonly {
     readonly path: string

@@ -7,6 +7,7 @@ import { groupBy } from '../../base/lists.js'
 import { pathOf } from '../../model/process.js'
 import { roleFileName } from '../../model/role.js'
 import { changeOf } from './changes.js'
+import type { Process } from './processes.js'
 import { oneOf, required, wholeNumber } from './query.js'
 import type { Question } from './question.js'
 import type { ActionRequest, Arrival, LiveFile, Plan } from './types.js'
@@ -103,7 +104,14 @@ export async function arrival({ client, query, overview }: Question<'arrival'>):
     (one) => Number(one.revision) > revision && [...one.names, ...one.removed].some((name) => own.has(name)),
   )
   const { processes, applied, settling } = view
+  const { facts, ...all } = await overview()
+  const getsIt = ({ row, ledger }: Process): boolean =>
+    own.has(roleFileName(row.role)) || ledger.some(({ name }) => own.has(name))
+  const roles = new Set(all.processes.filter(getsIt).map(({ row }) => row.role))
+  // Missing heartbeats show a hang sooner than the end of its session does.
+  const blocked = all.processes.filter(({ row }) => row.condition === 'blocked')
   const missing = [
+    ...blocked.filter(getsIt).map(({ row }) => ({ path: row.path, state: row.condition, reason: row.reason })),
     ...view.missing.map((row) => ({ path: pathOf(row), state: row.standing, reason: row.reason })),
     ...(settling?.unsettled ?? []).map(({ role, instance, state, reason }) => ({
       path: `${role}/${instance}`,
@@ -111,11 +119,7 @@ export async function arrival({ client, query, overview }: Question<'arrival'>):
       reason,
     })),
   ].sort((a, b) => Number(!a.reason) - Number(!b.reason))
-  const hung = new Set(
-    (await overview()).rows.flatMap(({ path, deployed, condition }) =>
-      deployed && condition === 'blocked' ? path : [],
-    ),
-  )
+  const hung = new Set(blocked.flatMap(({ row }) => (row.deployed ? row.path : [])))
   return {
     action: set?.action ?? '',
     processes,
@@ -123,6 +127,9 @@ export async function arrival({ client, query, overview }: Question<'arrival'>):
     failed: view.rejected + view.failed + (settling?.unhealthy ?? 0),
     unconfirmed: view.written + view.signalled,
     skipped: settling?.skippedCount ?? 0,
+    problems: facts.problems
+      .filter(({ role, suspects }) => roles.has(role) || suspects[0]?.revision === revision)
+      .slice(0, limits.consoleListedMax),
     done: view.enough && !later,
     missing: [...groupBy(missing, ({ path }) => path).values()]
       .slice(0, limits.consoleListedMax)

@@ -41,6 +41,7 @@ const shown = (problem: Facts['problems'][number]): Problem => ({
   ...problem,
   processes: problem.processes.slice(0, 3),
   before: problem.suspects[0],
+  ...(problem.kind === 'blocked' && { hung: problem.processes }),
 })
 
 /** A problem names only its first processes. The others have it as their condition. */

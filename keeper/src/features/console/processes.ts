@@ -112,6 +112,7 @@ function rowOf(path: string, reports: Reports, { unreachable }: Facts): ProcessR
     deployed: Boolean(placement),
     ...(life && life.epoch !== '0' && { slot: { number: life.slot, epoch: Number(life.epoch) } }),
     ...(usage && { cpu: usage.cpu / 1_000, rssBytes: Number(usage.rssBytes), lagMs: usage.lagUs / 1_000 }),
+    ...(placement?.restartDue && { restartDue: true }),
     ...(pid && { pid }),
     ...(version && { version }),
   }

@@ -53,6 +53,8 @@ export interface ProcessRow {
   readonly rssBytes?: number
   readonly lagMs?: number
   readonly version?: string
+  /** A restart or a move has not ended yet. */
+  readonly restartDue?: true
   readonly pid?: number
 }
 
@@ -93,6 +95,8 @@ export interface TimelineEvent extends Authored {
 export interface Problem extends Listed {
   /** The first of its suspects. */
   readonly before?: Change | undefined
+  /** The first 20 processes that hang. They take a change only by a restart. */
+  readonly hung?: readonly string[]
 }
 
 /** Something that a person or a guard has halted. */

@@ -94,7 +94,7 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
                 {target && !earlier.some(({ undo }) => undo === target) && (
                   <>
                     <p>{t('If you decide to take {0} back:', target)}</p>
-                    <Action name="undo" target={target} reason={title} />
+                    <Action name="undo" target={target} reason={title} hung={problem.hung} />
                   </>
                 )}{' '}
                 {problem.before && problem.before.action !== 'secret' && !isRepeated && (

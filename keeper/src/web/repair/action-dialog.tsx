@@ -1,17 +1,18 @@
 import type { VNode } from 'preact'
 import { useState } from 'preact/hooks'
 import type { ActionResult } from '../../features/console/types.js'
-import { useDetail } from '../api.js'
+import { act, useDetail, useWork } from '../api.js'
 import { Dialog } from '../parts/dialog.js'
-import { errorLine } from '../parts/inline.js'
+import { errorLine, instanceOf } from '../parts/inline.js'
 import { t } from '../words.js'
-import { actions, type Intent, titleOf } from './actions.js'
-import { ActionForm, outcomeOf } from './outcome.js'
+import { actions, type Intent, titleOf, useRefusal } from './actions.js'
+import { ActionForm, Following, outcomeOf } from './outcome.js'
 import { planView, wayBack } from './plan.js'
 
 const previewed: readonly Intent['name'][] = ['undo', 'approve', 'rollback', 'scale']
+const ofProcess: readonly Intent['name'][] = ['restart', 'stop', 'start']
 
-function Preview({ name, ...query }: Intent): VNode {
+function Preview({ name, ...query }: Omit<Intent, 'hung'>): VNode {
   const { data, error } = useDetail('preview', { action: name, ...query })
   return data ? planView(data) : <div class="dim">{errorLine(error) ?? t('Loading…')}</div>
 }
@@ -20,15 +21,24 @@ function Preview({ name, ...query }: Intent): VNode {
 export function ActionDialog({ intent, onClose }: { readonly intent: Intent; readonly onClose: () => void }): VNode {
   const [typed, setTyped] = useState(String(intent.count ?? 0))
   const [result, setResult] = useState<ActionResult>()
-  const { name, ...request } = { ...intent, count: Number(typed) }
+  const { name, hung = [], ...request } = { ...intent, count: Number(typed) }
   const isReady = /^\d{1,9}$/.test(typed)
+  const [restarts, setRestarts] = useState(true)
+  const [restarting, follow] = useWork<unknown>()
+  const mayRestart = useRefusal('restart', hung[0] ?? '') === '' && hung.length > 0
+  const onDone = (done: ActionResult, reason: string): void => {
+    setResult(done)
+    if (done.changed && mayRestart && restarts)
+      follow(Promise.all(hung.map((target) => act('restart', { target, reason }))))
+  }
+  const followed = ofProcess.includes(name) ? [request.target] : restarting.data ? hung : []
   const title = titleOf(intent)
   return (
     <Dialog title={title} onClose={onClose}>
       {result ? (
-        outcomeOf(result)
+        [outcomeOf(result), errorLine(restarting.error), followed.map((path) => <Following path={path} />)]
       ) : (
-        <ActionForm name={name} request={request} title={title} isReady={isReady} onDone={setResult}>
+        <ActionForm name={name} request={request} title={title} isReady={isReady} onDone={onDone}>
           <p>{t(actions[name].effect)}</p>
           {name === 'release' && wayBack(request.target)}
           {name === 'scale' && (
@@ -44,6 +54,12 @@ export function ActionDialog({ intent, onClose }: { readonly intent: Intent; rea
             </label>
           )}
           {previewed.includes(name) && isReady && <Preview key={typed} name={name} {...request} />}
+          {mayRestart && (
+            <label class="choice">
+              <input type="checkbox" checked={restarts} onChange={() => setRestarts(!restarts)} />
+              {t('Then restart {0}: a hung process takes no change.', hung.map(instanceOf).join(t(', ')))}
+            </label>
+          )}
         </ActionForm>
       )}
     </Dialog>

@@ -28,7 +28,7 @@ export const actions = {
   release: {
     command: ['release'],
     label: 'Release {0}',
-    effect: 'Its source may change it again. If the files lack the repair, they overwrite it.',
+    effect: 'Its source may change it again. If the files lack the repair, their next change overwrites it.',
   },
   approve: { command: ['approve'], label: 'Approve {0}', effect: 'The change set goes to all its processes.' },
   reject: { command: ['reject'], label: 'Reject {0}', effect: 'The change set is not published.' },
@@ -88,6 +88,8 @@ export interface Intent {
   readonly revision?: number
   /** The count that a role has before it is scaled. */
   readonly count?: number
+  /** Of an undo: processes that get it only by a restart. */
+  readonly hung?: readonly string[] | undefined
 }
 
 export const titleOf = ({ name, target, revision }: Intent): string => t(actions[name].label, target, `r${revision}`)
@@ -167,8 +169,8 @@ export function ActionButton({ short, ...intent }: Intent & { readonly short?: P
 }
 
 /** A button after a login, and else the command. */
-export function Action({ name, target, reason }: Intent & { readonly reason?: string }): VNode {
-  if (useLogin()) return <ActionButton name={name} target={target} />
+export function Action({ name, target, hung, reason }: Intent & { readonly reason?: string }): VNode {
+  if (useLogin()) return <ActionButton name={name} target={target} hung={hung} />
   return keeperCommand(...actions[name].command, ...(target ? [target] : []), ...(reason ? ['--reason', reason] : []))
 }
 

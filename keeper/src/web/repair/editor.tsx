@@ -170,7 +170,11 @@ function FileEditor({ name, live, data: { summary, hold } }: Props & { readonly 
           </div>
           <p class="when-cut-off">{t('This tab keeps your text. You can paste it into the page of another keeper.')}</p>
           <p>
-            {t('It goes to all processes at once, without the steps of a rollout.')}{' '}
+            {t(
+              name.startsWith('_keeper/roles/')
+                ? 'A changed program restarts every process of the role, one batch after the other, without the steps of a rollout.'
+                : 'It goes to all processes at once, without the steps of a rollout.',
+            )}{' '}
             {sentence('An edit holds {0}: its source cannot change it until you release it.', mono(name))}
           </p>
         </ActionForm>

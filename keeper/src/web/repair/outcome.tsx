@@ -2,10 +2,19 @@
 
 import type { ComponentChildren, VNode } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import type { ActionName, ActionRequest, ActionResult, Arrival } from '../../features/console/types.js'
+import type {
+  ActionName,
+  ActionRequest,
+  ActionResult,
+  Arrival,
+  Problem,
+  ProcessRow,
+} from '../../features/console/types.js'
 import { hrefOf } from '../address.js'
-import { act, asApiError, getDetail, type Loaded, mayPass, retryMs, useRepeated, useWork } from '../api.js'
-import { errorLine, mark, processLink, revisionLink, shareBar } from '../parts/inline.js'
+import { act, asApiError, getDetail, getView, type Loaded, mayPass, retryMs, useRepeated, useWork } from '../api.js'
+import { errorLine, mark, processLink, processState, revisionLink, shareBar } from '../parts/inline.js'
+import { when } from '../parts/time.js'
+import { shownProblem } from '../problem-words.js'
 import { person, sentence, stateWord, t } from '../words.js'
 import { ActionButton } from './actions.js'
 
@@ -14,7 +23,7 @@ interface FormProps {
   readonly request: Omit<ActionRequest, 'reason' | 'requestId'>
   readonly title: string
   readonly isReady: boolean
-  readonly onDone: (result: ActionResult) => void
+  readonly onDone: (result: ActionResult, reason: string) => void
   readonly children: ComponentChildren
 }
 
@@ -31,7 +40,7 @@ export function ActionForm({ name, request, title, isReady, onDone, children }: 
   const submit = (event: Event): void => {
     event.preventDefault()
     setSentId(requestId)
-    follow(act(name, { ...request, reason, requestId }).then(onDone))
+    follow(act(name, { ...request, reason, requestId }).then((result) => onDone(result, reason)))
   }
   return (
     <form onSubmit={submit}>
@@ -97,7 +106,7 @@ function Arriving({ revision }: { readonly revision: number }): VNode {
 }
 
 function arrivalView(
-  { action, replacedBy, processes, applied, failed, unconfirmed, skipped, done, missing }: Arrival,
+  { action, replacedBy, processes, applied, failed, unconfirmed, skipped, done, missing, problems }: Arrival,
   revision: number,
 ): VNode {
   if (replacedBy)
@@ -108,17 +117,22 @@ function arrivalView(
         {replacedBy.reason}
       </p>
     )
+  const isSuspectOf = ({ suspects }: Problem): boolean => suspects[0]?.revision === revision
+  const hurts = failed > 0 || problems.some(isSuspectOf)
+  const isCalm = problems.length + missing.length === 0
   return (
     <>
-      <p class={failed > 0 ? 'wrong b' : 'b'}>
+      <p class={hurts ? 'wrong b' : 'b'}>
         {done && processes === 0
           ? t('No process that runs reads it.')
           : t(
-              '{0} of {1} processes has it and is healthy.|{0} of {1} processes have it and are healthy.',
+              isCalm
+                ? '{0} of {1} processes has it and is healthy.|{0} of {1} processes have it and are healthy.'
+                : '{0} of {1} processes has it.|{0} of {1} processes have it.',
               applied,
               processes,
             )}{' '}
-        {!done && failed === 0 && <a href={hrefOf('rollouts')}>{t('It is on its way.')}</a>}
+        {!done && !hurts && <a href={hrefOf('rollouts')}>{t('It is on its way.')}</a>}
       </p>
       {shareBar([
         ['fine', applied],
@@ -133,7 +147,33 @@ function arrivalView(
           {hangs && <ActionButton name="restart" target={path} short="Restart" />}
         </p>
       ))}
-      {failed > 0 && action !== 'undo' && <ActionButton name="undo" target={`r${revision}`} />}
+      {problems.map((problem) => (
+        <p>
+          {mark('wrong')}
+          {sentence(
+            isSuspectOf(problem) ? 'Began after it: {0}' : 'Still open: {0}',
+            <a href={hrefOf('')}>{shownProblem(problem).title}</a>,
+          )}
+        </p>
+      ))}
+      {hurts && action !== 'undo' && <ActionButton name="undo" target={`r${revision}`} />}
     </>
+  )
+}
+
+/** The state of a process that an action is about, and what its restart waits for. */
+export function Following({ path }: { readonly path: string }): VNode | null {
+  const [row, setRow] = useState<ProcessRow>()
+  useRepeated([path], retryMs / 4, async () => {
+    setRow((await getView('process', { name: path }).catch(() => undefined))?.matches[0])
+    return retryMs / 2
+  })
+  if (!row) return null
+  return (
+    <p aria-live="polite">
+      {processLink(path)} {processState(row)}, {t('started')} {when(row.startedUnixMs)}
+      <br />
+      {row.restartDue && <b>{t('Its restart has not ended yet.')}</b>} {row.reason}
+    </p>
   )
 }
