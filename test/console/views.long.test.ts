@@ -67,6 +67,7 @@ describe.skipIf(!chromiumPath)('the console of three keepers', { timeout: 90_000
     expect(ofRoom(ledger.rows)).toMatchObject(ofRoom(exceptions))
     const { events } = await get('events?kind=published')
     expect(events.toReversed()).toEqual(await scene.command('events', '--kind', 'published'))
+    expect((await get(`events?kind=joined&process=${encodeURIComponent(markup)}`)).events).toHaveLength(1)
     const [{ instance, role, state, host, labels, startedUnixMs }] = await scene.command('ps', 'room-2')
     expect((await get('process?name=room-2')).matches).toMatchObject([
       { instance, role, state, host, labels, startedUnixMs },

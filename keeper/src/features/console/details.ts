@@ -105,11 +105,15 @@ async function events({ client, query, nowMs, overview }: Question<'events'>): P
   const after = wholeNumber(query, 'after')
   const until = wholeNumber(query, 'until') || Number.POSITIVE_INFINITY
   const { passes } = timelineFilter({ since: query.from, until: query.to, kind: query.kind, search: query.q }, nowMs)
-  const ofProcess =
-    query.process === undefined ? undefined : processRequest(query.process, (await overview()).facts.ledger)
+  const { process = '' } = query
+  // A selector would read such a name as labels.
+  const oddName = process.includes('=') ? process.split('/').at(-1) : undefined
+  const ofProcess = process && !oddName ? processRequest(process, (await overview()).facts.ledger) : undefined
   const fold = oneOf(query, 'fold', ['loops', 'none'])
   const read = async (last: number): Promise<TimelineEvent[]> => {
-    const lines = (await client.events(after, last, ofProcess)).filter(passes)
+    const lines = (await client.events(after, last, ofProcess)).filter(
+      (line) => passes(line) && (!oddName || line.names.includes(oddName)),
+    )
     const shown = fold === 'loops' ? foldLoops(lines.reverse()).reverse() : fold ? lines.map(unfolded) : lines
     return shown.filter(({ revision }) => revision <= until)
   }

@@ -63,7 +63,7 @@ export async function readFacts(client: Client, nowMs: number, depth: Depth): Pr
     client.events(0, limits.consoleRecentEvents).catch(failed),
     ask(hasLeader && hasRoles, () => client.call('operations', 'Automation', {})),
     ask(hasLeader, () => client.call('control', 'Pending', {})),
-    ask(hasLeader, () => client.call('control', 'ChangeSets', { limit: limits.consoleRecentChanges })),
+    ask(true, () => client.call('control', 'ChangeSets', { limit: limits.consoleRecentChanges, orOld: true })),
     ask(hasLeader && hasRoles, () => client.call('rollouts', 'List', {})),
     ask(hasRoles, () => client.call('deploy', 'Hosts', { orOld: true })),
     ask(true, () => client.call('problems', 'List', {})),

@@ -70,3 +70,11 @@ test('a healthy process that a problem names is not fine, and the suspect config
   expect(all.rows).toMatchObject([{ condition: 'errors', health: 'wrong' }])
   expect(liveViews.config.of(all, { name: 'push/common' }).problems).toMatchObject([{ kind: 'errors' }])
 })
+
+test('an agent is not counted as a process, but a query that names it finds it', () => {
+  const agent = { ...session, identity: { cluster: '_keeper', role: 'agent', instance: 'h1' } }
+  const all = overview({ instances: [session, agent] })
+  expect(liveViews.processes.of(all, {})).toMatchObject({ counts: { fine: 1 }, rows: [{ instance: 'room-1' }] })
+  expect(liveViews.processes.of(all, { role: '_keeper/agent' }).rows).toMatchObject([{ instance: 'h1' }])
+  expect(liveViews.process.of(all, { name: 'h1' }).matches).toHaveLength(1)
+})

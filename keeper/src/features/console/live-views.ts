@@ -3,6 +3,7 @@
 import type { HeldName__Output, LedgerRow__Output } from '@keeper/proto'
 import { limits } from '../../base/limits.js'
 import { groupBy } from '../../base/lists.js'
+import { AGENT_ROLE } from '../../model/records/deploy.js'
 import { searchFor } from '../../model/timeline/filter.js'
 import { changeOf } from './changes.js'
 import type { Depth, Facts } from './facts.js'
@@ -29,12 +30,16 @@ export interface Overview {
   /** By name, as are `rows`. */
   readonly processes: readonly Process[]
   readonly rows: readonly ProcessRow[]
+  /** They stand in the list of hosts, and count as processes only for a query that names them. */
+  readonly agents: readonly Process[]
   readonly problems: readonly Problem[]
 }
 
 export function overviewOf(facts: Facts): Overview {
-  const processes = processesOf(facts).sort((a, b) => compare(a.row.path, b.row.path))
-  return { facts, processes, rows: processes.map(({ row }) => row), problems: facts.problems.map(shown) }
+  const all = processesOf(facts).sort((a, b) => compare(a.row.path, b.row.path))
+  const processes = all.filter(({ row }) => row.role !== AGENT_ROLE)
+  const agents = all.filter(({ row }) => row.role === AGENT_ROLE)
+  return { facts, processes, agents, rows: processes.map(({ row }) => row), problems: facts.problems.map(shown) }
 }
 
 const shown = (problem: Facts['problems'][number]): Problem => ({
@@ -157,11 +162,11 @@ const textOf = ({ path, host, version, condition, member, labels }: ProcessRow):
     ' ',
   )
 
-function processList({ facts, rows }: Overview, query: Query<'processes'>): LiveViews['processes'] {
+function processList({ facts, rows, agents }: Overview, query: Query<'processes'>): LiveViews['processes'] {
   const { role, host, zone = '*', q } = query
   const health = oneOf(query, 'health', healths)
   const isFound = searchFor(q)
-  const matching = rows.filter(
+  const matching = (role === AGENT_ROLE ? agents.map(({ row }) => row) : rows).filter(
     (row) =>
       (!role || row.role === role) &&
       (!host || row.host === host) &&
@@ -194,9 +199,9 @@ function mapOf(rows: readonly ProcessRow[]): Pick<LiveViews['processes'], 'zones
   return { zones, map }
 }
 
-function oneProcess({ facts, processes }: Overview, query: Query<'process'>): LiveViews['process'] {
+function oneProcess({ facts, processes, agents }: Overview, query: Query<'process'>): LiveViews['process'] {
   const name = required(query, 'name')
-  const matches = processes.filter(({ row }) => row.path === name || row.instance === name)
+  const matches = [...processes, ...agents].filter(({ row }) => row.path === name || row.instance === name)
   const only = matches.length === 1 ? matches[0] : undefined
   return {
     matches: matches.map(({ row }) => row),

@@ -5,7 +5,6 @@ import { limits } from '../../base/limits.js'
 import type { HealthState } from '../../model/health.js'
 import { kindsByCause } from '../../model/problems/list.js'
 import { pathOf, roleOf } from '../../model/process.js'
-import { AGENT_ROLE } from '../../model/records/deploy.js'
 import type { ProblemKind } from '../../model/records/problem.js'
 import type { Facts } from './facts.js'
 import type { Counts, Health, ProcessRow } from './types.js'
@@ -36,10 +35,7 @@ export function processesOf(facts: Facts): Process[] {
   }
   for (const { kind, processes } of facts.problems.filter(({ kind }) => besideHealth.includes(kind)))
     for (const reports of processes.flatMap((path) => all.get(path) ?? [])) reports.problem ??= kind
-  // Agents stand in the list of hosts.
-  return [...all]
-    .filter(([path]) => roleOf(path) !== AGENT_ROLE)
-    .map(([path, reports]) => ({ ...reports, row: rowOf(path, reports, facts) }))
+  return [...all].map(([path, reports]) => ({ ...reports, row: rowOf(path, reports, facts) }))
 }
 
 const stateOf = ({ life, placement }: Reports): string =>

@@ -167,7 +167,7 @@ class Problems implements Reconciler {
     return writes
   }
 
-  /** Exits for memory follow other exits, or the reverse, and the suspect of the earlier ones is no longer live. */
+  /** Exits for memory follow other exits, or the reverse, and the suspect of the earlier ones is not live. */
   #isOtherCrash(namespace: string, before: ProblemRecord, problem: Finding['problem']): boolean {
     if (profileKindOf(before) === profileKindOf(problem)) return false
     const [suspect] = before.suspects
