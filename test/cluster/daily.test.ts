@@ -276,8 +276,8 @@ test('pull writes nothing outside the folder, not even through a link', async ()
 
 test('pull and plan name what keeps a folder from being as live is: an undone overlay, a changed reference', async () => {
   const dir = await directory('back', {
-    'back/db.yaml': 'port: 1\n',
-    'back/room.yaml': `db: \${ref:back/db#/port}\n`,
+    'back/common.yaml': 'port: 1\n',
+    'back/room.yaml': `db: \${ref:back/common#/port}\n`,
   })
   await run('apply', dir)
   const overlay = join(dir, 'back/room@zone=bj.yaml')
@@ -295,6 +295,6 @@ test('pull and plan name what keeps a folder from being as live is: an undone ov
   expect(stdout + stderr).toContain('back/room differs from its files')
   await rm(overlay)
   expect(await pull()).toMatchObject({ stdout: expect.stringContaining('is as live is'), stderr: '' })
-  await writeFile(join(dir, 'back/db.yaml'), 'port: 2\n')
+  await writeFile(join(dir, 'back/common.yaml'), 'port: 2\n')
   expect((await pull()).stderr).toMatch(/db 1 → 2.*files that it refers to/s)
 })

@@ -39,6 +39,7 @@ const calls: readonly [method: string, request: object, answer: string][] = [
   ['keeper.v1.Rollouts/List', {}, '"rollouts": []'],
   ['keeper.v1.Secrets/List', {}, '"secrets": []'],
   ['keeper.v1.Snapshots/Save', {}, '"recordsTotal"'],
+  ['keeper.v1.Stacks/Take', { target: 'push/none' }, '"stacks"'],
   ['keeper.v1.Telemetry/Usage', {}, '"processes": []'],
   ['keeper.v1.ZooKeeper/PrepareImport', { root: '/app' }, '"ready": true'],
 ]
