@@ -52,7 +52,7 @@ const linuxOnly = [
 
 const isLong = process.argv.includes('--mode=long') || process.env.KEEPER_TESTS === 'long'
 
-/** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with another file. */
+/** A long test may need 20 s of CPU for its commands and keepers, and shares two cores with two other files. */
 const hangsAfterMs = isLong || namesFiles() ? 120_000 : 30_000
 
 export default defineConfig({
@@ -71,7 +71,8 @@ export default defineConfig({
     ...(isLong
       ? {
           projects: [
-            { extends: true, test: { name: 'paired', include: long, exclude: alone } },
+            // Most long tests wait for timeouts, so two files leave the cores idle much of the time.
+            { extends: true, test: { name: 'together', include: long, exclude: alone, maxWorkers: 3 } },
             { extends: true, test: { name: 'alone', include: alone, maxWorkers: 1, sequence: { groupOrder: 1 } } },
           ],
         }
