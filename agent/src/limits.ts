@@ -46,6 +46,8 @@ export const limits = {
   secretStartBytes: 8,
   /** The places in a text at which a cut secret is looked for. */
   secretCutsMax: 8,
+  /** So many bytes of colours may stand inside a secret that lies across two pages of a log. */
+  secretColourBytes: 1_024,
   /** The agent masks so many values that the configs of a name no longer have. */
   formerSecretsMax: 64,
   /** So much of the log of a name is searched for secrets at each look. */

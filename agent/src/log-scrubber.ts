@@ -47,7 +47,7 @@ export class LogScrubber {
 
 /** A secret may begin before `from`, also in the older file. */
 function scrub(mask: Mask, part: Part, older: Part | undefined, from: number, to: number): void {
-  const start = from - mask.longestBytes - CONTEXT_BYTES
+  const start = from - mask.longestBytes - limits.secretColourBytes - CONTEXT_BYTES
   const ranges = [
     ...(older && start < 0 ? [{ part: older, from: Math.max(0, older.size + start), to: older.size }] : []),
     { part, from: Math.max(0, start), to: Math.min(part.size, to + 1) },

@@ -21,6 +21,8 @@ test.each([
     'a bad pw12, :pw1@ \\npw1 %3Apw1',
     '*** bad pw12, :***@ \\n*** %3A***',
   ],
+  ['with a colour inside', ['long-password'], 'a \x1b[1mlong-\x1b[0mpassword b', 'a \x1b[1m*** b'],
+  ['that grep has highlighted', ['long-password'], 'long-\x1b[01;31m\x1b[Kpass\x1b[m\x1b[Kword!', '***!'],
   ['line by line', [pem], '1 | MIIEvQIBADANBgkqhkiG9w0BAQEFAASC\n', '1 | ***\n'],
   ['in front of a cut', ['long-password-1'], 'got "long-passwo…", then long-pass', 'got "***…", then ***'],
   [
@@ -35,7 +37,7 @@ test.each([
 
 test('a stream shows the same wherever its pages end', () => {
   const mask = new Mask(['pässword-pässword!', pem])
-  const bytes = Buffer.from(`a pässword-pässword-pässword! b\n${pem}c päss\n`)
+  const bytes = Buffer.from(`a pässword-pässword-pässword! b\n${pem}c päss\npäss\x1b[1;31mword-pässword\x1b[m!\x1b[m\n`)
   for (let size = 1; size <= bytes.length; size++) {
     const parts: Buffer[] = []
     let held: Buffer = Buffer.alloc(0)
@@ -44,7 +46,7 @@ test('a stream shows the same wherever its pages end', () => {
       parts.push(page.shown)
       held = page.held
     }
-    expect(Buffer.concat(parts).toString()).toBe('a pässword-*** b\n***c päss\n')
+    expect(Buffer.concat(parts).toString()).toBe('a pässword-*** b\n***c päss\n***\x1b[m\n')
   }
 })
 

@@ -10,6 +10,8 @@ export const MASK = '***'
 /** DEL. In a log file it follows the mask, up to the length of the secret. */
 export const FILLER = 0x7f
 
+const ESCAPE = 0x1b
+
 const fillers = new RegExp(`(^\\*{0,2}|\\*{3})${String.fromCharCode(FILLER)}+`, 'g')
 
 /** A page of a log file as people read it. A page that begins inside a mask keeps one filler, by which a keeper knows that. */
@@ -80,6 +82,25 @@ function replaced(bytes: Buffer, spans: readonly Span[]): Buffer {
 /** What follows the place at which a sender has cut a text: the end, or an ellipsis. */
 const cutMarks = /(?:\xEF\xBF\xBD)?(?:['"]?(?:\xE2\x80\xA6|\.\.\.)|$)/g
 
+/** Colours, and the `[K` that grep puts beside them. The last one may be unfinished. */
+const colours = new RegExp(`${String.fromCharCode(ESCAPE)}(?:\\[[\\d;:]{0,64}(?:[mK]|$)|$)`, 'g')
+
+/** A text without its colours, as a reader sees it. `placeOf` gives the index of one of its bytes in the whole text. */
+function uncoloured(text: string): { readonly plain: string; placeOf(at: number): number } {
+  const places = new Int32Array(text.length + 1)
+  let [length, from] = [0, 0]
+  const keepUntil = (to: number): void => {
+    while (from < to) places[length++] = from++
+  }
+  const plain = text.replace(colours, (colour: string, at: number) => {
+    keepUntil(at)
+    from += colour.length
+    return ''
+  })
+  keepUntil(text.length + 1)
+  return { plain, placeOf: (at) => places[at] ?? text.length }
+}
+
 const reversed = (text: string): string => Buffer.from(text, 'latin1').reverse().toString('latin1')
 
 /** The secrets of one process. */
@@ -93,18 +114,13 @@ export class Mask {
     this.longestBytes = this.#forms.reduce((most, { length }) => Math.max(most, length), 0)
   }
 
-  /** Where whole secrets stand, in no order. */
+  /** Where whole secrets stand, in no order. A secret may have colours inside. */
   find(bytes: Buffer): Span[] {
     const text = bytes.toString('latin1')
-    const spans: Span[] = []
-    for (const form of this.#forms)
-      for (let at = text.indexOf(form); at >= 0; ) {
-        const span: Span = [at, at + form.length]
-        const isSecret = form.length >= limits.secretPieceChars || !isInWord(text, span)
-        if (isSecret) spans.push(span)
-        at = text.indexOf(form, isSecret ? span[1] : at + 1)
-      }
-    return spans
+    if (!bytes.includes(ESCAPE)) return this.#spansIn(text)
+    const { plain, placeOf } = uncoloured(text)
+    const coloured = this.#spansIn(plain).map(([from, to]): Span => [placeOf(from), placeOf(to - 1) + 1])
+    return [...this.#spansIn(text), ...coloured]
   }
 
   /** For a text that nobody has cut. */
@@ -143,9 +159,27 @@ export class Mask {
       if (length >= limits.secretPieceChars) spans.push([0, length])
     }
     let end = bytes.length - this.#begun(binary, true)
+    if (bytes.includes(ESCAPE)) {
+      const { plain, placeOf } = uncoloured(binary)
+      const begun = placeOf(plain.length - this.#begun(plain, true))
+      // Endless colours must not hold a stream back.
+      if (bytes.length - begun <= this.longestBytes + limits.secretColourBytes) end = Math.min(end, begun)
+    }
     for (const [from, to] of spans.sort(([a], [b]) => b - a)) if (from < end && to > end) end = from
     const before = spans.filter(([from]) => from < end)
     return { shown: replaced(bytes.subarray(0, end), before), held: bytes.subarray(end) }
+  }
+
+  #spansIn(text: string): Span[] {
+    const spans: Span[] = []
+    for (const form of this.#forms)
+      for (let at = text.indexOf(form); at >= 0; ) {
+        const span: Span = [at, at + form.length]
+        const isSecret = form.length >= limits.secretPieceChars || !isInWord(text, span)
+        if (isSecret) spans.push(span)
+        at = text.indexOf(form, isSecret ? span[1] : at + 1)
+      }
+    return spans
   }
 
   /** How many bytes at the end of a text are the start of a secret. */
