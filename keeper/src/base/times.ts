@@ -10,33 +10,65 @@ export function durationOf(text: string): number {
   return Number(match?.[1]) * (units[match?.[2] ?? ''] ?? Number.NaN)
 }
 
+/** The first and the last millisecond that a time names: `14:05` is a minute, and `2026-03-01` a day. Unix time. */
+export interface Span {
+  readonly firstMs: number
+  readonly lastMs: number
+}
+
 /**
- * Milliseconds since the Unix epoch of `15m` or `1h30m` (ago), `14:05` (the latest such time), `2026-03-01 14:05`, an ISO time,
- * or `now`. A time without a zone is local. A clock time is the first one from `fromMs` on, if that is given.
+ * Reads `15m`, `1h30m` or `2 hours ago`; `14:05` or `2pm` (the latest such time); `2026-03-01 14:05`, `yesterday` or an ISO time;
+ * and `now`. A time without a zone is local. A clock time is the first one from `fromMs` on, if that is given.
  * Throws E_INVALID_ARGUMENT, whose message begins with `what`.
  */
-export function parseTime(what: string, given: string, nowMs: number, fromMs?: number): number {
+export function parseTime(what: string, given: string, nowMs: number, fromMs?: number): Span {
   const text = given.trim().toLowerCase()
-  if (text === 'now') return nowMs
-  const parts = text.replace(/^-| ago$| (?=[a-z])/g, '').split(/(?<=[a-z]) ?(?=\d)/)
-  const agoMs = parts.reduce((sum, part) => sum + durationOf(part), 0)
-  const wallMs = Number.isNaN(agoMs) ? momentOf(text, nowMs, fromMs) : Math.max(0, Math.round(nowMs - agoMs))
-  if (!Number.isNaN(wallMs)) return wallMs
-  const expected = 'a duration (15m, 1h30m), a clock time (14:05, 14:05Z) or a date (2026-03-01, 2026-03-01T14:05:00Z)'
+  const agoMs = text === 'now' ? 0 : agoOf(text)
+  const wallMs = Math.max(0, Math.round(nowMs - agoMs))
+  const span = Number.isNaN(agoMs) ? momentOf(text, nowMs, fromMs) : { firstMs: wallMs, lastMs: wallMs }
+  if (span && !Number.isNaN(span.firstMs)) return span
+  const expected =
+    'a duration (15m, 1h30m), a clock time (14:05, 14:05Z) or a date (yesterday, 2026-03-01, 2026-03-01T14:05:00Z)'
   throw new KeeperError('E_INVALID_ARGUMENT', `${what}: expected ${expected}, got "${given}"`)
 }
 
-const moment = /^(?:(\d{4}-\d\d-\d\d)(?:[t ]|$))?(?:(\d\d?)(:\d\d(?::\d\d(?:\.\d+)?)?) ?(z|utc|[+-]\d\d(?::?\d\d)?)?)?$/
+const DAY_MS = 86_400_000
+
+function agoOf(text: string): number {
+  const parts = text.replace(/^-| ago$| (?=[a-z])/g, '').split(/(?<=[a-z]) ?(?=\d)/)
+  const partOf = (part: string): number => {
+    const short = part.replace(/(?<=\d)(?:sec(?:ond)?|min(?:ute)?|h(?:ou)?r|day|week)s?$/, (word) => word.charAt(0))
+    return short.endsWith('w') ? 7 * durationOf(short.replace('w', 'd')) : durationOf(short)
+  }
+  return parts.reduce((sum, part) => sum + partOf(part), 0)
+}
+
+const moment =
+  /^(?:(\d{4}-\d\d-\d\d|today|yesterday)(?:[t ]|$))?(?:(\d\d?)(:\d\d(?::\d\d(?:\.\d+)?)?)? ?([ap]m)?)? ?(z|utc|[+-]\d\d(?::?\d\d)?)?$/
 
 const dateOf = (wallMs: number): string | undefined => new Date(wallMs).toJSON()?.slice(0, 10)
 
-function momentOf(text: string, nowMs: number, fromMs: number | undefined): number {
-  const [found, date, hour = '0', rest = ':00', zone = ''] = moment.exec(text) ?? []
-  if (!found) return Number.NaN
+function momentOf(text: string, nowMs: number, fromMs: number | undefined): Span | undefined {
+  const [, date, hour, rest, half, zone = ''] = moment.exec(text) ?? []
+  if (hour === undefined ? !date : half ? Number(hour) > 12 : !rest) return undefined
   const offset = /\d/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : zone && 'Z'
-  const on = (day: string | undefined): number => Date.parse(`${day}T${hour.padStart(2, '0')}${rest}${offset}`)
+  const at = (day: string | undefined, time: string): number => Date.parse(`${day}T${time}${offset}`)
+  const spanOn = (day: string | undefined): Span => {
+    if (hour === undefined) return { firstMs: at(day, '00:00'), lastMs: at(day, '23:59:59.999') }
+    const hours = half ? (Number(hour) % 12) + (half === 'pm' ? 12 : 0) : Number(hour)
+    const firstMs = at(day, `${String(hours).padStart(2, '0')}${rest ?? ':00'}`)
+    return { firstMs, lastMs: firstMs + (rest?.includes('.') ? 0 : rest?.length === 6 ? 999 : 59_999) }
+  }
+  const daysNear = (wallMs: number): (string | undefined)[] =>
+    [-2, -1, 0, 1, 2].map((days) => dateOf(wallMs + days * DAY_MS))
+  if (date === 'today' || date === 'yesterday') {
+    const begun = daysNear(nowMs).filter((day) => at(day, '00:00') <= nowMs)
+    return spanOn(begun.at(date === 'today' ? -1 : -2))
+  }
   // Date.parse takes 30 February for a day in March.
-  if (date) return dateOf(Date.parse(date)) === date ? on(date) : Number.NaN
-  const near = [-2, -1, 0, 1, 2].map((days) => on(dateOf((fromMs ?? nowMs) + days * 86_400_000)))
-  return (fromMs === undefined ? near.findLast((ms) => ms <= nowMs) : near.find((ms) => ms >= fromMs)) ?? Number.NaN
+  if (date) return dateOf(Date.parse(date)) === date ? spanOn(date) : undefined
+  const near = daysNear(fromMs ?? nowMs).map(spanOn)
+  return fromMs === undefined
+    ? near.findLast(({ firstMs }) => firstMs <= nowMs)
+    : near.find(({ lastMs }) => lastMs >= fromMs)
 }

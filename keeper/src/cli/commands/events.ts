@@ -49,7 +49,7 @@ const TIMER_MS_MAX = 2 ** 31 - 1
 
 async function run(context: Context, _args: [], options: Options): Promise<number> {
   const { output, namespace } = context
-  const { passes, untilMs } = timelineFilter(options, Date.now(), '--')
+  const { passes, sinceMs, untilMs } = timelineFilter(options, Date.now(), '--')
   const [limit, folds] = [limitOf(options), options.fold && !output.json]
   const view = new TimelineView(output, { last: limit, folds })
   let after = options.after === undefined ? 0 : count('--after', options.after)
@@ -83,8 +83,13 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   } finally {
     view.end()
   }
-  if (found === 0 && whose.process && !output.json)
-    output.error(`no line of ${whose.process} passes the filters: \`keeper ps\` lists processes`)
+  if (found === 0 && !output.json && (whose.process || options.since || options.until)) {
+    const bound = (word: string, ms: number): string | false =>
+      ms > 0 && ms < Infinity && `${word} ${new Date(ms).toISOString()}`
+    const parts = [whose.process && `of ${whose.process}`, bound('since', sinceMs), bound('until', untilMs)]
+    const advice = whose.process ? ': `keeper ps` lists processes' : ''
+    output.error(`no line ${parts.filter(Boolean).join(' ')} passes the filters${advice}`)
+  }
   return 0
 }
 

@@ -29,8 +29,9 @@ export function timelineFilter(
   nowMs: number,
   prefix = '',
 ): TimelineFilter {
-  const sinceMs = since === undefined ? 0 : parseTime(`${prefix}since`, since, nowMs)
-  const untilMs = until === undefined ? Infinity : parseTime(`${prefix}until`, until, nowMs, sinceMs || undefined)
+  const sinceMs = since === undefined ? 0 : parseTime(`${prefix}since`, since, nowMs).firstMs
+  const untilMs =
+    until === undefined ? Infinity : parseTime(`${prefix}until`, until, nowMs, sinceMs || undefined).lastMs
   if (untilMs < sinceMs) throw invalid(`${prefix}until "${until}" is earlier than ${prefix}since "${since}"`)
   const kinds = kind?.split(',').map((one) => one.trim())
   const unknown = kinds?.find((one) => !timelineKinds.includes(one as TimelineKind))

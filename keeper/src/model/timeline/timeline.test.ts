@@ -9,15 +9,23 @@ const now = Date.parse('2026-03-01T12:00Z')
 test.each([
   ['1h30m', '2026-03-01T10:30Z'],
   ['15 min ago', '2026-03-01T11:45Z'],
+  ['5 Minutes ago', '2026-03-01T11:55Z'],
+  ['1 hour 30 mins', '2026-03-01T10:30Z'],
+  ['1w', '2026-02-22T12:00Z'],
+  ['10am UTC', '2026-03-01T10:00Z'],
+  ['12:30 AM Z', '2026-03-01T00:30Z'],
+  ['today +13:00', '2026-03-01T11:00Z'],
+  ['yesterday 2pm Z', '2026-02-28T14:00Z'],
   ['9:05Z', '2026-03-01T09:05Z'],
   ['23:50 UTC', '2026-02-28T23:50Z'],
   ['19:00+0800', '2026-03-01T11:00Z'],
   ['2026-02-03', '2026-02-03T00:00'],
   ['2026-02-03 14:05', '2026-02-03T14:05'],
-])('the time %s is %s', (text, iso) => expect(parseTime('t', text, now)).toBe(Date.parse(iso)))
+])('the time %s is %s', (text, iso) => expect(parseTime('t', text, now).firstMs).toBe(Date.parse(iso)))
 
-test.each(['', '15', '25:00', '2026-02-30', '2026-13-01', '1h30', 'r12'])('the time "%s" is refused', (text) =>
-  expect(() => parseTime('--since', text, now)).toThrow(/^--since: expected a duration/),
+test.each(['', '15', '25:00', '2026-02-30', '2026-13-01', '1h30', 'r12', '13pm', 'utc', 'today 5'])(
+  'the time "%s" is refused',
+  (text) => expect(() => parseTime('--since', text, now)).toThrow(/^--since: expected a duration/),
 )
 
 test('each moment of the last day is read back from all its forms', () => {
@@ -31,12 +39,20 @@ test('each moment of the last day is read back from all its forms', () => {
       then.toISOString().slice(11),
       then.toTimeString().slice(0, 8),
     ])
-      expect(parseTime('t', text, now)).toBe(then.getTime())
+      expect(parseTime('t', text, now).firstMs).toBe(then.getTime())
   }
 })
 
+test.each([
+  ['10:08Z', '2026-03-01T10:08:59.999Z'],
+  ['10:08:05Z', '2026-03-01T10:08:05.999Z'],
+  ['2026-02-03', '2026-02-03T23:59:59.999'],
+])('until %s includes %s', (text, last) =>
+  expect(timelineFilter({ since: text, until: text }, now).untilMs).toBe(Date.parse(last)),
+)
+
 test('until follows since', () => {
-  expect(timelineFilter({ since: '11:00Z', until: '13:00Z' }, now).untilMs).toBe(now + 3_600_000)
+  expect(timelineFilter({ since: '11:00Z', until: '13:00Z' }, now).untilMs).toBe(now + 3_659_999)
   expect(() => timelineFilter({ since: '1m', until: '1h' }, now)).toThrow(/is earlier than since/)
 })
 

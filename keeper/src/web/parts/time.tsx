@@ -38,9 +38,8 @@ export const when = (ms: number): VNode =>
   )
 
 /** A typed time or date without a zone means the zone that the page shows, not the keeper's. */
-export function withZone(typed = ''): string {
-  const text = typed.replace(/^\d{4}-\d\d-\d\d$/, '$& 00:00')
-  if (!/(?:^|[T\s])\d\d?:\d\d[:.\d]*$/i.test(text)) return text
+export function withZone(text = ''): string {
+  if (!/(?:(?:^|[T\s])\d\d?:\d\d[:.\d]*|\d ?[ap]m|^\d{4}-\d\d-\d\d|^today|^yesterday)$/i.test(text)) return text
   const minutes = offsetMinutes(now())
-  return `${text}${minutes < 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`
+  return `${text} ${minutes < 0 ? '-' : '+'}${new Date(Math.abs(minutes) * 60_000).toISOString().slice(11, 16)}`
 }
