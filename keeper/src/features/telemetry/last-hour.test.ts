@@ -72,6 +72,17 @@ test('a name keeps its samples across a move and a restart for an hour, and only
   expect(merged([n1, n2])).toMatchObject({ points: [], configs: [], configsMs: 0 })
 })
 
+test('a metric that rests keeps its history; one that the next process lacks gives way', () => {
+  const { keeper, session, run, merged } = scene()
+  const [n1, first] = [keeper('n1'), session('a')]
+  const [errors, samples] = [{ errors: { value: 0 } }, Array(limits.seriesMetricMissesMax + 2).fill(1)]
+  run(n1, first, [1], { users: { value: 42 }, ...errors })
+  run(n1, first, samples, errors)
+  expect(merged([n1])).toMatchObject({ metric: 'users', points: { 0: { metric: 42 } } })
+  run(n1, session('b'), samples, errors)
+  expect(merged([n1]).metric).toBe('errors')
+})
+
 test('a minute keeps the memory before a kill apart from that of the next process', () => {
   const { keeper, session, run, merged } = scene()
   const n1 = keeper('n1')

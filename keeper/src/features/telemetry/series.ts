@@ -88,17 +88,26 @@ export class Series {
     for (const { id, at } of own) this.started(id, at)
   }
 
-  /** A metric that stays away gives its place to another, because a new version of the program may lack it. */
+  /**
+   * A metric that a new process never gives leaves its place to another, because a new version of the program may lack it. Within
+   * one process it may only rest.
+   */
   #metricOf({ metrics }: Sample): number {
     const [first] = Object.keys(metrics)
     this.metric ??= first
-    this.#misses = first === undefined || metrics[this.metric ?? ''] ? 0 : this.#misses + 1
+    const isMissed = first !== undefined && !metrics[this.metric ?? ''] && !this.#hasMetricSinceStart()
+    this.#misses = isMissed ? this.#misses + 1 : 0
     if (this.#misses > limits.seriesMetricMissesMax) {
       this.metric = first
       this.#columns.metric.fill(Number.NaN)
     }
     const reading = metrics[this.metric ?? '']
     return (reading && shownReadings({ reading }).reading) ?? Number.NaN
+  }
+
+  #hasMetricSinceStart(): boolean {
+    const { at, metric } = this.#columns
+    return (at[metric.findLastIndex((value) => !Number.isNaN(value))] ?? -Infinity) > (this.starts.at(-1)?.at ?? 0)
   }
 
   /** Replaces the oldest minute of one process by its means, its longest stall and its greatest memory. */
