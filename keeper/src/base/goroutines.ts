@@ -2,14 +2,15 @@ import { gunzipSync } from 'node:zlib'
 import type { Plain } from '@keeper/proto'
 import { Profile } from 'pprof-format'
 import { limits } from './limits.js'
+import { isRuntime } from './profile/ranking.js'
 
-/** Functions of Go's runtime, its network code, gRPC and Keeper's SDK. */
-const plumbing =
-  /^(?:(?:runtime|internal|sync|syscall|os|io|bufio|net|time|context|crypto)[./]|(?:google\.)?golang\.org\/|\S*\/keeper[./])/
+/** Is it in Go's standard library, gRPC or Keeper's SDK? */
+const isPlumbing = ({ name, file, line }: Plain.StackFrame): boolean =>
+  isRuntime([name, file, line]) || /^(?:(?:google\.)?golang\.org\/|\S*\/keeper[./])/.test(name)
 
 /** Goroutines in the program's own code come first, and among them those that run. */
 const rankOf = ({ frames }: Plain.StackThread): number =>
-  (frames.every(({ name }) => plumbing.test(name)) ? 2 : 0) + (frames[0]?.name === 'runtime.gopark' ? 1 : 0)
+  (frames.every(isPlumbing) ? 2 : 0) + (frames[0]?.name === 'runtime.gopark' ? 1 : 0)
 
 /** The stacks of a gzipped goroutine profile, with the line at which each frame stands. Throws for bytes that are no profile. */
 export function readGoroutines(bytes: Uint8Array): Plain.StackThread[] {

@@ -88,7 +88,8 @@ function packageOf(frame: Frame): string | undefined {
   return pattern.exec(frame[1].replaceAll('\\', '/'))?.[1]
 }
 
-function isRuntime(frame: Frame): boolean {
+/** Is it native code, a module of Node, or in Go's standard library? */
+export function isRuntime(frame: Frame): boolean {
   const [name, file] = frame
   if (!isGo(frame)) return file === '' || /^(?:node|wasm):/.test(file)
   const [path = ''] = name.split('[', 1)
