@@ -134,6 +134,7 @@ export function assemble(host: Host, options: KeeperOptions, parts: Parts): Asse
     file: host.isVolatile ? undefined : join(options.dataDir, 'telemetry.json'),
     profilesFolder: join(options.dataDir, 'profiles'),
     usageAt: deploy.usageAt,
+    maskOf: (path) => deploy.agents.maskOf('', path),
     configsOf,
   })
   const processes = processesFeature(platform, {

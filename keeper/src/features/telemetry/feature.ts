@@ -7,6 +7,7 @@ import { type Controller, every } from '../../runtime/controller.js'
 import { otherMembers } from '../../runtime/member-call.js'
 import type { Session } from '../../session/stream/session.js'
 import type { LedgerEntry } from '../../session/types.js'
+import type { Masking } from '../../session/wire/free-text.js'
 import type { Feature, Platform } from '../feature.js'
 import { type AgentSampling, sampleByAgents } from './agent-samples.js'
 import { BackgroundProfiles } from './background-profiles.js'
@@ -31,6 +32,8 @@ export interface TelemetryOptions extends Pick<AgentSampling, 'usageAt'> {
   readonly profilesFolder: string
   /** Which configs a process runs with. */
   readonly configsOf: (session: Session) => readonly LedgerEntry[]
+  /** The secrets of a process. */
+  readonly maskOf: (path: string) => Masking
 }
 
 export interface TelemetryFeature extends Feature, Pick<Samples, 'usage' | 'slowHere'> {
@@ -44,7 +47,7 @@ export interface TelemetryFeature extends Feature, Pick<Samples, 'usage' | 'slow
 /** What processes use, and what each config revision did to them. Samples and profiles never enter the log. */
 export function telemetryFeature(
   platform: Platform,
-  { file, profilesFolder, configsOf, usageAt }: TelemetryOptions,
+  { file, profilesFolder, configsOf, usageAt, maskOf }: TelemetryOptions,
 ): TelemetryFeature {
   const { member } = platform
   const sums = new RevisionSums()
@@ -53,7 +56,7 @@ export function telemetryFeature(
   const samples = new Samples(platform, sums, hour, files?.loaded)
   const captures = new Captures(platform)
   const kept = new KeptProfiles(profilesFolder, (all) => neededProfiles(member.store, all))
-  const profiles = new Profiles(platform, captures, kept)
+  const profiles = new Profiles(platform, captures, kept, maskOf)
   const isHere = (path: string): boolean => captures.isHere(path)
   const background = new BackgroundProfiles({
     ...platform,

@@ -1,12 +1,16 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { KeptProfileResponse, KeptProfileView, ProcessProfile } from '@keeper/proto'
+import { pprofOf } from '@keeper/proto/wire'
 import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { readCaptured, readPprof } from '../../base/profile/pprof.js'
-import { packProfile } from '../../base/profile/profile.js'
+import { type Profile, packProfile } from '../../base/profile/profile.js'
+import type { Frame } from '../../base/profile/ranking.js'
 import { roleOf } from '../../model/process.js'
 import { labelsOfPath, parseSelector, selectPaths, selects } from '../../model/selector.js'
 import { MemberCall } from '../../runtime/member-call.js'
 import { allRights, type Rights } from '../../session/rights.js'
+import type { Masking } from '../../session/wire/free-text.js'
 import type { Platform } from '../feature.js'
 import type { CaptureRequest, Captures } from './captures.js'
 import { evidenceSince, isBaseline, type KeptProfile, type KeptProfiles } from './kept-profiles.js'
@@ -54,15 +58,17 @@ export class Profiles {
   readonly #platform: Platform
   readonly #captures: Captures
   readonly #kept: KeptProfiles
+  readonly #maskOf: (path: string) => Masking
   readonly #take: MemberCall<CaptureRequest, Taken>
   readonly #list: MemberCall<Search, KeptProfile[]>
   readonly #read: MemberCall<readonly string[], Read[]>
 
-  constructor(platform: Platform, captures: Captures, kept: KeptProfiles) {
+  constructor(platform: Platform, captures: Captures, kept: KeptProfiles, maskOf: (path: string) => Masking) {
     const { member } = platform
     this.#platform = platform
     this.#captures = captures
     this.#kept = kept
+    this.#maskOf = maskOf
     this.#take = new MemberCall(member, 'telemetry.profile', (request) => this.takeHere(request))
     this.#list = new MemberCall(member, 'telemetry.kept', (search) => this.#listHere(search))
     this.#read = new MemberCall(member, 'telemetry.read', (ids) => this.#readHere(ids))
@@ -88,7 +94,7 @@ export class Profiles {
   async takeHere(request: CaptureRequest): Promise<Taken> {
     const { instance } = request
     try {
-      const { profile, pprof } = readCaptured(await this.#captures.take(request))
+      const { profile, pprof } = masked(readCaptured(await this.#captures.take(request)), this.#maskOf(instance))
       const { heap, kind, pauseMs } = profile
       const about = { instance, kind: heap ? 'heap' : kind, problem: request.background?.problem } as const
       const id = request.heap && !heap ? '' : await this.#keep(about, pprof)
@@ -127,7 +133,7 @@ export class Profiles {
     const { answers, unreachable } = await this.#read.all([id])
     const [found] = answers.flat()
     if (!found) {
-      const silent = `no keeper that answers has this profile; ${unreachable.join(', ')} did not answer`
+      const silent = `no keeper that answers has this profile; ${unreachable.join(', ')} did not answer. Take a new one with \`keeper profile\``
       throw new KeeperError('E_NOT_FOUND', unreachable.length > 0 ? silent : 'no keeper has this profile')
     }
     const { instance, kind, profile, pprof = '' } = found
@@ -186,6 +192,17 @@ export class Profiles {
     )
     return (await Promise.all(read)).flat()
   }
+}
+
+/** Generated code may have a secret in the name of a function or a file. */
+function masked(read: { profile: Profile; pprof: Buffer }, masking: Masking): { profile: Profile; pprof: Buffer } {
+  if (!masking || masking instanceof KeeperError) return read
+  const frames = read.profile.frames.map(
+    ([name, file, ...place]): Frame => [masking.whole(name), masking.whole(file), ...place],
+  )
+  if (isDeepStrictEqual(frames, read.profile.frames)) return read
+  const profile = { ...read.profile, frames }
+  return { profile, pprof: pprofOf(profile) }
 }
 
 const viewOf = ({ profile = '', pprof = '', ...rest }: Taken): ProcessProfile => ({
