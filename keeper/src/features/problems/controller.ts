@@ -106,7 +106,10 @@ class Problems implements Reconciler {
     // Of two writes of one record, the later one counts.
     const writes = [...this.#others(found, new Set(unreachable), now), ...openings, ...this.#outage(answers, now)]
     await this.#write(writes, now)
-    this.#profiles.advance([...this.#records().values()].flatMap(({ record }) => (record.profile ? record : [])))
+    this.#profiles.advance(
+      [...this.#records().values()].flatMap(({ record }) => (record.profile ? record : [])),
+      unreachable,
+    )
     return found.size + this.#gone.size > 0 ? limits.problemLookMs : limits.problemCalmLookMs
   }
 

@@ -22,6 +22,7 @@ function scene(stallIntervalMs = 0) {
     })
   const profiler = new ProblemCaptures({
     member,
+    memberName: 'n1',
     clock,
     profiles: { takeHere, list: async () => ({ profiles: [], unreachableMembers: ['n2'] }) },
     kept: { list: async () => kept },
@@ -30,6 +31,7 @@ function scene(stallIntervalMs = 0) {
   })
   return {
     captures,
+    kept,
     write,
     publish,
     problem(kind, role = 'push/room') {
@@ -41,10 +43,10 @@ function scene(stallIntervalMs = 0) {
     lead(...records) {
       const scope = { signal: new AbortController().signal, wake() {} }
       const profiles = new ProblemProfiles({ store: member.store, clock, profiler, scope })
-      return async (afterMs = limits.problemLookMs) => {
+      return async (afterMs = limits.problemLookMs, silent = []) => {
         await turn()
         clock.advance(afterMs)
-        profiles.advance(records)
+        profiles.advance(records, silent)
         await turn()
         return profiles.of(records[0])
       }
@@ -58,8 +60,8 @@ test('a new leader takes over the running capture, which is long enough for the 
   const round = lead(problem('slow'))
   expect(await round()).toMatchObject({ state: 'pending' })
   captures[0].end()
-  const reason = 'no profile from before the suspect is kept; n2 did not answer'
-  expect(await round()).toMatchObject({ state: 'taken', id: 'p0', beforeRevision: 0, reason })
+  // The silent n2 may have the profiles from before.
+  expect(await round()).toMatchObject({ state: 'taken', id: 'p0', beforeRevision: 7 })
   await round(limits.seriesMs)
   expect(captures).toMatchObject([{ instance: 'push/room/a', seconds: 36 }])
 })
@@ -72,6 +74,30 @@ test('a capture that fails gives its reason, and the next process is tried', asy
   expect(await round()).toMatchObject({ reason: 'a: this process forbids profiles' })
   captures[1].end()
   expect(await round()).toMatchObject({ state: 'taken', instance: 'push/room/b' })
+})
+
+test('a profile at a silent keeper is replaced, and stays linked until then', async () => {
+  const { captures, kept, problem, lead } = scene()
+  const profile = { state: 'taken', kind: 'cpu', id: 'first', member: 'n2' }
+  const round = lead({ ...problem('errors'), profile })
+  await round()
+  expect([captures, kept]).toEqual([[], []])
+  await round(1_000, ['n2'])
+  captures[0].fail('the process is not connected')
+  expect(await round(1_000, ['n2'])).toMatchObject(profile)
+  captures[1].end()
+  expect(await round(limits.seriesMs, ['n2'])).toMatchObject({ state: 'taken', id: 'p1', member: 'n1' })
+  expect(captures).toHaveLength(2)
+})
+
+test('the successor of a hung process is not profiled in its place', async () => {
+  const { captures, problem, lead, write } = scene()
+  const blocked = { ...problem('blocked'), sinceMs: 1_000 }
+  for (const path of blocked.processes) write('run', path, { state: 'running', sinceWallMs: 2_000 })
+  expect(await lead(blocked)()).toMatchObject({ state: 'none', reason: expect.stringContaining('has ended') })
+  write('run', 'push/room/b', { state: 'running', sinceWallMs: 500 })
+  await lead(blocked)()
+  expect(captures).toMatchObject([{ instance: 'push/room/b' }])
 })
 
 test('a role file and the switch each forbid the profile, and the problem says which', async () => {

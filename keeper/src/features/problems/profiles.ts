@@ -43,6 +43,10 @@ export function profileKindOf({
 /** The same for every leader. */
 const keyOf = (record: ProblemRecord): string => `${problemPath(record)} ${record.sinceMs}`
 
+function noteProgress(attempts: Attempts, state: 'pending' | 'none', reason: string): void {
+  if (attempts.profile.state !== 'taken') attempts.profile = { ...attempts.profile, state, reason }
+}
+
 export class ProblemProfiles {
   readonly #parts: ProblemProfilesParts
   readonly #attempts = new Map<string, Attempts>()
@@ -62,15 +66,18 @@ export class ProblemProfiles {
     return known ?? { state: 'pending', kind, id: '', instance: '', beforeRevision: 0, reason: '' }
   }
 
-  /** Begins the captures that are due, and waits for none. `records`: all that are written. */
-  advance(records: readonly ProblemRecord[]): void {
+  /**
+   * Begins the captures that are due, and waits for none. `records`: all that are written. A profile at a `silent` keeper cannot
+   * be read, so another one is taken. The problem keeps the first until then.
+   */
+  advance(records: readonly ProblemRecord[], silent: readonly string[]): void {
     const now = this.#parts.clock.monotonic()
     const keys = new Set(records.map(keyOf))
     for (const key of this.#attempts.keys()) if (!keys.has(key)) this.#attempts.delete(key)
     for (const [role, until] of this.#restsUntil) if (until <= now) this.#restsUntil.delete(role)
     const due = records.flatMap((record) => {
       const profile = this.of(record)
-      if (!profile || profile.state === 'taken' || record.endedMs) return []
+      if (!profile || record.endedMs || (profile.state === 'taken' && !silent.includes(profile.member ?? ''))) return []
       const attempts = this.#attempts.get(keyOf(record)) ?? { profile, isRunning: false, failed: [], dueAt: now }
       this.#attempts.set(keyOf(record), attempts)
       return attempts.isRunning || attempts.dueAt > now ? [] : { record, attempts }
@@ -78,7 +85,7 @@ export class ProblemProfiles {
     for (const { record, attempts } of due.sort((a, b) => a.attempts.dueAt - b.attempts.dueAt)) {
       if (this.#running >= limits.problemProfilesMax || this.#restsUntil.has(record.role)) continue
       const choice = this.#choose(record, attempts)
-      if (typeof choice === 'string') attempts.profile = { ...attempts.profile, state: 'none', reason: choice }
+      if (typeof choice === 'string') noteProgress(attempts, 'none', choice)
       else if (choice) void this.#take(record, attempts, choice)
     }
   }
@@ -88,7 +95,10 @@ export class ProblemProfiles {
     const { store, clock, profiler } = this.#parts
     const refusals = processes.map((path) => profiler.refusal(path))
     if (refusals.every(Boolean)) return refusals[0]
-    const all = processes.filter((_, at) => !refusals[at]).map((path) => readProcess(store, path))
+    const allowed = processes.filter((_, at) => !refusals[at]).map((path) => readProcess(store, path))
+    // The problem stays open for the successor of a hung process, whose profile would show nothing of the hang.
+    const all = allowed.filter(({ run }) => kind !== 'blocked' || (run?.sinceWallMs ?? 0) <= sinceMs)
+    if (all.length === 0) return 'the process that hung has ended: `keeper logs NAME --exits` has its exit'
     const [chosen] = all
       .flatMap((process) => (process.live ? { ...process.live, process } : []))
       .sort((a, b) => failed.lastIndexOf(a.session) - failed.lastIndexOf(b.session))
@@ -111,19 +121,19 @@ export class ProblemProfiles {
     const { clock, profiler, scope } = this.#parts
     const { kind } = attempts.profile
     attempts.isRunning = true
-    if (attempts.failed.length === 0) attempts.profile = { ...attempts.profile, state: 'pending', reason: '' }
+    if (attempts.failed.length === 0) noteProgress(attempts, 'pending', '')
     this.#running++
     this.#restsUntil.set(record.role, Infinity)
     try {
-      const { id, instance } = await profiler.take({ key: keyOf(record), kind, ...choice }, scope.signal)
+      const taken = await profiler.take({ key: keyOf(record), kind, ...choice }, scope.signal)
       const comparison = kind === 'cpu' ? await this.#comparison(record) : { beforeRevision: 0, reason: '' }
-      attempts.profile = { state: 'taken', kind, id, instance, ...comparison }
+      attempts.profile = { state: 'taken', kind, ...taken, ...comparison }
       this.#restsUntil.set(record.role, clock.monotonic() + limits.problemProfileRestMs)
     } catch (thrown) {
       attempts.failed = [...attempts.failed, session].slice(-limits.problemProcessesMax)
       const failures = attempts.failed.length
       const reason = `${instanceOf(choice.instance)}: ${asKeeperError(thrown).message}`.slice(0, limits.eventTextChars)
-      attempts.profile = { ...attempts.profile, state: 'none', reason }
+      noteProgress(attempts, 'none', reason)
       attempts.dueAt = clock.monotonic() + Math.min(limits.problemLookMs * 2 ** (failures - 1), limits.profileTurnMs)
       this.#restsUntil.delete(record.role)
     }
@@ -135,7 +145,8 @@ export class ProblemProfiles {
   async #comparison({ role, suspects }: ProblemRecord): Promise<Pick<ProblemProfile, 'beforeRevision' | 'reason'>> {
     const [suspect] = suspects
     if (!suspect) return { beforeRevision: 0, reason: 'the problem has no suspect' }
-    const reason = await this.#parts.profiler.whyNoneBefore(role, suspect.revision)
-    return reason === undefined ? { beforeRevision: suspect.revision, reason: '' } : { beforeRevision: 0, reason }
+    return (await this.#parts.profiler.mayHaveBefore(role, suspect.revision))
+      ? { beforeRevision: suspect.revision, reason: '' }
+      : { beforeRevision: 0, reason: 'no profile from before the suspect is kept' }
   }
 }

@@ -16,7 +16,7 @@ import { evidenceSince, isBaseline, type KeptProfile, type KeptProfiles } from '
 import type { Profiles } from './profiles.js'
 import type { Samples } from './samples.js'
 import { switchedOff } from './switch.js'
-import type { ProblemCapture, ProblemProfiler } from './types.js'
+import type { ProblemCapture, ProblemProfiler, TakenProfile } from './types.js'
 
 export interface ProblemCapturesParts extends Pick<Platform, 'member' | 'memberName' | 'clock'> {
   readonly profiles: Pick<Profiles, 'takeHere' | 'list'>
@@ -25,23 +25,22 @@ export interface ProblemCapturesParts extends Pick<Platform, 'member' | 'memberN
   readonly samples: Pick<Samples, 'stallIntervalMs'>
 }
 
-type Taken = Pick<KeptProfile, 'id' | 'instance'>
-
 export class ProblemCaptures implements ProblemProfiler {
   readonly #parts: ProblemCapturesParts
   /** The keys of the captures that run here. */
   readonly #running = new Set<string>()
-  readonly #take: MemberCall<ProblemCapture, Taken>
-  readonly #find: MemberCall<string, { isRunning: boolean; taken: Taken | undefined }>
+  readonly #take: MemberCall<ProblemCapture, TakenProfile>
+  readonly #find: MemberCall<string, { isRunning: boolean; taken: TakenProfile | undefined }>
 
   constructor(parts: ProblemCapturesParts) {
-    const { member, kept } = parts
+    const { member, memberName, kept } = parts
     this.#parts = parts
     this.#take = new MemberCall(member, 'telemetry.problem-take', (capture) => this.#takeHere(capture))
-    this.#find = new MemberCall(member, 'telemetry.problem-find', async (key) => ({
-      isRunning: this.#running.has(key),
-      taken: (await kept.list()).find(({ problem }) => problem === key),
-    }))
+    this.#find = new MemberCall(member, 'telemetry.problem-find', async (key) => {
+      const isRunning = this.#running.has(key)
+      const found = (await kept.list()).find(({ problem }) => problem === key)
+      return { isRunning, taken: found && { id: found.id, instance: found.instance, member: memberName } }
+    })
   }
 
   refusal(instance: string): string | undefined {
@@ -51,7 +50,7 @@ export class ProblemCaptures implements ProblemProfiler {
     return switchedOff(store, instance)?.message
   }
 
-  async take(capture: ProblemCapture, signal: AbortSignal): Promise<Taken> {
+  async take(capture: ProblemCapture, signal: AbortSignal): Promise<TakenProfile> {
     // An earlier leader may have asked for it.
     for (; ; await delay(this.#parts.clock, limits.problemLookMs, signal)) {
       const { answers } = await this.#find.all(capture.key)
@@ -64,13 +63,12 @@ export class ProblemCaptures implements ProblemProfiler {
     return await this.#take.memberOf(capture.instance, capture, timeoutMs)
   }
 
-  async whyNoneBefore(role: string, revision: number): Promise<string | undefined> {
+  async mayHaveBefore(role: string, revision: number): Promise<boolean> {
     const { profiles, unreachableMembers } = await this.#parts.profiles.list({ target: role }, revision)
-    const silent = unreachableMembers.length > 0 ? `; ${unreachableMembers.join(', ')} did not answer` : ''
-    return profiles.length > 0 ? undefined : `no profile from before the suspect is kept${silent}`
+    return profiles.length + unreachableMembers.length > 0
   }
 
-  async #takeHere({ key, instance, kind, seconds: least }: ProblemCapture): Promise<Taken> {
+  async #takeHere({ key, instance, kind, seconds: least }: ProblemCapture): Promise<TakenProfile> {
     const { member, memberName, profiles, background, samples } = this.#parts
     const refused = (why: string): KeeperError => new KeeperError('E_REJECTED', why)
     const noRoom = `keeper ${memberName} has no room for profiles`
@@ -90,7 +88,7 @@ export class ProblemCaptures implements ProblemProfiler {
     this.#running.delete(key)
     if (pauseMs !== undefined) background.pauses.set(instance, pauseMs)
     if (!id) throw refused(error || noRoom)
-    return { id, instance }
+    return { id, instance, member: memberName }
   }
 }
 

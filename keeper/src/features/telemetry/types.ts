@@ -68,12 +68,19 @@ export interface ProblemCapture {
   readonly seconds: number
 }
 
+export interface TakenProfile {
+  readonly id: string
+  readonly instance: string
+  /** The keeper that has it. */
+  readonly member: string
+}
+
 /** The background profiler, as the list of problems uses it. */
 export interface ProblemProfiler {
   /** Why keepers may not profile the process by themselves; undefined if they may. */
   refusal(instance: string): string | undefined
   /** Resolves with a kept profile, which is of another process if the key had one already. Rejects with the reason. */
-  take(capture: ProblemCapture, signal: AbortSignal): Promise<{ readonly id: string; readonly instance: string }>
-  /** Why there is no CPU profile of the role from before the revision; undefined if there is one. */
-  whyNoneBefore(role: string, revision: number): Promise<string | undefined>
+  take(capture: ProblemCapture, signal: AbortSignal): Promise<TakenProfile>
+  /** Is a CPU profile of the role from before the revision kept? A silent keeper may have one. */
+  mayHaveBefore(role: string, revision: number): Promise<boolean>
 }

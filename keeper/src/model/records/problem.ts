@@ -84,7 +84,9 @@ export interface ProblemProfile {
   readonly id: string
   /** `cluster/role/instance` */
   readonly instance: string
-  /** Profiles of the role from before this revision are kept; 0: there is nothing to compare with. */
+  /** The keeper that has the profile. */
+  readonly member?: string
+  /** Profiles of the role from before this revision may be kept; 0: there is nothing to compare with. */
   readonly beforeRevision: number
   /** Why there is no profile, or no comparison. */
   readonly reason: string
