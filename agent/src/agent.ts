@@ -10,7 +10,7 @@ import { AgentError, reasonOf } from './errors.js'
 import type { AgentOptions, Host } from './host.js'
 import { limits } from './limits.js'
 import { Link } from './link.js'
-import { type LocalProcess, type LocalRequest, serveLocally } from './local.js'
+import { type LocalExits, type LocalProcess, type LocalRequest, pathNamed, serveLocally } from './local.js'
 import { type Machine, sleep, thisMachine } from './machine.js'
 import { closeDataFolder } from './own-files.js'
 import { isHostStopping, requireLinux } from './platform.js'
@@ -162,7 +162,7 @@ export class Agent {
         ({ ended: _ended, credential: _credential, ...report }): LocalProcess => ({ ...report, ...usage[report.path] }),
       )
     }
-    if (request.kind === 'logs') return this.#readLog(request)
+    if (request.kind === 'logs') return request.exits ? this.#readExits(request.path) : this.#readLog(request)
     const supervisor = this.#find(request.path)
     this.#scrub(supervisor)
     supervisor.setStoppedHere(request.kind === 'stop')
@@ -194,6 +194,13 @@ export class Agent {
     return supervisor.log.read(question)
   }
 
+  /** Exits outlast the placement of their name. */
+  #readExits(name: string): LocalExits {
+    const { exits, machine } = this.#host
+    const path = pathNamed(this.#host.name, name, [...this.#supervisors.keys(), ...exits.paths(machine.wallMs())])
+    return { path, exits: exits.read(path) }
+  }
+
   async #deleteData(path: string): Promise<void> {
     const { saved, isDismissed } = this.#supervisors.get(path) ?? {}
     if (saved?.started?.launch.data || (saved?.order.program.data && !isDismissed))
@@ -210,10 +217,7 @@ export class Agent {
   }
 
   #find(name: string): Supervisor {
-    const [found, other] = [...this.#supervisors].filter(([path]) => path === name || path.endsWith(`/${name}`))
-    if (!found) throw new AgentError('E_NOT_FOUND', `host ${this.#host.name} has no process ${name}`)
-    if (other) throw new AgentError('E_INVALID_ARGUMENT', `${name} is ambiguous: say ${found[0]} or ${other[0]}`)
-    return found[1]
+    return this.#supervisors.get(pathNamed(this.#host.name, name, [...this.#supervisors.keys()])) as Supervisor
   }
 
   async #usage(): Promise<Record<string, Used>> {

@@ -2,5 +2,5 @@
 
 export { runAgent } from './agent.js'
 export type { AgentOptions } from './host.js'
-export { askLocally, type LocalProcess, type LocalRequest } from './local.js'
+export { askLocally, type LocalExits, type LocalProcess, type LocalRequest } from './local.js'
 export type * from './protocol.js'

@@ -8,17 +8,32 @@ import { takeHostLock } from '@keeper/sdk/host-lock'
 import { pathOf } from './allow-list.js'
 import { AgentError, codeOf, reasonOf } from './errors.js'
 import { requireLinux } from './platform.js'
-import type { LogQuestion, Report, Used } from './protocol.js'
+import type { KeptExit, LogQuestion, Report, Used } from './protocol.js'
 
 /** `path` may be a name alone. */
 export type LocalRequest =
-  | LogQuestion
+  // `exits` is no kind of its own, because a released agent takes every unknown kind for `start`.
+  | (LogQuestion & { readonly exits?: true })
   | { readonly kind: 'ps' }
   | { readonly kind: 'shutdown' }
   | { readonly kind: 'stop' | 'start'; readonly path: string }
 
 /** One row of the answer to `ps`. */
 export type LocalProcess = Omit<Report, 'ended' | 'credential'> & Partial<Used>
+
+/** The answer to `exits`, oldest first. */
+export interface LocalExits {
+  readonly path: string
+  readonly exits: readonly KeptExit[]
+}
+
+/** The one path among those of a host that a name means. Throws E_NOT_FOUND, E_INVALID_ARGUMENT. */
+export function pathNamed(host: string, name: string, paths: readonly string[]): string {
+  const [found, other] = new Set(paths.filter((path) => path === name || path.endsWith(`/${name}`)))
+  if (!found) throw new AgentError('E_NOT_FOUND', `host ${host} has no process ${name}`)
+  if (other) throw new AgentError('E_INVALID_ARGUMENT', `${name} is ambiguous: say ${found} or ${other}`)
+  return found
+}
 
 /** Reads until the other side has ended its half. */
 async function readJson<Value>(socket: Socket): Promise<Value> {

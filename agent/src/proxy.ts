@@ -99,6 +99,11 @@ export class ProxySession {
     else void this.#prober.ask()
   }
 
+  /** The program has taken the name, so this session reports nothing. */
+  stopProbing(): void {
+    this.#prober?.stop()
+  }
+
   /** Tries the keys of the newest order, and takes them if they work. */
   followKeys(): void {
     const { host, saved, running, save } = this.#options

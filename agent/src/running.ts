@@ -25,6 +25,8 @@ export interface Started {
   files?: ProgramFiles | undefined
   /** The newest `deploy.stopSignal` of its version. */
   stopSignal?: string | undefined
+  /** It has had a session of its own. */
+  hasSdk?: boolean
   stop?: Stop
   /** Taken before its stop. */
   stack?: Stack

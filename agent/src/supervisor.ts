@@ -18,7 +18,7 @@ import { Running, type Started, type Stop } from './running.js'
 import { slotOfEarlierAgent, wasCutOff } from './slot-guard.js'
 import { folderOf, type Saved } from './state-file.js'
 import { reasonToRest, reasonToStop } from './stops.js'
-import { whyNotUp } from './up.js'
+import { hasJoinedItself, UpWatch } from './up.js'
 import { Wakeups } from './wakeups.js'
 
 /** Keeps one name as its order says. One loop starts, watches and stops its processes, so there are never two. */
@@ -35,6 +35,7 @@ export class Supervisor {
   readonly #ports = new Ports()
   readonly #wakeups: Wakeups
   readonly #job: Job
+  readonly #upWatch: UpWatch
   #proxy: ProxySession | undefined
   #failures = 0
   /** What its last stop had to kill. */
@@ -46,6 +47,7 @@ export class Supervisor {
     this.#wakeups = new Wakeups(host.machine)
     this.saved = saved
     this.#job = new Job(saved, host.machine)
+    this.#upWatch = new UpWatch({ host, saved, say: (...said) => this.#say(...said), changed: () => this.wake() })
     claimSharedFolders(saved)
     this.#folder = folderOf(host.dataDir, saved.order.path)
     this.file = host.machine.openState(this.#folder, saved, host.tell)
@@ -252,9 +254,10 @@ export class Supervisor {
         break
       }
       await this.#keepProxy(running)
-      if (this.saved.report.state !== 'running') await this.#checkUp(running)
+      await this.#upWatch.check(running, this.#proxy)
       await this.#wakeups.next(this.saved.report.state === 'running' ? this.#job.leftMs(running.ageMs) : limits.lookMs)
     }
+    this.#upWatch.stop()
     await running.gone
     await this.#recognise(running)
     if ((running.exit?.ageMs ?? 0) >= limits.steadyMs && !started.stop?.isFault) this.#failures = 0
@@ -279,21 +282,15 @@ export class Supervisor {
       await this.#closeProxy(this.#proxy.reason)
       await this.#wakeups.next(limits.steadyMs)
     }
-    const { holder } = this.saved.order
-    // A second session would take the name from a program that has the SDK after all.
-    const hasOwnSession = holder && holder.pid !== this.#machine.pid && this.#machine.proc.exists(holder.pid)
     const next = needsProxy(started.launch.order.program) ? undefined : withNewKeys(started.launch, this.saved.order)
     // A session for a program that runs without a slot would stop it.
     if (next && !this.saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next))
       started.launch = next
-    if (!this.#proxy && !hasOwnSession) this.#openProxy(started.launch)
+    // A second session would take the name from a program that has the SDK after all.
+    if (!this.#proxy && !hasJoinedItself(this.saved, this.#host)) this.#openProxy(started.launch)
     this.#proxy?.followKeys()
     const { state, reason, revision } = this.saved.report
     if (!this.#proxy && revision !== undefined) this.#say(state, reason, { revision: undefined, keysFault: undefined })
-    if (this.saved.report.state !== 'running') return
-    this.#proxy?.up()
-    if (!this.#proxy || this.#proxy.state === 'wanted')
-      this.#say('running', this.#proxy?.probeFault || this.saved.report.keysFault || this.#host.diskFault)
   }
 
   /** Notes the session of the name if it is that of this process. */
@@ -303,17 +300,9 @@ export class Supervisor {
     if (!holder || holder.session === this.saved.session || holder.machine !== hostname()) return
     if (holder.pid !== pid && holder.pid !== agentPid && !(await tree.find()).includes(holder.pid)) return
     this.saved.session = holder.session
-    if (holder.pid !== agentPid) noteJoined(this.saved, started.launch.order.program)
+    started.hasSdk = holder.pid !== agentPid
+    if (started.hasSdk) noteJoined(this.saved, started.launch.order.program)
     this.#say(this.saved.report.state, this.saved.report.reason, {})
-  }
-
-  async #checkUp(running: Running): Promise<void> {
-    const reason = await whyNotUp(running, this.saved)
-    // A program without rendered files may fetch its configs itself.
-    running.excuse(this.#proxy?.isAway === true && !running.started.launch.order.program.render)
-    if (running.exit) return
-    this.#say(reason === undefined ? 'running' : 'launching', reason ?? this.#host.diskFault)
-    if (reason === undefined) this.#proxy?.up(true)
   }
 
   /** Drain, the stop signal, SIGKILL. */
@@ -356,6 +345,7 @@ export class Supervisor {
     const gone = {
       pid: 0,
       restartFor: undefined,
+      probeFault: undefined,
       ...(session && { ended: { session, wasAsked: wasAsked || isDone, reason } }),
     }
     const last = { wallMs: exit.wallMs ?? this.#machine.wallMs(), reason, ageMs: exit.ageMs ?? 0 }
@@ -366,7 +356,7 @@ export class Supervisor {
     this.#tell(exit.reason)
     if (this.#forced && !exit.reason.startsWith('killed for')) this.#tell(this.#forced)
     if (isDone) this.saved.done = generation
-    if (wasAsked) this.#say('stopping', reason, gone)
+    if (wasAsked) this.#say('stopping', reason, { ...gone, ...(stop.wantsStack && { exits }) })
     else if (isDone) this.#say('done', '', { ...gone, exits })
     else this.#say('backoff', reason, { ...gone, exits, restarts: report.restarts + 1 })
   }

@@ -15,6 +15,12 @@ import { writeTree } from '../harness/tree.js'
 const web = `const [port, file] = process.argv.slice(2)
   console.log('pid', process.pid)
   require('http').createServer((_, answer) => require('fs').existsSync(file) || answer.end()).listen(port, '127.0.0.1')`
+// Its heartbeats go on while it hangs, as those of a Go program do in a deadlock.
+const service = `import { Keeper } from '@keeper/sdk'
+  import './web.cjs'
+  const keeper = await Keeper.join()
+  console.log('joined')
+  keeper.run({})`
 const timeout = 90_000
 const commands: RunningCommand[] = []
 let site: Deployment
@@ -30,16 +36,26 @@ const role = async (host, more = {}) => ({
   },
 })
 
+const withSdk = (host, ports, more) => ({
+  command: ['node', 'service.mjs', '{ports.http}', hangs('{instance}')],
+  ports: { http: ports },
+  up: 'http/healthz',
+  place: { hosts: { host } },
+  ...more,
+})
+
 beforeAll(async () => {
   site = await Deployment.begin(1)
-  await writeTree(site.folder, { 'srv/web.cjs': web })
-  await Promise.all([site.startAgent('h1'), site.startAgent('h2')])
+  await writeTree(site.folder, { 'srv/web.cjs': web, 'srv/service.mjs': service })
+  await Promise.all(['h1', 'h2', 'h3', 'h4'].map((host) => site.startAgent(host)))
   const { code, stderr } = await site.apply({
     web: await role('h1'),
     adopted: await role('h2', { start: '8s' }),
     holder: await role('h1', { slots: 1 }),
     pair: { slots: 1, deploy: { count: 2, command: ['sleep', '600'], render: {}, place: { hosts: { host: 'h1' } } } },
     late: { start: '1s' },
+    joined: { stop: '1s', deploy: withSdk('h3', await freePort(), { restartAfter: '1s' }) },
+    listed: { deploy: withSdk('h4', await freePort()) },
   })
   expect(code, stderr).toBe(0)
 }, timeout)
@@ -48,10 +64,9 @@ afterAll(async () => {
   await site.end()
 }, timeout)
 
-async function healthOf(name) {
-  const { processes } = await site.client.call<ProcessList__Output>('operations', 'List', { target: name })
-  return processes[0]?.health
-}
+const entryOf = async (target) =>
+  (await site.client.call<ProcessList__Output>('operations', 'List', { target })).processes[0]
+const healthOf = async (name) => (await entryOf(name))?.health
 const becomes = (name, state, withinMs = 40_000) =>
   until(`${name} is ${state}`, async () => (await healthOf(name).catch(() => {}))?.state === state, withinMs)
 const localPs = async (host) => (await site.keeper('agent', 'ps', '--data-dir', join(site.folder, host))).stdout
@@ -91,6 +106,30 @@ describe.concurrent('up', { timeout }, () => {
     await rm(hangs('adopted-0'))
     await becomes('adopted-0', 'healthy')
     expect(site.pids('adopted-0')).toEqual(pids)
+  })
+
+  test('a program with the SDK is restarted when only its `up` fails, and that exit is known without its agent', async () => {
+    const [{ pid }] = await site.until('joined-0')
+    await writeFile(hangs('joined-0'), '')
+    await site.until('joined-0', (one) => one.pid !== pid)
+    await rm(hangs('joined-0'))
+    await becomes('joined-0', 'healthy')
+    await site.killAgent('h3')
+    const { exits } = await site.client.call('stacks', 'Exits', { target: 'joined-0' })
+    expect(exits).toMatchObject([{ reason: 'unhealthy for 1 s: http/healthz does not answer within 2 s' }])
+  })
+
+  test('an adopted program with the SDK is unhealthy while its `up` fails', async () => {
+    await becomes('listed-0', 'healthy')
+    await until('its own session', async () => (await site.keeper('logs', 'listed-0')).stdout.includes('joined'))
+    const pids = site.pids('listed-0')
+    await site.killAgent('h4')
+    await writeFile(hangs('listed-0'), '')
+    await site.startAgent('h4')
+    await becomes('listed-0', 'unhealthy')
+    await rm(hangs('listed-0'))
+    await becomes('listed-0', 'healthy')
+    expect(site.pids('listed-0')).toEqual(pids)
   })
 
   test('a paused holder that loses its slot is ended, and its fault with it', async () => {

@@ -134,9 +134,10 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
     const [{ points }, [{ id }]] = [await series('errors'), await kept('shop/errors')]
     await site.cluster.kill('n3', 'SIGKILL')
     site.cluster.process('n2').signal('SIGSTOP')
-    const [history, sets, taken, ...answers] = await Promise.all([
+    const [history, sets, stack, taken, ...answers] = await Promise.all([
       keeper('history', 'shop/errors'),
       keeper('history', '--changesets'),
+      keeper('profile', 'errors-0', '--stack'),
       call('telemetry', 'KeptProfile', { id }).catch(({ message }) => message),
       series('errors'),
       call('telemetry', 'KeptProfiles', {}),
@@ -144,6 +145,7 @@ describe.runIf(isLinux)('evidence', { timeout }, () => {
     ]).finally(() => site.cluster.process('n2').signal('SIGCONT'))
     for (const { unreachableMembers } of answers) expect(unreachableMembers.toSorted()).toEqual(['n2', 'n3'])
     expect(taken).toMatch(/n\d, n\d did not answer/)
+    expect(stack.stderr).toContain('its keeper n3 does not answer')
     for (const one of [history, sets])
       expect(one).toMatchObject({ code: 0, stderr: expect.stringContaining('old · no leader since') })
     await site.cluster.start('n3')

@@ -4,6 +4,7 @@ import { build } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { KeeperClient } from '../../keeper/src/cli/client/client.js'
 import { tokenHash } from '../../keeper/src/model/records/access.js'
+import { freePort } from '../../keeper/src/transport/testing/free-address.js'
 import { noCertificates, TestAuthority } from '../harness/certificates.js'
 import { keeperCommand } from '../harness/command-line.js'
 import { Deployment } from '../harness/deployment.js'
@@ -37,17 +38,31 @@ func spin() {
 func main() { go spin()
   http.ListenAndServe("127.0.0.1:"+os.Getenv("KEEPER_PORT_HTTP"), nil) }`
 
+const probed = `import { createServer } from 'node:http'
+import './hanging.mjs'
+createServer((_, answer) => answer.end()).listen(process.env.KEEPER_PORT_HTTP, '127.0.0.1')`
+
 const loud = `head -c 10000000 /dev/zero | tr '\\0' x; echo; seq 50000; printf '\\033[2J\\tend\\n'; exec sleep 600`
 
 beforeAll(async () => {
   site = await Deployment.begin(3)
   await cp(hangingProgram, inSrv('hanging.mjs'))
-  await writeTree(site.folder, { 'srv/gate.go': gate, 'config/shop/loud.json': '{}' })
+  await writeTree(site.folder, { 'srv/gate.go': gate, 'srv/probed.mjs': probed, 'config/shop/loud.json': '{}' })
   await Promise.all([site.startAgent('h1', [], short), hasGo && go(['build', 'gate.go'], inSrv(''))])
   const hanging = { command: ['sh', '-c', 'node hanging.mjs; true'], restartAfter: '1s' }
   const { code, stderr } = await site.apply({
     room: { stop: '1s', deploy: { ...hanging, stacks: true } },
     plain: { stop: '1s', deploy: hanging },
+    probed: {
+      stop: '1s',
+      deploy: {
+        ...hanging,
+        command: ['node', 'probed.mjs'],
+        stacks: true,
+        ports: { http: await freePort() },
+        up: 'http/',
+      },
+    },
     loud: { deploy: { command: ['sh', '-c', loud], render: { 'shop/loud': inSrv('loud.json') } } },
     crash: { deploy: { command: ['sh', '-c', 'echo no database; exit 3'] } },
     ...(hasGo && {
@@ -71,8 +86,9 @@ describe.concurrent('stacks', { timeout: 120_000 }, () => {
       await rm(inSrv(`${name}.hang`))
       return (await site.keeper('logs', name, '--exits')).stdout
     }
-    const [room, plain] = await Promise.all(['room-0', 'plain-0'].map(restarted))
+    const [room, plain, probed] = await Promise.all(['room-0', 'plain-0', 'probed-0'].map(restarted))
     expect(room).toMatch(/unhealthy for 1 s.*\| begins to wait.*blocked for .*at wait \(\S+hanging.mjs:\d+\)/s)
+    expect(probed).toMatch(/unhealthy for 1 s: http\/ does not answer.*at wait \(\S+hanging.mjs:\d+\)/s)
     expect(plain).toContain('no stack: it does not answer, and its stacks are off: put `stacks: true` under `deploy`')
   })
 
@@ -189,6 +205,8 @@ test('exits outlive a scale-down and their agent, and an answer says what it lac
   expect((await exitsOf('crash-0')).missing).toEqual([expect.stringContaining('the agent of h1 does not answer')])
   await site.startAgent('h1')
   expect(await exitsOf('crash-0')).toEqual(before)
+  const local = await site.keeper('agent', 'logs', 'crash-0', '--exits', '--data-dir', join(site.folder, 'h1'))
+  expect(local.stdout, local.stderr).toMatch(/exit code 3 .* h1, pid \d+\n {2}\| no database/)
 }, 120_000)
 
 test('without a quorum, ps, logs, exits and hosts answer and say that they are old', async () => {

@@ -3,7 +3,7 @@
 import { limits } from '../base/limits.js'
 import type { StoreReader } from '../store/types.js'
 import type { Process } from './process.js'
-import { currentRun, instanceOf, isUnmanaged, readProcess, roleOf } from './process.js'
+import { currentRun, instanceOf, isUnmanaged, probeFaultOf, readProcess, roleOf } from './process.js'
 import { everything, hasRecord, readPaths, readRecord } from './read.js'
 import type { HostRecord, PlacementRecord, RunRecord } from './records/deploy.js'
 import { DEPLOYED_LABEL, isFromBeforeRestore, isSilent, NOT_ADMITTED } from './records/deploy.js'
@@ -68,13 +68,14 @@ export function healthOf(process: Process, around: Surroundings): Health {
 
 /** What a process says of itself, or its agent for it. */
 function ofSession(
-  { life }: Pick<Process, 'life'>,
+  { life, run }: Pick<Process, 'life' | 'run'>,
   live: Pick<InstanceRecord, 'startedWallMs'>,
   { role, nowMs }: Pick<Surroundings, 'role' | 'nowMs'>,
 ): Health {
   const sinceMs = life?.sinceWallMs ?? live.startedWallMs
   if (life?.away) return health('unknown', 'its connection is lost', sinceMs)
-  if (life?.probeFault) return unhealthy('probe', life.probeFault, sinceMs)
+  const probeFault = probeFaultOf({ life, run })
+  if (probeFault) return unhealthy('probe', probeFault, run?.probeFaultWallMs ?? sinceMs)
   const failure = life?.reason ?? life?.lastReason
   // A standby tries again only when a slot is free. Then its failure is recent.
   const isPast =
@@ -165,6 +166,7 @@ function ofRunning(
   }
   if (stray)
     return health('unknown', 'the restored snapshot lacks its role: publish that again, or stop it', run.sinceWallMs)
+  if (run.probeFault) return unhealthy('probe', run.probeFault, run.probeFaultWallMs ?? run.sinceWallMs)
   if (isProxied(program)) return health('unknown', run.reason || 'its agent has no session for it', run.sinceWallMs)
   if (!run.hasJoined) return unchecked
   const endedMs = around.ended?.endedWallMs ?? 0

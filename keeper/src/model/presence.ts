@@ -2,7 +2,7 @@
 
 import type { StoreReader } from '../store/types.js'
 import { type Moment, readHealth } from './health.js'
-import { heldSlotOf, type LiveProcess, lifeStateOf, readProcess } from './process.js'
+import { heldSlotOf, type LiveProcess, lifeStateOf, probeFaultOf, readProcess } from './process.js'
 import { readPaths } from './read.js'
 import type { LifeStateName } from './records/control.js'
 import { DEFAULT_NAMESPACE } from './records.js'
@@ -64,7 +64,7 @@ export function presenceOf(store: StoreReader, process: LiveProcess, moment: () 
   const { instance: name, labels, addresses } = live.identity
   const { number: slot = 0, epoch = 0 } = heldSlotOf(process) ?? {}
   // Nobody else serves the keys of a slot's holder, so it stays listed. What is known counts also without a quorum.
-  const isInDoubt = epoch === 0 && (life?.probeFault !== undefined || (run?.restarts ?? 0) > 0)
+  const isInDoubt = epoch === 0 && (probeFaultOf(process) !== undefined || (run?.restarts ?? 0) > 0)
   const isUnhealthy = isInDoubt && readHealth(store, process, { ...moment(), ledSinceMs: 0 }).state === 'unhealthy'
   const away = life?.away === true || isUnhealthy
   return { name, labels, addresses, state: lifeStateOf(process), away, load: 0, slot, epoch }

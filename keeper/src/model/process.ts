@@ -78,6 +78,10 @@ export function readSession(store: StoreReader, path: string): Stored<SessionRec
 export const currentRun = ({ placement, run }: Process): RunRecord | undefined =>
   run?.generation === placement?.generation ? run : undefined
 
+/** Why `up` fails. The agent says so in its own session for the program, or else in its report. */
+export const probeFaultOf = ({ life, run }: Pick<Process, 'life' | 'run'>): string | undefined =>
+  life?.probeFault ?? run?.probeFault
+
 /** The agent tries changed keys of `deploy` on the running process. Released agents do not, and report no `revision`. */
 export function keysTrialOf(
   process: Process,

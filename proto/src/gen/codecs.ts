@@ -1315,6 +1315,10 @@ function readAgentReport(reader: WireReader, end: number): AgentReport__Output {
 }
 
 function writeAgentRun(writer: WireWriter, message: AgentRun): void {
+  if (message.probeFault != null) {
+    writer.string(message.probeFault)
+    writer.varint(146)
+  }
   if (message.ended != null) {
     const before = writer.size
     writeAgentEndedSession(writer, message.ended)
@@ -1409,11 +1413,13 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
   let revision: AgentRun__Output['revision'] | undefined = undefined
   let keysFault: AgentRun__Output['keysFault'] | undefined = undefined
   let ended: AgentRun__Output['ended'] | undefined = undefined
+  let probeFault: AgentRun__Output['probeFault'] | undefined = undefined
   let _job: AgentRun__Output['_job'] | undefined
   let _restartFor: AgentRun__Output['_restartFor'] | undefined
   let _revision: AgentRun__Output['_revision'] | undefined
   let _keysFault: AgentRun__Output['_keysFault'] | undefined
   let _ended: AgentRun__Output['_ended'] | undefined
+  let _probeFault: AgentRun__Output['_probeFault'] | undefined
   while (reader.at < end) {
     const tag = reader.varint()
     switch (tag) {
@@ -1434,11 +1440,12 @@ function readAgentRun(reader: WireReader, end: number): AgentRun__Output {
       case 120: revision = reader.uint64(); _revision = 'revision'; break
       case 130: keysFault = reader.string(); _keysFault = 'keysFault'; break
       case 138: ended = readAgentEndedSession(reader, reader.inner(end)) as AgentRun__Output['ended']; _ended = 'ended'; break
+      case 146: probeFault = reader.string(); _probeFault = 'probeFault'; break
       default: reader.skip(tag)
     }
   }
   reader.close(end)
-  return { path, generation, state, sinceWallMs, reason, pid, version, addresses, hasJoined, credential, restarts, exits, job, restartFor, revision, keysFault, ended, _job, _restartFor, _revision, _keysFault, _ended } as AgentRun__Output
+  return { path, generation, state, sinceWallMs, reason, pid, version, addresses, hasJoined, credential, restarts, exits, job, restartFor, revision, keysFault, ended, probeFault, _job, _restartFor, _revision, _keysFault, _ended, _probeFault } as AgentRun__Output
 }
 
 function writeAgentSecrets(writer: WireWriter, message: AgentSecrets): void {

@@ -2249,6 +2249,11 @@ export const descriptor: object = {
          "oneof": [
           "ended"
          ]
+        },
+        "_probeFault": {
+         "oneof": [
+          "probeFault"
+         ]
         }
        },
        "fields": {
@@ -2333,6 +2338,13 @@ export const descriptor: object = {
         "ended": {
          "type": "AgentEndedSession",
          "id": 17,
+         "options": {
+          "proto3_optional": true
+         }
+        },
+        "probeFault": {
+         "type": "string",
+         "id": 18,
          "options": {
           "proto3_optional": true
          }

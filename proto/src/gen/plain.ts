@@ -103,7 +103,7 @@ export interface AgentEndedSession {
   readonly reason: string
 }
 
-/** How a process ended that nobody stopped. */
+/** How a process ended that nobody stopped, or that `restartAfter` restarted. */
 export interface AgentExit {
   readonly wallMs: number
   readonly reason: string
@@ -340,6 +340,8 @@ export interface AgentRun {
   /** why those keys do not work; the process keeps the keys that it had */
   readonly keysFault?: string | undefined
   readonly ended?: AgentEndedSession | undefined
+  /** why `up` fails, of a program that has its own session */
+  readonly probeFault?: string | undefined
 }
 
 export type AgentRunState = 'placed' | 'fetching' | 'failed' | 'launching' | 'running' | 'backoff' | 'stopping' | 'stopped' | 'done'
@@ -728,7 +730,7 @@ export const messages: Readonly<Record<string, readonly Field[]>> = {
   AgentProgramLimits: [["memory","uint64","optional"],["openFiles","uint64","optional"]],
   AgentQuestion: [["cursor","string","optional"],["kind","AgentQuestionKind","one"],["lines","uint64","optional"],["path","string","optional"]],
   AgentReport: [["ability","AgentAbility","optional"],["fetched","AgentFetched","list"],["runs","AgentRun","list"],["trials","AgentTrialResult","list"]],
-  AgentRun: [["addresses","string","map"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["sinceWallMs","uint64","one"],["state","AgentRunState","one"],["version","string","one"]],
+  AgentRun: [["addresses","string","map"],["credential","string","one"],["ended","AgentEndedSession","optional"],["exits","AgentExit","list"],["generation","uint64","one"],["hasJoined","bool","one"],["job","AgentJobReport","optional"],["keysFault","string","optional"],["path","string","one"],["pid","uint32","one"],["probeFault","string","optional"],["reason","string","one"],["restartFor","string","optional"],["restarts","uint64","one"],["revision","uint64","optional"],["sinceWallMs","uint64","one"],["state","AgentRunState","one"],["version","string","one"]],
   AgentSecrets: [["path","string","one"],["values","string","list"]],
   AgentStack: [["path","string","one"]],
   AgentTrial: [["id","string","one"],["program","AgentProgram","one"]],

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { readdir } from 'node:fs/promises'
 import { homedir, hostname } from 'node:os'
 import { join } from 'node:path'
-import type { AgentOptions, LocalProcess, LocalRequest, LogPage, Order } from '@keeper/agent'
+import type { AgentOptions, LocalExits, LocalProcess, LocalRequest, LogPage, Order } from '@keeper/agent'
 import { TOKEN_PREFIX } from '@keeper/proto/wire'
 import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
@@ -12,7 +12,8 @@ import { agentName, withNameAdvice } from '../input/agent-name.js'
 import { parseEndpoints, parseLabelOption } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { ago, table } from '../output/output.js'
-import { bareLogsCommand, type LogOptions, printLog } from './logs.js'
+import { printExitList } from '../profile/print-stacks.js'
+import { bareLogsCommand, type LogOptions, linesOf, printLog } from './logs.js'
 import { megabytesOf, percentOf } from './ps.js'
 
 interface Options extends GlobalOptions {
@@ -64,15 +65,8 @@ export const agentCommand = (): Command =>
     .addCommand(
       bareLogsCommand()
         .description('the log of a process of this host, without a keeper')
-        .addHelpText('after', '\nExamples:\n  keeper agent logs room-7 -f')
-        .action(
-          withContext<Options & LogOptions, [string]>((context, [path], options) =>
-            printLog(context, options, async (from) => {
-              const { base64, ...page } = await ask<LogPage>(options, { kind: 'logs', path, ...from })
-              return { ...page, text: Buffer.from(base64, 'base64') }
-            }),
-          ),
-        ),
+        .addHelpText('after', '\nExamples:\n  keeper agent logs room-7 -f\n  keeper agent logs room-7 --exits')
+        .action(withContext<Options & LogOptions, [string]>(logs)),
     )
     .addCommand(switchCommand('stop', 'stop a process of this host until `keeper agent start`, without a keeper'))
     .addCommand(switchCommand('start', 'let a process run again that was stopped on this host'))
@@ -178,6 +172,18 @@ async function shutdown({ output }: Context, _args: [], options: Options): Promi
   const stopped = await ask<string[]>(options, { kind: 'shutdown' })
   if (output.json) output.value({ stopped })
   else output.line(`stopped: ${stopped.join(', ') || 'nothing ran'}. The next agent starts them again`)
+  return ExitCode.done
+}
+
+async function logs(context: Context, [path]: [string], options: Options & LogOptions): Promise<number> {
+  if (!options.exits)
+    return printLog(context, options, async (from) => {
+      const { base64, ...page } = await ask<LogPage>(options, { kind: 'logs', path, ...from })
+      return { ...page, text: Buffer.from(base64, 'base64') }
+    })
+  const answer = await ask<LocalExits | LogPage>(options, { kind: 'logs', path, lines: 0, cursor: '', exits: true })
+  if (!('exits' in answer)) throw new KeeperError('E_UNSUPPORTED', '--exits needs an agent of 0.11.0 or later')
+  printExitList(context.output, answer.path, answer.exits, linesOf(options.lines))
   return ExitCode.done
 }
 

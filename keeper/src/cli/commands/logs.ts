@@ -12,6 +12,7 @@ import { printExits } from '../profile/print-stacks.js'
 export interface LogOptions {
   follow?: boolean
   raw?: boolean
+  exits?: boolean
   lines: string
 }
 
@@ -26,23 +27,23 @@ export const bareLogsCommand = (): Command =>
     .option('-f, --follow', 'go on printing what it writes')
     .option('-n, --lines <number>', 'begin so many lines before the end', '100')
     .option('--raw', 'the exact bytes, with colours and control characters')
-
-/** `keeper logs`. */
-export const logsCommand = (): Command =>
-  bareLogsCommand()
-    .description('what a process under an agent wrote to stdout and stderr')
     .addOption(
       new Option('--exits', 'how its processes ended, each with its last lines and its stack').conflicts([
         'follow',
         'raw',
       ]),
     )
+
+/** `keeper logs`. */
+export const logsCommand = (): Command =>
+  bareLogsCommand()
+    .description('what a process under an agent wrote to stdout and stderr')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper logs room-7\n  keeper logs room-7 -f --lines 0\n  keeper logs room-7 --exits -n 20\n  keeper logs room-7 --raw > room-7.log',
     )
     .action(
-      withContext<LogOptions & { exits?: boolean }, [string]>(async (context, [target], options) => {
+      withContext<LogOptions, [string]>(async (context, [target], options) => {
         if (options.exits) return printExits(context, target, linesOf(options.lines))
         const { client, namespace, output } = context
         let wasOld = false
@@ -89,7 +90,8 @@ export async function printLog(
   return ExitCode.done
 }
 
-function linesOf(lines: string): number {
+/** Reads `--lines`. Throws E_INVALID_ARGUMENT. */
+export function linesOf(lines: string): number {
   if (/^\d{1,9}$/.test(lines)) return Number(lines)
   throw new KeeperError('E_INVALID_ARGUMENT', `--lines: expected a whole number, got "${lines}"`)
 }

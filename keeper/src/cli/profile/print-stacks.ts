@@ -1,15 +1,19 @@
 /** What `keeper profile --stack` and `keeper logs --exits` print. */
 
-import type { ProcessStack__Output } from '@keeper/proto'
+import type { KeptExit__Output, Plain, ProcessStack__Output } from '@keeper/proto'
 import { asKeeperError, ExitCode, KeeperError } from '../../base/errors.js'
 import { shellWord, visible } from '../../base/safe-text.js'
 import type { Context } from '../client/context.js'
 import { markOld } from '../output/old.js'
-import { ago } from '../output/output.js'
+import { ago, type Output } from '../output/output.js'
 import { logText } from './log-text.js'
 
 /** The keeper may wait for a quorum, the process and its agent in turn. */
 const TAKE_MS = 25_000
+
+/** From a keeper, or from the agent of this host. */
+type Stack = ProcessStack__Output | Plain.ProcessStack
+type Exit = KeptExit__Output | Plain.KeptExit
 
 const needsNewKeeper =
   (option: string) =>
@@ -18,22 +22,14 @@ const needsNewKeeper =
     throw new KeeperError('E_UNSUPPORTED', `${option} needs a keeper of 0.11.0 or later`)
   }
 
-const stackJson = ({
-  instance,
-  wallMs,
-  kind,
-  blockedMs,
-  threads,
-  omittedThreads,
-  error,
-}: ProcessStack__Output): object => ({
+const stackJson = ({ instance, wallMs, kind, blockedMs, threads, omittedThreads, error }: Stack): object => ({
   instance,
   unixMs: Number(wallMs),
   ...(error ? { error } : { kind, threads, omittedThreads }),
-  ...(blockedMs !== '0' && { blockedMs: Number(blockedMs) }),
+  ...(Number(blockedMs) > 0 && { blockedMs: Number(blockedMs) }),
 })
 
-function stackLines({ instance, kind, blockedMs, threads, omittedThreads, error }: ProcessStack__Output): string[] {
+function stackLines({ instance, kind, blockedMs, threads, omittedThreads, error }: Stack): string[] {
   if (error) return [`no stack: ${visible(error)}`]
   if (kind === 'responsive')
     return [`not blocked: its event loop answers · keeper profile ${shellWord(instance)} shows its work`]
@@ -69,7 +65,7 @@ export async function printStacks({ client, namespace, output }: Context, target
   return isFailed ? ExitCode.failed : ExitCode.done
 }
 
-/** Prints the exits of a name, oldest first, each with its last `lines`. */
+/** Prints the exits of a name that the keepers collect. */
 export async function printExits(
   { client, namespace, output }: Context,
   target: string,
@@ -79,7 +75,14 @@ export async function printExits(
     .call('stacks', 'Exits', { namespace, target, orOld: true })
     .catch(needsNewKeeper('--exits'))
   markOld(output, oldSinceMs)
-  for (const { wallMs, ageMs, reason, host, pid, version, planned, omittedBefore, stack, ...exit } of exits.reverse()) {
+  if (exits.length > 0 || missing.length === 0) printExitList(output, instance, exits.reverse(), lines)
+  for (const part of missing) output.error(visible(part))
+  return ExitCode.done
+}
+
+/** Prints each exit with its last `lines`. */
+export function printExitList(output: Output, instance: string, exits: readonly Exit[], lines: number): void {
+  for (const { wallMs, ageMs, reason, host, pid, version, planned, omittedBefore, stack, ...exit } of exits) {
     const unixMs = Number(wallMs)
     const log = lines === 0 || exit.log === '' ? [] : exit.log.split('\n').slice(-lines)
     if (output.json) {
@@ -105,7 +108,5 @@ export async function printExits(
     for (const line of stack ? stackLines(stack) : []) output.line(`  ${line}`)
     output.line('')
   }
-  if (exits.length + missing.length === 0 && !output.json) output.line(`no exit of ${visible(instance)} is kept`)
-  for (const part of missing) output.error(visible(part))
-  return ExitCode.done
+  if (exits.length === 0 && !output.json) output.line(`no exit of ${visible(instance)} is kept`)
 }

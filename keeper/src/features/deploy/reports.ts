@@ -84,7 +84,8 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   const isSameState =
     before?.state === report.state && before.pid === report.pid && before.generation === report.generation
   const sinceWallMs = isSameState ? before.sinceWallMs : wallMs
-  const run: RunRecord = { ...report, v: 1, sinceWallMs, ...failingSince(report, before, wallMs) }
+  const probed = report.probeFault && { probeFaultWallMs: (isSameState && before.probeFaultWallMs) || wallMs }
+  const run: RunRecord = { ...report, v: 1, sinceWallMs, ...failingSince(report, before, wallMs), ...probed }
   const { stray } = tx.get('placement', path) ?? {}
   if (!isDeepStrictEqual(run, before)) tx.set('run', path, run)
   if (run.credential !== before?.credential) {
@@ -95,7 +96,9 @@ function writeReport(tx: Tx, host: string, { path, ended, ...report }: Report): 
   const instance = readRecord(store, namespace, 'instance', path)?.record
   const exit = run.exits.at(-1)
   const last = readRecord(store, namespace, 'lastword', path)?.record
-  const isTold = last && last.reason === exit?.reason && last.endedWallMs >= (before?.sinceWallMs ?? 0)
+  const isTold =
+    exit?.reason.startsWith(UNHEALTHY_FOR) ||
+    (last && last.reason === exit?.reason && last.endedWallMs >= (before?.sinceWallMs ?? 0))
   if (ended && ended.session !== instance?.session) endSlotOf(tx, path, ended.session)
   if (instance && instance.session === ended?.session) {
     const { identity } = instance

@@ -71,7 +71,7 @@ async function atHost({ member: { store }, ask, maskOf }: StacksContext, host: s
     const { placement, run } = readProcess(store, path)
     if (placement?.host !== host) return { exits: [], missing: [`${why}: the exits on that host are missing`] }
     const exits = (run?.exits ?? []).map((exit) => ({ ...bare, ...exit, ageMs: exit.ageMs ?? 0, host }))
-    return { exits, missing: [`${why}: log lines, stacks and older exits are missing`] }
+    return { exits, missing: [`${why}: log lines, stacks, planned stops and older exits are missing`] }
   }
   if (store.clusterVersion() < stacksSince) return reported('a keeper is older than 0.11.0')
   if (!readRecord(store, namespace, 'ability', host)?.record.features.includes('exits'))

@@ -2,8 +2,8 @@ import type { Used } from '@keeper/agent'
 import type { Plain } from '@keeper/proto'
 import { readGoroutines } from '../../base/goroutines.js'
 import { limits } from '../../base/limits.js'
-import { instanceOf, type Process, readProcess } from '../../model/process.js'
-import { readRecord } from '../../model/read.js'
+import { instanceOf, type Process, readProcess, readSession } from '../../model/process.js'
+import { readMemberName, readRecord } from '../../model/read.js'
 import { stacksSince } from '../../model/records/deploy.js'
 import { DEFAULT_NAMESPACE as namespace } from '../../model/records.js'
 import { MemberCall } from '../../runtime/member-call.js'
@@ -57,7 +57,9 @@ export class Stacks {
     if (placement && !live && !run?.pid) return { error: `it does not run: keeper logs ${instanceOf(path)} --exits` }
     const sdk = (live ?? readRecord(member.store, namespace, 'lastword', path)?.record)?.identity.sdk ?? ''
     const { up, render, pprof, env } = placement?.program ?? {}
-    const isProxied = (up ?? render ?? pprof) !== undefined || sdk.includes(' +program')
+    // A program with these keys may join by itself. The sessions of older agents do not say `+program`.
+    const mayBeAgent = (up ?? render ?? pprof) !== undefined && (sdk === '' || isOlderNode(sdk))
+    const isProxied = mayBeAgent || sdk.includes(' +program')
     // A process may hang before its first session.
     const mayOffer = !isProxied && (sdk.includes(' +stacks') || (!live && env?.KEEPER_STACKS === 'on'))
     const mayGive = mayOffer || isProxied || !isNode(sdk)
@@ -75,6 +77,11 @@ export class Stacks {
     if (mayOffer && member.store.clusterVersion() < stacksSince)
       return { error: 'it does not answer at this keeper: stacks need 0.11.0 or later at every keeper' }
     if (!mayOffer && (isProxied ? !live : sdk === '')) return { error: `it has no session: ${WITHOUT_SDK}` }
+    const silent = await this.#silentKeeperOf(path)
+    if (silent)
+      return {
+        error: `its keeper ${silent} does not answer, and it offers no stack at another: it may well be running`,
+      }
     if (mayGive)
       return { error: 'it does not answer: it has ended, is suspended or overloaded, or cannot reach the keepers' }
     if (isOlderNode(sdk)) return { error: `it does not answer, and ${OLDER_SDK}` }
@@ -109,6 +116,15 @@ export class Stacks {
       )
       void Promise.all([this.#offers.take(wanted).then(take), others]).then(() => resolve(undefined))
     })
+  }
+
+  /** The keeper with the session of a process, if it does not answer. */
+  async #silentKeeperOf(path: string): Promise<string | undefined> {
+    const { store } = this.#context.member
+    const session = readSession(store, path)?.record
+    if (!session) return undefined
+    const { unreachable } = await this.#call.all(undefined)
+    return unreachable.find((name) => name === readMemberName(store, session.member))
   }
 
   async #isSuspended({ path, placement }: Process): Promise<boolean> {

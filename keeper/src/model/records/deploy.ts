@@ -105,6 +105,8 @@ export interface RunRecord extends Omit<Report, 'path' | 'ended'> {
   readonly v: 1
   /** The first of its exits that followed each other closely, by the keeper's clock. */
   readonly failingSinceWallMs?: number
+  /** When its `probeFault` was first reported, by the keeper's clock. */
+  readonly probeFaultWallMs?: number
 }
 
 /** `/default/fetched/<host>`: the artefacts that an agent has fetched ahead of rollouts. */

@@ -2363,6 +2363,7 @@ type AgentRun struct {
 	Revision      *uint64                `protobuf:"varint,15,opt,name=revision,proto3,oneof" json:"revision,omitempty"`                      // of a program without the SDK: the newest revision of its role file whose keys were tried
 	KeysFault     *string                `protobuf:"bytes,16,opt,name=keys_fault,json=keysFault,proto3,oneof" json:"keys_fault,omitempty"`    // why those keys do not work; the process keeps the keys that it had
 	Ended         *AgentEndedSession     `protobuf:"bytes,17,opt,name=ended,proto3,oneof" json:"ended,omitempty"`
+	ProbeFault    *string                `protobuf:"bytes,18,opt,name=probe_fault,json=probeFault,proto3,oneof" json:"probe_fault,omitempty"` // why `up` fails, of a program that has its own session
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2516,7 +2517,14 @@ func (x *AgentRun) GetEnded() *AgentEndedSession {
 	return nil
 }
 
-// How a process ended that nobody stopped.
+func (x *AgentRun) GetProbeFault() string {
+	if x != nil && x.ProbeFault != nil {
+		return *x.ProbeFault
+	}
+	return ""
+}
+
+// How a process ended that nobody stopped, or that `restartAfter` restarted.
 type AgentExit struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	WallMs        uint64                 `protobuf:"varint,1,opt,name=wall_ms,json=wallMs,proto3" json:"wall_ms,omitempty"`
@@ -3970,7 +3978,7 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\aability\x18\x03 \x01(\v2\x17.keeper.v1.AgentAbilityH\x00R\aability\x88\x01\x01\x123\n" +
 	"\x06trials\x18\x04 \x03(\v2\x1b.keeper.v1.AgentTrialResultR\x06trialsB\n" +
 	"\n" +
-	"\b_ability\"\xbd\a\n" +
+	"\b_ability\"\xf3\a\n" +
 	"\bAgentRun\x12\x12\n" +
 	"\x04path\x18\x01 \x01(\tR\x04path\x12\x1e\n" +
 	"\n" +
@@ -3996,7 +4004,9 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\brevision\x18\x0f \x01(\x04H\x02R\brevision\x88\x01\x01\x12\"\n" +
 	"\n" +
 	"keys_fault\x18\x10 \x01(\tH\x03R\tkeysFault\x88\x01\x01\x127\n" +
-	"\x05ended\x18\x11 \x01(\v2\x1c.keeper.v1.AgentEndedSessionH\x04R\x05ended\x88\x01\x01\x1a<\n" +
+	"\x05ended\x18\x11 \x01(\v2\x1c.keeper.v1.AgentEndedSessionH\x04R\x05ended\x88\x01\x01\x12$\n" +
+	"\vprobe_fault\x18\x12 \x01(\tH\x05R\n" +
+	"probeFault\x88\x01\x01\x1a<\n" +
 	"\x0eAddressesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xc8\x01\n" +
@@ -4016,7 +4026,8 @@ const file_keeper_v1_agent_proto_rawDesc = "" +
 	"\f_restart_forB\v\n" +
 	"\t_revisionB\r\n" +
 	"\v_keys_faultB\b\n" +
-	"\x06_ended\"c\n" +
+	"\x06_endedB\x0e\n" +
+	"\f_probe_fault\"c\n" +
 	"\tAgentExit\x12\x17\n" +
 	"\awall_ms\x18\x01 \x01(\x04R\x06wallMs\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1a\n" +

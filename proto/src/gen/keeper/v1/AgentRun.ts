@@ -62,11 +62,13 @@ export interface AgentRun {
   'revision'?: (number | string | Long);
   'keysFault'?: (string);
   'ended'?: (_keeper_v1_AgentEndedSession | null);
+  'probeFault'?: (string);
   '_job'?: "job";
   '_restartFor'?: "restartFor";
   '_revision'?: "revision";
   '_keysFault'?: "keysFault";
   '_ended'?: "ended";
+  '_probeFault'?: "probeFault";
 }
 
 export interface AgentRun__Output {
@@ -87,9 +89,11 @@ export interface AgentRun__Output {
   'revision'?: (string);
   'keysFault'?: (string);
   'ended'?: (_keeper_v1_AgentEndedSession__Output | null);
+  'probeFault'?: (string);
   '_job'?: "job";
   '_restartFor'?: "restartFor";
   '_revision'?: "revision";
   '_keysFault'?: "keysFault";
   '_ended'?: "ended";
+  '_probeFault'?: "probeFault";
 }
