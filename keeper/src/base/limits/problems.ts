@@ -10,6 +10,7 @@ export const problemLimits = {
   problemErrorsPercent: 5, // error rate of a process above which it is a problem
   problemLostMs: 900_000, // time for which a process that fell silent and did not return is a problem
   problemRelapseMs: 60_000, // time after its end in which a problem that comes back is the same one
+  problemResampledMs: 35_000, // time for which a slow process must be calm on a new connection before the problem ends
   problemRestartedMs: 20_000, // time for which the successor of a hung process must run before the problem ends
   suspectsMax: 5, // suspects of one problem
   suspectAgeMs: 3_600_000, // longest time from a change to a problem of which it is a suspect

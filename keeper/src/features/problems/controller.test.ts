@@ -12,7 +12,7 @@ import { problemsController } from './controller.js'
 import { shownProblems, shownTo } from './shown.js'
 
 /** A leader whose rounds the test runs. */
-function lead(shop = makeShop()) {
+function lead(shop = makeShop(), symptoms = []) {
   const { member, log } = shop
   let nowMs = 1e12
   const clock = { ...systemClock, monotonic: () => nowMs, wall: () => nowMs }
@@ -26,7 +26,7 @@ function lead(shop = makeShop()) {
       accessDoubts: () => [],
       bridgeFaults: () => [],
     },
-    reports: { all: async () => ({ answers: [], unreachable: [] }) },
+    reports: { all: async () => ({ answers: [{ symptoms, configs: {} }], unreachable: [] }) },
   })
   const reconciler = controller.open(scopeOf(member, member.status().term, clock))
   watchRecords(member, 'default', controller.watches, (change) => reconciler.changed(change))
@@ -141,4 +141,20 @@ test('a client sees only the problems, processes and suspects that it may read',
     { kind: 'slow', role: 'push/room', suspects: [{ name: 'push/room' }], undo: undefined },
     { kind: 'keeper-silent', processes: ['push/room/room-0'] },
   ])
+})
+
+test('a slow process that moves to another keeper stays a problem until that keeper has sampled it', async () => {
+  const [process, symptoms] = ['push/room/a', []]
+  const { write, round } = lead(makeShop(), symptoms)
+  write('instance', process, { session: '1', identity: { labels: {} } })
+  write('session', '1', { attachment: 1 })
+  for (const seenMs of [1, 10_001, 20_001]) {
+    symptoms[0] = { kind: 'slow', subject: 'push/room', role: 'push/room', process, reason: '', seenMs }
+    await round(10_000)
+  }
+  symptoms.length = 0
+  write('session', '1', { attachment: 2 })
+  await round(1_000)
+  expect(await round(limits.problemResampledMs - 1)).toMatchObject([{ kind: 'slow' }])
+  expect(await round(1)).toEqual([])
 })

@@ -61,6 +61,8 @@ class Problems implements Reconciler {
   /** By `keyOf`: when a record was written last, and since when its symptoms are gone. */
   readonly #writtenAt = new Map<string, number>()
   readonly #gone = new Map<string, Now>()
+  /** By `keyOf` of a problem of stalls: the streams of its processes, and when one of them was new. */
+  readonly #streams = new Map<string, { readonly ids: readonly string[]; readonly newAt: number }>()
   #counted: readonly string[] = []
 
   constructor(parts: ControllerParts, scope: Scope) {
@@ -193,10 +195,11 @@ class Problems implements Reconciler {
       if (!this.#continued(key)) return finding?.hasLasted ? [] : write(undefined)
       const writtenAgoMs = now.at - (this.#writtenAt.get(key) ?? this.#opened.at)
       if (before.endedMs) return !finding && writtenAgoMs > limits.problemRelapseMs ? write(undefined) : []
+      const isUnsampled = before.kind === 'slow' && this.#hasNewStream(key, before, finding !== undefined, now)
       const profiled = this.#withProfile(namespace, before, before)
       if (!isDeepStrictEqual(profiled.profile, before.profile)) return write(profiled)
       if (!finding) {
-        if (this.#isInDoubt(before, unreachable, now)) return []
+        if (isUnsampled || this.#isInDoubt(before, unreachable, now)) return []
         const gone = this.#gone.get(key) ?? now
         this.#gone.set(key, gone)
         // A sample covers more time than a flicker takes.
@@ -211,6 +214,19 @@ class Problems implements Reconciler {
       const isDue = writtenAgoMs >= limits.problemRewriteMs || after.count !== before.count
       return isDue && after.rollout === before.rollout && !isDeepStrictEqual(after, before) ? write(after) : []
     })
+  }
+
+  /** A keeper needs some samples of a process that has moved to it or restarted, before it can find that process slow. */
+  #hasNewStream(key: string, { processes }: ProblemRecord, isFound: boolean, now: Now): boolean {
+    const ids = processes.flatMap((path) => {
+      const session = readSession(this.#parts.platform.member.store, path)
+      return session ? `${path} ${session.modRevision}` : []
+    })
+    const known = this.#streams.get(key)
+    const isNew = ids.some((id) => !known?.ids.includes(id))
+    const newAt = isNew && !isFound ? now.at : (known?.newAt ?? Number.NEGATIVE_INFINITY)
+    this.#streams.set(key, { ids, newAt })
+    return now.at - newAt < limits.problemResampledMs
   }
 
   /** Missing evidence closes nothing: the leader is new, a member did not report, or a process is not proven well. */
@@ -260,7 +276,7 @@ class Problems implements Reconciler {
       if (after) {
         kept.set(key, { namespace, record: after })
         this.#writtenAt.set(key, now.at)
-      } else for (const map of [kept, this.#writtenAt, this.#gone]) map.delete(key)
+      } else for (const map of [kept, this.#writtenAt, this.#gone, this.#streams]) map.delete(key)
     }
     this.#kept = kept
   }
