@@ -35,7 +35,7 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
   if (health.state === 'unhealthy')
     return failsWithChange(process, health, change)
       ? as('broken')
-      : { is: 'coming', state: 'not yet', reason: `the change may still cure it: ${health.reason}` }
+      : { is: 'coming', state: 'not yet', reason: `${whyUndecided(process, health, change)}: ${health.reason}` }
   if (health.state === 'starting') return as('coming')
   if (change.isOutdated)
     return { is: 'coming', state: 'outdated', reason: 'it waits for its restart; keeper ps says for what' }
@@ -47,6 +47,12 @@ export function settlingOf(process: Process, health: Health, change: SinceChange
   if (isNew) return { is: 'coming', state: 'starting', reason: 'it has just come up' }
   const mayDieOfIt = placement !== undefined && change.nowMs - change.appliedMs < limits.waitSteadyMs
   return mayDieOfIt ? { is: 'coming', state: 'not yet', reason: 'it has just applied the change' } : as('settled')
+}
+
+function whyUndecided(process: Process, { cause }: Health, { appliedMs }: SinceChange): string {
+  if (cause === 'hung') return 'it hangs, and takes the change only by a restart'
+  const isOnTrial = cause === 'crashing' && appliedMs > 0 && currentRun(process)?.state === 'running'
+  return isOnTrial ? 'it has the change, and has not stayed up long enough yet' : 'the change may still cure it'
 }
 
 /** With an agent that reports, `unknown` lasts only until the process is back or counts as hung. */
@@ -63,6 +69,8 @@ function failsWithChange(process: Process, { cause }: Health, change: SinceChang
   if (isOutdated) return false
   if (placement && placement.wallMs >= reachedMs) return true
   const run = currentRun(process)
+  // It had not failed before the change.
+  if (cause === 'crashing' && run?.failingSinceWallMs && run.failingSinceWallMs >= reachedMs) return true
   const exit = run?.restarts ? run.exits.at(-1) : undefined
   if (run && exit && (cause === 'crashing' || cause === 'late')) {
     const beganMs = run.sinceWallMs - (exit.ageMs ?? limits.waitCureMs)
