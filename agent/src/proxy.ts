@@ -68,6 +68,11 @@ export class ProxySession {
     return this.#keeper?.status.state === 'away'
   }
 
+  /** Another session has taken the name. */
+  get isFenced(): boolean {
+    return this.#keeper?.status.state === 'fenced'
+  }
+
   /** The files that the program starts with. */
   starting(): Promise<ProgramFiles> | undefined {
     return this.#files?.starting()

@@ -51,6 +51,8 @@ export function reasonToStop(
   if (session && order.holder && order.holder.session !== session) return { why: 'another process took its name' }
   if (program.up && report.state === 'launching' && ageMs - excusedMs > startMs)
     return { why: `not up within ${startMs / 1_000} s: ${report.reason}`, isFault: true }
+  if (order.hasSlots && proxy?.state === 'over' && proxy.isFenced)
+    return { why: 'another session took its name: with slots, a program with the SDK can have no up, render or pprof' }
   // A program without the SDK has a slot only through the session of its agent.
   const lacksSlot = order.hasSlots && needsProxy(program) && (!proxy || proxy.state === 'failed')
   return proxy?.state === 'over' || lacksSlot ? { why: 'it is no longer active' } : undefined

@@ -356,7 +356,10 @@ export class Supervisor {
     this.#tell(exit.reason)
     if (this.#forced && !exit.reason.startsWith('killed for')) this.#tell(this.#forced)
     if (isDone) this.saved.done = generation
-    if (wasAsked) this.#say('stopping', reason, { ...gone, ...(stop.wantsStack && { exits }) })
+    // The keepers would take the next process for the successor of the last crash.
+    const isCured = !isJob && last.ageMs >= limits.steadyMs
+    if (wasAsked)
+      this.#say('stopping', reason, { ...gone, ...(stop.wantsStack && { exits }), ...(isCured && { restarts: 0 }) })
     else if (isDone) this.#say('done', '', { ...gone, exits })
     else this.#say('backoff', reason, { ...gone, exits, restarts: report.restarts + 1 })
   }

@@ -55,6 +55,7 @@ beforeAll(async () => {
     pair: { slots: 1, deploy: { count: 2, command: ['sleep', '600'], render: {}, place: { hosts: { host: 'h1' } } } },
     late: { start: '1s' },
     joined: { stop: '1s', deploy: withSdk('h3', await freePort(), { restartAfter: '1s' }) },
+    slotted: { slots: 1, deploy: withSdk('h1', await freePort()) },
     listed: { deploy: withSdk('h4', await freePort()) },
   })
   expect(code, stderr).toBe(0)
@@ -130,6 +131,13 @@ describe.concurrent('up', { timeout }, () => {
     await rm(hangs('listed-0'))
     await becomes('listed-0', 'healthy')
     expect(site.pids('listed-0')).toEqual(pids)
+  })
+
+  test('a program with the SDK, slots and `up` is told that these do not go together', async () => {
+    const isTold = async () =>
+      (await site.keeper('logs', 'slotted-0')).stdout.includes('can have no up, render or pprof')
+    await until('the reason', isTold, 40_000)
+    await site.keeper('stop', 'slotted-0', '--reason', 'it cannot work')
   })
 
   test('a paused holder that loses its slot is ended, and its fault with it', async () => {

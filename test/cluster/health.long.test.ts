@@ -39,6 +39,10 @@ const roles = {
   released: role(4, 3, { rollout: { watch: '3s' } }),
   backed: role(5, 3, { rollout: { watch: '10s' }, deploy: { restartAfter: '8s' } }),
 }
+// It exits twice, and then stays.
+roles.twice = {
+  deploy: { command: ['sh', '-c', 'echo >> twice.starts; [ $(wc -l < twice.starts) -gt 2 ] && exec sleep 600'] },
+}
 const timeout = 120_000
 let site: Deployment
 let applying = Promise.resolve()
@@ -131,4 +135,15 @@ describe.concurrent('a program that stops answering', { timeout }, () => {
     await comes('the next step', async () => (await rolloutOf('backed')).have === 3)
     expect((await rolloutOf('backed')).state).toBe('running')
   })
+})
+
+test('a process that has got over a crash loop is not crashing after a stop and a start', { timeout }, async ({
+  expect,
+}) => {
+  await site.until('twice-0', ({ up, restarts }) => up && restarts === 2)
+  await site.keeper('stop', 'twice-0', '--reason', 'test')
+  await site.until('twice-0', ({ state }) => state === 'stopped')
+  await site.keeper('start', 'twice-0')
+  await site.until('twice-0', ({ pid }) => pid > 0)
+  expect(await healths('twice')).toEqual(['starting'])
 })

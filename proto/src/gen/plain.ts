@@ -327,7 +327,7 @@ export interface AgentRun {
   readonly hasJoined: boolean
   /** SHA-256 of the process' token, in hex; empty when it has none */
   readonly credential: string
-  /** of this generation */
+  /** of this generation, since the last stop of a process that had stayed up */
   readonly restarts: number
   /** the last few, oldest first */
   readonly exits: readonly AgentExit[]

@@ -2356,7 +2356,7 @@ type AgentRun struct {
 	Addresses     map[string]string      `protobuf:"bytes,8,rep,name=addresses,proto3" json:"addresses,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	HasJoined     bool                   `protobuf:"varint,9,opt,name=has_joined,json=hasJoined,proto3" json:"has_joined,omitempty"`          // the process has had a session, so it is down without one
 	Credential    string                 `protobuf:"bytes,10,opt,name=credential,proto3" json:"credential,omitempty"`                         // SHA-256 of the process' token, in hex; empty when it has none
-	Restarts      uint64                 `protobuf:"varint,11,opt,name=restarts,proto3" json:"restarts,omitempty"`                            // of this generation
+	Restarts      uint64                 `protobuf:"varint,11,opt,name=restarts,proto3" json:"restarts,omitempty"`                            // of this generation, since the last stop of a process that had stayed up
 	Exits         []*AgentExit           `protobuf:"bytes,12,rep,name=exits,proto3" json:"exits,omitempty"`                                   // the last few, oldest first
 	Job           *AgentJobReport        `protobuf:"bytes,13,opt,name=job,proto3,oneof" json:"job,omitempty"`                                 // of this generation
 	RestartFor    *string                `protobuf:"bytes,14,opt,name=restart_for,json=restartFor,proto3,oneof" json:"restart_for,omitempty"` // why it needs a restart to take a changed file; the keepers order it within `away`
