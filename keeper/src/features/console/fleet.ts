@@ -16,7 +16,9 @@ interface Fleet {
 /** `room-2` comes before `room-10`. */
 export const { compare } = new Intl.Collator('en', { numeric: true })
 
-const isShort = ({ wanted = 0, healthy, slots, slotsHeld }: RoleRow): boolean => healthy < wanted || slotsHeld < slots
+/** A process that nobody can judge may be healthy. */
+const isShort = ({ wanted = 0, healthy, counts, slots, slotsHeld }: RoleRow): boolean =>
+  healthy + counts.unknown < wanted || slotsHeld < slots
 
 export function roleList({ facts, processes }: Fleet, query: Query<'roles'>): LiveViews['roles'] {
   const byRole = groupBy(processes, ({ row }) => row.role)
@@ -59,6 +61,10 @@ export function hostList({ facts: { fleet }, processes }: Fleet, query: Query<'h
     processes.filter(({ usage, placement }) => usage && placement),
     ({ row }) => row.host,
   )
+  const unknown = groupBy(
+    processes.filter(({ row }) => row.deployed && row.health === 'unknown'),
+    ({ row }) => row.host,
+  )
   const all = (fleet?.hosts ?? []).map(
     ({ name, state, labels, processes, up, drainedBy, drainedReason, ...host }): HostRow => {
       const here = sampled.get(name) ?? []
@@ -69,6 +75,7 @@ export function hostList({ facts: { fleet }, processes }: Fleet, query: Query<'h
         labels,
         processes,
         up,
+        unknown: unknown.get(name)?.length ?? 0,
         drainedBy,
         drainedReason,
         sinceMs: Number(host.sinceMs),

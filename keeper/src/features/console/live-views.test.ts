@@ -19,6 +19,7 @@ const overview = ({ instances = [session], placements = [], health = { state: 'h
     })),
     ledger: [row],
     problems: [],
+    changeSets: [],
     ...changes,
   })
 
@@ -77,4 +78,27 @@ test('an agent is not counted as a process, but a query that names it finds it',
   expect(liveViews.processes.of(all, {})).toMatchObject({ counts: { fine: 1 }, rows: [{ instance: 'room-1' }] })
   expect(liveViews.processes.of(all, { role: '_keeper/agent' }).rows).toMatchObject([{ instance: 'h1' }])
   expect(liveViews.process.of(all, { name: 'h1' }).matches).toHaveLength(1)
+})
+
+test("a problem names the newest change of its suspect's config", () => {
+  const problems = [problemOf('crashing', 'push/room', { suspects: [{ name: 'push/room', revision: 8 }] })]
+  const changeSets = [
+    ['12', 'push/gate'],
+    ['11', 'push/room'],
+    ['8', 'push/room'],
+  ].map(([revision, name]) => ({ revision, names: [name], removed: [] }))
+  expect(overview({ problems, changeSets }).problems).toMatchObject([{ changedSince: { revision: 11 } }])
+  expect(overview({ problems, changeSets: changeSets.slice(2) }).problems[0].changedSince).toBeUndefined()
+})
+
+test('a process that nobody can judge is unknown for its role and its host, and not missing', () => {
+  const all = overview({
+    placements: [{ ...placement, host: 'h1' }],
+    health: { state: 'unknown' },
+    status: { held: [] },
+    roles: [{ role: 'push/room', wanted: 1 }],
+    fleet: { hosts: [{ name: 'h1', labels: {}, processes: 1, up: 0 }] },
+  })
+  expect(liveViews.roles.of(all, {})).toMatchObject({ short: 0, rows: [{ healthy: 0, counts: { unknown: 1 } }] })
+  expect(liveViews.hosts.of(all, {}).rows).toMatchObject([{ up: 0, unknown: 1 }])
 })

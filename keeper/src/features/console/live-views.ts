@@ -39,23 +39,36 @@ export function overviewOf(facts: Facts): Overview {
   const all = processesOf(facts).sort((a, b) => compare(a.row.path, b.row.path))
   const processes = all.filter(({ row }) => row.role !== AGENT_ROLE)
   const agents = all.filter(({ row }) => row.role === AGENT_ROLE)
-  return { facts, processes, agents, rows: processes.map(({ row }) => row), problems: facts.problems.map(shown) }
+  return {
+    facts,
+    processes,
+    agents,
+    rows: processes.map(({ row }) => row),
+    problems: facts.problems.map((one) => shown(facts, one)),
+  }
 }
 
-const shown = (problem: Facts['problems'][number]): Problem => ({
-  ...problem,
-  processes: problem.processes.slice(0, 3),
-  before: problem.suspects[0],
-  ...(problem.kind === 'blocked' && { hung: problem.processes }),
-})
+function shown({ changeSets }: Facts, problem: Facts['problems'][number]): Problem {
+  const [before] = problem.suspects
+  const later =
+    before &&
+    changeSets.find(({ revision, names }) => Number(revision) > before.revision && names.includes(before.name))
+  return {
+    ...problem,
+    processes: problem.processes.slice(0, 3),
+    before,
+    changedSince: later && changeOf(later, before?.name),
+    ...(problem.kind === 'blocked' && { hung: problem.processes }),
+  }
+}
 
 /** A problem names only its first processes. The others have it as their condition. */
-const problemsOfProcess = ({ problems }: Facts, { row }: Process): Problem[] =>
-  problems
+const problemsOfProcess = (facts: Facts, { row }: Process): Problem[] =>
+  facts.problems
     .filter(
       ({ kind, role, processes }) => role === row.role && (processes.includes(row.path) || kind === row.condition),
     )
-    .map((problem) => shown({ ...problem, processes: [row.path], ...(!problem.config && { count: 1 }) }))
+    .map((problem) => shown(facts, { ...problem, processes: [row.path], ...(!problem.config && { count: 1 }) }))
 
 export const summaryOf = ({ facts, problems }: Overview, principal: string, hasAccessFile: boolean): Summary => ({
   keeper: facts.status.memberName,

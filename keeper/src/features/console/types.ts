@@ -95,6 +95,8 @@ export interface TimelineEvent extends Authored {
 export interface Problem extends Listed {
   /** The first of its suspects. */
   readonly before?: Change | undefined
+  /** The newest change of the first suspect's config that came after it. */
+  readonly changedSince?: Change | undefined
   /** The first 20 processes that hang. They take a change only by a restart. */
   readonly hung?: readonly string[]
 }
@@ -189,6 +191,8 @@ export interface HostRow {
   readonly labels: Readonly<Record<string, string>>
   readonly processes: number
   readonly up: number
+  /** Nobody can tell how so many of its processes are. */
+  readonly unknown: number
   readonly drainedBy: string
   readonly drainedReason: string
   readonly memoryBytes: number

@@ -178,10 +178,11 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     detail: [withReason(problem)],
     advice: [
       [
-        'A callback failed, so the new value may be in use only in part. Check the process and the value of {0}.',
+        'The new value may be in use only in part, and a restart begins with it. Check the value of {0}, and read the last output:',
         { config: problem.subject },
       ],
     ],
+    command: ['keeper', 'logs', first(problem)],
   }),
   rejected: (problem) => ({
     title: ofConfig('{0} of {1} processes refuses {2}|{0} of {1} processes refuse {2}', problem),

@@ -16,8 +16,11 @@ interface Chart {
 /** Three samples are missing. */
 const gapMs = 35_000
 
+/** After five minutes, a keeper has one point for each minute. */
 const continues = ({ first, wallMs }: SeriesPoint, before: SeriesPoint | undefined): boolean =>
-  !first && before !== undefined && wallMs - before.wallMs < gapMs
+  !first &&
+  before !== undefined &&
+  wallMs - before.wallMs < gapMs + (now() - before.wallMs > 5 * minuteMs ? minuteMs : 0)
 
 /** The agent samples a hung process, and knows neither its lag nor its stalls. */
 const isMeasured = (point: SeriesPoint, field: Chart['field']): boolean =>

@@ -53,7 +53,11 @@ export function Stack({ path, isHung }: { readonly path: string; readonly isHung
 
 const exitsShown = 3
 
-const exitView = ({ wallMs, reason, host, planned, log, stack, omittedBefore }: Exit, isOpen: boolean): VNode => (
+const exitView = (
+  { wallMs, reason, host, planned, log, stack, omittedBefore }: Exit,
+  isOpen: boolean,
+  isWhole: boolean,
+): VNode => (
   <div key={wallMs}>
     <details open={isOpen}>
       <summary class="gaps">
@@ -70,7 +74,7 @@ const exitView = ({ wallMs, reason, host, planned, log, stack, omittedBefore }: 
               .trimEnd()
               .split('\n')
               .map((line) => <div>{plainLine(line)}</div>)
-          : t('It wrote nothing.')}
+          : t(isWhole ? 'It wrote nothing.' : 'No log line of it can be read.')}
       </div>
     </details>
     {omittedBefore > 0 && <p class="dim">{t('{0} more are not shown.', omittedBefore)}</p>}
@@ -97,7 +101,7 @@ export function Exits({ path, version }: { readonly path: string; readonly versi
           {text}
         </p>
       ))}
-      {shown.map((exit) => exitView(exit, exit === lastBad))}
+      {shown.map((exit) => exitView(exit, exit === lastBad, missing.length === 0))}
       {shown.length < exits.length && (
         <button type="button" class="act" onClick={() => setShowsAll(true)}>
           {t('Show all {0} exits', exits.length)}

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact'
 import type { Change, Problem } from '../../features/console/types.js'
+import { hrefOf } from '../address.js'
 import { shownProblem } from '../problem-words.js'
 import { Action, EditButton } from '../repair/actions.js'
 import { duration, person, sentence, t } from '../words.js'
@@ -51,6 +52,18 @@ function changeBefore(
   )
 }
 
+/** An undo of the suspect cannot work after a further change. */
+const changedSince = (change: Change): VNode => (
+  <p>
+    {sentence(
+      '{0} has changed since, in {1}. To go further back, use {2}.',
+      configLink(change.name),
+      revisionLink(change.revision),
+      <a href={hrefOf('config', change.name)}>{t('its history')}</a>,
+    )}
+  </p>
+)
+
 /** One row for each problem: what, since when, what changed before, what to do. */
 export function Problems({ problems }: { readonly problems: readonly Problem[] }): VNode | null {
   if (problems.length === 0) return null
@@ -96,7 +109,8 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
                     <p>{t('If you decide to take {0} back:', target)}</p>
                     <Action name="undo" target={target} reason={title} hung={problem.hung} />
                   </>
-                )}{' '}
+                )}
+                {problem.changedSince && !target && !isRepeated && changedSince(problem.changedSince)}{' '}
                 {problem.before && problem.before.action !== 'secret' && !isRepeated && (
                   <EditButton name={problem.before.name} />
                 )}

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact'
+import type { ProcessRow } from '../../features/console/types.js'
 import { now } from '../api.js'
 import { settings } from '../settings.js'
 import { duration, t } from '../words.js'
@@ -36,6 +37,13 @@ export const when = (ms: number): VNode =>
   ) : (
     <span class="dim">{t('not recorded')}</span>
   )
+
+/** Without a session, the time is that of its state. */
+export const startOf = ({ member, startedUnixMs }: ProcessRow): VNode => (
+  <>
+    {t(member ? 'started' : 'since')} {when(startedUnixMs)}
+  </>
+)
 
 /** A typed time or date without a zone means the zone that the page shows, not the keeper's. */
 export function withZone(text = ''): string {

@@ -45,7 +45,8 @@ export const actions = {
   'control-pause': {
     command: ['control', 'pause'],
     label: 'Pause control',
-    effect: 'Keeper assigns no slot, and holds back events and schedules, until you resume it.',
+    effect:
+      'Until you resume it, Keeper assigns no slot, places and restarts no process, and holds back rollouts, drains, events and schedules.',
   },
   'control-resume': {
     command: ['control', 'resume'],
@@ -55,7 +56,8 @@ export const actions = {
   restart: {
     command: ['restart'],
     label: 'Restart {0}',
-    effect: 'The process drains and stops. Its agent starts it again.',
+    effect:
+      'The process drains and stops. Its agent starts it again with the live configs, also with one that it has failed on.',
   },
   stop: {
     command: ['stop'],
@@ -103,7 +105,10 @@ export const useLogin = (): boolean => useContext(Acting).isLoggedIn
 const inFlight = new Map<string, Promise<Details['permission']>>()
 
 /** Why the reader may not do it: empty if nothing forbids it, undefined until the keeper has answered. */
-export function useRefusal(action: ActionName, target: string): string | undefined {
+export const useRefusal = (action: ActionName, target: string): string | undefined =>
+  refusalOf(usePermission(action, target))
+
+function usePermission(action: ActionName, target: string): Details['permission'] | undefined {
   const { lastChange } = useContext(Acting)
   const key = JSON.stringify([action, target, settings.token])
   const [answers, setAnswers] = useState<Readonly<Record<string, Details['permission']>>>({})
@@ -116,8 +121,12 @@ export function useRefusal(action: ActionName, target: string): string | undefin
       setAnswers((old) => ({ ...old, [key]: answer }))
     })
   }, [key, lastChange])
-  const lacks = answers[key]?.lacks
-  if (!lacks) return answers[key] && ''
+  return answers[key]
+}
+
+function refusalOf(permission: Details['permission'] | undefined): string | undefined {
+  const lacks = permission?.lacks
+  if (!lacks) return permission && ''
   return lacks.name
     ? t('You lack the permission {0} on {1}.', lacks.permission, lacks.name)
     : t('You lack the permission {0} on all names.', lacks.permission)
@@ -135,7 +144,8 @@ interface GuardedProps {
 
 /** A button that says before the click if it is forbidden. */
 export function GuardedButton({ action, target, label, isBusy, onClick, children }: GuardedProps): VNode {
-  const refusal = useRefusal(action, target)
+  const permission = usePermission(action, target)
+  const refusal = refusalOf(permission)
   return (
     <span class="guarded">
       <button
@@ -148,7 +158,7 @@ export function GuardedButton({ action, target, label, isBusy, onClick, children
       >
         {children}
       </button>
-      {refusal && <small class="dim">{label ? t('forbidden') : refusal}</small>}
+      {refusal && <small class="dim">{label ? t('needs {0}', permission?.lacks?.permission ?? '') : refusal}</small>}
     </span>
   )
 }

@@ -13,7 +13,7 @@ import type {
 import { hrefOf } from '../address.js'
 import { act, asApiError, getDetail, getView, type Loaded, mayPass, retryMs, useRepeated, useWork } from '../api.js'
 import { errorLine, mark, processLink, processState, revisionLink, shareBar } from '../parts/inline.js'
-import { when } from '../parts/time.js'
+import { startOf } from '../parts/time.js'
 import { shownProblem } from '../problem-words.js'
 import { person, sentence, stateWord, t } from '../words.js'
 import { ActionButton } from './actions.js'
@@ -118,7 +118,9 @@ function arrivalView(
       </p>
     )
   const isSuspectOf = ({ suspects }: Problem): boolean => suspects[0]?.revision === revision
-  const hurts = failed > 0 || problems.some(isSuspectOf)
+  // A hang that came with this change has it as its suspect. Any other hang says nothing about the change.
+  const isOnlyHung = missing.length > 0 && missing.every(({ hangs }) => hangs)
+  const hurts = (failed > 0 && !isOnlyHung) || problems.some(isSuspectOf)
   const isCalm = problems.length + missing.length === 0
   return (
     <>
@@ -126,13 +128,14 @@ function arrivalView(
         {done && processes === 0
           ? t('No process that runs reads it.')
           : t(
-              isCalm
+              // `applied` leaves out a process that has the change and is not healthy.
+              isCalm || applied < processes
                 ? '{0} of {1} processes has it and is healthy.|{0} of {1} processes have it and are healthy.'
                 : '{0} of {1} processes has it.|{0} of {1} processes have it.',
               applied,
               processes,
             )}{' '}
-        {!done && !hurts && <a href={hrefOf('rollouts')}>{t('It is on its way.')}</a>}
+        {!done && !hurts && !isOnlyHung && <a href={hrefOf('rollouts')}>{t('It is on its way.')}</a>}
       </p>
       {shareBar([
         ['fine', applied],
@@ -171,7 +174,7 @@ export function Following({ path }: { readonly path: string }): VNode | null {
   if (!row) return null
   return (
     <p aria-live="polite">
-      {processLink(path)} {processState(row)}, {t('started')} {when(row.startedUnixMs)}
+      {processLink(path)} {processState(row)}, {startOf(row)}
       <br />
       {row.restartDue && <b>{t('Its restart has not ended yet.')}</b>} {row.reason}
     </p>

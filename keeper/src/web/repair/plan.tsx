@@ -21,7 +21,11 @@ export const planView = ({ refusal, diagnostics, deltas, total, guards }: Plan):
       <p>
         <b class="m">{name}</b> {paths.length > 0 ? pathList(paths) : stateWord(kind)}{' '}
         {reaches !== undefined && !name.startsWith('_') && (
-          <span class="dim">{t('reaches {0} connected process|reaches {0} connected processes', reaches)}</span>
+          <span class="dim">
+            {reaches > 0
+              ? t('reaches {0} connected process|reaches {0} connected processes', reaches)
+              : t('reaches no connected process; the others get it when they start')}
+          </span>
         )}
       </p>
     ))}

@@ -58,7 +58,11 @@ export function Hosts({ data, query }: ViewProps<'hosts'>): VNode {
           },
           { title: t('State'), cell: stateOf },
           { title: t('Since'), class: 'narrow-off', cell: ({ sinceMs }) => when(sinceMs) },
-          { title: t('Processes up'), class: 'num', cell: ({ up, processes }) => `${up}/${processes}` },
+          {
+            title: t('Processes up'),
+            class: 'num',
+            cell: ({ up, processes, unknown }) => [`${up}/${processes}`, unknown > 0 && t(', {0} unknown', unknown)],
+          },
           { title: t('Their CPU'), class: 'num narrow-off', cell: ({ cpu }) => orDash(cpu, percent) },
           { title: t('Their memory'), class: 'num narrow-off', cell: ({ rssBytes }) => orDash(rssBytes, bytes) },
           {

@@ -9,7 +9,7 @@ import { configLink, errorLine, missingParts, processState, revisionLink } from 
 import { LiveLog } from '../parts/live-log.js'
 import { Problems } from '../parts/problems.js'
 import { Table } from '../parts/table.js'
-import { clock, when } from '../parts/time.js'
+import { clock, startOf } from '../parts/time.js'
 import { Action } from '../repair/actions.js'
 import { sentence, stateWord, t } from '../words.js'
 import { healthOfStanding } from './config.js'
@@ -119,7 +119,7 @@ export function Process({ name, data }: ViewProps<'process'>): VNode {
       <h1>
         <span class="m">{process.instance}</span>{' '}
         <small>
-          {processState(process)}&emsp;{t('started')} {when(process.startedUnixMs)}
+          {processState(process)}&emsp;{startOf(process)}
         </small>
       </h1>
       {health === 'unknown' && member && (

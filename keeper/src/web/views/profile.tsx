@@ -31,7 +31,7 @@ const growthColumn = (revision: number): Column<FunctionTime> => ({
   class: 'num',
   cell: (one) => (
     <span class={growthOf(one) > 0.05 ? 'change b' : 'dim'}>
-      {growthOf(one) < 0 ? '−' : '+'}
+      {growthOf(one) <= -0.0005 ? '−' : '+'}
       {Math.abs(growthOf(one) * 100).toFixed(1)}
     </span>
   ),
@@ -156,7 +156,8 @@ function OneProfile({
       <h1>
         {processLink(info.instance)}{' '}
         <small>
-          {isTime ? t(profile.wall ? 'wall time' : 'CPU time') : stateWord(info.kind)} {duration(profile.durationMs)}
+          {isTime ? t(profile.wall ? 'wall time' : 'CPU time') : stateWord(info.kind)}{' '}
+          {profile.durationMs >= 1_000 && duration(profile.durationMs)}
           &emsp;{when(info.wallMs)}
         </small>
       </h1>
@@ -273,6 +274,7 @@ export function Profile({ name, query }: ViewProps<'summary'>): VNode {
     <>
       <h1>{t('Profile')}</h1>
       {errorLine(error) ?? <p class="dim">{t('Loading…')}</p>}
+      {error && <p>{sentence('See {0}.', <a href={hrefOf('profiles')}>{t('the other profiles')}</a>)}</p>}
     </>
   )
 }

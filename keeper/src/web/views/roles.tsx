@@ -7,10 +7,11 @@ import { Table } from '../parts/table.js'
 import { Action, ActionButton, useLogin } from '../repair/actions.js'
 import { count, orDash, t } from '../words.js'
 
-const against = (have: number, wanted = 0): VNode => (
-  <span class={have < wanted ? 'wrong b' : ''}>
-    {have < wanted && mark('wrong')}
+const against = (have: number, wanted = 0, unknown = 0): VNode => (
+  <span class={have + unknown < wanted ? 'wrong b' : ''}>
+    {have + unknown < wanted && mark('wrong')}
     {count(have)}
+    {unknown > 0 && t(', {0} unknown', unknown)}
   </span>
 )
 
@@ -26,7 +27,11 @@ export function Roles({ data, query }: ViewProps<'roles'>): VNode {
     <>
       <h1>
         {t('{0} role|{0} roles', data.total)}{' '}
-        <small>{t('{0} with fewer healthy processes or slot holders than wanted', data.short)}</small>
+        <small>
+          {data.summary.oldSinceMs > 0
+            ? t('Without a quorum, nobody can tell how their processes are.')
+            : t('{0} with fewer healthy processes or slot holders than wanted', data.short)}
+        </small>
       </h1>
       <div class="bar">
         {searchField('name', query.q)}
@@ -39,7 +44,11 @@ export function Roles({ data, query }: ViewProps<'roles'>): VNode {
         columns={[
           { title: t('Role'), class: 'wrap', cell: roleLink },
           { title: t('Wanted'), class: 'num', cell: ({ wanted, job }) => (job ? t('job') : orDash(wanted, count)) },
-          { title: t('Healthy'), class: 'num', cell: ({ healthy, wanted }) => against(healthy, wanted) },
+          {
+            title: t('Healthy'),
+            class: 'num',
+            cell: ({ healthy, wanted, counts }) => against(healthy, wanted, counts.unknown),
+          },
           {
             title: t('Slots'),
             class: 'num',
