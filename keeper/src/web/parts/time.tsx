@@ -38,10 +38,10 @@ export const when = (ms: number): VNode =>
     <span class="dim">{t('not recorded')}</span>
   )
 
-/** Without a session, the time is that of its state. */
-export const startOf = ({ member, startedUnixMs }: ProcessRow): VNode => (
+/** Of a process that has ended or is stopping, the time is that of its state. */
+export const startOf = ({ member, state, startedUnixMs }: ProcessRow): VNode => (
   <>
-    {t(member ? 'started' : 'since')} {when(startedUnixMs)}
+    {t(member || state === 'running' ? 'started' : 'last change')} {when(startedUnixMs)}
   </>
 )
 
