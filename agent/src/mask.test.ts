@@ -23,6 +23,7 @@ test.each([
   ],
   ['with a colour inside', ['long-password'], 'a \x1b[1mlong-\x1b[0mpassword b', 'a \x1b[1m*** b'],
   ['that grep has highlighted', ['long-password'], 'long-\x1b[01;31m\x1b[Kpass\x1b[m\x1b[Kword!', '***!'],
+  ['with the reset of tput', ['long-password'], 'long-\x1b(B\x1b[mpassword', '***'],
   ['line by line', [pem], '1 | MIIEvQIBADANBgkqhkiG9w0BAQEFAASC\n', '1 | ***\n'],
   ['in front of a cut', ['long-password-1'], 'got "long-passwo…", then long-pass', 'got "***…", then ***'],
   [

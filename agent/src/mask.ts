@@ -82,8 +82,8 @@ function replaced(bytes: Buffer, spans: readonly Span[]): Buffer {
 /** What follows the place at which a sender has cut a text: the end, or an ellipsis. */
 const cutMarks = /(?:\xEF\xBF\xBD)?(?:['"]?(?:\xE2\x80\xA6|\.\.\.)|$)/g
 
-/** Colours, and the `[K` that grep puts beside them. The last one may be unfinished. */
-const colours = new RegExp(`${String.fromCharCode(ESCAPE)}(?:\\[[\\d;:]{0,64}(?:[mK]|$)|$)`, 'g')
+/** Colours, with the `[K` of grep and the `(B` of terminfo beside them. The last one may be unfinished. */
+const colours = new RegExp(`${String.fromCharCode(ESCAPE)}(?:\\[[\\d;:]{0,64}(?:[mK]|$)|\\((?:B|$)|$)`, 'g')
 
 /** A text without its colours, as a reader sees it. `placeOf` gives the index of one of its bytes in the whole text. */
 function uncoloured(text: string): { readonly plain: string; placeOf(at: number): number } {
