@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { systemClock } from '../../base/clock.js'
 import { limits } from '../../base/limits.js'
 import { problemsOfKeeper } from '../../model/problems/keeper.js'
@@ -157,4 +157,34 @@ test('a slow process that moves to another keeper stays a problem until that kee
   await round(1_000)
   expect(await round(limits.problemResampledMs - 1)).toMatchObject([{ kind: 'slow' }])
   expect(await round(1)).toEqual([])
+})
+
+test.each([
+  ['is new after a repair and a further change', true, 4],
+  ['keeps its suspect without a repair', false, 2],
+])('a problem that comes back %s', async (_case, isRepaired, step) => {
+  const { platform, publish, enter, write, round } = lead()
+  const wall = vi.spyOn(systemClock, 'wall').mockImplementation(platform.clock.wall)
+  onTestFinished(() => wall.mockRestore())
+  const [path, revisions] = ['push/room/a', []]
+  const change = async (step) => {
+    await round(1_000)
+    revisions[step] = (await publish({ 'push/room.yaml': `step: ${step}\n` })).revision
+    await round(1_000)
+  }
+  const fail = () => write('life', path, { session: '1', state: 'active', probeFault: 'down', sinceWallMs: 2e12 })
+  const settle = async () => {
+    await round(limits.problemNewLeaderMs)
+    return await round(limits.problemFlickerMs)
+  }
+  enter('push', 'room', 'a')
+  for (const step of [1, 2]) await change(step)
+  fail()
+  await settle()
+  if (isRepaired) await change(3)
+  write('life', path, { session: '1', state: 'active' })
+  expect(await settle()).toEqual([])
+  await change(4)
+  fail()
+  expect((await settle())[0].suspects[0].revision).toBe(revisions[step])
 })

@@ -148,13 +148,18 @@ class Problems implements Reconciler {
         (!!before.endedMs && before.config?.wanted !== problem.config?.wanted)
       return hasLasted && (isNew || before.endedMs) ? { key, namespace, problem, before, isNew, isOtherCrash } : []
     })
-    const processes = opening.flatMap(({ problem, isNew }) => (isNew && problem.role ? problem.processes : []))
+    const processes = opening.flatMap(({ problem }) => (problem.role ? problem.processes : []))
     const answers = processes.length > 0 ? (await reports.all({ counted: [], processes })).answers : []
     const configsOf = (path: string): string[] => answers.flatMap(({ configs }) => configs[path] ?? [])
     const writes: Write[] = []
     for (const [namespace, some] of groupBy(opening, (one) => one.namespace)) {
       const finder = new Suspects(platform.member.store, namespace, configsOf)
       for (const { key, problem, before, isNew, isOtherCrash } of some) {
+        const anew = before && !isNew && this.#afterRepair(finder, before, problem)
+        if (anew) {
+          writes.push({ namespace, before, after: this.#withProfile(namespace, anew, undefined) })
+          continue
+        }
         const earlier = before?.suspects ?? []
         const added = isNew ? finder.of(isOtherCrash ? { ...problem, sinceMs: platform.clock.wall() } : problem) : []
         const others = earlier.filter(({ revision }) => !added.some((one) => one.revision === revision))
@@ -170,6 +175,22 @@ class Problems implements Reconciler {
       }
     }
     return writes
+  }
+
+  /** A problem that comes back is a new one if its suspect's config was repaired before its end, and has changed again since. */
+  #afterRepair(finder: Suspects, before: ProblemRecord, problem: Finding['problem']): ProblemRecord | undefined {
+    const {
+      endedMs = 0,
+      suspects: [first],
+    } = before
+    const suspects = finder.of({ ...problem, sinceMs: this.#parts.platform.clock.wall() })
+    const [newest] = suspects
+    const wasRepaired = suspects.some(
+      ({ name, revision, wallMs }) => name === first?.name && revision > first.revision && wallMs <= endedMs,
+    )
+    if (!wasRepaired || !newest || newest.wallMs <= endedMs) return undefined
+    const sinceMs = Math.max(problem.sinceMs, newest.reachedMs)
+    return { v: 1, storeEpoch: this.#storeEpoch, ...problem, sinceMs, suspects }
   }
 
   /** Exits for memory follow other exits, or the reverse, and the suspect of the earlier ones is not live. */
