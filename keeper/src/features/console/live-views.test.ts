@@ -20,6 +20,7 @@ const overview = ({ instances = [session], placements = [], health = { state: 'h
     ledger: [row],
     problems: [],
     changeSets: [],
+    status: {},
     ...changes,
   })
 
@@ -101,4 +102,9 @@ test('a process that nobody can judge is unknown for its role and its host, and 
   })
   expect(liveViews.roles.of(all, {})).toMatchObject({ short: 0, rows: [{ healthy: 0, counts: { unknown: 1 } }] })
   expect(liveViews.hosts.of(all, {}).rows).toMatchObject([{ up: 0, unknown: 1 }])
+})
+
+test('without a quorum, a process without a connection is unknown', () => {
+  const instances = [{ ...session, connected: false }]
+  expect(overview({ instances, status: { noLeaderSinceMs: '5' } }).rows).toMatchObject([{ health: 'unknown' }])
 })

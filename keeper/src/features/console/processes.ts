@@ -76,13 +76,16 @@ const conditions: readonly (readonly [condition: string, health: Health, applies
   ['unknown', 'unknown', ({ health, session, ledger }) => !health && !session && ledger.length === 0],
 ]
 
-function rowOf(path: string, reports: Reports, { unreachable }: Facts): ProcessRow {
+function rowOf(path: string, reports: Reports, { unreachable, status }: Facts): ProcessRow {
   const { session, life, placement, usage, ledger } = reports
   const member = (session ?? ledger[0])?.member ?? ''
   const state = stateOf(reports)
-  const [condition, health] = unreachable.has(member)
-    ? (['unknown', 'unknown'] as const)
-    : (conditions.find(([, , applies]) => applies(reports)) ?? ([state, 'fine'] as const))
+  // A keeper without a quorum ends its streams, so a lost connection says nothing about the process.
+  const isCutOff = Number(status.noLeaderSinceMs) > 0 && session?.connected === false
+  const [condition, health] =
+    unreachable.has(member) || isCutOff
+      ? (['unknown', 'unknown'] as const)
+      : (conditions.find(([, , applies]) => applies(reports)) ?? ([state, 'fine'] as const))
   const role = roleOf(path)
   const identity = life ?? session?.identity ?? placement
   const pid = placement?.pid || session?.identity?.pid

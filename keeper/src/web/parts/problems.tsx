@@ -53,14 +53,15 @@ function changeBefore(
 }
 
 /** An undo of the suspect cannot work after a further change. */
-const changedSince = (change: Change): VNode => (
+const changedSince = (change: Change, hung: readonly string[] = []): VNode => (
   <p>
     {sentence(
       '{0} has changed since, in {1}. To go further back, use {2}.',
       configLink(change.name),
       revisionLink(change.revision),
       <a href={hrefOf('config', change.name)}>{t('its history')}</a>,
-    )}
+    )}{' '}
+    {hung.length > 0 && t('A hung process takes it only by a restart.')}
   </p>
 )
 
@@ -110,7 +111,7 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
                     <Action name="undo" target={target} reason={title} hung={problem.hung} />
                   </>
                 )}
-                {problem.changedSince && !target && !isRepeated && changedSince(problem.changedSince)}{' '}
+                {problem.changedSince && !target && !isRepeated && changedSince(problem.changedSince, problem.hung)}{' '}
                 {problem.before && problem.before.action !== 'secret' && !isRepeated && (
                   <EditButton name={problem.before.name} />
                 )}

@@ -158,7 +158,9 @@ export function GuardedButton({ action, target, label, isBusy, onClick, children
       >
         {children}
       </button>
-      {refusal && <small class="dim">{label ? t('no permission: {0}', permission?.lacks?.permission ?? '') : refusal}</small>}
+      {refusal && (
+        <small class="dim">{label ? t('no permission: {0}', permission?.lacks?.permission ?? '') : refusal}</small>
+      )}
     </span>
   )
 }
