@@ -282,12 +282,15 @@ export class Supervisor {
       await this.#closeProxy(this.#proxy.reason)
       await this.#wakeups.next(limits.steadyMs)
     }
-    const next = needsProxy(started.launch.order.program) ? undefined : withNewKeys(started.launch, this.saved.order)
+    const next = needsProxy(started.launch.order.program)
+      ? undefined
+      : withNewKeys(started.launch, workingOrder(this.saved))
     // A session for a program that runs without a slot would stop it.
     if (next && !this.saved.session && !next.order.hasSlots && !lacksOwnFolder(started.launch, next))
       started.launch = next
     // A second session would take the name from a program that has the SDK after all.
-    if (!this.#proxy && !hasJoinedItself(this.saved, this.#host)) this.#openProxy(started.launch)
+    if (!this.#proxy && hasJoinedItself(this.saved, this.#host)) return
+    if (!this.#proxy) this.#openProxy(started.launch)
     this.#proxy?.followKeys()
     const { state, reason, revision } = this.saved.report
     if (!this.#proxy && revision !== undefined) this.#say(state, reason, { revision: undefined, keysFault: undefined })

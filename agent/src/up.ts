@@ -2,13 +2,13 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Host } from './host.js'
-import { type Launch, needsProxy, upTargetOf } from './launch.js'
+import { needsProxy, upTargetOf } from './launch.js'
 import { limits } from './limits.js'
-import { withNewKeys, workingOrder } from './new-keys.js'
+import { withNewKeys } from './new-keys.js'
 import { Prober, type ProbeTarget, probe } from './probe.js'
 import type { Report, RunState } from './protocol.js'
 import type { ProxySession } from './proxy.js'
-import type { Running } from './running.js'
+import type { Running, Started } from './running.js'
 import type { Saved } from './state-file.js'
 
 export interface UpWatchOptions {
@@ -31,7 +31,7 @@ export class UpWatch {
   readonly #options: UpWatchOptions
   #target: ProbeTarget | undefined
   #prober: Prober | undefined
-  #hasAnswered = false
+  #cancelRetry: (() => void) | undefined
 
   constructor(options: UpWatchOptions) {
     this.#options = options
@@ -40,52 +40,67 @@ export class UpWatch {
   /** Brings the report of a living process up to date. */
   async check(running: Running, proxy: ProxySession | undefined): Promise<void> {
     const { host, saved, say } = this.#options
-    const { launch } = running.started
-    if (saved.report.state === 'running') return this.#checkRunning(launch, proxy)
+    if (saved.report.state === 'running') return await this.#checkRunning(running.started, proxy)
     const reason = await whyNotUp(running, saved)
     // A program without rendered files may fetch its configs itself.
-    running.excuse(proxy?.isAway === true && !launch.order.program.render)
+    running.excuse(proxy?.isAway === true && !running.started.launch.order.program.render)
     if (running.exit) return
     say(reason === undefined ? 'running' : 'launching', reason ?? host.diskFault)
-    if (reason === undefined) proxy?.up(true)
+    if (reason !== undefined) return
+    proxy?.up(true)
+    await this.#checkRunning(running.started, proxy)
   }
 
   stop(): void {
-    this.#prober?.stop()
-    this.#target = this.#prober = undefined
-    this.#hasAnswered = false
+    this.#cancelRetry?.()
+    this.#probe(undefined)
   }
 
-  #checkRunning(launch: Launch, proxy: ProxySession | undefined): void {
+  async #checkRunning(started: Started, proxy: ProxySession | undefined): Promise<void> {
     const { host, saved, say } = this.#options
-    const { order, report } = saved
     const isOwn = hasJoinedItself(saved, host)
-    const newest = withNewKeys(launch, workingOrder(saved)) ?? launch
     // A program may close its port while it stands by, starts or drains.
-    this.#probe(isOwn && !order.hasSlots && order.holder?.state !== 'busy' ? upTargetOf(newest) : undefined)
+    const isAsked = isOwn && !saved.order.hasSlots && saved.order.holder?.state !== 'busy'
+    if (isAsked && !proxy) await this.#tryNewUp(started)
+    this.#probe(isAsked ? upTargetOf(started.launch) : undefined)
     if (isOwn) proxy?.stopProbing()
     else proxy?.up()
     if (!isOwn && proxy && proxy.state !== 'wanted') return
-    const fault = (isOwn ? this.#prober?.fault : proxy?.probeFault) ?? ''
-    // A misspelled `up` must not make all running processes unhealthy.
-    const counts = isOwn && (this.#hasAnswered || newest.order.program.up === launch.order.program.up)
-    const probeFault = (counts && fault.slice(0, limits.reasonChars)) || undefined
-    say(
-      'running',
-      fault || report.keysFault || host.diskFault,
-      probeFault === report.probeFault ? undefined : { probeFault },
-    )
+    const { report } = saved
+    const probeFault = this.#prober?.fault.slice(0, limits.reasonChars) || undefined
+    const reason = (isOwn ? probeFault : proxy?.probeFault) || report.keysFault || host.diskFault
+    say('running', reason, probeFault === report.probeFault ? undefined : { probeFault })
+  }
+
+  /** A changed `up` must answer before it counts, for this process and for the next. The agent's session tries it where there is one. */
+  async #tryNewUp(started: Started): Promise<void> {
+    const { host, saved, say, changed } = this.#options
+    const [{ launch }, { order }] = [started, saved]
+    const next = withNewKeys(launch, order)
+    const isNew = next !== undefined && order.program.up !== launch.order.program.up
+    const target = isNew && upTargetOf(next)
+    const fault = target ? await probe(target) : undefined
+    this.#cancelRetry?.()
+    if (fault) {
+      saved.refused = { generation: order.generation, program: order.program, kept: launch.order.program }
+      this.#cancelRetry = host.machine.setTimer(limits.probeEveryMs, changed)
+    } else if (isNew) {
+      saved.refused = undefined
+      const program = { ...launch.order.program, up: order.program.up }
+      started.launch = { ...launch, order: { ...launch.order, program } }
+    }
+    const keysFault = fault && `r${order.revision} is refused: deploy.up: ${fault}`.slice(0, limits.reasonChars)
+    const revision = fault ? order.revision : undefined
+    const isTaken = isNew && !fault
+    if (isTaken || keysFault !== saved.report.keysFault || revision !== saved.report.revision)
+      say(saved.report.state, saved.report.reason, { keysFault, revision })
   }
 
   #probe(target: ProbeTarget | undefined): void {
     if (isDeepStrictEqual(target, this.#target)) return
-    this.stop()
-    if (!target) return
+    this.#prober?.stop()
     this.#target = target
-    this.#prober = new Prober(target, (fault) => {
-      this.#hasAnswered ||= fault === ''
-      this.#options.changed()
-    })
+    this.#prober = target && new Prober(target, this.#options.changed)
   }
 }
 

@@ -14,7 +14,7 @@ import { writeTree } from '../harness/tree.js'
 // It hangs while its file exists.
 const web = `const [port, file] = process.argv.slice(2)
   console.log('pid', process.pid)
-  require('http').createServer((_, answer) => require('fs').existsSync(file) || answer.end()).listen(port, '127.0.0.1')`
+  require('http').createServer(({ url }, answer) => require('fs').existsSync(file) || answer.writeHead(url === '/healthz' ? 200 : 404).end()).listen(port, '127.0.0.1')`
 // Its heartbeats go on while it hangs, as those of a Go program do in a deadlock.
 const service = `import { Keeper } from '@keeper/sdk'
   import './web.cjs'
@@ -24,6 +24,7 @@ const service = `import { Keeper } from '@keeper/sdk'
 const timeout = 90_000
 const commands: RunningCommand[] = []
 let site: Deployment
+let typo
 
 const hangs = (name) => join(site.folder, `${name}.hangs`)
 const role = async (host, more = {}) => ({
@@ -48,6 +49,7 @@ beforeAll(async () => {
   site = await Deployment.begin(1)
   await writeTree(site.folder, { 'srv/web.cjs': web, 'srv/service.mjs': service })
   await Promise.all(['h1', 'h2', 'h3', 'h4'].map((host) => site.startAgent(host)))
+  typo = withSdk('h1', await freePort(), { up: undefined })
   const { code, stderr } = await site.apply({
     web: await role('h1'),
     adopted: await role('h2', { start: '8s' }),
@@ -56,6 +58,7 @@ beforeAll(async () => {
     late: { start: '1s' },
     joined: { stop: '1s', deploy: withSdk('h3', await freePort(), { restartAfter: '1s' }) },
     slotted: { slots: 1, deploy: withSdk('h1', await freePort()) },
+    typo: { deploy: typo },
     listed: { deploy: withSdk('h4', await freePort()) },
   })
   expect(code, stderr).toBe(0)
@@ -176,4 +179,28 @@ describe.concurrent('up', { timeout }, () => {
     await rm(hangs('late-0'))
     await becomes('late-0', 'healthy')
   })
+})
+
+test('a misspelled `up` is refused for a program with the SDK, also after a crash; a right one counts', {
+  timeout,
+}, async () => {
+  const [{ pid }] = await site.until('typo-0')
+  const isRefused = ({ reason }) => reason.includes('is refused: deploy.up: http/helthz answers 404')
+  await site.apply({ typo: { deploy: { ...typo, up: 'http/helthz' } } })
+  await site.until('typo-0', isRefused)
+  process.kill(pid, 'SIGKILL')
+  await site.until('typo-0', (one) => one.pid !== pid && one.up && isRefused(one))
+  await site.apply({ typo: { deploy: { ...typo, up: 'http/healthz' } } })
+  await site.until('typo-0', (one) => !isRefused(one))
+  await writeFile(hangs('typo-0'), '')
+  await becomes('typo-0', 'unhealthy')
+})
+
+test("the agent's session for a program with the SDK is neither an exit nor a fenced process", async () => {
+  const [events, instances] = await Promise.all([
+    site.keeper('events', '--last', 'all', '--no-fold'),
+    site.keeper('instances'),
+  ])
+  expect(events.stdout).toContain('listed-0')
+  expect(events.stdout + instances.stdout).not.toMatch(/shop\/\w+ gave way|shop +\w+ +fenced/)
 })

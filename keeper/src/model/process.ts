@@ -6,7 +6,7 @@ import type { StoreReader } from '../store/types.js'
 import type { Stored } from './read.js'
 import { readPaths, readRecord } from './read.js'
 import type { LifeRecord, LifeStateName, StoppedRecord } from './records/control.js'
-import type { PlacementRecord, RunRecord } from './records/deploy.js'
+import { DEPLOYED_LABEL, type PlacementRecord, type RunRecord } from './records/deploy.js'
 import type { FinalStateRecord, InstanceRecord, ProcessIdentity, SessionRecord } from './records/process.js'
 import { labelsOf } from './records/process.js'
 import type { RecordKind, RecordTypes } from './records.js'
@@ -108,9 +108,16 @@ export function heldSlotOf({ life }: Process): { readonly number: number; readon
   return { number: life.slot ?? 0, epoch: life.epoch }
 }
 
+/** Does an agent hold the session for a program? The next agent replaces it, or the program if that has the SDK. No process ends then. */
+export const isAgentsSession = ({ sdk, labels }: ProcessIdentity): boolean =>
+  sdk?.includes(' +program') === true && labels[DEPLOYED_LABEL] !== undefined
+
 /** Is this the final state of a process that lost its name while it was connected, and so may still run? */
-export const isFenced = ({ why, wasConnected, endedWallMs }: FinalStateRecord, nowMs: number): boolean =>
-  why === 'replaced' && wasConnected === true && nowMs - endedWallMs <= limits.fencedShownMs
+export const isFenced = ({ why, wasConnected, endedWallMs, identity }: FinalStateRecord, nowMs: number): boolean =>
+  why === 'replaced' &&
+  wasConnected === true &&
+  !isAgentsSession(identity) &&
+  nowMs - endedWallMs <= limits.fencedShownMs
 
 /** The labels of the session of a name, and those of the one that ended last. */
 export const readJoinedLabels = (store: StoreReader, path: string): Record<string, string>[] =>

@@ -4,7 +4,7 @@
  */
 
 import { few } from '../../base/few.js'
-import { instanceOf, pathOf, roleOf } from '../../model/process.js'
+import { instanceOf, isAgentsSession, pathOf, roleOf } from '../../model/process.js'
 import type { PublisherLeaseRecord } from '../../model/records/config.js'
 import type { InstanceRecord } from '../../model/records/process.js'
 import type { RecordKind } from '../../model/records.js'
@@ -68,6 +68,7 @@ function left({ kv, prevKv }: Event): Omit<NewEntry, 'namespace'> | undefined {
   const { identity, why, reason, endedWallMs } = decodeRecord('lastword', kv.value)
   // An agent reports an exit with its reason. The process' keeper then adds its configs to the record.
   if (reason && prevKv && decodeRecord('lastword', prevKv.value).endedWallMs === endedWallMs) return undefined
+  if (why === 'replaced' && isAgentsSession(identity)) return undefined
   if (reason && why === 'expired') return ofProcess('left', 'exited', pathOf(identity), reason)
   return ofProcess('left', leftBy[why] ?? 'left', pathOf(identity), reason)
 }
