@@ -98,7 +98,7 @@ export class ProblemProfiles {
     const allowed = processes.filter((_, at) => !refusals[at]).map((path) => readProcess(store, path))
     // The problem stays open for the successor of a hung process, whose profile would show nothing of the hang.
     const all = allowed.filter(({ run }) => kind !== 'blocked' || (run?.sinceWallMs ?? 0) <= sinceMs)
-    if (all.length === 0) return 'the process that hung has ended: `keeper logs NAME --exits` has its exit'
+    if (all.length === 0) return `the process that hung has ended: keeper logs ${processes[0]} --exits`
     const [chosen] = all
       .flatMap((process) => (process.live ? { ...process.live, process } : []))
       .sort((a, b) => failed.lastIndexOf(a.session) - failed.lastIndexOf(b.session))
