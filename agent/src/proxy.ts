@@ -104,9 +104,10 @@ export class ProxySession {
     else void this.#prober.ask()
   }
 
-  /** The program has taken the name, so this session reports nothing. */
+  /** Ends the probes until the next call of `up`. */
   stopProbing(): void {
     this.#prober?.stop()
+    this.#prober = undefined
   }
 
   /** Tries the keys of the newest order, and takes them if they work. */
@@ -171,8 +172,7 @@ export class ProxySession {
     this.#options.save()
     this.#feed(keeper, files)
     if (!isOtherProbe) return
-    this.#prober?.stop()
-    this.#prober = undefined
+    this.stopProbing()
     if (!next.order.program.up) keeper.program.probed(undefined)
   }
 

@@ -101,6 +101,8 @@ export class UpWatch {
     this.#prober?.stop()
     this.#target = target
     this.#prober = target && new Prober(target, this.#options.changed)
+    // Only an answer ends a fault that an earlier agent has found.
+    if (this.#prober) this.#prober.fault = this.#options.saved.report.probeFault ?? ''
   }
 }
 

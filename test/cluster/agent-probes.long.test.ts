@@ -131,6 +131,16 @@ describe.concurrent('up', { timeout }, () => {
     await writeFile(hangs('listed-0'), '')
     await site.startAgent('h4')
     await becomes('listed-0', 'unhealthy')
+    // The next agent has no answer yet that could end the fault.
+    const { sinceMs } = await healthOf('listed-0')
+    await site.killAgent('h4')
+    await site.startAgent('h4')
+    await until(
+      'its report',
+      async () => (await site.keeper('logs', 'listed-0')).stdout.match(/adopted pid/g)?.length === 2,
+    )
+    expect(await localPs('h4')).toMatch(/listed-0 .*http\/healthz does not answer/)
+    expect(await healthOf('listed-0')).toMatchObject({ state: 'unhealthy', sinceMs })
     await rm(hangs('listed-0'))
     await becomes('listed-0', 'healthy')
     expect(site.pids('listed-0')).toEqual(pids)
@@ -202,5 +212,6 @@ test("the agent's session for a program with the SDK is neither an exit nor a fe
     site.keeper('instances'),
   ])
   expect(events.stdout).toContain('listed-0')
-  expect(events.stdout + instances.stdout).not.toMatch(/shop\/\w+ gave way|shop +\w+ +fenced/)
+  // The processes of these two never end. One that does end may give way before its exit is reported.
+  expect(events.stdout + instances.stdout).not.toMatch(/(?:listed|adopted)-0 .*(?:gave way|fenced)/)
 })
