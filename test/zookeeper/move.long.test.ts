@@ -154,8 +154,9 @@ test.runIf(zooKeeperVersion())(
     await expect.poll(() => theirs.names('/'), { timeout: 10_000 }).toEqual(['billing', 'zookeeper'])
 
     const numbersOf = (start) => seen.filter((line) => line.startsWith(start)).map((line) => line.slice(-10))
+    // A client whose session expired while it waited releases the lock at once, so the last line may be an unlock.
     expect(seen.filter((line) => !line.startsWith('wrote')).join()).toMatch(
-      /^(locked (\w+) \d+,unlocked \2,){2,}locked \w+ \d+$/,
+      /^(locked (\w+) \d+,unlocked \2,){2,}locked (\w+) \d+(,unlocked \3)?$/,
     )
     for (const numbers of ['locked', 'wrote slow', 'wrote quick'].map(numbersOf))
       expect(numbers).toEqual([...new Set(numbers)].sort())
