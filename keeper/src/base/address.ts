@@ -2,7 +2,7 @@ import { KeeperError } from './errors.js'
 
 export interface HostPort {
   readonly host: string
-  /** 0, to listen on: any free one. */
+  /** When listening, 0 picks a free port. */
   readonly port: number
 }
 
@@ -14,9 +14,9 @@ export function parseHostPort(text: string): HostPort {
   return { host: match[1] ?? match[2] ?? '', port }
 }
 
-/** The other way round. */
+/** The inverse of `parseHostPort`. */
 export const hostPortOf = (host: string, port: number): string =>
   host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 
-/** All addresses of this host: something to listen on, and nowhere to go to. */
+/** True for a wildcard address, which a server can listen on but a client cannot connect to. */
 export const isAnyAddress = (host: string): boolean => host === '0.0.0.0' || host === '::'

@@ -1,4 +1,4 @@
-/** Chains of certificates: who signed whom, and how a CA file is given to OpenSSL. */
+/** Builds certificate chains, and prepares a CA file for OpenSSL. */
 
 import { X509Certificate } from 'node:crypto'
 
@@ -15,7 +15,7 @@ export function certificatesIn(pem = ''): X509Certificate[] {
   return found
 }
 
-/** Milliseconds since the Unix epoch. */
+/** The expiry time, in milliseconds since the Unix epoch. */
 export const endOf = ({ validTo }: X509Certificate): number => Date.parse(validTo)
 
 /** `O=Acme, CN=issuing` */
@@ -30,11 +30,14 @@ const isSignedBy = (one: X509Certificate, issuer: X509Certificate): boolean =>
 
 export const isRoot = (one: X509Certificate): boolean => one.subject === one.issuer && one.verify(one.publicKey)
 
-/** Of those that signed `one`, the last to end. */
+/** The issuer of `one` in `pool`. Among several, it picks the latest to expire. */
 const issuerIn = (pool: readonly X509Certificate[], one: X509Certificate): X509Certificate | undefined =>
   pool.filter((issuer) => isSignedBy(one, issuer)).sort((a, b) => endOf(b) - endOf(a))[0]
 
-/** `leaf` and the CAs above it, as far as they are known. Like OpenSSL, it prefers a `trusted` issuer to a `shown` one. */
+/**
+ * `leaf` and its known CAs. Like OpenSSL, it prefers a `trusted` issuer to one that the other side presented
+ * (`shown`).
+ */
 export function chainOf(
   leaf: X509Certificate,
   trusted: readonly X509Certificate[],
@@ -53,8 +56,8 @@ const SERVER_AUTH = '1.3.6.1.5.5.7.3.1'
 const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2'
 
 /**
- * What `openssl x509 -addtrust` and `-addreject` append to a certificate (X509_CERT_AUX), for TLS servers, clients or both.
- * Node's servers ignore `allowPartialTrustChain`, but they read these settings.
+ * What `openssl x509 -addtrust` and `-addreject` append to a certificate (X509_CERT_AUX), for TLS servers, clients or
+ * both. Node's servers ignore `allowPartialTrustChain`, but they read these settings.
  */
 const settings = {
   server: '300c300a06082b06010505070301',
@@ -68,15 +71,15 @@ function trustedFor(one: X509Certificate, use: keyof typeof settings): string {
   return `-----BEGIN TRUSTED CERTIFICATE-----\n${text.replace(/.{1,64}/g, '$&\n')}-----END TRUSTED CERTIFICATE-----\n`
 }
 
-/** A setting overrides the CA's own extended key usage, so it repeats that. */
+/** A trust setting overrides the CA's extended key usage, so it must repeat that usage. */
 function useOf({ keyUsage = [SERVER_AUTH, CLIENT_AUTH] }: X509Certificate): keyof typeof settings {
   if (keyUsage.includes(SERVER_AUTH)) return keyUsage.includes(CLIENT_AUTH) ? 'both' : 'server'
   return keyUsage.includes(CLIENT_AUTH) ? 'client' : 'neither'
 }
 
 /**
- * The `ca` option of node:tls for a CA file. A chain may end at an issuing CA of the file whose own issuer is not there.
- * No chain may pass through one of `barred`.
+ * The `ca` option of node:tls for a CA file. A chain may end at an issuing CA of the file whose own issuer is not
+ * there. No chain may pass through one of `barred`.
  */
 export function trustOf(ca: string, barred: readonly X509Certificate[], nowMs: number): string {
   const all = certificatesIn(ca)
@@ -89,13 +92,13 @@ export function trustOf(ca: string, barred: readonly X509Certificate[], nowMs: n
 }
 
 export interface Authorities {
-  /** CAs of clients that the peer port must refuse, although they may stand below a CA that it trusts. */
+  /** Client CAs that the peer port must refuse, even if a CA that it trusts signed them. */
   readonly barred: readonly X509Certificate[]
-  /** A CA of clients whose certificates pass at the peer port all the same. */
+  /** A client CA whose certificates the peer port cannot refuse. */
   readonly shared: X509Certificate | undefined
 }
 
-/** How the clients' CA file stands to a keeper's peer certificate and CA file, all PEM. */
+/** Compares the client CA file with a keeper's peer certificate and peer CA file. All are PEM. */
 export function authoritiesOf(
   clientsCa: string | undefined,
   peer: { readonly cert: string; readonly ca?: string | undefined },

@@ -1,4 +1,4 @@
-/** Certificates out of files, checked before anything listens, and taken again when the files change. */
+/** Loads and validates TLS certificates before a port opens, and reloads them when the files change. */
 
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -11,7 +11,7 @@ import { limits } from './limits.js'
 import type { Logger } from './logger.js'
 import type { Certificates } from './tls.js'
 
-/** Names of files in PEM. */
+/** Paths of PEM files. */
 export interface CertificateFiles {
   readonly cert: string
   readonly key: string
@@ -26,84 +26,87 @@ interface Pem {
   readonly ca?: string
 }
 
-/** The certificate of a port's files that ends first. */
-interface FirstEnd {
+/** The certificate that expires first among a port's files. */
+interface FirstExpiry {
   readonly endsMs: number
-  /** Its name, for a sentence. */
+  /** Its name in messages. */
   readonly what: string
 }
 
-/** What follows from the files. */
-interface Reading {
+/** The loaded files and the values derived from them. */
+interface Loaded {
   readonly pem: Pem
-  /** All that it was made from. */
+  /** The input texts, to detect a change. */
   readonly texts: string
-  /** When the next CA begins or ends, which changes `trust`. */
+  /** When the next CA becomes valid or expires, which changes `trust`. */
   readonly staleMs: number
   readonly trust: string | undefined
   readonly shared: string | undefined
-  readonly first: FirstEnd
+  readonly first: FirstExpiry
 }
 
-/** The certificates of one port. A keeper reads the files again every `certificateCheckMs`, so a renewal needs no restart. */
+/**
+ * The certificates of one port. A keeper reads the files again every `certificateCheckMs`, so a renewal needs no
+ * restart.
+ */
 export class FileCertificates implements Certificates {
   readonly #files: CertificateFiles
   readonly #clock: Clock
   readonly #logger: Logger
   readonly #listeners = new Set<() => void>()
   readonly #clients: Pick<Certificates, 'ca'> | undefined
-  #reading: Reading
+  #loaded: Loaded
   #cancel: CancelTimer = () => {}
-  #complaint = ''
+  #lastError = ''
   #warned: string | undefined
 
   /**
-   * The peer port gets `clients`, whose CAs it refuses. Throws E_INVALID_ARGUMENT for files that cannot be read, are none, or
-   * do not fit each other.
+   * For the peer port, `clients` has the client CAs to refuse. Throws E_INVALID_ARGUMENT if a file is unreadable or
+   * not PEM, or if key and certificate do not match.
    */
   constructor(files: CertificateFiles, clock: Clock, logger: Logger, clients?: Pick<Certificates, 'ca'>) {
     this.#clients = clients
     this.#files = files
     this.#clock = clock
     this.#logger = logger
-    this.#reading = this.#read()
+    this.#loaded = this.#read()
     this.#warn()
-    this.#lookAgain()
+    this.#scheduleReload()
   }
 
   get cert(): string {
-    return this.#reading.pem.cert
+    return this.#loaded.pem.cert
   }
 
   get key(): string {
-    return this.#reading.pem.key
+    return this.#loaded.pem.key
   }
 
   get ca(): string | undefined {
-    return this.#reading.pem.ca
+    return this.#loaded.pem.ca
   }
 
   get trust(): string | undefined {
-    return this.#reading.trust
+    return this.#loaded.trust
   }
 
-  /** Of the peer port: the name of a CA of clients whose certificates it accepts. */
+  /** Peer port only: the name of a client CA whose certificates this port accepts. */
   get sharedAuthority(): string | undefined {
-    return this.#reading.shared
+    return this.#loaded.shared
   }
 
   get mutual(): boolean {
     return this.#files.mutual
   }
 
-  /** When the first certificate of the chain and the CA file ends, milliseconds since the Unix epoch. */
+  /** The earliest expiry in the chain and the CA file, in milliseconds since the Unix epoch. */
   get endsMs(): number {
-    return this.#reading.first.endsMs
+    return this.#loaded.first.endsMs
   }
 
-  /** Says that one of them ends soon, or has ended; undefined when none does. */
+  /** A warning if a certificate expires soon or has expired. */
   ending(): string | undefined {
-    const [{ endsMs, what }, now] = [this.#reading.first, this.#clock.wall()]
+    const [{ endsMs, what }, now] = [this.#loaded.first, this.#clock.wall()]
     if (endsMs - now > limits.certificateWarnMs) return undefined
     const date = new Date(endsMs).toISOString()
     if (endsMs <= now) return `the certificate ${what} ended at ${date}: renew it`
@@ -119,16 +122,16 @@ export class FileCertificates implements Certificates {
     this.#cancel()
   }
 
-  #lookAgain(): void {
+  #scheduleReload(): void {
     this.#cancel = this.#clock.setTimer(limits.certificateCheckMs, () => {
-      this.#look()
+      this.#reload()
       this.#warn()
-      this.#lookAgain()
+      this.#scheduleReload()
     })
   }
 
-  /** It goes by the system's clock, as OpenSSL does. */
-  #read(before?: Reading): Reading {
+  /** Uses the system clock, as OpenSSL does. */
+  #read(before?: Loaded): Loaded {
     const pem = readPem(this.#files)
     const [clientsCa, nowMs] = [this.#clients?.ca, Date.now()]
     const texts = JSON.stringify([pem, clientsCa])
@@ -142,39 +145,39 @@ export class FileCertificates implements Certificates {
       staleMs: Math.min(...dates.filter((date) => date > nowMs)),
       trust: pem.ca && trustOf(pem.ca, barred, nowMs),
       shared: shared && nameOf(shared),
-      first: firstEnd(this.#files, pem),
+      first: firstExpiry(this.#files, pem),
     }
   }
 
-  /** Once a day, because the text has the days that are left. */
+  /** Logs once a day, because the text contains the number of days left. */
   #warn(): void {
     const ending = this.ending()
     if (ending !== undefined && ending !== this.#warned) this.#logger.warn({}, ending)
     this.#warned = ending
   }
 
-  /** Files that are being written, or wrong, change nothing: the old certificates go on. */
-  #look(): void {
+  /** Keeps the old certificates if the files are half written or invalid. */
+  #reload(): void {
     try {
-      const before = this.#reading
-      const reading = this.#read(before)
-      this.#complaint = ''
-      if (reading === before) return
-      this.#reading = reading
-      const { cert } = reading.pem
+      const before = this.#loaded
+      const loaded = this.#read(before)
+      this.#lastError = ''
+      if (loaded === before) return
+      this.#loaded = loaded
+      const { cert } = loaded.pem
       if (cert !== before.pem.cert)
         this.#logger.info({ until: new X509Certificate(cert).validTo }, `${this.#files.cert}: a new certificate`)
       for (const listener of [...this.#listeners]) listener()
     } catch (thrown) {
       const { message } = asKeeperError(thrown)
-      if (message !== this.#complaint) this.#logger.warn({}, `the old certificate goes on: ${message}`)
-      this.#complaint = message
+      if (message !== this.#lastError) this.#logger.warn({}, `the old certificate goes on: ${message}`)
+      this.#lastError = message
     }
   }
 }
 
 /** A CA that is there twice, before and after its renewal, counts with its later end. */
-function firstEnd(files: CertificateFiles, pem: Pem): FirstEnd {
+function firstExpiry(files: CertificateFiles, pem: Pem): FirstExpiry {
   const [own, ...above] = certificatesIn(pem.cert)
   const authorities = [
     ...above.map((one) => ({ one, file: files.cert })),
@@ -199,7 +202,7 @@ function readPem({ cert, key, ca }: CertificateFiles): Pem {
   }
   checked(cert, () => new X509Certificate(pem.cert))
   if (ca !== undefined) checked(ca, () => new X509Certificate(pem.ca ?? ''))
-  // also whether the key is the certificate's
+  // Also checks that the key matches the certificate.
   checked(key, () => createSecureContext(pem))
   return pem
 }

@@ -1,6 +1,6 @@
 import type { Clock } from './clock.js'
 
-/** One flag with a waiter: something changed since I last looked. Many changes before the look are one. */
+/** A dirty flag with one waiter. Several changes between two waits wake the waiter once. */
 export class Changes {
   readonly #signal: AbortSignal
   #dirty = false

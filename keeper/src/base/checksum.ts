@@ -28,7 +28,7 @@ function ofEight(bytes: Uint8Array, at: number, sum: number): number {
 
 const word = (table: Int32Array | Uint8Array, at: number): number => table[at] as number
 
-/** Table k: what a byte comes to that is k bytes before the end of eight. */
+/** Table k holds the CRC of a byte that is followed by k zero bytes. */
 const castagnoli = tablesOf(0x82f63b78)
 
 function tablesOf(polynomial: number): Int32Array {

@@ -6,7 +6,7 @@ export type WallMs = number & { readonly __clock: 'wall' }
 /** Stops a timer; calling it again, or after the timer fired, does nothing. */
 export type CancelTimer = () => void
 
-/** Where time comes from. The simulator hands in its own. */
+/** The source of time. The simulator injects its own. */
 export interface Clock {
   monotonic(): MonotonicMs
   wall(): WallMs

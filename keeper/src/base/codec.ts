@@ -1,4 +1,6 @@
-/** Compact binary writing and reading, for entries, pages and records. Integers are LEB128 varints; all else is length-prefixed. */
+/**
+ * Binary encoding of entries, pages and records. Integers are LEB128 varints; bytes and text have a length prefix.
+ */
 
 import { KeeperError } from './errors.js'
 
@@ -14,7 +16,7 @@ function isShortAscii(value: string): boolean {
 }
 
 const LARGE_BYTES_MIN = 64 * 1024
-const ROOM_BEHIND = 8 * 1024
+const SLACK_BYTES = 8 * 1024
 
 /** Appends values to a growing buffer. */
 export class ByteWriter {
@@ -65,13 +67,13 @@ export class ByteWriter {
     return this
   }
 
-  /** Bytes behind their length. */
+  /** Bytes with a length prefix. */
   bytes(value: Uint8Array): this {
     this.uint(value.length)
     return this.raw(value)
   }
 
-  /** Bytes alone. */
+  /** Bytes without a length prefix. */
   raw(value: Uint8Array): this {
     this.#reserve(value.length)
     this.#bytes.set(value, this.#length)
@@ -79,7 +81,7 @@ export class ByteWriter {
     return this
   }
 
-  /** UTF-8 behind its length in bytes. */
+  /** UTF-8, prefixed with its length in bytes. */
   text(value: string): this {
     return isShortAscii(value) ? this.#ascii(value) : this.bytes(textEncoder.encode(value))
   }
@@ -95,7 +97,6 @@ export class ByteWriter {
     return this.byte(value ? 1 : 0)
   }
 
-  /** So many zeros. */
   zeros(count: number): this {
     this.#reserve(count)
     this.#bytes.fill(0, this.#length, this.#length + count)
@@ -113,7 +114,7 @@ export class ByteWriter {
     return this.#bytes.subarray(from, this.#length)
   }
 
-  /** Goes on at `length`, in the same buffer: what `finish` gave of what stood behind is overwritten. */
+  /** Rewinds to `length`. Later writes overwrite the bytes past it, also in views that `finish` returned. */
   truncate(length: number): this {
     this.#length = length
     return this
@@ -122,9 +123,9 @@ export class ByteWriter {
   #reserve(count: number): void {
     if (this.#length + count <= this.#bytes.length) return
     const needed = this.#length + count
-    // behind a large value there is room for what usually follows it: else that alone would double the buffer
+    // Leave slack after a large value, so that the next small write does not double the buffer.
     const grown = Buffer.allocUnsafe(
-      Math.max(this.#bytes.length * 2, needed < LARGE_BYTES_MIN ? needed : needed + ROOM_BEHIND),
+      Math.max(this.#bytes.length * 2, needed < LARGE_BYTES_MIN ? needed : needed + SLACK_BYTES),
     )
     this.#bytes.copy(grown, 0, 0, this.#length)
     this.#bytes = grown
@@ -191,7 +192,7 @@ export class ByteReader {
     return this.#ascii(count) ?? this.#utf8(count)
   }
 
-  /** Most texts are short names: a decoder costs more than they do. */
+  /** Fast path for short ASCII names, where calling the decoder would dominate the cost. */
   #ascii(count: number): string | undefined {
     if (count > shortMax || count > this.remaining) return undefined
     const end = this.#at + count

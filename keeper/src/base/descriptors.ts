@@ -1,17 +1,17 @@
 import { limits } from './limits.js'
 import { readProc } from './platform.js'
 
-/** How many connections this process takes, given how many files and sockets it may have open. */
+/** Connection limits of this process, derived from its file descriptor limit. */
 export interface ConnectionShares {
   readonly sessions: number
-  /** Connections to the gRPC port: sessions, those that are told that there are too many, and the command line. */
+  /** Connections to the gRPC port: sessions, clients that are being refused, and the command line. */
   readonly grpc: number
   readonly http: number
 }
 
 /**
- * Shares `descriptors` between the ports, after what the disk and the other keepers need. Without that reserve, a keeper
- * with too many clients could not open its own files.
+ * Shares `descriptors` between the ports, after what the disk and the other keepers need. Without that reserve, a
+ * keeper with too many clients could not open its own files.
  */
 export function connectionShares(descriptors: number): ConnectionShares {
   const free = descriptors - Math.min(limits.descriptorsKept, Math.floor(descriptors / 2))

@@ -5,7 +5,7 @@ export const bucketsMs: readonly number[] = Array.from({ length: 14 }, (_, at) =
 
 /** A histogram of durations. Unlike prom-client's, it counts a whole batch in one call and allocates nothing. */
 export class Durations {
-  /** For each bucket, then for all that took longer. Not cumulative. */
+  /** One count per bucket, and a last one for longer durations. Not cumulative. */
   readonly counts: number[] = new Array(bucketsMs.length + 1).fill(0)
   sumMs = 0
 
@@ -34,7 +34,7 @@ export class Timings {
   }
 }
 
-/** Counts the time until `work` resolves, `count` times. Gives `work` itself back, so its caller waits no longer. */
+/** Records the time until `work` resolves, `count` times. Returns `work` itself, so it adds no delay. */
 export function timed<T>(durations: Durations | undefined, work: Promise<T>, count = 1): Promise<T> {
   if (!durations) return work
   const began = systemClock.monotonic()

@@ -12,7 +12,9 @@ const isPlumbing = ({ name, file, line }: Plain.StackFrame): boolean =>
 const rankOf = ({ frames }: Plain.StackThread): number =>
   (frames.every(isPlumbing) ? 2 : 0) + (frames[0]?.name === 'runtime.gopark' ? 1 : 0)
 
-/** The stacks of a gzipped goroutine profile, with the line at which each frame stands. Throws for bytes that are no profile. */
+/**
+ * The stacks of a gzipped goroutine profile, with each frame's current line. Throws if the bytes are not a profile.
+ */
 export function readGoroutines(bytes: Uint8Array): Plain.StackThread[] {
   const profile = Profile.decode(gunzipSync(bytes, { maxOutputLength: limits.profileUnpackedBytesMax }))
   const text = (index: number | bigint = 0): string => profile.stringTable.strings[Number(index)] ?? ''

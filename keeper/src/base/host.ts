@@ -1,10 +1,10 @@
 import { hostname, userInfo } from 'node:os'
 import { resolve } from 'node:path'
 
-/** Who acts, for the history: `user@host`; a user without a name, as containers have them, by its number. */
+/** `user@host`, for the history. A user without a name, common in containers, appears as the uid. */
 export const author = (): string => `${userName()}@${hostname()}`
 
-/** Where a folder lies, for people and to know it by: `host:/absolute/path`. */
+/** Identifies a folder as `host:/absolute/path`. */
 export const placeOf = (dir: string): string => `${hostname()}:${resolve(dir)}`
 
 function userName(): string {

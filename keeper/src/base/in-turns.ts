@@ -1,22 +1,22 @@
-/** Others wait no longer than this for what is quick, and for one of what is slow. */
-const TURN_MS = 8
+/** Time after which the loop yields to the event loop. */
+const SLICE_MS = 8
 
 /**
- * What is made of all, in as many turns of the event loop as it takes: a large value that is compared takes a tenth of a second,
- * and a history may have a thousand. What is left is not made once the caller is gone.
+ * Like `all.map(make)`, but yields to the event loop every `sliceMs`. One item may take 100 ms, and a history may
+ * have a thousand. If `signal` aborts, it returns the results so far.
  */
 export async function inTurns<From, To>(
   all: readonly From[],
   make: (one: From) => To,
   signal?: AbortSignal,
-  turnMs = TURN_MS,
+  sliceMs = SLICE_MS,
 ): Promise<To[]> {
   const made: To[] = []
   let since = performance.now()
   for (const one of all) {
     if (signal?.aborted) break
     made.push(make(one))
-    if (performance.now() - since < turnMs) continue
+    if (performance.now() - since < sliceMs) continue
     await new Promise((resolve) => setImmediate(resolve))
     since = performance.now()
   }

@@ -4,15 +4,15 @@ import { oneLine } from './one-line.js'
 import { safeLine } from './safe-text.js'
 
 /**
- * JSON lines on standard error. On a terminal people read them: plain lines, and only warnings and worse. `narrated`:
- * a narrator tells what becomes of the watched directory.
+ * Logs JSON lines to standard error. On a terminal it logs plain lines, and only warnings and errors by default.
+ * `narrated` omits the plain lines about a watched directory, because the caller prints those itself.
  */
 export function createLogger(level: string, terminal: boolean, narrated: boolean = terminal): Logger {
   return pino(
     {
       level: terminal && level === 'info' ? 'warn' : level,
       base: null,
-      // an error's message and stack are no own fields of it: without this the line would not say what happened
+      // An error's message and stack are not enumerable, so they need a serializer.
       serializers: { error: pino.stdSerializers.err },
     },
     terminal ? plainLines(narrated) : pino.destination({ dest: 2, sync: false }),
@@ -32,7 +32,7 @@ interface LogLine {
   readonly msg: string
   readonly error?: { readonly message?: string }
   readonly err?: { readonly message?: string }
-  /** Of what became of a watched directory. */
+  /** Present on lines that report the result of compiling a watched directory. */
   readonly diagnostics?: unknown
 }
 

@@ -11,8 +11,8 @@ import { telemetryLimits } from './limits/telemetry.js'
 import { zookeeperLimits } from './limits/zookeeper.js'
 
 /**
- * Every queue, size, rate and time that bounds what others can make a keeper do. Bytes, counts and milliseconds, as the
- * names end. A limit with a comment behind it stands in docs/limits.md: write that comment for users.
+ * All limits on queues, sizes, rates and times. A name's suffix gives the unit: bytes, milliseconds, or else a
+ * count. A limit with a trailing comment is printed in docs/limits.md, so write that comment for users.
  */
 export const limits = {
   ...accessLimits,

@@ -1,4 +1,4 @@
-/** Listeners in the order they came; one that is taken out while they are called is not called any more. */
+/** Calls listeners in the order of registration. A listener that is removed during a dispatch is skipped. */
 export class Listeners<Args extends readonly unknown[]> {
   readonly #listeners = new Set<(...args: Args) => void>()
 

@@ -1,4 +1,4 @@
-/** The logger of all modules; a field object first, as pino has it, so that nothing is formatted in vain. */
+/** The logger of all modules. Fields come first, as in pino, so that disabled levels format nothing. */
 export interface Logger {
   debug(fields: object, message: string): void
   info(fields: object, message: string): void
@@ -7,7 +7,7 @@ export interface Logger {
   child(fields: object): Logger
 }
 
-/** Says nothing. */
+/** Discards all messages. */
 export const silentLogger: Logger = {
   debug() {},
   info() {},

@@ -2,8 +2,8 @@ import { mkdir } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 
 /**
- * Makes a folder and those above it; gives the first that it made. Node says "no such file or directory" of a read-only
- * disk: the folder that cannot be made is tried alone, so that the error has the cause.
+ * Like `mkdir -p`; returns the first folder that it created. On a read-only disk, Node's recursive `mkdir` reports
+ * ENOENT. Retrying without recursion yields the real error.
  */
 export async function makeFolder(folder: string, mode = 0o777): Promise<string | undefined> {
   try {

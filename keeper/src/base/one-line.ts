@@ -1,2 +1,2 @@
-/** What others wrote, where a line is a line: a break in it, or any other control character, is a space. */
+/** Fits untrusted text on one line: line breaks and other control characters become a space. */
 export const oneLine = (text: string): string => text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim()

@@ -1,6 +1,6 @@
 import type { Logger } from './logger.js'
 
-/** What was opened, to be closed the other way round, each once. */
+/** A stack of cleanup callbacks. `close` runs each once, in reverse order. */
 export class Parts {
   readonly #logger: Logger
   readonly #closers: (() => Promise<unknown> | unknown)[] = []

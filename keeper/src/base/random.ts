@@ -1,6 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto'
 
-/** Where chance comes from. The simulator hands in a seeded one. */
+/** The source of randomness. The simulator injects a seeded one. */
 export interface Random {
   /** A number in [0, 1). */
   unit(): number

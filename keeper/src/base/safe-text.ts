@@ -1,4 +1,4 @@
-/** Other people's text, made safe for the eye and for a shell. */
+/** Makes untrusted text safe to display and to paste into a shell. */
 
 const invisible = /[\p{Cc}\p{Cf}\u2028\u2029]/gu
 
@@ -6,7 +6,10 @@ const invisible = /[\p{Cc}\p{Cf}\u2028\u2029]/gu
 export const visible = (text: string): string =>
   text.replace(invisible, (char) => `\\u{${char.codePointAt(0)?.toString(16)}}`)
 
-/** What a terminal acts on: C0, C1 and bidirectional controls, and line separators. Joiners stay, because scripts need them. */
+/**
+ * What a terminal acts on: C0, C1 and bidirectional controls, and line separators. Joiners stay, because scripts need
+ * them.
+ */
 const controls = /(?![\n\t])[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu
 
 /** Replaces controls by �. Line feeds and tabs stay. */

@@ -7,7 +7,7 @@ export interface Sealed {
   /** Id of the key, 16 hex digits. */
   readonly key: string
   readonly nonce: string
-  /** Ciphertext with the tag behind it. */
+  /** The ciphertext, followed by the authentication tag. */
   readonly bytes: string
 }
 
@@ -22,8 +22,8 @@ const tagBytes = 16
 const cipher = 'aes-256-gcm'
 
 /**
- * Keys that seal what must not be read at rest (AES-256-GCM, a random nonce each time). The first seals; all of them
- * open, so that a key can be replaced: put a new one in front, seal everything again, take the old one out.
+ * Keys for encryption at rest (AES-256-GCM, a random nonce each time). The first key encrypts; all keys decrypt. To
+ * rotate: put a new key first, encrypt everything again, and remove the old key.
  */
 export class SealingKeys {
   readonly #keys: readonly SealingKey[]
@@ -38,17 +38,17 @@ export class SealingKeys {
     this.#random = random
   }
 
-  /** Of all keys, the one that seals first. They tell nothing of the keys: anybody may see them. */
+  /** The ids of all keys, the encrypting one first. Ids are not secret. */
   get ids(): string[] {
     return this.#keys.map(({ id }) => id)
   }
 
-  /** Id of the key that seals. */
+  /** Id of the key that encrypts. */
   get sealsWith(): string {
     return (this.#keys[0] as SealingKey).id
   }
 
-  /** `context` is bound to the bytes: they open under the same one only. */
+  /** Encrypts `plain`. `context` is associated data: `open` needs the same value. */
   seal(plain: Uint8Array, context: string): Sealed {
     const key = this.#keys[0] as SealingKey
     const nonce = this.#random.bytes(nonceBytes)
@@ -57,7 +57,7 @@ export class SealingKeys {
     return { key: key.id, nonce: Buffer.from(nonce).toString('base64'), bytes: bytes.toString('base64') }
   }
 
-  /** Throws E_SECRET_KEY when the key is not among these, E_CORRUPT when the bytes are not what was sealed. */
+  /** Decrypts. Throws E_SECRET_KEY if the key is unknown, and E_CORRUPT if authentication fails. */
   open(sealed: Sealed, context: string): Uint8Array {
     const key = this.#keys.find(({ id }) => id === sealed.key)
     if (!key) throw new KeeperError('E_SECRET_KEY', `sealed with key ${sealed.key}, which is not here`)
@@ -73,11 +73,11 @@ export class SealingKeys {
   }
 }
 
-/** A hash of a random key tells nothing of it. */
+/** A hash of a random key reveals nothing about it. */
 const idOf = (key: Uint8Array): string =>
   createHash('sha256').update('keeper key ').update(key).digest('hex').slice(0, 16)
 
-/** Keys as they stand in a file, one in a line, `#` begins a comment. Throws E_SECRET_KEY. */
+/** Parses a key file: one key per line, and `#` begins a comment. Throws E_SECRET_KEY. */
 export function readSealingKeys(text: string, random: Random): SealingKeys {
   const lines = text
     .split(/[\n,]/)

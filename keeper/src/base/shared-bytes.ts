@@ -1,17 +1,14 @@
-/**
- * Large bytes that never change once they are written: threads hand them to each other without a copy, and so they lie in
- * memory once, however many have them.
- */
+/** Large immutable byte arrays in shared memory, so that threads pass them without copying. */
 
 import { limits } from './limits.js'
 
-/** Zeros, to be written before anybody else has them. Few are not shared: they are copied as quickly. */
+/** Allocates zeros; fill them before passing them on. Small arrays are not shared, because copying is as fast. */
 export const allocateShared = (length: number): Uint8Array =>
   new Uint8Array(length < limits.largeValueBytesMin ? new ArrayBuffer(length) : new SharedArrayBuffer(length))
 
 export const isShared = ({ buffer }: Uint8Array): boolean => buffer instanceof SharedArrayBuffer
 
-/** The same bytes; a copy where they are many and not shared yet. */
+/** Copies a large array into shared memory. Returns a small or already shared array as it is. */
 export function shared(bytes: Uint8Array): Uint8Array {
   if (bytes.length < limits.largeValueBytesMin || isShared(bytes)) return bytes
   const copy = allocateShared(bytes.length)
@@ -19,7 +16,7 @@ export function shared(bytes: Uint8Array): Uint8Array {
   return copy
 }
 
-/** All of them behind each other. */
+/** Concatenates the pieces. */
 export function joinShared(pieces: readonly Uint8Array[]): Uint8Array {
   const bytes = allocateShared(pieces.reduce((sum, { length }) => sum + length, 0))
   let end = 0

@@ -1,11 +1,11 @@
 /**
- * Limits that one client cannot use up for the others. Any client may fill the limit. A reserve above it is for the clients that
- * have little, so a cluster with one client gets the whole limit.
+ * Limits that one client cannot exhaust for the others. Any client may fill the limit, so a lone client gets all of
+ * it. A reserve above the limit is kept for clients with low usage.
  */
 
 import { limits } from './limits.js'
 
-/** Is there room for one more, of which the client has `own()` and all have `total`? */
+/** May the client take one more unit, if it uses `own()` and all clients together use `total`? */
 export function hasRoom(max: number, total: number, own: () => number): boolean {
   if (total < max) return true
   const reserve = Math.max(limits.reserveMin, Math.ceil(max * limits.reserveShare))
@@ -29,7 +29,7 @@ export class Shares {
     return hasRoom(max, this.#total, () => this.of(client))
   }
 
-  /** Gives the function that ends the use. */
+  /** Counts one use, and returns the function that releases it. */
   add(client: string): () => void {
     this.#count(client, 1)
     let isOpen = true

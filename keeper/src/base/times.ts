@@ -17,9 +17,9 @@ export interface Span {
 }
 
 /**
- * Reads `15m`, `1h30m` or `2 hours ago`; `14:05` or `2pm` (the latest such time); `2026-03-01 14:05`, `yesterday` or an ISO time;
- * and `now`. A time without a zone is local. A clock time is the first one from `fromMs` on, if that is given.
- * Throws E_INVALID_ARGUMENT, whose message begins with `what`.
+ * Reads `15m`, `1h30m` or `2 hours ago`; `14:05` or `2pm` (the latest such time); `2026-03-01 14:05`, `yesterday` or an
+ * ISO time; and `now`. A time without a zone is local. A clock time is the first one from `fromMs` on, if that is
+ * given. Throws E_INVALID_ARGUMENT, whose message begins with `what`.
  */
 export function parseTime(what: string, given: string, nowMs: number, fromMs?: number): Span {
   const text = given.trim().toLowerCase()
@@ -50,7 +50,8 @@ const dateOf = (wallMs: number): string | undefined => new Date(wallMs).toJSON()
 
 function momentOf(text: string, nowMs: number, fromMs: number | undefined): Span | undefined {
   const [, date, hour, rest, half, zone = ''] = moment.exec(text) ?? []
-  if (hour === undefined ? !date : half ? Number(hour) > 12 : !rest) return undefined
+  const isClockTime = half ? Number(hour) <= 12 : Boolean(rest)
+  if (hour === undefined ? !date : !isClockTime) return undefined
   const offset = /\d/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : zone && 'Z'
   const at = (day: string | undefined, time: string): number => Date.parse(`${day}T${time}${offset}`)
   const spanOn = (day: string | undefined): Span => {

@@ -5,24 +5,27 @@ import type { TLSSocket } from 'node:tls'
 export interface Certificates {
   readonly cert: string
   readonly key: string
-  /** Who signs the certificates of the others. */
+  /** The CAs that sign the other side's certificates. */
   readonly ca?: string | undefined
   /** `ca` as node:tls needs it, where that differs: see `trustOf`. */
   readonly trust?: string | undefined
   /** Must clients show a certificate that `ca` signed? */
   readonly mutual: boolean
-  /** Other certificates stand here from now on; gives back what ends the calls. */
+  /** Calls `listener` after the certificates were reloaded. Returns the function that unsubscribes. */
   onRenewed(listener: () => void): () => void
 }
 
-/** What a server of node:tls takes; also its `setSecureContext`. Who shows no certificate is refused by us, with a word. */
+/**
+ * Options for a node:tls server and its `setSecureContext`. The caller rejects bad client certificates itself, so
+ * that it can give a reason.
+ */
 export const serverTls = ({ cert, key, ca, trust = ca, mutual }: Certificates) => ({
   cert,
   key,
   requestCert: mutual,
   rejectUnauthorized: false,
   ...(trust === undefined ? {} : { ca: trust }),
-  // A resumed session has no chain, so nobody could tell that its CA was revoked or has ended.
+  // A resumed session has no chain, so a revoked or expired CA would go unnoticed.
   ...(mutual && { secureOptions: constants.SSL_OP_NO_TICKET }),
 })
 
@@ -38,11 +41,11 @@ export function notTaken(socket: TLSSocket): string | undefined {
 export function isTlsTrouble(error: Error): boolean {
   const { code = '', syscall } = error as NodeJS.ErrnoException
   if (syscall !== undefined) return false
-  return code.startsWith('ERR_SSL_') || code.startsWith('ERR_TLS_') || verdicts.has(code)
+  return code.startsWith('ERR_SSL_') || code.startsWith('ERR_TLS_') || verificationErrors.has(code)
 }
 
-/** OpenSSL's words for a certificate that does not hold, as Node names them. */
-const verdicts: ReadonlySet<string> = new Set([
+/** Node's codes for OpenSSL's certificate verification errors. */
+const verificationErrors: ReadonlySet<string> = new Set([
   'UNABLE_TO_GET_ISSUER_CERT',
   'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
   'UNABLE_TO_VERIFY_LEAF_SIGNATURE',

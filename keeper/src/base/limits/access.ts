@@ -3,32 +3,32 @@ export const accessLimits = {
   // Access
   accessLinesMax: 10_000, // lines of the access file
   tokensMax: 10_000, // tokens that are valid
-  tokenTtlMs: 90 * 86_400_000, // time for which a token is valid, unless `--ttl` says another
-  tokenTtlMsMax: 3_650 * 86_400_000, // time for which a token is valid, at most
+  tokenTtlMs: 90 * 86_400_000, // lifetime of a token without `--ttl`
+  tokenTtlMsMax: 3_650 * 86_400_000, // longest lifetime of a token
   initTokenTtlMs: 86_400_000, // time for which the token of `keeper access init` is valid
-  endedTokenKeptMs: 30 * 86_400_000, // time for which a token is listed after its end
+  endedTokenKeptMs: 30 * 86_400_000, // time for which a token is still listed after it ended
   wrongTokensPerSecond: 20, // wrong tokens a second from one address; valid ones always pass
-  reserveShare: 0.2, // reserve above a limit that clients share, for the principals that have little
+  reserveShare: 0.2, // reserve above a limit that clients share, for principals with low usage
   reserveMin: 4, // least size of that reserve
-  reserveClients: 8, // a principal gets of the reserve while it has less than one part in so many
-  storeReserveClients: 32, // over the store’s quota, a principal may write one part in so many of the reserve through each keeper
+  reserveClients: 8, // a principal may use the reserve while it holds less than 1/n of it
+  storeReserveClients: 32, // over the store’s quota, a principal may write 1/n of the reserve through each keeper
   /** From this share of the gRPC port’s connections on, each new connection closes the one that is idle longest. */
   connectionsCrowdedShare: 0.9,
   refusalPeriodMs: 60_000, // period in which a keeper logs only the first refusals of a client, and then their number
   refusalsLoggedMax: 10, // refusals of one client that get a log line in a period; the first also gets an event
-  refusedClientsMax: 100, // clients whose refusals are logged apart in a period
+  refusedClientsMax: 100, // clients whose refusals are logged separately in a period
   revocationListBytesMax: 16 * 1024 * 1024, // the file of `--client-crl-file`
   certificateChainMax: 10, // CAs above a client’s certificate that count for revocation
   initAuthorityMs: 3_653 * 86_400_000, // time for which a CA of `keeper init` is valid
   initNameCharsMax: 64, // characters of a name in a certificate of `keeper init`
-  /** How long before their making the certificates of `keeper init` are valid. */
+  /** How far the certificates of `keeper init` are backdated. */
   initBackdateMs: 86_400_000,
-  /** How often a keeper looks at the ends of tokens, the revocation lists and the file of `keeper access init`. */
+  /** How often a keeper checks token expiry, the revocation lists and the file of `keeper access init`. */
   accessLookMs: 500,
   /** How long a client waits while its keeper asks for the newest tokens and access file. */
   accessCatchUpMs: 2_000,
   /** How long `keeper access init` waits for the keeper. */
   accessInitWaitMs: 10_000,
-  /** Principals whose permissions stay computed. */
+  /** Principals whose permissions are cached. */
   principalsCachedMax: 50_000,
 } as const

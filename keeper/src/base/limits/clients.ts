@@ -2,13 +2,13 @@
 export const clientLimits = {
   // sessions
   messageBytesMax: 4 * 1024 * 1024, // a message on the gRPC port
-  /** Pieces of a large push are signs of life. This size lets them arrive in time on a slow link. */
+  /** Each chunk of a large push counts as a heartbeat. This size lets chunks arrive in time on a slow link. */
   pushChunkBytes: 64 * 1024,
-  /** Pieces to one session at a time. Sessions that need them in the same turn share them. */
+  /** Chunks sent to one session per event loop iteration. Sessions in the same iteration share them. */
   pushChunksPerTurn: 16,
   deltaValueBytesMin: 16 * 1024,
   deltaBasesMax: 8,
-  /** Time of one slice of work on a difference, and the wait after which a process gets the whole value. */
+  /** The time slice for computing a delta, and the timeout after which a process gets the whole value. */
   deltaSliceMs: 8,
   deltaPatienceMs: 2_000,
   sessionsMax: 50_000, // processes connected to one keeper
@@ -22,39 +22,41 @@ export const clientLimits = {
   /** Bytes of values that are read at a time for the requests of one frame. */
   replyReadBytes: 4 * 1024 * 1024,
   helloTimeoutMs: 5_000,
-  sessionTtlMs: 15_000, // silence after which a process counts as gone, if it asks for no other
-  sessionTtlMsMin: 1_000, // shortest that it may ask for
-  sessionTtlMsMax: 600_000, // longest that it may ask for
-  /** Mean of the first wait after a lost stream. It grows with the streams of a member, because they reconnect together. */
+  sessionTtlMs: 15_000, // default silence after which a process counts as gone
+  sessionTtlMsMin: 1_000, // shortest session TTL that a process may request
+  sessionTtlMsMax: 600_000, // longest session TTL that a process may request
+  /**
+   * Mean of the first wait after a lost stream. It grows with the streams of a member, because they reconnect together.
+   */
   reconnectDelayMs: 50,
   /** Processes that lose their keeper together spread their return at this rate. */
   reconnectsPerSecond: 1_500,
-  /** Waiting hellos are admitted together every so often. */
+  /** Interval at which queued hellos are admitted as a batch. */
   admissionTickMs: 25,
   admissionDelayMs: 50, // delay of a keeper's event loop above which it admits fewer processes at a time
   admissionBatchMin: 8,
   admissionBatchMax: 256, // processes that one keeper admits at a time; the others wait in a queue
-  /** For so long a hello waits while connections are accepted from the kernel's backlog. */
+  /** Longest time for which hellos wait while connections are accepted from the kernel's backlog. */
   backlogYieldMs: 20_000,
-  /** After this wait a process hears that the queue moves. An SDK before 0.9.0 is told when to come back instead. */
+  /** After this wait a process gets a `queued` frame. An SDK before 0.9.0 gets a retry time instead. */
   helloQueueMs: 500,
-  /** A crowd comes in waves. It is over when nobody had to wait for so long. */
+  /** A reconnect storm comes in waves. It is over when no hello has had to wait for this time. */
   crowdOverMs: 2_000,
   comeBackPerSecond: 500,
-  /** Between two `queued` frames to one process, and how long it waits for the next. */
+  /** Interval between `queued` frames to one process, and the process's timeout for the next one. */
   queuedEveryMs: 2_000,
   queuedWithinMs: 5_000,
-  /** While so many sessions return within this time, none expires. */
+  /** No session expires while at least this number of sessions reconnect within this window. */
   returningCrowdMin: 50,
   returningCrowdMs: 3_000,
-  /** That time grows with the age of the crowd, up to this. */
+  /** The window grows with the duration of the reconnect storm, up to this limit. */
   returningCrowdMsMax: 15_000,
-  expiryPostponedMsMax: 120_000, // time beyond its TTL for which a session stays while a crowd of sessions returns
+  expiryPostponedMsMax: 120_000, // time beyond its TTL for which a session is kept while many sessions reconnect
   renewBatchMs: 100,
   ledgerCoalesceMs: 20,
   /** How long the member that had an ended session may take to write its final state. */
   finalStateGraceMs: 3_000,
-  /** Questions to other members about their processes: timeout, size of an answer, and how long one waits for a change. */
+  /** Ledger requests to other members: timeout, response size, and the duration of a long poll. */
   ledgerAskMs: 1_000,
   ledgerPageBytes: 1024 * 1024,
   ledgerPollMs: 5_000,
@@ -69,68 +71,71 @@ export const clientLimits = {
   lifeBatchMs: 5,
   /** States of processes, slots or locks in one transaction. */
   holdersPerTxnMax: 200,
-  /** Of a role file. */
+  /** Highest number of slots in a role file. */
   slotsMax: 10_000,
-  /** Calls of one process to the keepers that are not answered. */
+  /** Unanswered calls from one process to the keepers. */
   callsInFlightMax: 1_000,
-  /** For another member to say that it knows of a process that drains. */
+  /** Timeout for another member to confirm that it knows of a draining process. */
   hiddenAskMs: 500,
-  /** For its watchers to read that, and for their last requests to arrive. */
+  /** Time for watchers to see that a process drains, and for their last requests to arrive. */
   hiddenGraceMs: 300,
   /** Commands: arguments and each result. */
   commandBytesMax: 64 * 1024,
-  /** Processes that one command is for, and how many run it at a time at the most. */
+  /** Target processes of one command, and the most that run it concurrently. */
   commandTargetsMax: 10_000,
   commandsAtOnceMax: 1_000,
-  /** For one process, without progress. */
+  /** Timeout for one process that reports no progress. */
   commandTimeoutMs: 30_000,
-  /** For an answer to come through the keepers. */
+  /** Extra time for a result to travel through the keepers. */
   commandGraceMs: 1_000,
-  /** Between two looks at processes that run a command. */
+  /** Interval between checks of the processes that run a command. */
   commandTickMs: 250,
-  /** From one process; as many again may come at once. */
+  /** Rate limit per process, with a burst of the same size. */
   commandsPerSecond: 10,
-  /** Answers of a command are told together. */
+  /** Window in which the results of a command are batched. */
   answerBatchMs: 5,
-  /** Between two tellings of progress. */
+  /** Interval between progress reports. */
   progressEveryMs: 500,
-  /** For the schema of a command's arguments. */
+  /** Timeout for validating a command's arguments against their schema. */
   argumentCheckMs: 5_000,
   argumentCheckHeapMegabytes: 64,
   /** A named strategy answers within this time. */
   strategyMs: 2_000,
-  /** A process that did not is asked last for so long. */
+  /** A process that missed that timeout is tried last for this time. */
   strategyLateMs: 10_000,
-  /** Processes that one question goes to, when they are busy. */
+  /** Processes that one strategy request tries while they are busy. */
   strategyTurnsMax: 3,
-  strategyAsksMax: 10_000, // questions to named strategies that wait at one keeper
+  strategyAsksMax: 10_000, // pending requests to named strategies at one keeper
   /** Strategies, events and schedules that one process serves. */
   handlersPerProcessMax: 1_000,
-  /** Events that one role has at work, and that wait for it. */
+  /** Events that one role handles concurrently. */
   eventsAtOnceMax: 100,
   eventsWaitingMax: 10_000, // events that wait for the handlers of one role
-  /** Revisions are read, and events are written, in batches of about so many. */
+  /** Approximate batch size for reading revisions and writing events. */
   eventsPerWriteMax: 500,
-  /** What a role handles is forgotten when none of its processes was there for so long. */
+  /** A role's handler registrations are deleted after this time without any of its processes. */
   handlingKeptMs: 7 * 24 * 3_600_000,
   handlersSettleMs: 600_000, // time for which events wait if their role has handlers, but none for their kind
-  /** A handler that has not ended by then has failed. */
+  /** Timeout of a handler. */
   handlerMs: 600_000,
-  /** Waits before a handler that failed is called again. They double. */
+  /** Exponential backoff before a failed handler is retried. */
   handlerRetryFirstMs: 1_000,
   handlerRetryMsMax: 300_000,
-  /** Events of one slot, instance or config that a role gets in a minute. The next ones wait: the handler may cause them. */
+  /**
+   * Events per minute that a role gets for one slot, instance or config. More must wait, because the handler may be
+   * causing them.
+   */
   eventsPerMinuteMax: 10,
-  /** Between two looks at schedules and handlers, at least. */
+  /** Shortest interval between checks of schedules and handlers. */
   handlerTickMs: 500,
   cronCharsMax: 128,
-  /** The users' module beside a keeper: waits before it is started again, which double, and go back after a calm time. */
+  /** Restart backoff of the user's module that runs beside a keeper. It doubles, and resets after a stable period. */
   runPauseFirstMs: 1_000,
   runPauseMsMax: 60_000,
   runCalmMs: 60_000,
   runStopMs: 5_000,
   runHeapMegabytes: 512,
-  /** Between two questions whether it lives. So many without an answer end it. */
+  /** Interval between liveness checks of that module, and the number of missed checks that stops it. */
   runLookMs: 2_000,
   runSilentLooksMax: 5,
   locksMax: 100_000, // locks in the cluster that are held or were just released
@@ -141,13 +146,13 @@ export const clientLimits = {
   presenceBurstMax: 8, // batches of a role’s changes that discovery sends without a pause
   presenceBatchMs: 100, // shortest pause between further batches of a role’s changes
   presenceFramesPerSecond: 5_000, // frames a second that one keeper spends on the batches of one role; more followers lengthen the pause
-  /** Between two looks at the loads that other members know. */
+  /** Interval between polls of the loads that other members know. */
   loadsEveryMs: 1_000,
   reasonBytesMax: 4_096, // reason in an ack
   // publishing
   deltaPathsMax: 100,
   deltaValueChars: 1_024,
-  undoChangeSetsMax: 1_000, // newest change sets among which `undo` looks for the one to take back
+  undoChangeSetsMax: 1_000, // newest change sets that `undo` searches
   explainValuesMax: 1_000, // values that one `explain` returns
   /** Distinct steps from value to value that a plan lists of one config. */
   planOutcomesMax: 64,
@@ -165,20 +170,20 @@ export const clientLimits = {
   /** About this time after the publisher of a source died, another member takes over. */
   publisherLeaseTtlSeconds: 3,
   publisherLeaseCheckMs: 500,
-  /** How long a member with a stale folder leaves the publisher lease to others. */
+  /** How long a member with a stale folder leaves the publisher lease to the other members. */
   publisherLeasePassMs: 10_000,
   pendingMax: 100, // parked change sets
   pendingAgeMs: 7 * 24 * 3600 * 1000, // age at which a parked change set expires
   pendingSweepMs: 60 * 1000,
   watchAffectedShare: 0.25, // share of the live processes that a watched directory may change without approval
   watchAffectedMin: 10, // a change for fewer processes needs no approval
-  requestsMax: 10_000, // answers kept of changes that the command line and other gRPC clients ask for, for repeated requests
-  requestAgeMs: 3600 * 1000, // age at which such an answer is deleted
+  requestsMax: 10_000, // responses kept to deduplicate retried changes from the command line and other gRPC clients
+  requestAgeMs: 3600 * 1000, // age at which such a response is deleted
   // timeline
   eventsMax: 10_000, // records of the timeline
   eventAgeMs: 30 * 24 * 3600 * 1000, // age at which a record of the timeline is deleted
   eventRecentMs: 3600 * 1000, // age up to which a full timeline deletes the repeats of crash loops before other records
-  eventLoopSearchMax: 2_000, // oldest records among which a full timeline looks for those repeats
+  eventLoopSearchMax: 2_000, // oldest records that a full timeline searches for those repeats
   eventNamesMax: 20,
   eventTextChars: 500,
   eventTrimsPerWrite: 64,
@@ -189,12 +194,12 @@ export const clientLimits = {
   blobCollectIntervalMs: 10 * 60 * 1000,
   // client port
   connectionsMax: 60_000, // connections to the gRPC port
-  descriptorsKept: 256, // of the files and sockets that a keeper may open (`ulimit -n`), those that clients never get
+  descriptorsKept: 256, // file descriptors (`ulimit -n`) that a keeper reserves for itself
   /** Connections that wait to be accepted. The kernel drops further ones, and TCP repeats them after 1 s or 3 s. */
   acceptBacklog: 4_096,
-  /** While connections keep coming, a keeper only accepts them for so long before it serves the next one. */
+  /** While connections keep arriving, a keeper only accepts them for this time before it serves the next one. */
   acceptOnlyMs: 5,
-  /** What is read from a connection that waits to be served. The rest stays in the kernel. */
+  /** Bytes read from a connection that waits to be served. The rest stays in the kernel. */
   unservedBytesMax: 16 * 1024,
   /** Above watchersMax, because a client queues the calls beyond this limit in silence and so gets no refusal. */
   streamsPerConnectionMax: 12_288, // open calls on one connection

@@ -8,28 +8,30 @@ export const consoleLimits = {
   consoleNamesMax: 200, // configs in the list, and roles in the map of processes
   consoleZonesMax: 6, // zones in the map of processes; with more, it has one column
   consoleSquaresMax: 600, // processes that the map draws one by one; with more, it draws bars
-  consoleProblemsMax: 50, // problems that Now lists; it counts all
+  consoleProblemsMax: 50, // problems that the page "Now" lists; it counts all
   consoleValueChars: 1_000, // one value of a config on the page
   consoleEditBytesMax: 1024 * 1024, // a file in the editor of the page; `keeper edit` takes larger ones
   consoleLogLines: 500, // lines of a log that the page keeps
   consoleLogLineChars: 2_000, // one line of a log on the page; the rest is counted
-  /** A diff of two texts gives up after so many changed lines. */
+  /** A diff of two texts gives up after this number of changed lines. */
   consoleDiffLinesMax: 1_000,
   /** How long one request waits for a change to arrive. */
   consoleArrivalMs: 1_000,
   consoleRowsPerSecond: 1_000, // processes, configs and rows of the ledger that a keeper reads for all its pages
   /** After a quiet time, the rows of this much time may be read at once. */
   consoleBurstMs: 20_000,
-  /** Age of a reading at which it is repeated: the shortest right after a change, the longest in a quiet cluster. */
+  /**
+   * Age at which cached cluster data is refreshed: the shortest right after a change, the longest in a quiet cluster.
+   */
   consoleAgeMsMin: 200,
   consoleAgeMsMax: 3_000,
-  /** A waiting request looks for a new reading this often. */
+  /** How often a waiting request checks for refreshed data. */
   consoleLookMs: 100,
-  /** A reading that no request has used for this long is dropped. */
+  /** Cached data that no request has used for this time is dropped. */
   consoleUnusedMs: 5_000,
   consoleReadingsMax: 64, // different pairs of namespace and read permission among open pages
   consoleReadMs: 6_000,
-  /** Records of the timeline, and change sets, that a reading has. */
+  /** Timeline records and change sets in the cached data. */
   consoleRecentEvents: 10,
   consoleRecentChanges: 50,
 } as const

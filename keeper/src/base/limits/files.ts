@@ -10,7 +10,7 @@ export const fileLimits = {
   treeBytesMax: 256 * 1024 * 1024, // all files of a config directory
   treeFilesMax: 50_000, // files of a config directory
   nestingDepthMax: 100, // objects and arrays inside each other
-  listIndicesMax: 4, // indices behind one name in `.properties` and INI: `grid[1][2]` has two
+  listIndicesMax: 4, // indices after one name in `.properties` and INI: `grid[1][2]` has two
   keyOrderBytesMax: 32 * 1024, // a file whose order of keys `keeper plan` compares
   keyOrderFilesMax: 100, // such files in one plan
   yamlScalarsMax: 1_000_000, // keys and values written in a YAML file, about 8 MB of records; JSON has no such limit
@@ -26,11 +26,13 @@ export const fileLimits = {
   compileHeapMegabytes: 1_024, // memory of the compiler
   /** Threads share files and values of this size or more; smaller ones are copied. */
   largeValueBytesMin: 256 * 1024,
-  /** A compiler thread ends after a rest when few files hold this many bytes, because its caches cost more than they save. */
+  /**
+   * An idle compiler thread exits when few files hold this many bytes, because its caches cost more than they save.
+   */
   compileHeavyBytes: 1024 * 1024,
   compileHeavyFilesMax: 20,
   compileRestMs: 5_000,
-  /** The results of a watched directory are saved for the next start after the compiler began so many files. */
+  /** The results of a watched directory are saved for the next start after the compiler began this number of files. */
   compileSaveSteps: 200,
   rescanMs: 10_000, // shortest pause between two scans of a watched directory without `--config-poll`
   configPollMsMin: 100, // shortest `--config-poll`
@@ -43,9 +45,9 @@ export const fileLimits = {
   // programs without the SDK
   childKillAfterMs: 10_000,
   childSettleMs: 500,
-  /** A signal waits so long before it is passed on, in case its sender also sends it to the program. */
+  /** Delay before a signal is forwarded, in case its sender also sends it to the program. */
   childSignalWaitMs: 30,
-  /** A signal that the others of the group got longer ago is another one. */
+  /** A signal that the process group got longer ago than this counts as a separate signal. */
   childSignalAgeMs: 1_000,
   childFinalStateMs: 500,
   /** Between two reports of progress while `keeper exec` waits for the end of its program. */

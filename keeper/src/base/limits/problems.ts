@@ -9,24 +9,24 @@ export const problemLimits = {
   problemStuckMs: 15_000, // time after which a rollout that waits for a repair is a problem
   problemErrorsPercent: 5, // error rate of a process above which it is a problem
   problemLostMs: 900_000, // time for which a process that fell silent and did not return is a problem
-  problemRelapseMs: 60_000, // time after its end in which a problem that comes back is the same one
+  problemRelapseMs: 60_000, // time after a problem closed in which a recurrence counts as the same problem
   problemResampledMs: 35_000, // time for which a slow process must be calm on a new connection before the problem ends
   problemRestartedMs: 20_000, // time for which the successor of a hung process must run before the problem ends
   suspectsMax: 5, // suspects of one problem
   suspectAgeMs: 3_600_000, // longest time from a change to a problem of which it is a suspect
   suspectAddedAgeMs: 180_000, // the same for a change that only added configs
-  suspectChangeSetsMax: 200, // newest change sets among which suspects are looked for
+  suspectChangeSetsMax: 200, // newest change sets that are searched for suspects
   problemProfilesMax: 3, // profiles that the cluster takes for problems at a time
   problemProfileRestMs: 30_000, // time between two such profiles of one role
   problemProfilePauseMsMax: 1_000, // pause by its last background profile above which a process gets none for a problem
   /** From the first of three failed probes to the last. */
   probeFailuresMs: 10_000,
-  /** The leader looks this often while all is well, and otherwise. */
+  /** The leader's check interval while all is well, and otherwise. */
   problemCalmLookMs: 2_000,
   problemLookMs: 1_000,
-  /** A problem closes when its condition has been gone for so long. */
+  /** A problem closes when its condition has been gone for this time. */
   problemCuredMs: 2_000,
-  /** A new leader closes nothing for so long, because the evidence may still be on its way. */
+  /** A new leader closes no problem for this time, because reports may still be in flight. */
   problemNewLeaderMs: 15_000,
   /** The record of an open problem is rewritten at most this often. */
   problemRewriteMs: 5_000,

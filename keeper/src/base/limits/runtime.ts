@@ -1,4 +1,4 @@
-/** The part of `limits` for controllers, transactions and the end of records. */
+/** The part of `limits` for controllers, transactions and record retention. */
 export const runtimeLimits = {
   // Records that are no longer in use
   finalStatesKeptMax: 1_000, // final states of ended processes that no view lists
@@ -9,20 +9,23 @@ export const runtimeLimits = {
   unusedStopsKeptMax: 1_000, // stops of names and roles that have no process
   unservedRolesKeptMax: 100, // roles whose events wait while none of their processes is there
   commandsKeptMax: 1_000, // ended commands, with their answers
-  /** A kind that was written is swept this soon, and all kinds this often. A record goes in its second sweep at the earliest. */
+  /**
+   * Sweep delay after a kind of record was written, and the sweep interval for all kinds. A record is deleted in its
+   * second sweep at the earliest.
+   */
   sweepSoonMs: 2_000,
   sweepAllMs: 60_000,
   sweptPerTxnMax: 500,
   rolesDecodedMax: 4_096,
-  /** Plans of one transaction, while others change the records that it read. */
+  /** Attempts of one transaction while other writers change the records that it read. */
   transactionAttemptsMax: 20,
-  /** Waits before a controller runs again after a failure. They double. */
+  /** Exponential backoff before a failed controller runs again. */
   controllerRetryFirstMs: 100,
   controllerRetryMsMax: 2_000,
   /** Failures in a row after which the log and `keeper status` name a controller. */
   controllerFailuresShown: 3,
-  /** For the leader to name its failing controllers. */
+  /** Timeout for the leader to report its failing controllers. */
   statusAskMs: 300,
-  /** Entries for the timeline that wait at one member; more are only counted. */
+  /** Timeline entries queued at one member. Further ones are only counted. */
   notesWaitingMax: 10_000,
 } as const

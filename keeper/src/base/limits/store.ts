@@ -11,11 +11,11 @@ export const storeLimits = {
   maskedProcessesMax: 20_000,
   masksMax: 1_000,
   maskedDepthMax: 8,
-  /** Agents cut their reasons there. */
+  /** Agents truncate their reasons to this length. */
   agentReasonChars: 500,
   secretKeyFileBytesMax: 64 * 1024,
   // store
-  storeBytesMax: 2 * 1024 * 1024 * 1024, // all data, with the history that is not yet compacted; then writes that need room fail
+  storeBytesMax: 2 * 1024 * 1024 * 1024, // all data, including uncompacted history; above it, writes that need space fail
   entryBytesMax: 1024 * 1024,
   keyBytesMax: 64 * 1024, // a key of `keeper kv`
   valueBytesMax: 1_536 * 1024, // a value of `keeper kv`
@@ -23,7 +23,7 @@ export const storeLimits = {
   changeSetOperationsMax: 100_000, // record operations of a change set: two for each config, and some more
   rangeLimitDefault: 10_000, // keys that a read returns if it names no limit
   blobChunkBytes: 512 * 1024,
-  /** Blobs lie on disk. This cache keeps those read last, except large ones. */
+  /** Blobs are stored on disk. This cache keeps the most recently read, except large ones. */
   blobCacheBytes: 8 * 1024 * 1024,
   blobCachedBytesMax: 512 * 1024,
   /** Bytes of blobs that one step deletes. Deleting reads them again. */
@@ -34,7 +34,7 @@ export const storeLimits = {
   historySweepMs: 3600 * 1000,
   /** Records are deleted for their age only after the leader's clock has agreed with the others for this time. */
   clockAgreesMs: 3600 * 1000,
-  dedupResultsPerSession: 4_096, // results kept of a session’s requests, for repeated ones
+  dedupResultsPerSession: 4_096, // results kept per session to deduplicate retried requests
   dedupSessionsMax: 100_000,
   dedupResultBytesMax: 1_024,
   dedupBytesMax: 256 * 1024 * 1024,
@@ -53,26 +53,33 @@ export const storeLimits = {
   raftInflightMessages: 256,
   raftInflightBytesMax: 16 * 1024 * 1024,
   raftUncommittedBytesMax: 64 * 1024 * 1024,
-  /** Far below 2^53, so that no sum with what a peer says leaves the safe integers. */
+  /** Far below 2^53, so that arithmetic on a peer's numbers stays within the safe integers. */
   raftTermMax: 2 ** 48,
   raftIndexMax: 2 ** 50,
   raftLogBytesMax: 64 * 1024 * 1024,
-  /** Group commit: from this number of open proposals on, the leader collects them for one entry, at most for this time. */
+  /**
+   * Group commit: from this number of open proposals on, the leader collects them for one entry, at most for this time.
+   */
   groupCommitCommandsMin: 128,
   groupCommitMsMax: 40,
   proposalQueueMax: 65_536,
   leaseExpiriesPerTickMax: 100,
-  /** From this number of noted renewals on, those of ended leases are dropped. */
+  /** From this number of recorded renewals on, the records of ended leases are dropped. */
   leaseNotesSweepMin: 1_000,
   logGroupBytesMax: 8 * 1024 * 1024,
-  /** Size of the first log segment. Each further one is twice as large, up to the maximum or to this share of a small disk. */
+  /**
+   * Size of the first log segment. Each further one is twice as large, up to the maximum or to this share of a small
+   * disk.
+   */
   logSegmentBytesMin: 1024 * 1024,
   logSegmentBytesMax: 16 * 1024 * 1024,
   logSegmentShare: 1 / 64,
   /** Old segments that are kept for new entries. Others are removed. */
   logSegmentsReady: 2,
   snapshotBatchBytes: 1024 * 1024,
-  /** The memory of a write batch of this size is kept for the next one, because flushes follow each other under load. */
+  /**
+   * The memory of a write batch of this size is kept for the next one, because flushes follow each other under load.
+   */
   batchKeptBytesMin: 4 * 1024 * 1024,
   batchKeptBytesMax: 64 * 1024 * 1024,
   batchKeptMs: 10_000,
@@ -88,7 +95,7 @@ export const storeLimits = {
   peerGreetingsMax: 64,
   /** Shortest wait for a TCP connection. The kernel of a live machine accepts within a round trip. */
   peerConnectTimeoutMs: 500,
-  /** Bounds of the time for a connection with its greeting, which is two election timeouts. */
+  /** Bounds of the timeout for connecting and handshaking, which is two election timeouts. */
   peerDialTimeoutMs: 2_000,
   peerDialTimeoutMaxMs: 10_000,
   peerRedialMinMs: 20,
@@ -97,9 +104,9 @@ export const storeLimits = {
   peerPulseMs: 500,
   peerPulseBehindBytes: 64 * 1024,
   peerSilenceMs: 2_500,
-  /** While a stream was heard within this time, no other process may connect as its member. */
+  /** While a member's stream had traffic within this time, no other process may connect as that member. */
   peerAliveMs: 1_200,
-  /** A process ends when others have refused it for this time because another process is its member. */
+  /** A process exits when peers have refused it for this time as a duplicate of their member. */
   displacedAfterMs: 4_000,
   /** After this time without a leader, a member says which members it waits for. */
   quorumPatienceMs: 2_000,
@@ -110,7 +117,10 @@ export const storeLimits = {
   membersListPatienceMs: 4_000,
   joinPatienceMs: 10_000,
   joinRetryMs: 200,
-  /** How long a leader that stops goes on while the others have no quorum without it. One of them may be restarting. */
+  /**
+   * How long a stopping leader keeps serving while the others have no quorum without it. One of them may be
+   * restarting.
+   */
   handOverPatienceMs: 500,
   /** A member counts for that quorum when it lacks at most this number of committed entries. */
   handOverLagEntriesMax: 100,
@@ -124,10 +134,13 @@ export const storeLimits = {
   snapshotChunkBytes: 256 * 1024,
   snapshotWindowChunks: 16,
   snapshotResumeMs: 30_000,
-  /** A snapshot is given up after this time without an acknowledgement. At its end, the receiver syncs and verifies all of it. */
+  /**
+   * A snapshot is given up after this time without an acknowledgement. At its end, the receiver syncs and verifies all
+   * of it.
+   */
   snapshotStallMs: 120_000,
   certificateCheckMs: 10_000, // time after which a renewed certificate is used
-  certificateWarnMs: 30 * 24 * 3600 * 1000, // time before the end of a keeper’s certificate from which it warns
+  certificateWarnMs: 30 * 24 * 3600 * 1000, // time before its certificate expires from which a keeper warns
   /** How long the command line waits for each of several keepers to accept, before it tries all of them again. */
   connectFirstMs: 1_000,
   /** How long the command line examines whether TLS prevents a connection. */
@@ -138,7 +151,9 @@ export const storeLimits = {
   diskCheckIntervalMs: 1_000,
   ballastBytes: 8 * 1024 * 1024,
   ballastShare: 1 / 16,
-  /** The reserve for opening a full disk grows by these steps. It holds this multiple of the state's write-ahead logs. */
+  /**
+   * The reserve for opening a full disk grows by these steps. It holds this multiple of the state's write-ahead logs.
+   */
   reserveStepBytes: 1024 * 1024,
   reserveOverhead: 9 / 8,
   /** Greatest size of the state's write-ahead logs: one is full and becomes a table, one is being written. */

@@ -4,17 +4,17 @@ export const telemetryLimits = {
   sampleBytesMax: 64 * 1024,
   metricsMax: 20,
   bucketsMax: 200,
-  /** Samples of a process that has just begun do not count; one whose event loop is later than that is slow. */
+  /** Samples are ignored during a process's warm-up. A process whose event loop lags more than `slowLagMs` is slow. */
   warmUpMs: 10_000,
   slowLagMs: 200,
   slowStallMs: 1_000, // stall of the event loop above which a process is slow
-  /** Stalls that are so far apart keep a problem open, though a sample between them is calm. */
+  /** Stalls up to this far apart keep a problem open, even if a sample between them is normal. */
   stallGapMs: 13_000,
   slowBatchMs: 1_000,
   slowRepeatMs: 600_000,
   fencedShownMs: 86_400_000, // time for which `instances` and `ledger` list a fenced process
   silentTargetMs: 3_600_000, // time for which `/sd` lists a process that fell silent
-  /** Revisions of a config whose sums a member keeps, and processes that one of them names. */
+  /** Revisions of a config for which a member keeps totals, and processes listed per revision. */
   revisionSumsMax: 50,
   revisionProcessesMax: 1_000,
   revisionNamesMax: 20_000, // configs and roles whose figures by revision a member keeps
@@ -40,10 +40,10 @@ export const telemetryLimits = {
   backgroundProfileSeconds: 10,
   backgroundProfilesMax: 50, // processes that a member profiles at a time for `--before`
   profilePauseMsMax: 100,
-  /** A member looks this often for roles of which it has no profile of the last day. */
+  /** How often a member checks for roles without a profile from the last day. */
   firstProfileLookMs: 5_000,
   firstProfileAgeMs: 86_400_000,
-  /** The wait for a process to end a background capture that gives way. */
+  /** Timeout for a process to cancel a preempted background capture. */
   profileCancelMs: 1_000,
   keptProfilesAgeMs: 7 * 86_400_000,
   keptProfilesBytesMax: 256 * 1024 * 1024, // profiles that a member keeps

@@ -25,7 +25,7 @@ export const zookeeperLimits = {
   zkShutOutNamedMax: 50, // ZooKeeper clients that a plan names for each member; it counts the others
   /** Top-level nodes for which a connection remembers its last read and its last write. */
   zkUsedPathsMax: 8,
-  /** It also remembers so many different paths of its last reads, and of its last writes. */
+  /** Distinct paths that a connection remembers of its last reads, and of its last writes. */
   zkRecentPathsMax: 64,
   zkMovesMax: 2_000, // subtrees that have moved one by one, or are closed
   zkExcludedChars: 256 * 1024, // paths that one import leaves out, together
@@ -47,12 +47,12 @@ export const zookeeperLimits = {
   /** Between two rounds a keeper does other work, and roles come first again. */
   bridgeConfigsPerRound: 8,
   bridgeLookMs: 1_000,
-  /** Time between two looks of a request that waits for a node. */
+  /** Poll interval of a request that waits for a node. */
   bridgeWaitMs: 100,
   zkConnectBytesMax: 1_024,
   /** How long a closed connection is still read, so that the client gets the last answer and no reset. */
   zkLingerMs: 2_000,
-  /** What one connection gets done before the others have their turn. */
+  /** Work done for one connection before the others are served. */
   zkTurnRequests: 500,
   zkTurnBytes: 256 * 1024,
   /** Nodes that one command imports, clears or reaps. */

@@ -2,12 +2,12 @@ import { gunzipSync } from 'node:zlib'
 import { type Profile, pprofOf } from '@keeper/proto/wire'
 import { Profile as PprofProfile } from 'pprof-format'
 import { limits } from '../limits.js'
-import { isSound, malformed, unpackProfile, withSampledCpu } from './profile.js'
+import { isValidProfile, malformed, unpackProfile, withSampledCpu } from './profile.js'
 import { type Frame, isGo } from './ranking.js'
 
 const OPENING_BRACE = 0x7b
 
-/** What a process sent: pprof, or from an SDK before 0.8.0 a packed profile. Throws E_INVALID_ARGUMENT. */
+/** Parses a process's capture: pprof, or a packed profile from an SDK before 0.8.0. Throws E_INVALID_ARGUMENT. */
 export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; readonly pauseMs: number }): {
   profile: Profile
   pprof: Buffer
@@ -29,7 +29,7 @@ export function readCaptured({ bytes, pauseMs }: { readonly bytes: Buffer; reado
 
 const unzipped = (bytes: Uint8Array): Buffer => gunzipSync(bytes, { maxOutputLength: limits.profileUnpackedBytesMax })
 
-/** The sample type of each kind of profile → what marks that kind, and how many of its units make one of ours. */
+/** For each pprof sample type: the fields that mark it in a `Profile`, and the divisor that converts its unit. */
 const kinds = [
   { type: 'inuse_space', mark: { heap: true }, divisor: 1 },
   { type: 'cpu', mark: {}, divisor: 1_000 },
@@ -76,7 +76,7 @@ export function readPprof(bytes: Uint8Array): Profile {
   const facts = comment ? factsOf(comment) : isOfOlderSdk && ({ wall: true, pauseUnknown: true } as const)
   const durationMs = Number(profile.durationNanos) / 1e6
   const read: Profile = { pauseMs: 0, ...facts, frames, stacks, samples, durationMs, ...kind.mark }
-  if (!isSound(read)) throw new Error('its figures are malformed')
+  if (!isValidProfile(read)) throw new Error('its figures are malformed')
   return kind.type === 'cpu' && !facts ? withSampledCpu(read) : read
 }
 

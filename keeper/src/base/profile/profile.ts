@@ -14,7 +14,7 @@ export function unpackProfile(packed: Uint8Array): Profile {
   try {
     const json = gunzipSync(packed, { maxOutputLength: limits.profileUnpackedBytesMax })
     const profile = JSON.parse(json.toString()) as Profile
-    if (isSound(profile)) return labelled(profile)
+    if (isValidProfile(profile)) return labelled(profile)
   } catch {
     // Every cause has the same remedy.
   }
@@ -39,8 +39,8 @@ export const malformed = (): KeeperError =>
 
 const isAmount = (value: number): boolean => Number.isFinite(value) && value >= 0
 
-/** Are the fields of a profile from another process of their types? */
-export const isSound = ({ frames, stacks, samples, durationMs, pauseMs, ...facts }: Profile): boolean =>
+/** Validates the field types of a profile that came from another process. */
+export const isValidProfile = ({ frames, stacks, samples, durationMs, pauseMs, ...facts }: Profile): boolean =>
   [samples, durationMs, pauseMs].every(isAmount) &&
   [facts.cpuMs, facts.pauseTotalMs].every((ms = 0) => isAmount(ms)) &&
   Number.isFinite(facts.externalBytes ?? 0) &&
@@ -61,7 +61,7 @@ export function addProfiles(profiles: readonly Profile[]): AddedProfile {
   const frames: Frame[] = []
   const stacks: (readonly [readonly number[], number])[] = []
   for (const profile of profiles) {
-    // Functions are told apart by place, not by name.
+    // Functions are identified by source location, not by name alone.
     const places = profile.frames.map((frame) => {
       const key = keyOf(frame)
       const number = numbers.get(key) ?? frames.push(frame) - 1

@@ -20,7 +20,10 @@ export interface Amounts {
   self: number
   /** With all that it calls. */
   total: number
-  /** With the libraries that it calls. A library has only what no function of the program called. Costs add up to the whole. */
+  /**
+   * `self` plus the libraries that it calls. A library is charged only for stacks without program code. Costs add up
+   * to the whole.
+   */
   cost: number
 }
 
@@ -43,7 +46,10 @@ export interface ComparedFunction extends RankedFunction {
 export const SAMPLES_ENOUGH = 200
 /** A process that is busy for a smaller share of the time is mostly idle. */
 export const BUSY_LITTLE = 0.05
-/** The program's functions lead from this share of the whole on, so that trifles do not hide the garbage collector. */
+/**
+ * A program function ranks first only above this share of the whole, so that tiny ones do not hide the garbage
+ * collector.
+ */
 const LEADING_SHARE = 0.05
 
 export const frameOf = ({ name, file, line, column }: RankedFunction): Frame =>
@@ -113,7 +119,10 @@ function levelsOf({ frames, mainPackage }: Sampled): number[] {
 
 const nothing: Readonly<Amounts> = { self: 0, total: 0, cost: 0 }
 
-/** All functions, the program's expensive ones first. Each stack is the cost of its innermost function of the highest level. */
+/**
+ * All functions, the program's expensive ones first. Each stack is the cost of its innermost function of the highest
+ * level.
+ */
 export function rankFunctions(profile: Sampled): RankedFunction[] {
   const [levels, unit] = [levelsOf(profile), unitOf(profile)]
   type Row = Amounts & { frame: Frame; level: number; callees: Map<Frame, number> }
