@@ -20,9 +20,9 @@ export interface MemberOptions {
   readonly timings?: Timings
   /** An empty store that reads history through the disk. Default: that of `store/`. */
   readonly createStore?: (reader: StateReader) => StateMachine
-  /** Members of a new cluster; what the disk knows goes before. Default: this one alone. */
+  /** Voters of a new cluster; ignored if the disk has a configuration. Default: only this member. */
   readonly voters?: readonly MemberId[]
-  /** The way to the others; needed with more than one voter. */
+  /** Required with more than one voter. */
   readonly transport?: Transport
   readonly tickMs?: number
   readonly electionTimeoutTicks?: number
@@ -33,7 +33,7 @@ export interface MemberOptions {
   readonly compaction?: CompactionPolicy
   /** Above it and its reserve, writes are refused with E_NO_SPACE; deletes and compaction are not. */
   readonly quotaBytes?: number
-  /** Runs `run` in a later turn of the event loop, after the input that waits now. Default: setImmediate. */
+  /** Runs `run` in a later event loop iteration, after pending input. Default: setImmediate. */
   readonly nextTurn?: (run: () => void) => void
 }
 
@@ -48,7 +48,7 @@ export interface Settings {
   readonly quotaBytes: number
   readonly nextTurn: (run: () => void) => void
   /** How long a proposal or a read waits for a leader or an answer. */
-  readonly patienceTicks: number
+  readonly timeoutTicks: number
 }
 
 export function settingsOf(options: MemberOptions): Settings {
@@ -62,6 +62,6 @@ export function settingsOf(options: MemberOptions): Settings {
     compaction: options.compaction ?? defaultCompaction,
     quotaBytes: options.quotaBytes ?? limits.storeBytesMax,
     nextTurn: options.nextTurn ?? ((run) => void setImmediate(run)),
-    patienceTicks: electionTimeoutTicks * 5,
+    timeoutTicks: electionTimeoutTicks * 5,
   }
 }

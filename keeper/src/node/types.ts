@@ -1,4 +1,4 @@
-/** What the modules above see of a member. */
+/** The interface of a member for the modules above it. */
 
 import type { KeeperError } from '../base/errors.js'
 import type { ProgressState } from '../raft/progress.js'
@@ -21,15 +21,15 @@ export interface Proposer {
    */
   propose(command: Command, options?: { trace?: Trace; signal?: AbortSignal }): Promise<CommandResult>
   /**
-   * Resolves when no flush of the state is under way here. Who proposes megabytes waits for it now and then: on a slow disk
-   * they would pile up in memory.
+   * Resolves when no flush is running here. Bulk writers await it for backpressure, or their data would pile up in
+   * memory on a slow disk.
    */
   flushed?(): Promise<void>
 }
 
 /**
- * Why the store may not grow: over its quota, the disk of this member is almost full (which others may make up for), or
- * the leader says that those of too many are.
+ * `quota`: the store is over its quota. `disk-low`: this member's disk is almost full; the cluster may still accept
+ * writes. `cluster-disk-low`: the leader refuses writes for lack of disk space.
  */
 export type Alarm = 'quota' | 'disk-low' | 'cluster-disk-low'
 
@@ -46,11 +46,11 @@ export interface MemberStatus {
   readonly fault?: KeeperError
   readonly logBytes: number
   readonly alarms: readonly Alarm[]
-  /** It needs a snapshot and has no room for it, so its state stands still. */
+  /** It needs a snapshot but has no disk space for it, so it cannot make progress. */
   readonly isStuck?: true
-  /** Of the disk under the data folder; infinite where nobody looks. */
+  /** Free space on the data folder's disk; infinite if it is not measured. */
   readonly freeBytes: number
-  /** For how long what was asked of the leader, or of a quorum, is without an answer; about 0 when all is well. */
+  /** Age of the oldest unanswered request to the leader or a quorum; about 0 when healthy. */
   readonly unansweredMs: number
 }
 
@@ -60,11 +60,14 @@ export interface MemberEntry {
   /** Otherwise a learner. */
   readonly voter: boolean
   readonly leads: boolean
-  /** It is this one, or it was heard of within two election timeouts; on a follower that says little of other followers. */
+  /**
+   * True for this member, and for one that sent a message within two election timeouts. Followers rarely hear from
+   * each other.
+   */
   readonly active: boolean
-  /** Of an inactive member: how long ago this one last heard it; absent if it never did. */
+  /** For an inactive member: the time since its last message; absent if there was none. */
   readonly silentMs?: number
-  /** How far its log agrees with the leader's, how many entries that is behind, and how it is sent more: the leader knows. */
+  /** Only on the leader: the member's match index, its lag in entries, and its replication state. */
   readonly match?: number
   readonly lag?: number
   readonly state?: ProgressState
@@ -76,49 +79,54 @@ export interface OpenedSnapshot extends SnapshotView {
   readonly systemRevision: number
 }
 
-/** A running member: everything else is built on these. */
+/** A running member. All features build on this interface. */
 export interface Member extends Proposer {
   readonly store: StoreReader
   /**
-   * All of them side by side in one entry, where they fit; resolves with what came of each, in order, or why it was not taken.
-   * Rejects as `propose` does with what befell all of them.
+   * Proposes the commands in one entry if they fit. Resolves with each command's result or refusal, in order. Rejects
+   * like `propose` if the shared entry fails.
    */
   proposeTogether(commands: readonly Command[]): Promise<readonly (CommandResult | KeeperError)[]>
   /** Resolves when every write acknowledged before the call is applied here (a read index confirmed by a quorum). */
   linearizableRead(options?: { signal?: AbortSignal }): Promise<void>
-  /** Called synchronously after each applied entry, in log order. Returns the way to stop it. */
+  /** Called synchronously after each applied entry, in log order. Returns the function that unsubscribes. */
   onApplied(listener: (applied: AppliedEntry) => void): () => void
   /** Called when a snapshot from the leader replaced all state: a mirror of the store must be read again. */
   onReplaced(listener: () => void): () => void
   /** Called when leadership here begins or ends, with the term. */
   onLeadership(listener: (leading: boolean, term: number) => void): () => void
-  /** Extends leases at the leader; resolves with those it does not know. */
+  /** Renews leases at the leader. Resolves with the ids that the leader does not know. */
   renewLeases(keyspace: 'user' | 'system', ids: readonly bigint[]): Promise<readonly bigint[]>
-  /** At the leader: no lease of the system keyspace expires in the next `ms`, unless it is `expiryPostponedMsMax` overdue. */
+  /**
+   * At the leader: no lease of the system keyspace expires in the next `ms`, unless it is `expiryPostponedMsMax`
+   * overdue.
+   */
   postponeSessionExpiry(ms: number): void
   /** Remaining time of a lease at the leader, also of one that was revoked early; undefined if unknown. */
   leaseRemainingMs(keyspace: 'user' | 'system', id: bigint): number | undefined
   /**
-   * Asks another member something that is not in the log. Resolves with its answer; rejects E_TIMEOUT, E_CONNECTION,
-   * E_UNSUPPORTED (the cluster's version is too low for the topic), and what it answers with.
+   * Sends a request to another member, outside the log. Rejects with E_TIMEOUT, E_CONNECTION, E_UNSUPPORTED (the
+   * cluster version is too low for the topic), or the other member's error.
    */
   ask(to: MemberId, topic: Topic, body: Uint8Array, options?: { timeoutMs?: number }): Promise<Uint8Array>
-  /** Answers what others ask on `topic`. Returns the way to stop it. */
+  /** Handles other members' requests on `topic`. Returns the function that unregisters the handler. */
   onAsk(topic: Topic, answerer: (body: Uint8Array, from: MemberId) => Uint8Array | Promise<Uint8Array>): () => void
   /** All members, learners too, ascending by id. */
   memberList(): readonly MemberEntry[]
   /**
    * Changes the members; resolves when the change is applied here. Only the leader can: rejects E_NOT_LEADER,
-   * E_CONFLICT (another change is under way), E_INVALID_ARGUMENT (the configuration forbids it), E_PROPOSAL_DROPPED,
+   * E_CONFLICT (another change is pending), E_INVALID_ARGUMENT (the configuration forbids it), E_PROPOSAL_DROPPED,
    * E_UNCERTAIN, E_UNAVAILABLE (no quorum), E_STOPPED.
    */
   changeMembership(change: ConfChange): Promise<void>
   /**
    * Hands leadership to a voter, or to the one that is most up to date; resolves with the new leader. Rejects
-   * E_NOT_LEADER, E_MEMBER_UNKNOWN, E_INVALID_ARGUMENT (a learner), E_UNAVAILABLE (it is not there), E_TIMEOUT.
+   * E_NOT_LEADER, E_MEMBER_UNKNOWN, E_INVALID_ARGUMENT (a learner), E_UNAVAILABLE (it is unreachable), E_TIMEOUT.
    */
   transferLeadership(to?: MemberId): Promise<MemberId>
-  /** All state that is applied now, made durable: a consistent view, whatever is written meanwhile. Rejects E_CORRUPT. */
+  /**
+   * Flushes the applied state and opens a consistent view of it, unaffected by later writes. Rejects with E_CORRUPT.
+   */
   openSnapshot(): Promise<OpenedSnapshot>
   status(): MemberStatus
   stop(): Promise<void>
@@ -126,7 +134,10 @@ export interface Member extends Proposer {
 
 /** A member as seen by the code that started it. */
 export interface StartedMember extends Member {
-  /** Resolves when the member can go on no longer (its disk failed, or it met what it does not know); it lives to say so. */
+  /**
+   * Resolves when the member halts, after a disk failure or an unknown command. The process keeps running to report
+   * it.
+   */
   readonly halted: Promise<void>
   /** Gives leadership to another member if this one has it, and waits for that; it may get it back. */
   handOver(): Promise<void>

@@ -7,9 +7,9 @@ import type { ConfState, Entry, MemberId, Message, MessageType, Snapshot } from 
 type Part = 'entries' | 'snapshot' | 'reject'
 
 interface Shape {
-  /** What the message may carry beside its numbers and its context. */
+  /** The optional fields that the message may carry, besides its numbers and its context. */
   readonly parts: readonly Part[]
-  /** Requests of the application that a member passes on speak of no term. */
+  /** The term must be 0, as in requests that a member forwards to the leader. */
   readonly termless?: true
   readonly also?: (message: Message) => void
 }
@@ -17,7 +17,7 @@ interface Shape {
 const plain: Shape = { parts: [] }
 const answer: Shape = { parts: ['reject'] }
 
-/** What members may say to each other. A type that is not here is of local kind, or none. */
+/** The message types that members may send each other. Any other type is local or invalid. */
 const shapes: { readonly [Type in MessageType]?: Shape } = {
   MsgProp: { parts: ['entries'], termless: true, also: checkProposal },
   MsgApp: { parts: ['entries'], also: checkAppend },
@@ -36,9 +36,8 @@ const shapes: { readonly [Type in MessageType]?: Shape } = {
 }
 
 /**
- * What every message from another member must satisfy, whatever the state of the one that gets it: only then may it
- * be stepped. Throws E_FRAME_GARBAGE, which names the field. Looks at no state: that `from` is the peer at the other
- * end and `to` this member, the caller knows.
+ * Validates a message from another member before it is stepped. Throws E_FRAME_GARBAGE, naming the field. The check
+ * is stateless: the caller must verify that `from` is the connected peer and `to` is this member.
  */
 export function checkPeerMessage(message: Message): void {
   const shape = Object.hasOwn(shapes, message.type) ? shapes[message.type] : undefined
@@ -46,7 +45,7 @@ export function checkPeerMessage(message: Message): void {
   checkNumbers(message)
   checkMember(message.from, 'from')
   checkMember(message.to, 'to')
-  // a wish to hand over names the member that is to lead as its sender
+  // MsgTransferLeader carries the transfer target in `from`.
   must(message.from !== message.to || message.type === 'MsgTransferLeader', 'from is also to')
   must(shape.termless ? message.term === 0 : message.term > 0, `term is ${message.term} in ${message.type}`)
   checkParts(message, shape.parts)
@@ -95,7 +94,7 @@ function checkParts(message: Message, parts: readonly Part[]): void {
   for (const entry of entries) checkEntry(entry)
 }
 
-/** What an entry holds must be readable before it stands in a log: there it could only stop every member. */
+/** Rejects a malformed entry before it reaches a log, where it would halt every member. */
 function checkEntry({ type, data }: Entry): void {
   must(data instanceof Uint8Array, 'entries: data is no bytes')
   must(type === 'normal' || type === 'confChange' || type === 'confChangeV2', `entries: no type ${String(type)}`)
@@ -111,7 +110,7 @@ function checkConfChange(data: Uint8Array): void {
   }
 }
 
-/** The leader gives an entry its place. */
+/** Proposed entries have no term or index yet. The leader assigns them. */
 function checkProposal({ entries }: Message): void {
   must(entries.length > 0, 'entries of a proposal are missing')
   for (const { term, index } of entries) must(term === 0 && index === 0, 'entries of a proposal have a place')
@@ -137,13 +136,13 @@ function checkAppend(message: Message): void {
   }
 }
 
-/** A refusal hints at a place at or before the one refused. */
+/** A rejection's hint is at or below the rejected index. */
 function checkAppendResponse({ term, logTerm, index, reject, rejectHint }: Message): void {
   must(logTerm <= term, `logTerm ${logTerm} is above term ${term}`)
   must(!reject || rejectHint <= index, `rejectHint ${rejectHint} is behind index ${index}`)
 }
 
-/** The context that names a read, in the place of an entry. */
+/** A read request carries its context as its only entry. */
 function checkReadRequest({ entries }: Message): void {
   const [named] = entries
   must(entries.length === 1 && named?.type === 'normal', 'entries must be the one context of a read')
@@ -160,7 +159,7 @@ function checkSnapshotMessage({ term, snapshot }: Message): void {
   checkConfState(snapshot)
 }
 
-/** A configuration that could have been: voters there are, and nobody is two things at once. */
+/** A valid configuration has voters, and no member has two roles. */
 function checkConfState({ confState }: Snapshot): void {
   const { voters, votersOutgoing, learners, learnersNext, autoLeave } = confState
   checkMembers(confState)

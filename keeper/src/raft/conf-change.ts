@@ -3,13 +3,13 @@ import { Inflights } from './inflights.js'
 import { Progress } from './progress.js'
 import type { ConfChange, ConfChangeSingle, ConfState, MemberId } from './types.js'
 
-/** Who takes part, and what the leader knows of each (in ascending order of id). */
+/** The configuration, and the leader's progress for each member (in ascending order of id). */
 export interface Membership {
   readonly config: ConfState
   readonly progress: ReadonlyMap<MemberId, Progress>
 }
 
-/** How the progress of a member that enters is made. */
+/** Initial values for the progress of a new member. */
 export interface JoiningOptions {
   /** The log's last index: where probing a joining member begins. */
   readonly lastIndex: number
@@ -73,7 +73,7 @@ export function changeSimply(
   return draft.finish()
 }
 
-/** The membership a snapshot or a stored configuration stands for. Throws E_INVALID_ARGUMENT if it contradicts itself. */
+/** Builds the membership from a stored configuration. Throws E_INVALID_ARGUMENT if it is inconsistent. */
 export function restoreMembership(config: ConfState, joining: JoiningOptions): Membership {
   const progress = new Map<MemberId, Progress>()
   for (const id of [...config.voters, ...config.votersOutgoing]) progress.set(id, newProgress(joining, false))
@@ -123,7 +123,7 @@ class Draft {
 
   apply(changes: readonly ConfChangeSingle[]): void {
     for (const { type, id } of changes) {
-      // id 0 marks a change that was struck out after it was proposed
+      // Id 0 marks a change that was cancelled after it was proposed.
       if (id === 0 || type === 'updateNode') continue
       if (type === 'addNode') this.#makeVoter(id)
       else if (type === 'addLearnerNode') this.#makeLearner(id)
@@ -167,7 +167,7 @@ class Draft {
     if (known?.isLearner) return
     this.#remove(id)
     this.progress.set(id, known ?? newProgress(this.#joining, true))
-    // a voter of the outgoing half becomes learner only when that half is left: nobody is both
+    // An outgoing voter becomes a learner only when the joint configuration ends, so that it is never both.
     if (this.outgoing.has(id)) this.learnersNext.add(id)
     else this.#setLearner(id)
   }

@@ -164,15 +164,15 @@ describe('a member that stands for election (to be told whether to ask again soo
     cluster.elect(1)
     cluster.isolate(1)
     const [, early, late] = [1, 2, 3].map((id) => cluster.member(id)) as [TestMember, TestMember, TestMember]
-    expect(early.raw.asksInVain).toBe(false)
+    expect(early.raw.campaignFailed).toBe(false)
     late.tick(9)
     early.tick(15)
     cluster.settle()
-    expect([early.raw.status().role, early.raw.asksInVain]).toEqual(['preCandidate', true])
+    expect([early.raw.status().role, early.raw.campaignFailed]).toEqual(['preCandidate', true])
     late.tick(1)
     early.raw.campaign()
     cluster.settle()
-    expect([early.raw.status().role, early.raw.asksInVain]).toEqual(['leader', false])
+    expect([early.raw.status().role, early.raw.campaignFailed]).toEqual(['leader', false])
   })
 
   test('waits for votes that have still to come, but not once it was refused one', () => {
@@ -181,9 +181,9 @@ describe('a member that stands for election (to be told whether to ask again soo
     member.settle()
     member.raw.step(answer('MsgPreVoteResp'))
     member.settle()
-    expect([member.raw.status().role, member.raw.asksInVain]).toEqual(['candidate', false])
+    expect([member.raw.status().role, member.raw.campaignFailed]).toEqual(['candidate', false])
     member.raw.step(answer('MsgVoteResp', true))
-    expect([member.raw.status().role, member.raw.asksInVain]).toEqual(['candidate', true])
+    expect([member.raw.status().role, member.raw.campaignFailed]).toEqual(['candidate', true])
   })
 })
 

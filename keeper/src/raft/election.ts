@@ -3,7 +3,7 @@ import type { Raft } from './raft.js'
 import { appendEntries, broadcastAppend } from './replication.js'
 import { type Entry, type MemberId, type Message, NONE } from './types.js'
 
-/** `transfer`: asked for by the leader, so that no lease stands in the way. */
+/** `transfer`: requested by the leader, so voters ignore its lease. */
 export type Campaign = 'preElection' | 'election' | 'transfer'
 
 /** Context of a vote request that a leader asked for. */
@@ -30,7 +30,7 @@ function runCampaign(raft: Raft, campaign: Campaign): void {
 /** A pre-vote asks about the term that a real election would begin. */
 const campaignTerm = (raft: Raft): number => (raft.role === 'preCandidate' ? raft.term + 1 : raft.term)
 
-/** The own vote, too, counts only when it is durable: it comes back as a response. */
+/** A candidate's own vote counts only once it is durable, so it arrives as a response. */
 function voteForSelf(raft: Raft, campaign: Campaign): void {
   const vote = raft.draft(campaign === 'preElection' ? 'MsgPreVoteResp' : 'MsgVoteResp', raft.id)
   vote.term = campaignTerm(raft)
@@ -46,7 +46,7 @@ function requestVote(raft: Raft, id: MemberId, campaign: Campaign): void {
   raft.send(request)
 }
 
-/** Would this vote request disturb a leader that was heard of just now? (Raft thesis §4.2.3) */
+/** Should this vote request be ignored because a leader is still active? (Raft thesis §4.2.3) */
 export const withinLease = (raft: Raft, request: Message): boolean => raft.inLease && !isTransfer(request.context)
 
 /** Answers a vote or pre-vote request of the own or a later term. */
@@ -73,7 +73,7 @@ function outranks(raft: Raft, { type, from, term, logTerm, index }: Message): bo
 function grantVote(raft: Raft, request: Message): void {
   const pre = request.type === 'MsgPreVote'
   const response = raft.draft(pre ? 'MsgPreVoteResp' : 'MsgVoteResp', request.from)
-  // a granted pre-vote speaks of the term asked about, or the asker would take the answer for an old one
+  // A granted pre-vote carries the requested term, or the candidate would discard it as stale.
   response.term = request.term
   raft.sendAfterAppend(response)
   if (pre) return
@@ -82,9 +82,9 @@ function grantVote(raft: Raft, request: Message): void {
 }
 
 /**
- * Refuses a vote. A member that is no longer a voter cannot be elected, even if its log is the longest. It therefore tells
- * the candidate how far the log is committed: a candidate that does not know of the change would ask the old voters for
- * ever. (As raft-rs does; etcd does not.)
+ * Refuses a vote. A member that is no longer a voter cannot be elected, even if its log is the longest. It therefore
+ * tells the candidate how far the log is committed: a candidate that does not know of the change would ask the old
+ * voters for ever. (As raft-rs does; etcd does not.)
  */
 export function refuseVote(raft: Raft, { type, from }: Message): void {
   const response = raft.draft(type === 'MsgPreVote' ? 'MsgPreVoteResp' : 'MsgVoteResp', from)
@@ -100,9 +100,9 @@ export function refuseVote(raft: Raft, { type, from }: Message): void {
 /** A committed index is committed in any term, so it may come from any member. */
 export function learnCommit(raft: Raft, { logTerm, commit }: Message): void {
   if (commit === 0 || logTerm === 0 || !raft.log.maybeCommit(logTerm, commit)) return
-  const stands = raft.role === 'candidate' || raft.role === 'preCandidate'
-  // among others than it asks, perhaps
-  if (stands && hasUnappliedConfChange(raft)) raft.becomeFollower(raft.term, NONE)
+  const isCampaigning = raft.role === 'candidate' || raft.role === 'preCandidate'
+  // The newly committed change may alter the voters, so abandon this campaign.
+  if (isCampaigning && hasUnappliedConfChange(raft)) raft.becomeFollower(raft.term, NONE)
 }
 
 /**
@@ -122,19 +122,19 @@ export function handleVoteResponse(raft: Raft, response: Message): void {
   if (result === 'lost') raft.becomeFollower(raft.term, NONE)
   if (result !== 'won') return
   if (raft.role === 'preCandidate') runCampaign(raft, 'election')
-  else takeOffice(raft)
+  else startLeading(raft)
 }
 
 const emptyEntry: Entry = { term: 0, index: 0, type: 'normal', data: new Uint8Array() }
 
-/** Raft §5.4.2, §8: the empty entry lets earlier terms' entries commit and reads know where they stand. */
-function takeOffice(raft: Raft): void {
+/** Raft §5.4.2, §8: the empty entry commits the entries of earlier terms, and gives reads a current commit index. */
+function startLeading(raft: Raft): void {
   raft.becomeLeader()
   appendEntries(raft, [emptyEntry])
   broadcastAppend(raft)
 }
 
-/** A committed change not yet applied: this member does not know yet whom an election must win. */
+/** With a committed change still unapplied, this member does not know the current voters. */
 function hasUnappliedConfChange(raft: Raft): boolean {
   const { log } = raft
   let low = log.applied + 1

@@ -3,7 +3,7 @@ import { restoreSnapshot } from './membership.js'
 import type { Raft } from './raft.js'
 import { type MemberId, type Message, NONE, type Snapshot, type StepOutcome } from './types.js'
 
-/** Raft §5.3: takes entries that continue this log, or says where it may agree with the leader's. */
+/** Raft §5.3: appends entries that continue this log, or rejects them with a hint where the logs may match. */
 export function handleAppend(raft: Raft, message: Message): void {
   raft.heardFromLeader(message.from)
   const { log } = raft
@@ -48,10 +48,10 @@ function rejectAppend(raft: Raft, message: Message): void {
   raft.sendAfterAppend(response)
 }
 
-/** Raft §7: replaces the log by a snapshot that reaches further; whether it did. */
+/** Raft §7: replaces the log with a newer snapshot. Returns whether it did. */
 function restore(raft: Raft, snapshot: Snapshot): boolean {
   const { log } = raft
-  if (snapshot.index <= log.committed || !concerns(snapshot, raft.id)) return false
+  if (snapshot.index <= log.committed || !includesMember(snapshot, raft.id)) return false
   if (log.matchesTerm(snapshot.term, snapshot.index)) {
     // the log holds all of it already
     log.commitTo(snapshot.index)
@@ -61,7 +61,7 @@ function restore(raft: Raft, snapshot: Snapshot): boolean {
   return true
 }
 
-function concerns({ confState }: Snapshot, id: MemberId): boolean {
+function includesMember({ confState }: Snapshot, id: MemberId): boolean {
   return [confState.voters, confState.learners, confState.votersOutgoing].some((ids) => ids.includes(id))
 }
 
@@ -76,12 +76,14 @@ export function forwardTransfer(raft: Raft, message: Message): void {
   if (raft.leader !== NONE) raft.send({ ...message, to: raft.leader, term: raft.term })
 }
 
-/** Not with lease reads: the leader counts on this follower's word not to elect another within the lease. */
+/** Does nothing with lease reads, because the leader relies on this follower not voting within the lease. */
 export function forgetLeader(raft: Raft): void {
   if (!raft.config.leaseReads) raft.leader = NONE
 }
 
-/** The leader hands over. No pre-vote: this is no partition healing, and the leader itself asks. */
+/**
+ * The leader transfers leadership to this member. No pre-vote is needed, because the leader requested the election.
+ */
 export function handleTimeoutNow(raft: Raft): void {
   startElection(raft, 'transfer')
 }

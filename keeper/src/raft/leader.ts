@@ -36,7 +36,10 @@ export function propose(raft: Raft, message: Message): StepOutcome {
   return 'ok'
 }
 
-/** A configuration change that must not be now becomes an empty entry; the proposer sees that it was not applied. */
+/**
+ * Replaces a configuration change that is not allowed now with an empty entry. The proposer sees that it was not
+ * applied.
+ */
 function admitConfChanges(raft: Raft, entries: readonly Entry[]): readonly Entry[] {
   if (entries.every((entry) => entry.type === 'normal')) return entries
   return entries.map((entry, at) => {
@@ -55,7 +58,7 @@ function mayChange(raft: Raft, entry: Entry): boolean {
   return isJoint(raft.tracker.config) === leaves
 }
 
-/** A member's answer to MsgApp or MsgSnap, or the own disk's acknowledgement. */
+/** Handles a member's response to MsgApp or MsgSnap, or the local disk's acknowledgement. */
 export function handleAppendResponse(raft: Raft, response: Message): void {
   const progress = raft.tracker.progress.get(response.from)
   // no follower has entries that this leader lacks: such an answer is wrong
@@ -79,7 +82,7 @@ function handleRejection(raft: Raft, progress: Progress, response: Message): voi
 
 function handleAcknowledgement(raft: Raft, progress: Progress, response: Message): void {
   const { from, index } = response
-  // a probe that matches again is no news, but ends the probing
+  // A probe that confirms the known match still ends the probing.
   const probed = progress.match === index && progress.state === 'probe'
   if (!progress.maybeUpdate(index) && !probed) return
   resumeFlow(raft, progress, index)
@@ -94,7 +97,7 @@ function handleAcknowledgement(raft: Raft, progress: Progress, response: Message
 function resumeFlow(raft: Raft, progress: Progress, index: number): void {
   if (progress.state === 'probe') progress.becomeReplicate()
   else if (progress.state === 'replicate') progress.inflights.freeTo(index)
-  // whatever snapshot it has: what counts is that the log goes on from there
+  // Leave the snapshot state if the log continues from the member's match, whichever snapshot it installed.
   else if (progress.match + 1 >= raft.log.firstIndex()) {
     progress.becomeProbe()
     progress.becomeReplicate()
@@ -122,7 +125,7 @@ export function handleSnapshotStatus(raft: Raft, report: Message): void {
   progress.flowPaused = true
 }
 
-/** A message was probably lost: find out where the member stands. */
+/** A message was probably lost, so probe the member's log again. */
 export function handleUnreachable(raft: Raft, report: Message): void {
   const progress = raft.tracker.progress.get(report.from)
   if (progress?.state === 'replicate') progress.becomeProbe()

@@ -6,7 +6,7 @@ import { Unstable } from './unstable.js'
 
 const noEntries: readonly Entry[] = []
 
-/** The log as the core sees it: what storage holds, continued by what is not durable yet. */
+/** The log as the core sees it: the entries in storage, followed by the unstable ones. */
 export class RaftLog {
   readonly storage: RaftStorage
   readonly unstable: Unstable
@@ -64,8 +64,8 @@ export class RaftLog {
   }
 
   /**
-   * Raft §5.3: takes a leader's entries behind (prevTerm, prevIndex) if the log holds that entry, and learns the
-   * commit index. The index of the last of them, or undefined when refused.
+   * Raft §5.3: appends the leader's entries after (prevTerm, prevIndex) if the log has that entry, and advances the
+   * commit index. Returns the last new index, or undefined on a mismatch.
    */
   maybeAppend(prevTerm: number, prevIndex: number, commit: number, entries: readonly Entry[]): number | undefined {
     if (!this.matchesTerm(prevTerm, prevIndex)) return undefined
@@ -77,7 +77,9 @@ export class RaftLog {
     return last
   }
 
-  /** Puts entries at their indexes, replacing what stood there and behind. Throws rather than touch a committed one. */
+  /**
+   * Appends entries, overwriting any from the first one's index on. Throws rather than overwrite a committed entry.
+   */
   append(entries: readonly Entry[]): void {
     const first = entries[0]
     if (!first) return
@@ -87,8 +89,8 @@ export class RaftLog {
   }
 
   /**
-   * The largest index ≤ `index` whose term is ≤ `term` or not known, with that term (0 when unknown): where a log
-   * of which one entry (term, index) is known may at best agree with this one.
+   * The last index at which this log may match one that contains (term, index): the largest index ≤ `index` whose
+   * term is ≤ `term` or unknown. The returned term is 0 if unknown.
    */
   findConflictByTerm(term: number, index: number): { term: number; index: number } {
     for (let at = index; at > 0; at--) {
@@ -121,7 +123,7 @@ export class RaftLog {
     return this.applying < this.#appliableTo(allowUnstable)
   }
 
-  /** Entries to apply next. `allowUnstable`: also such as this member has not persisted itself yet. */
+  /** Entries to apply next. `allowUnstable` includes those that this member has not persisted yet. */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return noEntries
     const bytesMax = this.applyingBytesMax - this.applyingBytes
@@ -193,7 +195,7 @@ export class RaftLog {
     if (bytesMax === Number.POSITIVE_INFINITY) return stable.concat(unstable)
     const rest = bytesMax - entriesBytes(stable)
     const count = countWithin(unstable, rest)
-    // countWithin grants one entry in any case; here the stable ones already are that one
+    // `countWithin` always allows one entry, but the stable entries already satisfy that minimum.
     if (count === 1 && entriesBytes(unstable.slice(0, 1)) > rest) return stable
     return stable.concat(unstable.slice(0, count))
   }

@@ -9,7 +9,9 @@ export function applyConfChange(raft: Raft, change: ConfChange): ConfState {
   return raft.tracker.config
 }
 
-/** Log and configuration are now the snapshot's, and nothing is known of anyone's log. Throws before it changes anything. */
+/**
+ * Replaces log and configuration with the snapshot's, and resets all progress. Throws before it changes anything.
+ */
 export function restoreSnapshot(raft: Raft, snapshot: Snapshot): void {
   const membership = restoreMembership(snapshot.confState, { ...raft.joiningOptions(), lastIndex: snapshot.index })
   raft.log.restore(snapshot)
@@ -21,12 +23,12 @@ function switchTo(raft: Raft, membership: Membership): void {
   const own = raft.tracker.progress.get(raft.id)
   raft.isLearner = own?.isLearner ?? false
   if (raft.role !== 'leader') return
-  if (!own || own.isLearner) leaveOffice(raft)
+  if (!own || own.isLearner) maybeStepDown(raft)
   else if (raft.tracker.config.voters.length > 0) continueAsLeader(raft)
 }
 
 /** A removed leader may go on until the change is known to a quorum (Raft thesis §4.2.2), or step down at once. */
-function leaveOffice(raft: Raft): void {
+function maybeStepDown(raft: Raft): void {
   if (raft.config.stepDownOnRemoval) raft.becomeFollower(raft.term, NONE)
 }
 

@@ -55,12 +55,14 @@ export class MemoryStorage implements RaftStorage {
     this.#hardState = hardState
   }
 
-  /** The membership that `initialState` tells: it must be that of the applied index handed to the core at its start. */
+  /** Sets the configuration that `initialState` returns. It must match the applied index at which the core starts. */
   setConfState(confState: ConfState): void {
     this.#confState = confState
   }
 
-  /** Adds entries; one at or below the last index replaces everything from there. Those already compacted are skipped. */
+  /**
+   * Adds entries; one at or below the last index replaces everything from there. Those already compacted are skipped.
+   */
   append(entries: readonly Entry[]): void {
     const fresh =
       (entries[0]?.index ?? this.#first) < this.#first ? entries.filter((e) => e.index >= this.#first) : entries
@@ -80,7 +82,9 @@ export class MemoryStorage implements RaftStorage {
     this.#first = index + 1
   }
 
-  /** Notes a snapshot of the state at `index`, which must be in the log. Throws 'snapshotOutOfDate' for an older one. */
+  /**
+   * Notes a snapshot of the state at `index`, which must be in the log. Throws 'snapshotOutOfDate' for an older one.
+   */
   createSnapshot(index: number, confState: ConfState, data: Uint8Array): Snapshot {
     if (index <= this.#snapshot.index) throw new RaftLogError('snapshotOutOfDate')
     this.#snapshot = { index, term: this.term(index), confState, data }

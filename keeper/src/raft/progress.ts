@@ -15,7 +15,7 @@ export class Progress {
   /** Highest commit index sent; lowered when messages may have been lost. */
   sentCommit = 0
   state: ProgressState = 'probe'
-  /** Index of the snapshot under way; 0 unless in `snapshot`. */
+  /** Index of the snapshot in flight; 0 unless in `snapshot`. */
   pendingSnapshot = 0
   /** Something came from the member since the last check of the quorum. Always true of the leader itself. */
   recentActive: boolean
@@ -32,7 +32,7 @@ export class Progress {
     this.recentActive = options.active ?? false
   }
 
-  /** A copy whose flags change on their own. */
+  /** A shallow copy. It shares `inflights` with the original. */
   clone(): Progress {
     return Object.assign(new Progress(this), this)
   }
@@ -64,7 +64,7 @@ export class Progress {
     this.sentCommit = 0
   }
 
-  /** A MsgApp with `entries` entries of `bytes` payload left. */
+  /** Records a sent MsgApp with `entries` entries and `bytes` of payload. */
   sentEntries(entries: number, bytes: number): void {
     if (this.state === 'probe') {
       if (entries > 0) this.flowPaused = true
@@ -83,7 +83,7 @@ export class Progress {
     return commit > this.sentCommit && this.sentCommit < this.next - 1
   }
 
-  /** The member acknowledged up to `index`; false if that is no news. */
+  /** The member acknowledged up to `index`. Returns false if that was already known. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false
     this.match = index
@@ -92,7 +92,10 @@ export class Progress {
     return true
   }
 
-  /** The member refused a MsgApp behind `rejected` and hints at `hint`; false if that is stale. */
+  /**
+   * The member rejected the MsgApp that follows index `rejected`, with `hint`. Returns false if the rejection is
+   * stale.
+   */
   maybeDecreaseTo(rejected: number, hint: number): boolean {
     if (this.state === 'replicate') {
       if (rejected <= this.match) return false

@@ -3,8 +3,8 @@ import type { MemberId } from './types.js'
 export type VoteResult = 'won' | 'lost' | 'pending'
 
 /**
- * The highest index that a majority of `voters` has acknowledged. Of no voters: infinity, so that an empty half
- * of a joint configuration leaves the decision to the other.
+ * The highest index that a majority of `voters` has acknowledged. Infinity if there are no voters, so that an empty
+ * half of a joint configuration leaves the decision to the other.
  */
 export function majorityCommitted(voters: readonly MemberId[], acknowledged: (id: MemberId) => number): number {
   if (voters.length === 0) return Number.POSITIVE_INFINITY
@@ -24,7 +24,7 @@ function countFrom(voters: readonly MemberId[], acknowledged: (id: MemberId) => 
   return count
 }
 
-/** What the votes so far decide. No voters: won, for the same reason. */
+/** The result of the votes so far. With no voters it is `won`, so that an empty half does not block the other. */
 export function majorityVote(voters: readonly MemberId[], voteOf: (id: MemberId) => boolean | undefined): VoteResult {
   const quorum = voters.length === 0 ? 0 : Math.floor(voters.length / 2) + 1
   let granted = 0

@@ -4,7 +4,7 @@ import { Inflights } from './inflights.js'
 import { RaftLog } from './log.js'
 import { type DraftMessage, isLocalThread, newMessage } from './message.js'
 import { Progress } from './progress.js'
-import { ReadOnly } from './reads.js'
+import { ReadOnly } from './read-only.js'
 import { Tracker } from './tracker.js'
 import {
   type MemberId,
@@ -17,8 +17,8 @@ import {
 } from './types.js'
 
 /**
- * The state of one member of Raft. What it does on a message is in the handlers (`handlers.ts`), which are plain
- * functions on this; nothing here looks at a clock, and chance comes from the configuration.
+ * The Raft state of one member. The message handlers (see `step.ts`) are plain functions on it. It reads no clock,
+ * and takes its randomness from the configuration.
  */
 export class Raft {
   readonly id: MemberId
@@ -36,17 +36,17 @@ export class Raft {
   /** This member is a learner in its own, perhaps outdated, view. */
   isLearner = false
 
-  /** To leave at once; never to this member itself. */
+  /** Messages to send at once. None is addressed to this member. */
   messages: Message[] = []
-  /** Votes and acknowledgements: to leave, or come back here, once all that is unstable now is durable. */
+  /** Votes and acknowledgements. They are sent, or stepped locally, once the current unstable state is durable. */
   messagesAfterAppend: Message[] = []
   readStates: ReadState[] = []
 
-  /** Leadership is on its way there; no proposals meanwhile. Only on a leader. */
+  /** The target of a leadership transfer. Proposals are dropped meanwhile. Only on a leader. */
   leadTransferee: MemberId = NONE
   /** Some member was told to stand for election at once: it may be elected within the lease. Only on a leader. */
   handedOver = false
-  /** At or above the index of the last configuration change in the log not yet applied; one at a time may be. */
+  /** An upper bound on the index of the pending configuration change. Only one may be pending at a time. */
   pendingConfIndex = 0
   /** Estimate, never too high, of the payload in the log's uncommitted end. Only on a leader. */
   uncommittedBytes = 0
@@ -91,7 +91,7 @@ export class Raft {
     this.messages.push(message)
   }
 
-  /** Queues a message that vouches for this member's state: it must not leave before that state is durable. */
+  /** Queues a message that must not be sent before this member's current state is durable. */
   sendAfterAppend(message: Message): void {
     this.messagesAfterAppend.push(message)
   }
@@ -123,7 +123,7 @@ export class Raft {
     const own = this.tracker.progress.get(this.id)
     own?.becomeReplicate()
     if (own) own.recentActive = true
-    // there may be a change in the uncommitted end of the log; to look would cost more than to wait for it
+    // The uncommitted tail may hold a change. Assuming so is cheaper than scanning it.
     this.pendingConfIndex = this.log.lastIndex()
   }
 
@@ -172,8 +172,8 @@ export class Raft {
   }
 
   /**
-   * Own match is the last index though its end may not be durable yet: only entries of the own term commit by
-   * counting, and those are counted here only when their append is acknowledged.
+   * The member's own match is its last index, even if that is not durable yet. This is safe: only entries of the
+   * leader's term commit by counting, and those count only once their append is acknowledged.
    */
   #resetProgress(): void {
     const last = this.log.lastIndex()
@@ -190,7 +190,7 @@ export class Raft {
     const { log } = this
     if (commit > log.lastIndex())
       throw new KeeperError('E_LOST_TAIL', `entry ${commit} is committed, but the log ends at ${log.lastIndex()}`)
-    // a snapshot vouches for more than an older hard state
+    // A snapshot may be newer than the hard state.
     log.committed = Math.max(log.committed, commit)
     if (this.config.applied > 0) log.appliedTo(this.config.applied, 0)
   }

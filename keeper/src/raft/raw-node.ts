@@ -40,16 +40,18 @@ import {
  * With asynchronous storage writes there is no `advance`: the Ready's MsgStorageAppend and MsgStorageApply name the
  * work, and their `responses` are to be delivered (to this member by `step`) when it is done.
  *
- * A KeeperError thrown by any method but `applyConfChange` and the constructor means that the state is beyond trust
+ * A KeeperError thrown by any method but `applyConfChange` and the constructor means that the state is corrupt
  * (E_LOST_TAIL, E_CORRUPT, E_INTERNAL): the member must stop.
  */
 export class RawNode {
   readonly #raft: Raft
   readonly #accepted: Accepted
-  /** What the last Ready's persist and apply allow: stepped by `advance`. */
+  /** Messages that acknowledge the last Ready's persist and apply. `advance` steps them. */
   #onAdvance: Message[] | undefined
 
-  /** Throws E_INVALID_ARGUMENT for a contradictory configuration, E_LOST_TAIL if the log ends below the commit index. */
+  /**
+   * Throws E_INVALID_ARGUMENT for a contradictory configuration, E_LOST_TAIL if the log ends below the commit index.
+   */
   constructor(config: RaftConfig) {
     this.#raft = new Raft(config)
     this.#accepted = { softState: softStateOf(this.#raft), hardState: hardStateOf(this.#raft) }
@@ -102,7 +104,7 @@ export class RawNode {
     return this.#proposeEntry('normal', data)
   }
 
-  /** Proposes a change of the configuration; one that must not be now is committed as an empty entry instead. */
+  /** Proposes a configuration change. One that is not allowed now is committed as an empty entry instead. */
   proposeConfChange(change: ConfChange, version: 'v1' | 'v2' = 'v2'): StepOutcome {
     return this.#proposeEntry(version === 'v1' ? 'confChange' : 'confChangeV2', encodeConfChange(change))
   }
@@ -116,8 +118,8 @@ export class RawNode {
   }
 
   /**
-   * Asks up to where reads have to wait; the answer is a ReadState with the same context. `context` must not be
-   * empty and not be asked twice. 'dropped' without a leader; an accepted request may get lost with the leader too.
+   * Requests a read index. The answer is a ReadState with the same `context`, which must be unique and not empty.
+   * Returns 'dropped' without a leader. An accepted request may still be lost with the leader.
    */
   readIndex(context: Uint8Array): StepOutcome {
     if (context.length === 0) throw new KeeperError('E_INVALID_ARGUMENT', 'a read index needs a context')
@@ -126,12 +128,12 @@ export class RawNode {
     return step(this.#raft, message)
   }
 
-  /** Hands leadership to `to`; a follower passes the wish on. Given up after one election timeout. */
+  /** Transfers leadership to `to`; a follower forwards the request. Aborted after one election timeout. */
   transferLeader(to: MemberId): void {
     this.#stepOwn('MsgTransferLeader', to)
   }
 
-  /** Takes the leader for gone, without a new term; grants votes again. Nothing with lease reads. */
+  /** Forgets the leader without starting a new term, so that votes are granted again. No effect with lease reads. */
   forgetLeader(): void {
     this.#stepOwn('MsgForgetLeader')
   }
@@ -139,7 +141,7 @@ export class RawNode {
   /**
    * The connection to `id` broke. If that is the leader, its lease at this member is void until something comes
    * from it again: this member grants pre-votes and votes within the lease. It stands for election itself only when
-   * its timeout ends or `campaign` is called. Nothing with lease reads, which count on that lease.
+   * its timeout ends or `campaign` is called. No effect with lease reads, which rely on that lease.
    */
   transportLost(id: MemberId): void {
     const raft = this.#raft
@@ -152,10 +154,10 @@ export class RawNode {
   }
 
   /**
-   * True when an election is likely to fail: this member waits for pre-votes, which members that just heard of a leader do
-   * not grant, or the votes are split. To `campaign` again soon is better than to wait for the next timeout.
+   * True when the election is likely to fail: pre-votes are outstanding (members with an active leader ignore them),
+   * or the votes are split. The caller should `campaign` again soon rather than wait for the timeout.
    */
-  get asksInVain(): boolean {
+  get campaignFailed(): boolean {
     return this.#raft.role === 'preCandidate' || this.votesSplit
   }
 
@@ -170,8 +172,8 @@ export class RawNode {
   }
 
   /**
-   * The member lost entries that it had acknowledged: its word no longer counts, and where its log agrees is found out
-   * anew. Nothing unless this member leads. (Not in etcd, where such a member must be removed and added again.)
+   * Discards the match index of a member that lost acknowledged entries, and probes its log again. No effect unless
+   * this member leads. (Not in etcd, where such a member must be removed and added again.)
    */
   forgetMatch(id: MemberId): void {
     if (this.#raft.role !== 'leader' || id === this.#raft.id) return
@@ -215,7 +217,7 @@ export class RawNode {
     for (const message of steps) step(this.#raft, message)
   }
 
-  /** Everything at once, built anew by each call; what is asked for often has a getter of its own. */
+  /** Builds the full status anew on each call. Frequently read fields have their own getters. */
   status(): RaftStatus {
     return statusOf(this.#raft)
   }
@@ -284,7 +286,7 @@ export interface ProgressStatus {
   readonly recentActive: boolean
   readonly paused: boolean
   readonly isLearner: boolean
-  /** MsgApps on their way. */
+  /** MsgApps in flight. */
   readonly inflight: number
   readonly inflightFull: boolean
 }

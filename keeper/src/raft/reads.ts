@@ -1,11 +1,11 @@
 import type { Raft } from './raft.js'
 import { broadcastHeartbeat } from './replication.js'
-import { type MemberId, type Message, NONE, type StepOutcome } from './types.js'
+import { type Message, NONE, type StepOutcome } from './types.js'
 
 /** The context that names a read request. */
 const contextOf = (request: Message): Uint8Array => request.entries[0]?.data ?? new Uint8Array()
 
-/** The leader answers a read at once if it alone decides, and otherwise makes sure that it still leads. */
+/** A single voter answers a read at once. Any other leader first confirms with a quorum that it still leads. */
 export function leaderReadIndex(raft: Raft, request: Message): StepOutcome {
   if (raft.decidesAlone) answerRead(raft, request, raft.log.committed)
   else if (committedInTerm(raft)) confirmRead(raft, request)
@@ -26,7 +26,7 @@ export function handleReadIndexResponse(raft: Raft, response: Message): void {
   if (response.entries.length === 1) raft.readStates.push({ index: response.index, context: contextOf(response) })
 }
 
-/** Reads that waited for the first commit of the term. */
+/** Starts the reads that waited for the first commit of the term. */
 export function releaseWaitingReads(raft: Raft): void {
   if (raft.waitingReads.length === 0 || !committedInTerm(raft)) return
   const requests = raft.waitingReads
@@ -65,51 +65,4 @@ function answerRead(raft: Raft, request: Message, index: number): void {
   response.index = index
   response.entries = request.entries
   raft.send(response)
-}
-
-interface PendingRead {
-  readonly request: Message
-  /** The commit index when the request came: what the answer will be. */
-  readonly index: number
-  readonly acknowledged: Set<MemberId>
-}
-
-const keyOf = (context: Uint8Array): string => Buffer.from(context).toString('latin1')
-
-/** Raft thesis §6.4: read requests that wait for a quorum to confirm that the leader still leads. */
-export class ReadOnly {
-  /** Keyed by context, in order of arrival. */
-  readonly #pending = new Map<string, PendingRead>()
-
-  add(index: number, context: Uint8Array, request: Message): void {
-    const key = keyOf(context)
-    if (!this.#pending.has(key)) this.#pending.set(key, { request, index, acknowledged: new Set() })
-  }
-
-  /** Notes that `id` answered the heartbeat with `context`. Gives the members that have, undefined for an unknown context. */
-  acknowledge(id: MemberId, context: Uint8Array): ReadonlySet<MemberId> | undefined {
-    const acknowledged = this.#pending.get(keyOf(context))?.acknowledged
-    acknowledged?.add(id)
-    return acknowledged
-  }
-
-  /** Takes out the request of `context` and all before it: what confirms a later one confirms them too. */
-  takeThrough(context: Uint8Array): readonly PendingRead[] {
-    const last = keyOf(context)
-    if (!this.#pending.has(last)) return []
-    const taken: PendingRead[] = []
-    for (const [key, read] of this.#pending) {
-      taken.push(read)
-      this.#pending.delete(key)
-      if (key === last) break
-    }
-    return taken
-  }
-
-  /** Context for the next regular heartbeat, so that a lost confirmation is asked for again. */
-  lastContext(): Uint8Array | undefined {
-    let last: PendingRead | undefined
-    for (const read of this.#pending.values()) last = read
-    return last?.request.entries[0]?.data
-  }
 }

@@ -11,7 +11,7 @@ import {
   type SoftState,
 } from './types.js'
 
-/** What the application was last told; a Ready carries only what changed since. */
+/** The state last reported to the application. A Ready carries only what changed since. */
 export interface Accepted {
   softState: SoftState
   hardState: HardState
@@ -50,7 +50,7 @@ export function hasReady(raft: Raft, accepted: Accepted): boolean {
   )
 }
 
-/** The outstanding work. Looks only; `acceptReady` marks it as handed out. */
+/** Collects the outstanding work without changing state. `acceptReady` marks it as handed out. */
 export function collectReady(raft: Raft, accepted: Accepted): Ready {
   const ready: DraftReady = {
     readStates: raft.readStates,
@@ -87,7 +87,7 @@ function withStorageMessages(raft: Raft, ready: Ready): readonly Message[] {
   return messages
 }
 
-/** Asks the append thread to persist, and then to deliver all that waited for it. */
+/** Asks the append thread to persist, and then to deliver the messages that waited for the write. */
 function storageAppend(raft: Raft, { entries, hardState, snapshot }: Ready): Message {
   const message = newMessage('MsgStorageAppend', LOCAL_APPEND_THREAD, raft.id)
   message.entries = entries
@@ -100,10 +100,9 @@ function storageAppend(raft: Raft, { entries, hardState, snapshot }: Ready): Mes
 }
 
 /**
- * Tells the core that storage has the log up to its present end; undefined if there is nothing to tell. It is sent
- * with every write while the log has an unstable part, not only with the entries, because it is ignored if the term
- * changes meanwhile: entries of the same index and term could have been replaced and put back in between, with the
- * replacing write still under way (ABA).
+ * Reports that storage has the log up to its current end; undefined if nothing is unstable. The core ignores the
+ * report if the term has changed, because the entries could have been replaced and restored while the replacing
+ * write is still in flight (ABA). So it is sent with every write, not only with new entries.
  */
 export function storageAppendResponse(raft: Raft): Message | undefined {
   const { log } = raft
@@ -125,7 +124,7 @@ function storageApply(raft: Raft, entries: readonly Entry[]): Message {
   return message
 }
 
-/** Tells the core that these entries are applied. Of no term: what is committed stays so. */
+/** Reports that these entries are applied. It carries no term, because committed entries are valid in every term. */
 export function storageApplyResponse(raft: Raft, entries: readonly Entry[]): Message {
   const response = newMessage('MsgStorageApplyResp', raft.id, LOCAL_APPLY_THREAD)
   response.entries = entries

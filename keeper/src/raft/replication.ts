@@ -10,7 +10,10 @@ export function sendAppend(raft: Raft, to: MemberId): void {
   maybeSendAppend(raft, to, true)
 }
 
-/** Sends `to` one MsgApp or snapshot if the flow allows it, an empty one only if `evenIfEmpty`; whether it did. */
+/**
+ * Sends one MsgApp or snapshot if flow control allows; an empty MsgApp only if `evenIfEmpty`. Returns whether it
+ * did.
+ */
 export function maybeSendAppend(raft: Raft, to: MemberId, evenIfEmpty: boolean): boolean {
   const progress = raft.tracker.progress.get(to)
   if (!progress || progress.paused) return false
@@ -41,7 +44,7 @@ function sendEntries(raft: Raft, to: MemberId, progress: Progress, prevTerm: num
 }
 
 function sendSnapshot(raft: Raft, to: MemberId, progress: Progress): boolean {
-  // a snapshot is dear: not to one that may be gone
+  // A snapshot is expensive, so skip a member that may be down.
   if (!progress.recentActive) return false
   const snapshot = raft.log.snapshot()
   if (!snapshot || snapshot.index === 0) return false
@@ -56,7 +59,7 @@ export function broadcastAppend(raft: Raft): void {
   for (const id of raft.tracker.progress.keys()) if (id !== raft.id) sendAppend(raft, id)
 }
 
-/** Tells every member that this one leads; `context` is what a read request waits to see confirmed. */
+/** Sends a heartbeat to every member. `context` identifies the read request that the responses confirm. */
 export function broadcastHeartbeat(raft: Raft, context: Uint8Array | undefined): void {
   for (const [id, progress] of raft.tracker.progress) {
     if (id === raft.id) continue
@@ -69,7 +72,7 @@ export function broadcastHeartbeat(raft: Raft, context: Uint8Array | undefined):
   }
 }
 
-/** Commits what a quorum has made durable; whether that was news. */
+/** Commits what a quorum has made durable. Returns whether the commit index advanced. */
 export function maybeCommit(raft: Raft): boolean {
   return raft.log.maybeCommit(raft.term, raft.tracker.committed())
 }

@@ -32,10 +32,10 @@ const common: Partial<Record<MessageType, Handler>> = {
   MsgStorageApplyResp: handleStorageApplyResponse,
 }
 
-/** Takes one message: settles the term, then does what the role does on it. */
+/** Handles one message: checks its term, then dispatches on the member's role. */
 export function step(raft: Raft, message: Message): StepOutcome {
   if (message.reject && voteAnswers.has(message.type)) learnCommit(raft, message)
-  // term 0: of this member itself, or a request passed on
+  // Term 0 marks a local message or a forwarded request.
   if (message.term > raft.term && !acceptHigherTerm(raft, message)) return 'ok'
   if (message.term < raft.term && message.term !== 0) {
     answerLowerTerm(raft, message)
@@ -56,7 +56,7 @@ const fromLeader = (type: MessageType): boolean => type === 'MsgApp' || type ===
 function acceptHigherTerm(raft: Raft, message: Message): boolean {
   const { type } = message
   if ((type === 'MsgVote' || type === 'MsgPreVote') && withinLease(raft, message)) return false
-  // a pre-vote and its grant speak of a term that nobody has begun
+  // A pre-vote and its grant carry a future term, which must not be adopted.
   if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !message.reject)) return true
   raft.becomeFollower(message.term, fromLeader(type) ? message.from : NONE)
   return true
@@ -65,18 +65,18 @@ function acceptHigherTerm(raft: Raft, message: Message): boolean {
 function answerLowerTerm(raft: Raft, message: Message): void {
   const { type, from } = message
   if ((raft.config.checkQuorum || raft.config.preVote) && (type === 'MsgHeartbeat' || type === 'MsgApp')) {
-    // its votes would be ignored within the lease: this answer makes an outdated leader follow into the later term
+    // Peers within the lease ignore this member's vote requests, so tell the stale leader of the newer term here.
     raft.sendAfterAppend(raft.draft('MsgAppResp', from))
   } else if (type === 'MsgPreVote') {
-    // tells a candidate that is behind in terms of the present one, or it could go on asking forever
+    // Tell the stale candidate the current term, or it could keep asking forever.
     refuseVote(raft, message)
   } else if (type === 'MsgStorageAppendResp' && message.snapshot) {
-    // entries of an earlier term may be overwritten by a write under way; a snapshot is committed state in any term
+    // A write in flight may overwrite an earlier term's entries, but a snapshot is committed state in any term.
     appliedSnapshot(raft, message.snapshot)
   }
 }
 
-/** Storage has everything up to there, in the term in which it was asked. */
+/** Marks the entries and the snapshot that storage has persisted as stable. */
 function handleStorageAppendResponse(raft: Raft, response: Message): void {
   if (response.index !== 0) raft.log.unstable.stableTo(response.logTerm, response.index)
   if (response.snapshot) appliedSnapshot(raft, response.snapshot)
@@ -100,7 +100,7 @@ function appliedTo(raft: Raft, index: number, bytes: number): void {
   if (autoLeave && raft.role === 'leader' && raft.log.applied >= raft.pendingConfIndex) proposeLeavingJoint(raft)
 }
 
-/** May be dropped while leadership is transferred; the next applied entry brings it up again. */
+/** The proposal may be dropped during a leadership transfer. The next applied entry retries it. */
 function proposeLeavingJoint(raft: Raft): void {
   const entry: Entry = { term: 0, index: 0, type: 'confChangeV2', data: encodeConfChange(leaveJointChange) }
   const message = newMessage('MsgProp')
@@ -152,7 +152,7 @@ const handlers: Record<Role, Partial<Record<MessageType, Handler>>> = {
 
 const dropped: RequestHandler = () => 'dropped'
 
-/** The application's own requests: the only messages whose fate their sender must know at once. */
+/** Proposals and reads: the only messages whose sender needs an immediate outcome. */
 const requestHandlers: Record<Role, Partial<Record<MessageType, RequestHandler>>> = {
   follower: { MsgProp: follower.forwardProposal, MsgReadIndex: forwardReadIndex },
   preCandidate: { MsgProp: dropped, MsgReadIndex: dropped },

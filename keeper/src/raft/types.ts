@@ -1,6 +1,6 @@
 /**
- * The words of the consensus core, shaped like etcd's raftpb so that transcripts and papers apply line for
- * line. Terms, indexes and ids are safe integers (< 2^53); 0 stands for "none", as in etcd.
+ * The types of the Raft core. They mirror etcd's raftpb, so that its transcripts apply unchanged.
+ * Terms, indexes and ids are safe integers (< 2^53); 0 stands for "none", as in etcd.
  */
 
 export type MemberId = number
@@ -16,7 +16,7 @@ export interface Entry {
   readonly data: Uint8Array
 }
 
-/** What must be on disk before any message of the same Ready but MsgApp leaves. */
+/** The state that must be durable before any message of the same Ready, except MsgApp, is sent. */
 export interface HardState {
   readonly term: number
   /** Whom this member voted for in `term`; 0 for nobody. */
@@ -32,7 +32,7 @@ export interface ConfState {
   readonly autoLeave: boolean
 }
 
-/** A snapshot of Raft: where it stands in the log, and the state machine's bytes (or whatever names them). */
+/** A snapshot: its log position, and the state machine's bytes or a reference to them. */
 export interface Snapshot {
   readonly index: number
   readonly term: number
@@ -143,9 +143,9 @@ export interface RaftConfig {
   readonly checkQuorum: boolean
   readonly preVote: boolean
   /**
-   * Reads are answered within the leader's lease, without a round trip (thesis §6.4.1). As in etcd the lease is that of
-   * `checkQuorum`, which a leader notices to be lost only at the end of the election timeout after: such a read may be
-   * stale, where the clocks drift or a member starts again and votes at once, too. For reads that may be.
+   * Answers reads within the leader's lease, without a round trip (thesis §6.4.1). Such reads may be stale. As in
+   * etcd, the lease is that of `checkQuorum`, so a leader notices its loss up to an election timeout late. Clock
+   * drift, or a member that restarts and votes at once, can break it too.
    */
   readonly leaseReads: boolean
   readonly asyncStorageWrites: boolean
@@ -172,7 +172,7 @@ export const LOCAL_APPEND_THREAD: MemberId = Number.MAX_SAFE_INTEGER
 export const LOCAL_APPLY_THREAD: MemberId = Number.MAX_SAFE_INTEGER - 1
 
 /**
- * What became of a step. `dropped`: a proposal or read request that was not taken (no leader, transfer under way,
+ * The outcome of a step. `dropped`: a proposal or read request that was not taken (no leader, transfer in progress,
  * uncommitted bytes over the limit) and may be repeated. `localMessage`: a message of local kind came from
  * another member. `unknownPeer`: a response from a member outside the configuration. Both were ignored.
  */

@@ -1,8 +1,8 @@
 import type { Entry, Snapshot } from './types.js'
 
 /**
- * The end of the log that is not durable yet, and a snapshot on its way to disk. It keeps what it handed out for
- * persisting until told that storage has it, so that reads never fall into a gap.
+ * The tail of the log that is not durable yet, and a snapshot that is being persisted. Entries stay here until
+ * storage confirms them, so that reads never see a gap.
  */
 export class Unstable {
   /** A snapshot not yet in storage. While there is one, nothing is applied and this member does not campaign. */
@@ -21,7 +21,7 @@ export class Unstable {
     this.offsetInProgress = offset
   }
 
-  /** Index of the last entry or of the snapshot; undefined when storage knows better. */
+  /** Index of the last entry or of the snapshot; undefined if both are absent. */
   lastIndex(): number | undefined {
     if (this.entries.length > 0) return this.offset + this.entries.length - 1
     return this.snapshot?.index
@@ -37,7 +37,7 @@ export class Unstable {
     return this.offset + this.entries.length > this.offsetInProgress
   }
 
-  /** What was not handed out for persisting yet. */
+  /** The entries not yet handed out for persisting. */
   nextEntries(): readonly Entry[] {
     return this.hasNextEntries() ? this.entries.slice(this.offsetInProgress - this.offset) : []
   }
@@ -53,8 +53,8 @@ export class Unstable {
   }
 
   /**
-   * Storage holds the log up to the entry (term, index). Ignored when that entry was replaced meanwhile. The caller
-   * vouches that no write still under way overwrites it.
+   * Drops the entries up to (term, index), which storage has persisted. Ignored if that entry was replaced meanwhile.
+   * The caller guarantees that no write in flight overwrites it.
    */
   stableTo(term: number, index: number): void {
     if (index < this.offset || this.term(index) !== term) return
@@ -70,7 +70,7 @@ export class Unstable {
     this.snapshotInProgress = false
   }
 
-  /** The log is now what `snapshot` stands for and nothing else. */
+  /** Replaces the whole log with `snapshot`. */
   restore(snapshot: Snapshot): void {
     this.offset = snapshot.index + 1
     this.offsetInProgress = this.offset
@@ -79,7 +79,7 @@ export class Unstable {
     this.snapshotInProgress = false
   }
 
-  /** Puts `entries` (not empty) at their index; what stood there and behind goes. */
+  /** Appends `entries` (not empty), dropping any from the first one's index on. */
   truncateAndAppend(entries: readonly Entry[]): void {
     const from = (entries[0] as Entry).index
     if (from <= this.offset) this.#replace(entries, from)

@@ -5,14 +5,14 @@ import type { Moment } from '../../model/health.js'
 import type { MemberId } from '../../raft/types.js'
 import type { Member } from '../types.js'
 
-/** A time without a leader, and the voters that were not heard when it was noticed. */
+/** A period without a leader, and the voters that were unreachable when it was detected. */
 export interface Outage {
   readonly sinceMs: WallMs
   readonly untilMs: WallMs
   readonly silent: readonly MemberId[]
 }
 
-/** Knows since when this member has no leader, and so no quorum. Gives old values to callers that take them. */
+/** Tracks since when this member has had no leader, and so no quorum. Permits stale reads meanwhile. */
 export class QuorumWatch {
   readonly #member: Pick<Member, 'linearizableRead' | 'memberList' | 'status'>
   readonly #clock: Clock
@@ -20,10 +20,10 @@ export class QuorumWatch {
   #lost: { readonly wallMs: WallMs; readonly at: number } | undefined
   #outage: Outage | undefined
   #ledSinceMs: WallMs
-  #lookedAt: number
+  #checkedAt: number
   #cancel: CancelTimer = () => {}
 
-  /** `onChange` gets the voters that this member does not hear while there is no leader; none when there is one. */
+  /** `onChange` gets the unreachable voters while there is no leader, and an empty list when there is one. */
   constructor(
     member: Pick<Member, 'linearizableRead' | 'memberList' | 'status'>,
     clock: Clock,
@@ -33,15 +33,15 @@ export class QuorumWatch {
     this.#clock = clock
     this.#onChange = onChange
     this.#ledSinceMs = clock.wall()
-    this.#lookedAt = clock.monotonic()
-    this.#look()
+    this.#checkedAt = clock.monotonic()
+    this.#check()
   }
 
   close(): void {
     this.#cancel()
   }
 
-  /** Since when there is no leader; 0 when there is one, or an election is under way. */
+  /** When the leader was lost. 0 if there is a leader, or if the gap is still short enough to be an election. */
   get lostSince(): number {
     const isLost = this.#lost && this.#clock.monotonic() - this.#lost.at >= limits.quorumPatienceMs
     return isLost && this.#member.status().leader === 0 ? (this.#lost?.wallMs ?? 0) : 0
@@ -52,22 +52,22 @@ export class QuorumWatch {
     return this.#outage
   }
 
-  /** The time for a judgement of health. An election is no outage; a start or a standstill of this member is one. */
+  /** The time context for health checks. An election is not an outage; a start or a stall of this member is. */
   moment(): Moment {
     const nowMs = this.#clock.wall()
     const { storeEpoch } = this.#member.status().identity
     if (this.lostSince > 0) return { nowMs, storeEpoch, ledSinceMs: Number.POSITIVE_INFINITY }
-    return { nowMs, storeEpoch, ledSinceMs: this.#stoodStill() ? nowMs : Math.min(nowMs, this.#ledSinceMs) }
+    return { nowMs, storeEpoch, ledSinceMs: this.#wasStalled() ? nowMs : Math.min(nowMs, this.#ledSinceMs) }
   }
 
-  /** The voters that this member does not hear. */
+  /** The voters that are unreachable from this member. */
   silent(): MemberId[] {
     return this.#member.memberList().flatMap(({ id, voter, active }) => (voter && !active ? [id] : []))
   }
 
   /**
-   * Resolves with 0 when all acknowledged writes are applied here. Without a quorum it resolves with since when there is
-   * none, if the caller takes old values, and rejects E_UNAVAILABLE otherwise.
+   * Resolves with 0 once all acknowledged writes are applied here. Without a quorum it rejects with E_UNAVAILABLE. If
+   * `orOld` allows a stale read, it resolves instead with the time at which the quorum was lost.
    */
   async read({ orOld, signal }: { orOld: boolean; signal: AbortSignal }): Promise<number> {
     const since = orOld ? this.lostSince : 0
@@ -82,13 +82,13 @@ export class QuorumWatch {
     }
   }
 
-  #stoodStill(): boolean {
-    return this.#clock.monotonic() - this.#lookedAt > limits.quorumCheckMs + limits.quorumPatienceMs
+  #wasStalled(): boolean {
+    return this.#clock.monotonic() - this.#checkedAt > limits.quorumCheckMs + limits.quorumPatienceMs
   }
 
-  #look(): void {
-    if (this.lostSince > 0 || this.#stoodStill()) this.#ledSinceMs = this.#clock.wall()
-    this.#lookedAt = this.#clock.monotonic()
+  #check(): void {
+    if (this.lostSince > 0 || this.#wasStalled()) this.#ledSinceMs = this.#clock.wall()
+    this.#checkedAt = this.#clock.monotonic()
     if (this.#lost && this.lostSince > 0) {
       const sinceMs = this.#lost.wallMs
       const silent = this.#outage?.sinceMs === sinceMs ? this.#outage.silent : this.silent()
@@ -98,6 +98,6 @@ export class QuorumWatch {
     else this.#lost ??= { wallMs: this.#clock.wall(), at: this.#clock.monotonic() }
     if (!this.#lost) this.#onChange([])
     else if (this.lostSince > 0) this.#onChange(this.silent())
-    this.#cancel = this.#clock.setTimer(limits.quorumCheckMs, () => this.#look())
+    this.#cancel = this.#clock.setTimer(limits.quorumCheckMs, () => this.#check())
   }
 }

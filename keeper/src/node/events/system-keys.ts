@@ -2,7 +2,7 @@ import type { Member } from '../types.js'
 
 const text = (key: Uint8Array): string => Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1')
 
-/** Tells listeners of single system keys that theirs was written: one look per event, however many listen. */
+/** Notifies listeners when their system key is written. Each event costs one lookup, however many listen. */
 export class SystemKeys {
   readonly #listeners = new Map<string, Set<() => void>>()
   readonly #stops: readonly (() => void)[]
@@ -10,15 +10,15 @@ export class SystemKeys {
   constructor(member: Pick<Member, 'onApplied' | 'onReplaced'>) {
     const onApplied = member.onApplied(({ events }) => {
       if (this.#listeners.size === 0) return
-      for (const event of events) if (event.keyspace === 'system') this.#tell(text(event.kv.key))
+      for (const event of events) if (event.keyspace === 'system') this.#notify(text(event.kv.key))
     })
     const onReplaced = member.onReplaced(() => {
-      for (const name of this.#listeners.keys()) this.#tell(name)
+      for (const name of this.#listeners.keys()) this.#notify(name)
     })
     this.#stops = [onApplied, onReplaced]
   }
 
-  /** Returns the way to stop it. */
+  /** Returns the function that unsubscribes. */
   listen(key: Uint8Array, listener: () => void): () => void {
     const name = text(key)
     const listeners = this.#listeners.get(name) ?? new Set()
@@ -33,7 +33,7 @@ export class SystemKeys {
     for (const stop of this.#stops) stop()
   }
 
-  #tell(name: string): void {
+  #notify(name: string): void {
     for (const listener of this.#listeners.get(name) ?? []) listener()
   }
 }

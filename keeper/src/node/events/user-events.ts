@@ -1,7 +1,7 @@
 import type { Event } from '../../store/types.js'
 import type { Member } from '../types.js'
 
-/** Which keys: one, [key, rangeEnd), or, with a single zero byte as the end, all from `key` on. */
+/** One key, or the range [key, rangeEnd). A single zero byte as `rangeEnd` means no upper bound. */
 export interface KeySpan {
   readonly key: Uint8Array
   readonly rangeEnd?: Uint8Array
@@ -14,10 +14,10 @@ export function inSpan(span: KeySpan, key: Uint8Array): boolean {
   return order >= 0 && (open || Buffer.compare(key, span.rangeEnd) < 0)
 }
 
-/** Called after an applied entry that has events of the user keyspace, or with none when only the history has them. */
+/** Called with the user keyspace's events of an applied entry. An empty list means: read them from the history. */
 export type UserListener = (events: readonly Event[]) => void
 
-/** The user keyspace's events as they are applied: sorted out once per entry, however many watch. */
+/** Dispatches applied events of the user keyspace. Filters once per entry, however many listen. */
 export class UserEvents {
   readonly #listeners = new Set<UserListener>()
   readonly #stops: readonly (() => void)[]
@@ -25,11 +25,11 @@ export class UserEvents {
   constructor(member: Pick<Member, 'onApplied' | 'onReplaced'>) {
     const onApplied = member.onApplied(({ events, hasLargeRevision }) => {
       if (this.#listeners.size === 0) return
-      if (hasLargeRevision) return this.#tell([])
+      if (hasLargeRevision) return this.#notify([])
       const users = events.filter((event) => event.keyspace === 'user')
-      if (users.length > 0) this.#tell(users)
+      if (users.length > 0) this.#notify(users)
     })
-    this.#stops = [onApplied, member.onReplaced(() => this.#tell([]))]
+    this.#stops = [onApplied, member.onReplaced(() => this.#notify([]))]
   }
 
   listen(listener: UserListener): () => void {
@@ -41,7 +41,7 @@ export class UserEvents {
     for (const stop of this.#stops) stop()
   }
 
-  #tell(events: readonly Event[]): void {
+  #notify(events: readonly Event[]): void {
     for (const listener of this.#listeners) listener(events)
   }
 }

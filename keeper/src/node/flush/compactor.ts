@@ -22,7 +22,7 @@ export class Compactor {
     this.#before = this.#revisions()
   }
 
-  /** Leadership begins: a new interval too. */
+  /** Starts a new interval. Called when this member becomes leader. */
   restart(): void {
     this.#since = this.#parts.clock.monotonic()
     this.#before = this.#revisions()
@@ -35,7 +35,7 @@ export class Compactor {
     for (const keyspace of keyspaces) {
       const [revision, compacted] = [store.revision(keyspace), store.compactedRevision(keyspace)]
       const target = compactionTarget(policy, { revision, compacted, revisionBefore: this.#before[keyspace] })
-      // one that fails is made up for by the next
+      // If the proposal fails, the next interval covers it.
       if (target !== undefined) propose(keyspace, target).catch(() => {})
     }
     this.restart()
@@ -47,7 +47,10 @@ export class Compactor {
   }
 }
 
-/** Keeps history of the last interval, and never fewer revisions than a watcher may be behind (as etcd's periodic mode). */
+/**
+ * Keeps the history of the last interval, as etcd's periodic mode does, and at least `keepRevisionsMin` revisions
+ * for slow watchers.
+ */
 export interface CompactionPolicy {
   readonly intervalMs: number
   readonly keepRevisionsMin: number
@@ -56,8 +59,8 @@ export interface CompactionPolicy {
 export const defaultCompaction: CompactionPolicy = { intervalMs: 3_600_000, keepRevisionsMin: 1_000 }
 
 /**
- * The revision up to which history may go now; undefined if there is nothing to do. `revisionBefore` was current one
- * interval ago.
+ * The revision to compact to, or undefined if there is nothing to do. `revisionBefore` was current one interval
+ * ago.
  */
 export function compactionTarget(
   policy: CompactionPolicy,

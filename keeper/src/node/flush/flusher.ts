@@ -8,19 +8,19 @@ import type { MemoryStorage } from '../../raft/memory-storage.js'
 import type { ConfState, Entry } from '../../raft/types.js'
 import type { MemberDisk } from '../../storage/types.js'
 import type { StateFlush, StateMachine } from '../../store/types.js'
-import { FlushTurn } from './flush-turn.js'
+import { FlushStagger } from './flush-stagger.js'
 
 /** When the state is flushed, and how much of the log stays for followers that lag. */
 export interface FlushPolicy {
-  /** So much of the newest state is to be written: a flush is one write, held in memory twice while it is made. */
+  /** Flush at this amount of dirty state. A flush is one write, and is held in memory twice while it runs. */
   readonly stateBytes: number
-  /** The same of large values, which every flush writes once and never again. */
+  /** Flush at this amount of new large values. Each is written only once. */
   readonly valueBytes: number
-  /** At the latest; on its turn a member flushes before, see `flush-turn.ts`. */
+  /** Flush at this amount of applied log at the latest. `flush-stagger.ts` usually triggers earlier. */
   readonly logBytes: number
   readonly entries: number
   readonly intervalMs: number
-  /** So many bytes of the log are flushed after so long already: they lie in memory twice until then. */
+  /** Flush after only `restMs` once this amount of log is applied, because it is in memory twice until then. */
   readonly restBytes: number
   readonly restMs: number
   readonly tailEntries: number
@@ -57,8 +57,10 @@ export const flushIsDue = (policy: FlushPolicy, since: SinceFlush): boolean =>
     since.ms >= policy.intervalMs ||
     (since.bytes >= policy.restBytes && since.ms >= policy.restMs))
 
-/** Of `logBytes`: how far apart a member's turns are, and how much must have come since the last flush for a turn to count. */
-const [TURN_SHARE, TURN_SHARE_MIN] = [2 / 3, 1 / 3]
+/**
+ * Fractions of `logBytes`: the distance between staggered flush points, and the least new log for a point to count.
+ */
+const [STAGGER_SHARE, STAGGER_SHARE_MIN] = [2 / 3, 1 / 3]
 
 export interface FlusherParts {
   readonly disk: MemberDisk
@@ -70,7 +72,7 @@ export interface FlusherParts {
   readonly durations?: Durations | undefined
   /** As of the applied index. */
   readonly confState: () => ConfState
-  /** This member's place among those that flush: 0 ≤ share < 1. */
+  /** This member's stagger offset: 0 ≤ share < 1. */
   readonly share: () => number
   readonly fault: (error: unknown) => void
   /** A flush ended and the log is shorter. */
@@ -78,28 +80,28 @@ export interface FlusherParts {
 }
 
 /**
- * Makes applied state durable in the background and then lets go of the log below it; appends go on meanwhile. What the
- * flush before covers stays on disk until the next is done, so a crash at any moment leaves one whole.
+ * Makes applied state durable in the background, then truncates the log below it. Appends continue meanwhile. The
+ * previous flush stays on disk until the next is complete, so a crash always leaves one intact.
  */
 export class Flusher {
   readonly #parts: FlusherParts
-  readonly #turn: FlushTurn
-  #isTurn = false
+  readonly #stagger: FlushStagger
+  #isAtFlushPoint = false
   #flushedIndex: number
   #bytes = 0
   #entries = 0
   #at: MonotonicMs
   #running: Promise<void> | undefined
-  /** All state is about to be replaced: what is here must not be flushed over it. */
+  /** A snapshot is about to replace the state, and a flush must not overwrite it. */
   #held = false
   /** Payload of the entries in `log`. */
   #logBytes: number
-  /** A flush that found no room on the disk: it comes before any other. */
-  #kept: { readonly flush: StateFlush; readonly confState: ConfState } | undefined
+  /** A flush that failed because the disk was full. It is retried before any other. */
+  #retry: { readonly flush: StateFlush; readonly confState: ConfState } | undefined
 
   constructor(parts: FlusherParts, flushedIndex: number) {
     this.#parts = parts
-    this.#turn = new FlushTurn(parts.policy.logBytes * TURN_SHARE, parts.share)
+    this.#stagger = new FlushStagger(parts.policy.logBytes * STAGGER_SHARE, parts.share)
     this.#flushedIndex = flushedIndex
     this.#at = parts.clock.monotonic()
     this.#logBytes = bytesOf(logEntries(parts.log, parts.log.firstIndex(), parts.log.lastIndex() + 1))
@@ -113,7 +115,7 @@ export class Flusher {
     return this.#logBytes
   }
 
-  /** Entries are about to be put into `log`, replacing what stands at their indexes. */
+  /** Call before appending `entries` to `log`, where they may overwrite others. */
   appending(entries: readonly Entry[]): void {
     const first = entries[0]?.index
     if (first === undefined) return
@@ -126,41 +128,41 @@ export class Flusher {
     const bytes = entryBytes(entry)
     this.#bytes += bytes
     this.#entries++
-    const isTurn = this.#turn.applied(entry, bytes)
-    this.#isTurn ||= isTurn && this.#bytes >= this.#parts.policy.logBytes * TURN_SHARE_MIN
+    const isAtFlushPoint = this.#stagger.applied(entry, bytes)
+    this.#isAtFlushPoint ||= isAtFlushPoint && this.#bytes >= this.#parts.policy.logBytes * STAGGER_SHARE_MIN
   }
 
-  /** Begins a flush if one is due and none is under way. */
+  /** Starts a flush if one is due and none is running. */
   maybeFlush(): void {
-    if (this.#held || this.#running || (this.#entries === 0 && !this.#kept)) return
+    if (this.#held || this.#running || (this.#entries === 0 && !this.#retry)) return
     const { clock, policy } = this.#parts
     const ms = clock.monotonic() - this.#at
-    const due = this.#kept
+    const due = this.#retry
       ? ms >= limits.diskCheckIntervalMs
-      : this.#isTurn || flushIsDue(policy, { ...this.#since(), ms })
+      : this.#isAtFlushPoint || flushIsDue(policy, { ...this.#since(), ms })
     if (due) this.#begin()
   }
 
   /**
-   * Flushes what is applied, after the flush under way; `taking` is called as it takes the state. Rejects as the disk does,
-   * and E_UNAVAILABLE while the state is being replaced.
+   * Flushes the applied state after any running flush, and calls `onCapture` as it captures the state. Rejects with
+   * the disk's error, or with E_UNAVAILABLE while a snapshot replaces the state.
    */
-  async flushNow(taking: () => void = () => {}): Promise<void> {
-    // others may have waited for the same one: never two at a time, or a kept one could displace another
+  async flushNow(onCapture: () => void = () => {}): Promise<void> {
+    // Another caller may start a flush first. Two at once could overwrite each other's `#retry`.
     while (this.#running) await this.settled()
     if (this.#held) throw new KeeperError('E_UNAVAILABLE', "the state is being replaced by the leader's: ask again")
-    taking()
-    if (this.#entries === 0 && !this.#kept) return
+    onCapture()
+    if (this.#entries === 0 && !this.#retry) return
     this.#begin()
     await this.#running
   }
 
-  /** Resolves when no flush is under way. */
+  /** Resolves when no flush is running. */
   async settled(): Promise<void> {
     await this.#running?.catch(() => {})
   }
 
-  /** Begins no flush until `replaced`; resolves when none is under way. */
+  /** Blocks new flushes until `replaced`. Resolves when no flush is running. */
   async hold(): Promise<void> {
     this.#held = true
     await this.settled()
@@ -169,7 +171,7 @@ export class Flusher {
   /** All state was replaced by a snapshot's, durably. */
   replaced(index: number): void {
     this.#held = false
-    this.#kept = undefined
+    this.#retry = undefined
     this.#flushedIndex = index
     this.#logBytes = 0
     this.#reset()
@@ -177,16 +179,16 @@ export class Flusher {
 
   #begin(): void {
     const { store, confState, fault } = this.#parts
-    const kept = this.#kept ?? { flush: store.takeFlush(), confState: confState() }
-    if (this.#kept) this.#at = this.#parts.clock.monotonic()
+    const pending = this.#retry ?? { flush: store.takeFlush(), confState: confState() }
+    if (this.#retry) this.#at = this.#parts.clock.monotonic()
     else this.#reset()
-    this.#kept = undefined
-    const done = this.#complete(kept.flush, kept.confState)
+    this.#retry = undefined
+    const done = this.#complete(pending.flush, pending.confState)
     this.#running = done
     done
       .catch((error) => {
         if (!(error instanceof KeeperError) || error.code !== 'E_NO_SPACE') return fault(error)
-        this.#kept = kept
+        this.#retry = pending
         this.#parts.logger.warn({ error }, 'flush waits for space')
       })
       .finally(() => {
@@ -203,7 +205,7 @@ export class Flusher {
     if (index <= this.#flushedIndex) return
     this.#flushedIndex = index
     log.createSnapshot(index, confState, new Uint8Array())
-    // nobody lags behind a member that is alone
+    // A single member has no followers that need a log tail.
     const keepFrom = isAlone(confState) ? index + 1 : tailStart(log, index, policy)
     if (keepFrom > log.firstIndex()) {
       await disk.truncateLog(keepFrom - 1)
@@ -222,7 +224,7 @@ export class Flusher {
   #reset(): void {
     this.#bytes = 0
     this.#entries = 0
-    this.#isTurn = false
+    this.#isAtFlushPoint = false
     this.#at = this.#parts.clock.monotonic()
   }
 }

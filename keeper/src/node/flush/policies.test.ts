@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { MemoryStorage } from '../../raft/memory-storage.js'
 import { newMessage } from '../../raft/message.js'
-import { recoveringHears, recoveringSays } from '../membership/recovery.js'
+import { filterIncoming, filterOutgoing } from '../membership/recovery.js'
 import { compactionTarget } from './compactor.js'
 import { defaultFlushPolicy, flushIsDue, tailStart } from './flusher.js'
 
@@ -46,37 +46,37 @@ describe('a flush', () => {
 
 describe('a recovering member', () => {
   test.each(['MsgVote', 'MsgPreVote', 'MsgTimeoutNow'] as const)('does not hear %s', (type) => {
-    expect(recoveringHears(newMessage(type, 1, 2, 5), 10)).toBeUndefined()
+    expect(filterIncoming(newMessage(type, 1, 2, 5), 10)).toBeUndefined()
   })
 
   test('takes no commit index from a heartbeat: what it acknowledged may be lost, with other entries in its place', () => {
     const heartbeat = { ...newMessage('MsgHeartbeat', 1, 2, 5), commit: 20 }
-    expect(recoveringHears(heartbeat, 10)).toMatchObject({ commit: 10 })
+    expect(filterIncoming(heartbeat, 10)).toMatchObject({ commit: 10 })
   })
 
   test.each(['MsgVote', 'MsgPreVote', 'MsgVoteResp', 'MsgPreVoteResp'] as const)('does not say %s', (type) => {
-    expect(recoveringSays(newMessage(type, 2, 1, 5), 10, true)).toBeUndefined()
+    expect(filterOutgoing(newMessage(type, 2, 1, 5), 10, true)).toBeUndefined()
   })
 
   test('acknowledges only what is committed without it', () => {
     const acknowledgement = { ...newMessage('MsgAppResp', 2, 1, 5), index: 20 }
-    expect(recoveringSays(acknowledgement, 10, true)).toMatchObject({ index: 10 })
+    expect(filterOutgoing(acknowledgement, 10, true)).toMatchObject({ index: 10 })
     const rejection = { ...acknowledgement, reject: true, rejectHint: 3 }
-    expect(recoveringSays(rejection, 10, true)).toBe(rejection)
+    expect(filterOutgoing(rejection, 10, true)).toBe(rejection)
   })
 
   test('answers no append before its leader forgot what it once acknowledged', () => {
-    expect(recoveringSays({ ...newMessage('MsgAppResp', 2, 1, 5), reject: true }, 10, false)).toBeUndefined()
+    expect(filterOutgoing({ ...newMessage('MsgAppResp', 2, 1, 5), reject: true }, 10, false)).toBeUndefined()
   })
 
   test('a leader of an earlier term is told of the later one at any time, or this member would follow nobody', () => {
     const laterTerm = newMessage('MsgAppResp', 2, 1, 6)
-    expect(recoveringSays(laterTerm, 10, false)).toEqual(laterTerm)
-    expect(recoveringSays({ ...laterTerm, index: 3 }, 10, false)).toBeUndefined()
+    expect(filterOutgoing(laterTerm, 10, false)).toEqual(laterTerm)
+    expect(filterOutgoing({ ...laterTerm, index: 3 }, 10, false)).toBeUndefined()
   })
 
   test('does not count for a read index', () => {
     const response = { ...newMessage('MsgHeartbeatResp', 2, 1, 5), context: Uint8Array.of(1) }
-    expect(recoveringSays(response, 10, true)).not.toHaveProperty('context')
+    expect(filterOutgoing(response, 10, true)).not.toHaveProperty('context')
   })
 })

@@ -7,13 +7,13 @@ interface Slot<Id> {
 
 interface Due {
   at: MonotonicMs
-  /** Time of the one slot in the heap that counts; ≤ at. Others of the same id are leftovers. */
+  /** Time of this id's valid heap slot; ≤ `at`. Its other slots are stale. */
   slotAt: MonotonicMs
 }
 
 /**
- * Ids by the time they fall due: a binary heap whose slots may be out of date. Moving a due time later costs nothing
- * until the old one comes (renewals are many, expiries few).
+ * A min-heap of ids by deadline, with lazy updates. Postponing a deadline leaves the heap alone until the old
+ * deadline comes, because renewals are frequent and expiries rare.
  */
 export class ExpiryQueue<Id> {
   readonly #heap: Slot<Id>[] = []

@@ -5,14 +5,14 @@ import type { MemberId } from '../../raft/types.js'
 import type { AppliedEntry, OperationResult } from '../../store/types.js'
 import { type Topic, topicSince } from '../member/topics.js'
 
-/** What members tell each other of leases. */
+/** Topics of the peer requests about leases. */
 export const renewedTopic = 'leases-renewed'
 export const agesTopic = 'lease-ages'
 
 export interface LeaseAgesParts {
   readonly self: MemberId
   readonly tickMs: number
-  /** So long may it take to notice that the leader is gone. */
+  /** Longest time to detect that the leader is gone. */
   readonly silenceMs: number
   readonly leader: () => MemberId | 'self' | undefined
   readonly config: () => { readonly voters: readonly MemberId[]; readonly votersOutgoing: readonly MemberId[] }
@@ -24,19 +24,19 @@ export interface LeaseAgesParts {
 }
 
 /**
- * For how long each lease has not been renewed, as this member knows. Only time in which a leader served counts. Before a
- * renewal is confirmed a majority has noted it, so a new leader that asks a majority takes no lease for older than it is.
- * A member counts only time in which leaders had to report renewals to it: since its start, as a voter, and with no member
- * of an older version.
+ * Tracks each lease's age: the time since its last renewal, counting only time with a leader.
+ * A majority records a renewal before it is confirmed, so a new leader that asks a majority never overestimates an age.
+ * Time counts only while leaders must report renewals to this member: since its start, while it is a voter, and while
+ * the cluster version supports the reports.
  */
 export class LeaseAges {
   readonly #parts: LeaseAgesParts
-  /** Time in which a leader served, and when on that clock each lease was renewed last. */
+  /** A clock that runs only while there is a leader, and each lease's last renewal on that clock. */
   #servedMs = 0
   readonly #renewedAt = new Map<bigint, number>()
   #leader: MemberId | 'self' | undefined
-  /** Since this leader is known. */
-  #reignMs = 0
+  /** How long the current leader has been known. */
+  #leaderKnownMs = 0
   #sweepAtSize: number = limits.leaseNotesSweepMin
 
   constructor(parts: LeaseAgesParts) {
@@ -47,17 +47,17 @@ export class LeaseAges {
     const { leader, silenceMs, tickMs } = this.#parts
     const now = this.#areReported() && this.#isVoter() ? leader() : undefined
     if (now !== this.#leader) {
-      // The one before may have been gone for so long.
-      this.#servedMs -= Math.min(this.#reignMs, silenceMs)
-      this.#reignMs = 0
+      // The previous leader may have been gone for up to `silenceMs` already.
+      this.#servedMs -= Math.min(this.#leaderKnownMs, silenceMs)
+      this.#leaderKnownMs = 0
       this.#leader = now
     }
     if (now === undefined) return
     this.#servedMs += tickMs
-    this.#reignMs += tickMs
+    this.#leaderKnownMs += tickMs
   }
 
-  /** A lease is as good as renewed when it is granted. */
+  /** Records each grant as a renewal. */
   applied(entry: AppliedEntry): void {
     for (const result of entry.results) if (result.ok) for (const one of result.results) this.#noteGrant(one)
   }
@@ -68,7 +68,7 @@ export class LeaseAges {
     return Math.max(0, this.#servedMs - (this.#renewedAt.get(id) ?? 0))
   }
 
-  /** Answers members that ask by one of the topics. */
+  /** Handles a peer request on `renewedTopic`. */
   answerRenewed(body: Uint8Array): Uint8Array {
     this.#note(decodeIds(body))
     return new Uint8Array()
@@ -78,7 +78,7 @@ export class LeaseAges {
     return encodeIds(decodeIds(body).map((id) => BigInt(Math.floor(this.of(id)))))
   }
 
-  /** Resolves when a majority has noted that these leases were renewed. Rejects E_UNAVAILABLE when it cannot. */
+  /** Resolves when a majority has recorded these renewals. Rejects with E_UNAVAILABLE otherwise. */
   async renewed(ids: readonly bigint[]): Promise<void> {
     if (!this.#areReported()) {
       // A follower may have applied the new version first, and count already.
@@ -106,7 +106,7 @@ export class LeaseAges {
     })
   }
 
-  /** The ages that a majority agrees on, within `timeoutMs`; a member that does not answer counts as one that knows nothing. */
+  /** The ages that a majority agrees on. A member that does not answer within `timeoutMs` counts as age 0. */
   async agreed(ids: readonly bigint[], timeoutMs: number): Promise<ReadonlyMap<bigint, number>> {
     const { self, config, ask } = this.#parts
     const answers = new Map<MemberId, readonly bigint[]>()
@@ -121,7 +121,7 @@ export class LeaseAges {
     const { voters, votersOutgoing } = config()
     return new Map(
       ids.map((id, at) => {
-        // Renewed meanwhile: this member has noted that.
+        // This member's own age includes renewals that arrived during the requests.
         const own = this.of(id)
         const ageAt = (member: MemberId) => (member === self ? own : Number(answers.get(member)?.[at] ?? 0n))
         return [id, Math.min(own, jointCommitted(voters, votersOutgoing, ageAt))]

@@ -14,20 +14,20 @@ export interface LessorHost {
   readonly logger: Logger
   /** Resolves when a quorum confirmed, after the call, that this member leads in the same term; rejects otherwise. */
   confirmLeading(): Promise<void>
-  /** Resolves when a majority has noted that these leases were renewed; rejects otherwise. */
+  /** Resolves when a majority has recorded these renewals; rejects otherwise. */
   noteRenewed(ids: readonly bigint[]): Promise<void>
-  /** For how long these leases have not been renewed, as a majority agrees; resolves within half an election timeout. */
+  /** Each lease's time since its last renewal, as a majority agrees. Resolves within half an election timeout. */
   agesOf(ids: readonly bigint[]): Promise<ReadonlyMap<bigint, number>>
-  /** Was another member heard of lately? */
+  /** Has this member recently received a message from `member`? */
   isAlive(member: MemberId): boolean
-  /** Only in the term in which this member leads: a later leader has given the lease its time again. */
+  /** Takes effect only in this leader's term, because a later leader may have extended the lease. */
   revoke(keyspace: Keyspace, id: bigint): Promise<unknown>
-  /** Resolves in a later turn of the event loop, when the input that waits now has been read. */
+  /** Resolves in a later event loop iteration, after pending input has been read. */
   nextTurn(): Promise<void>
 }
 
 export interface LessorTimes {
-  /** How often a quorum is asked while there are leases. */
+  /** How often the leader confirms its leadership with a quorum while there are leases. */
   readonly confirmMs: number
   /** A longer time without a tick or a quorum is a stall, and does not count for leases. */
   readonly gapMs: number
@@ -36,7 +36,7 @@ export interface LessorTimes {
   readonly expiriesPerTickMax: number
 }
 
-/** The times of a member with these settings. */
+/** Creates a lessor whose times derive from the member's election timeout. */
 export function newLessor({ electionTimeoutTicks, tickMs }: Settings, host: LessorHost): Lessor {
   const electionMs = electionTimeoutTicks * tickMs
   const expiriesPerTickMax = limits.leaseExpiriesPerTickMax
@@ -46,16 +46,18 @@ export function newLessor({ electionTimeoutTicks, tickMs }: Settings, host: Less
 const keyspaces: readonly Keyspace[] = ['user', 'system']
 
 /**
- * The leader's clock of leases. A lease is expired only when a quorum confirmed this leader after the
- * lease fell due, so time passes only while renewals can come in. After an election a lease goes on at the age that a
- * majority agrees on. A stall of this process or of the quorum adds its own length, and one grace however many stalls
- * follow. When a member falls silent, the leases that were renewed through it get their full TTL once.
+ * Expires leases on the leader.
+ * - A lease expires only if a quorum confirmed this leader after the lease's deadline. So time counts only while
+ *   renewals can arrive.
+ * - After an election, a lease continues at the age that a majority agrees on.
+ * - A stall of this process or of the quorum extends each lease by its duration, plus one grace period per renewal.
+ * - When a member becomes unreachable, the leases that were renewed through it get their full TTL once.
  */
 export class Lessor {
   readonly #host: LessorHost
   readonly #times: LessorTimes
   readonly #due: Record<Keyspace, ExpiryQueue<bigint>> = { user: new ExpiryQueue(), system: new ExpiryQueue() }
-  /** Revocation is proposed: a renewal comes too late. */
+  /** Leases whose revocation has been proposed. They can no longer be renewed. */
   readonly #expiring: Record<Keyspace, Set<bigint>> = { user: new Set(), system: new Set() }
   readonly #renewers: Renewers
   /** Leases that have had their grace since their last renewal. */
@@ -64,15 +66,15 @@ export class Lessor {
   #state: 'off' | 'paused' | 'active' = 'off'
   /** When the stall began. Undefined in the pause after an election. */
   #stalledAt: MonotonicMs | undefined
-  /** Rises with each pause, so that answers to earlier questions are ignored. */
+  /** Incremented at each pause, so that responses to earlier quorum checks are ignored. */
   #generation = 0
-  /** Tells a revocation of this time in office from one of an earlier one. */
-  #reign = 0
+  /** Incremented at each change of leadership, so that results of earlier revocations are ignored. */
+  #leadershipGeneration = 0
   #lastTick: MonotonicMs
-  /** Start of the newest confirmed round: up to here time has passed for leases. */
+  /** Start of the newest successful quorum check. Only leases due before this time may expire. */
   #confirmedAt: MonotonicMs
-  /** Start of the round under way. */
-  #askedAt: MonotonicMs | undefined
+  /** Start of the quorum check in flight. */
+  #checkStartedAt: MonotonicMs | undefined
   #postponedUntil = Number.NEGATIVE_INFINITY
 
   constructor(host: LessorHost, times: LessorTimes) {
@@ -84,14 +86,14 @@ export class Lessor {
   }
 
   leadership(leading: boolean): void {
-    this.#reign++
+    this.#leadershipGeneration++
     for (const keyspace of keyspaces)
       for (const leases of [this.#due, this.#expiring, this.#graced]) leases[keyspace].clear()
     this.#stalledAt = undefined
     this.#enter(leading ? 'paused' : 'off')
   }
 
-  /** Notes leases that an entry granted. */
+  /** Schedules the expiry of the leases that an entry granted. */
   applied(entry: AppliedEntry): void {
     if (this.#state === 'off') return
     for (const result of entry.results)
@@ -104,7 +106,8 @@ export class Lessor {
     this.#lastTick = now
     if (this.#state === 'off') return
     if (now - lastTick > this.#times.gapMs) this.#stall(lastTick)
-    else if (this.#askedAt !== undefined && now - this.#askedAt > this.#times.gapMs) this.#stall(this.#askedAt)
+    else if (this.#checkStartedAt !== undefined && now - this.#checkStartedAt > this.#times.gapMs)
+      this.#stall(this.#checkStartedAt)
     else if (this.#state === 'paused') this.#tryToResume(now)
     else {
       this.#confirm(now)
@@ -114,8 +117,8 @@ export class Lessor {
   }
 
   /**
-   * Gives each lease its TTL from now; resolves with those that are unknown or beyond rescue. `from`: another member
-   * that their owners renew them through. Rejects E_NOT_LEADER.
+   * Resets each lease to its full TTL, and resolves with the ids that are unknown or already expiring. `from` is the
+   * member that forwarded the renewals. Rejects with E_NOT_LEADER.
    */
   async renew(keyspace: Keyspace, ids: readonly bigint[], from?: MemberId): Promise<readonly bigint[]> {
     if (this.#state === 'off') throw new KeeperError('E_NOT_LEADER', 'leases are renewed at the leader')
@@ -123,10 +126,10 @@ export class Lessor {
       if (from === undefined) this.#renewers.forget(keyspace, id)
       else this.#renewers.note(keyspace, id, from)
     }
-    // none of them runs out while the quorum is asked
+    // Renew first, so that no lease expires during the quorum check.
     for (const id of ids) this.#renewOne(keyspace, id)
     await Promise.all([this.#host.confirmLeading(), this.#host.noteRenewed(ids)])
-    // only now is everything applied that leaders before this one granted or revoked
+    // Only after the check are all grants and revocations of earlier leaders applied.
     return ids.filter((id) => !this.#renewOne(keyspace, id))
   }
 
@@ -135,7 +138,7 @@ export class Lessor {
     this.#postponedUntil = this.#host.clock.monotonic() + ms
   }
 
-  /** A revoked lease is known until it would have run out, because its owner may trust it until then. */
+  /** Also answers for a revoked lease until its deadline, because its owner may rely on it until then. */
   remainingMs(keyspace: Keyspace, id: bigint): number | undefined {
     if (this.#state === 'off') return undefined
     const due = this.#due[keyspace].dueAt(id)
@@ -159,7 +162,7 @@ export class Lessor {
   #noteGrant(result: OperationResult, wallMs: number): void {
     if (result.kind === 'txn') for (const inner of result.results) this.#noteGrant(inner, wallMs)
     if (result.kind !== 'leaseGrant') return
-    // a result does not name its keyspace: a lease of the same id in the other one gets its TTL again, which is harmless
+    // A result does not name its keyspace. Resetting a lease with the same id in the other one is harmless.
     for (const keyspace of keyspaces) {
       const lease = this.#host.store.lease(keyspace, result.id)
       if (!lease) continue
@@ -171,7 +174,7 @@ export class Lessor {
   #enter(state: 'off' | 'paused'): void {
     this.#state = state
     this.#generation++
-    this.#askedAt = undefined
+    this.#checkStartedAt = undefined
     // After a stall every member seems silent.
     this.#renewers.clear()
     if (state === 'paused') this.#tryToResume(this.#host.clock.monotonic())
@@ -182,34 +185,34 @@ export class Lessor {
     this.#enter('paused')
   }
 
-  /** Reads waiting renewals, confirms the term, then lets time pass again. The next tick repeats a failed attempt. */
+  /** Reads pending renewals, confirms the term, then resumes expiry. The next tick retries a failed attempt. */
   #tryToResume(now: MonotonicMs): void {
-    if (this.#askedAt !== undefined) return
+    if (this.#checkStartedAt !== undefined) return
     let ages: ReadonlyMap<bigint, number> = new Map()
-    const question = async () => {
+    const check = async () => {
       await this.#host.nextTurn()
       await this.#host.confirmLeading()
       if (this.#stalledAt !== undefined) return
       const ids = keyspaces.flatMap((keyspace) => [...this.#host.store.leases(keyspace)].map(({ id }) => id))
       ages = await this.#host.agesOf(ids)
     }
-    this.#ask(
+    this.#checkQuorum(
       now,
-      question,
+      check,
       () => this.#resume(ages),
       () => {},
     )
   }
 
-  #ask(now: MonotonicMs, question: () => Promise<void>, yes: () => void, no: () => void): void {
-    this.#askedAt = now
+  #checkQuorum(now: MonotonicMs, check: () => Promise<void>, onConfirmed: () => void, onFailed: () => void): void {
+    this.#checkStartedAt = now
     const generation = this.#generation
     const whenCurrent = (then: () => void) => () => {
       if (generation !== this.#generation) return
-      this.#askedAt = undefined
+      this.#checkStartedAt = undefined
       then()
     }
-    question().then(whenCurrent(yes), whenCurrent(no))
+    check().then(whenCurrent(onConfirmed), whenCurrent(onFailed))
   }
 
   #resume(ages: ReadonlyMap<bigint, number>): void {
@@ -243,8 +246,8 @@ export class Lessor {
   }
 
   #confirm(now: MonotonicMs): void {
-    if (this.#askedAt !== undefined || this.#isIdle() || now - this.#confirmedAt < this.#times.confirmMs) return
-    this.#ask(
+    if (this.#checkStartedAt !== undefined || this.#isIdle() || now - this.#confirmedAt < this.#times.confirmMs) return
+    this.#checkQuorum(
       now,
       () => this.#host.confirmLeading(),
       () => {
@@ -254,7 +257,7 @@ export class Lessor {
     )
   }
 
-  /** What became of their member is known only now: time for their owners begins here. */
+  /** Resets the TTL of leases whose forwarding member became unreachable, so that their owners can reconnect. */
   #graceOrphans(): void {
     for (const [keyspace, id] of this.#renewers.orphaned()) {
       this.#renewers.forget(keyspace, id)
@@ -277,16 +280,16 @@ export class Lessor {
   }
 
   #revoke(keyspace: Keyspace, id: bigint): void {
-    const reign = this.#reign
+    const generation = this.#leadershipGeneration
     this.#expiring[keyspace].add(id)
     this.#host.revoke(keyspace, id).then(
-      () => reign === this.#reign && this.#expiring[keyspace].delete(id),
-      () => reign === this.#reign && this.#retryRevoke(keyspace, id),
+      () => generation === this.#leadershipGeneration && this.#expiring[keyspace].delete(id),
+      () => generation === this.#leadershipGeneration && this.#retryRevoke(keyspace, id),
     )
   }
 
   #retryRevoke(keyspace: Keyspace, id: bigint): void {
-    // still `expiring`: the revocation may yet happen, so nobody may be told that the lease was renewed
+    // The lease stays `expiring`: the failed revocation may still commit, so no renewal may succeed.
     this.#due[keyspace].set(id, this.#host.clock.monotonic())
   }
 }
@@ -294,8 +297,8 @@ export class Lessor {
 type PerKeyspace<T> = Readonly<Record<Keyspace, T>>
 
 /**
- * Which member brought a lease's last renewal: the one that its owner has a stream to. When that one falls silent, its
- * owners are on their way to another.
+ * Remembers which member forwarded each lease's last renewal. The lease's owner is connected to that member, and
+ * must reconnect if it fails.
  */
 class Renewers {
   readonly #isAlive: (member: MemberId) => boolean
@@ -321,7 +324,7 @@ class Renewers {
     this.#alive.clear()
   }
 
-  /** Leases whose member has fallen silent since the last call, each told once. */
+  /** Yields, once each, the leases whose member has become unreachable since the last call. */
   *orphaned(): Iterable<readonly [Keyspace, bigint]> {
     for (const member of this.#alive) {
       if (this.#isAlive(member)) continue

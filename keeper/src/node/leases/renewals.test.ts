@@ -23,7 +23,7 @@ function follower() {
         return []
       },
     },
-    { incarnation: 'f', retryTicks: 5, patienceTicks: 50 },
+    { incarnation: 'f', retryTicks: 5, timeoutTicks: 50 },
   )
   const tick = (times: number) => {
     for (let at = 0; at < times; at++) renewals.tick()

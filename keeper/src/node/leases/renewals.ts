@@ -19,23 +19,23 @@ interface Sent {
 }
 
 export interface RenewalsHost {
-  /** This member leads, another does, or nobody is known to. */
+  /** The current leader: this member, another one, or unknown. */
   leader(): MemberId | 'self' | undefined
   send(to: MemberId, messages: readonly PeerMessage[]): void
-  /** Runs once this turn of the event loop is over. */
+  /** Runs `run` in the next event loop iteration. */
   nextTurn(run: () => void): void
 }
 
 export interface RenewalsOptions {
   readonly incarnation: string
-  /** How many ticks until a batch that brought no answer is sent again, and until it is given up. */
+  /** Ticks until an unanswered batch is resent, and until it fails. */
   readonly retryTicks: number
-  readonly patienceTicks: number
+  readonly timeoutTicks: number
 }
 
 /**
- * Lease renewals: those of one turn go to the leader in one batch per keyspace. A renewal that is lost with its leader
- * is sent again to the next leader, because renewing twice does no harm.
+ * Batches lease renewals and sends them to the leader: one batch per keyspace and event loop iteration. Renewing is
+ * idempotent, so a batch that is lost with its leader is resent to the next leader.
  */
 export class Renewals {
   readonly #host: RenewalsHost
@@ -51,7 +51,7 @@ export class Renewals {
     this.#options = options
   }
 
-  /** Resolves with those of `ids` that the leader does not know. */
+  /** Resolves with the ids that the leader does not know. */
   async renew(keyspace: Keyspace, ids: readonly bigint[]): Promise<readonly bigint[]> {
     const batch = this.#openBatch(keyspace)
     for (const id of ids) batch.ids.add(id)
@@ -61,13 +61,13 @@ export class Renewals {
     return ids.filter((id) => unknown.has(id))
   }
 
-  /** At the leader: a follower's batch. */
+  /** On the leader: handles a follower's batch. */
   async serve(from: MemberId, { id, keyspace, leases }: Message<'renew'>): Promise<void> {
     try {
       const unknown = await this.#lessor.renew(keyspace, leases, from)
       this.#host.send(from, [{ kind: 'renewed', id, unknown }])
     } catch {
-      // no answer: the follower asks the leader of that moment
+      // Send no response. The follower retries with the current leader.
     }
   }
 
@@ -79,7 +79,7 @@ export class Renewals {
 
   tick(): void {
     for (const [id, sent] of this.#sent) {
-      if (--sent.ticksLeft > 0) this.#again(id, sent)
+      if (--sent.ticksLeft > 0) this.#resend(id, sent)
       else {
         this.#sent.delete(id)
         settle(sent.batch, (answer) => answer.reject(unavailable()))
@@ -112,17 +112,17 @@ export class Renewals {
     if (leader === undefined) settle(batch, (answer) => answer.reject(unavailable()))
     else if (leader === 'self') this.#renewHere(keyspace, batch)
     else {
-      const { incarnation, patienceTicks } = this.#options
+      const { incarnation, timeoutTicks } = this.#options
       const id = `${incarnation}/${++this.#sequence}`
-      this.#send(id, { keyspace, batch, to: leader, ticksLeft: patienceTicks })
+      this.#send(id, { keyspace, batch, to: leader, ticksLeft: timeoutTicks })
     }
   }
 
-  /** To another leader at once, to the same one after a while. */
-  #again(id: string, sent: Sent): void {
+  /** Resends at once if the leader changed, and otherwise every `retryTicks`. */
+  #resend(id: string, sent: Sent): void {
     const leader = this.#host.leader()
-    const { retryTicks, patienceTicks } = this.#options
-    const isDue = (patienceTicks - sent.ticksLeft) % retryTicks === 0
+    const { retryTicks, timeoutTicks } = this.#options
+    const isDue = (timeoutTicks - sent.ticksLeft) % retryTicks === 0
     if (leader === undefined || (leader === sent.to && !isDue)) return
     if (leader === 'self') {
       this.#sent.delete(id)

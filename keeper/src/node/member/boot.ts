@@ -9,27 +9,27 @@ import { newestRecords } from '../../store/tables.js'
 import type { StateMachine } from '../../store/types.js'
 import type { MemberOptions, Settings } from '../options.js'
 
-/** What a member runs on, as its disk gave it back. */
+/** A member's Raft core, log and store, as loaded from disk. */
 export interface Engine {
   readonly raw: RawNode
   readonly log: MemoryStorage
   readonly store: StateMachine
   readonly confState: ConfState
-  /** It must not be believed before the other members vouch for it. */
+  /** The member may have lost data, and must recover from the others before it votes. */
   readonly recovering: boolean
 }
 
 /**
- * Loads what the disk holds. Rejects E_LOST_TAIL or E_CORRUPT for a damaged folder of a single voter, which nobody can
- * vouch for.
+ * Loads the member from disk. Rejects with E_LOST_TAIL or E_CORRUPT for the damaged folder of a single voter, which
+ * has no peers to recover from.
  */
 export async function loadEngine(options: MemberOptions, settings: Settings): Promise<Engine> {
   const { recovered, reader } = options.disk
   const confState = initialConfState(recovered, options)
-  const recovering = recovered.condition === 'recovering' && !(await isWholeAgain(options, confState))
+  const recovering = recovered.condition === 'recovering' && !(await isRepaired(options, confState))
   const store = options.createStore?.(reader) ?? createStore({ reader })
   const { index, term } = recovered.flush
-  // every record was verified when the disk was opened: what was not kept then need not be read a second time
+  // Opening the disk verified every record, and kept the ones that the store needs where it could.
   if (index > 0) await store.load(index, term, keptRecords(options.disk) ?? newestRecords(reader))
   const log = loadLog(recovered, confState)
   return { raw: newRawNode(log, options, settings), log, store, confState, recovering }
@@ -37,21 +37,21 @@ export async function loadEngine(options: MemberOptions, settings: Settings): Pr
 
 function keptRecords(disk: MemberDisk): AsyncIterable<{ key: Uint8Array; value: Uint8Array }> | undefined {
   const kept = disk.kept()
-  return kept && inTurns(kept)
+  return kept && toAsync(kept)
 }
 
-async function* inTurns<T>(all: Iterable<T>): AsyncGenerator<T> {
+async function* toAsync<T>(all: Iterable<T>): AsyncGenerator<T> {
   yield* all
 }
 
 /**
- * A single voter that was found damaged wrote nothing since, so it may be believed once its folder is whole again
- * (somebody put back what was missing). Rejects as loadEngine while it is not.
+ * A damaged single voter writes nothing, so it can be trusted again once an operator has restored the missing
+ * files. Rejects like `loadEngine` while the folder is still damaged.
  */
-async function isWholeAgain({ disk, logger }: MemberOptions, confState: ConfState): Promise<boolean> {
+async function isRepaired({ disk, logger }: MemberOptions, confState: ConfState): Promise<boolean> {
   const { recovered } = disk
   if (!isAlone(confState, recovered.identity.memberId)) return false
-  if (recovered.damaged) throw beyondHelp(recovered)
+  if (recovered.damaged) throw unrecoverableError(recovered)
   await disk.setCondition('clean')
   logger.warn({ reason: recovered.reason }, 'the data folder, found damaged before, is whole again')
   return true
@@ -71,7 +71,7 @@ function initialConfState({ flush, identity }: Recovered, { voters }: MemberOpti
   }
 }
 
-function beyondHelp({ reason, notes, identity }: Recovered): KeeperError {
+function unrecoverableError({ reason, notes, identity }: Recovered): KeeperError {
   const code = reason === 'lost-tail' ? 'E_LOST_TAIL' : 'E_CORRUPT'
   const what = [reason, ...notes].filter((part) => part !== undefined).join(': ')
   return new KeeperError(
@@ -87,7 +87,7 @@ function loadLog({ flush, entries, hardState }: Recovered, confState: ConfState)
   if (flush.index > 0) log.applySnapshot({ ...flush, confState, data: new Uint8Array() })
   else log.setConfState(confState)
   log.append(entries)
-  // a flush vouches for what it covers; of a recovering member the log may end below what was committed
+  // A flush covers only committed entries. A recovering member's log may end below the commit index.
   const commit = Math.min(Math.max(hardState.commit, flush.index), log.lastIndex())
   log.setHardState({ ...hardState, commit })
   return log

@@ -8,58 +8,58 @@ import { NONE } from '../../raft/types.js'
 import type { MemberDisk } from '../../storage/types.js'
 import type { Command, CommandResult, Keyspace } from '../../store/types.js'
 import { Compactor } from '../flush/compactor.js'
-import { shareOf } from '../flush/flush-turn.js'
+import { shareOf } from '../flush/flush-stagger.js'
 import { Flusher } from '../flush/flusher.js'
 import { agesTopic, LeaseAges, renewedTopic } from '../leases/lease-ages.js'
 import { type Lessor, newLessor } from '../leases/lessor.js'
 import { Renewals } from '../leases/renewals.js'
 import { EarlyElection } from '../membership/early-election.js'
+import { Leadership } from '../membership/leadership.js'
 import { Membership } from '../membership/membership.js'
 import { Recovery } from '../membership/recovery.js'
 import { RemovalNotices } from '../membership/removal-notice.js'
 import { Shutdown } from '../membership/shutdown.js'
-import { Standing } from '../membership/standing.js'
 import { StepDown } from '../membership/step-down.js'
 import type { MemberOptions, Settings } from '../options.js'
-import { Traffic } from '../writes/traffic.js'
+import { WritePath } from '../writes/write-path.js'
 import type { Engine } from './boot.js'
+import { PeerRequests } from './peer-requests.js'
 import { Peers } from './peers.js'
-import { Questions } from './questions.js'
 import { ReadRounds } from './reads.js'
 import { type ReadyHost, ReadyLoop } from './ready-loop.js'
 import { SpaceQuota, spaceTopic } from './space-quota.js'
 import { StatePort } from './state-port.js'
 
-/** What the parts of a member need of it. */
+/** The member's callbacks for its components. */
 export interface PartsHost {
   readonly logger: Logger
-  /** Why nothing is taken any more; undefined when all is well. */
+  /** The error for new requests if the member has stopped or halted. */
   closed(): KeeperError | undefined
   halted(): boolean
-  /** The member can go on no longer. */
+  /** Halts the member. */
   fault(error: unknown): void
   leadershipChanged(leading: boolean, term: number): void
   campaign(): void
-  /** A command of the keeper itself. */
+  /** Proposes a command as the principal `system`. */
   propose(body: Command['body']): Promise<CommandResult>
   /** Resolves when a quorum has confirmed, after the call, that the present leader leads. */
   confirm(): Promise<void>
 }
 
-/** The parts of a running member: each knows its neighbours only through what it is given here. */
+/** The components of a running member. `assemble` wires them together. */
 export interface MemberParts {
   readonly state: StatePort
   readonly flusher: Flusher
-  readonly traffic: Traffic
+  readonly writePath: WritePath
   readonly reads: ReadRounds
-  readonly standing: Standing
+  readonly leadership: Leadership
   readonly shutdown: Shutdown
   readonly lessor: Lessor
   readonly leaseAges: LeaseAges
   readonly renewals: Renewals
   readonly compactor: Compactor
   readonly spaceQuota: SpaceQuota
-  readonly questions: Questions
+  readonly peerRequests: PeerRequests
   readonly earlyElection: EarlyElection
   readonly recovery: Recovery
   readonly membership: Membership
@@ -71,7 +71,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   const { disk, clock, random, transport } = options
   const { raw, log, store, confState } = engine
   const { logger, fault, closed, halted } = host
-  const { nextTurn, patienceTicks } = settings
+  const { nextTurn, timeoutTicks } = settings
   const electionMs = settings.electionTimeoutTicks * settings.tickMs
   const retryTicks = settings.heartbeatTicks * 5
   const nonce = Buffer.from(random.bytes(8))
@@ -79,15 +79,15 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   const applied = disk.recovered.flush.index
   const { memberId } = disk.recovered.identity
 
-  // what is made later is reached by these
+  // These closures refer to components that are created further down.
   const wake = () => loop.wake()
   const send: Peers['send'] = (to, messages) => peers.send(to, messages)
-  const confirmLeading = () => standing.confirmLeading()
+  const confirmLeading = () => leadership.confirmLeading()
   const core = { raw, clock, closed, wake, confirmLeading }
-  const ground = { disk, log, store, clock, logger, fault }
+  const shared = { disk, log, store, clock, logger, fault }
 
   const state = new StatePort({
-    ...ground,
+    ...shared,
     ...core,
     transport,
     confState,
@@ -99,7 +99,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   })
   const flusher = new Flusher(
     {
-      ...ground,
+      ...shared,
       policy: settings.flush,
       durations: options.timings?.flush,
       confState: () => state.confState,
@@ -108,14 +108,14 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     },
     applied,
   )
-  const traffic = new Traffic({
+  const writePath = new WritePath({
     ...core,
     store,
     random,
     applied,
     send,
     incarnation,
-    patienceTicks,
+    timeoutTicks,
     quotaRefusal: () => spaceQuota.refusal(),
     useReserve: (command) => spaceQuota.useReserve(command),
     logFull: () => flusher.logBytes > limits.raftLogBytesMax,
@@ -123,28 +123,28 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   const reads = new ReadRounds({
     ask: (context) => raw.readIndex(context) === 'ok',
     term: () => raw.term,
-    patience: { retryTicks, failTicks: patienceTicks, applyTicks: Math.ceil(limits.readApplyMs / settings.tickMs) },
+    timeouts: { retryTicks, failTicks: timeoutTicks, applyTicks: Math.ceil(limits.readApplyMs / settings.tickMs) },
     incarnation: nonce,
     applied,
   })
-  const standing = new Standing({
+  const leadership = new Leadership({
     alive: (id) => membership.isActive(id),
     raw,
     halted,
     changed: host.leadershipChanged,
     confirm: host.confirm,
   })
-  const patience = { patienceMs: electionMs, othersPatienceMs: limits.handOverPatienceMs }
-  const shutdown = new Shutdown({ ...core, ...patience, standing, halted, underWay: () => traffic.underWay })
+  const timeouts = { timeoutMs: electionMs, othersTimeoutMs: limits.handOverPatienceMs }
+  const shutdown = new Shutdown({ ...core, ...timeouts, leadership, halted, inFlight: () => writePath.inFlight })
   const stepDown = new StepDown({
     ...core,
-    standing,
+    leadership,
     shutdown,
     fault,
-    patienceMs: limits.removalPatienceMs,
+    timeoutMs: limits.removalPatienceMs,
     isBack: () => state.takesPart(raw.status().id),
   })
-  const leader = () => standing.leader()
+  const leader = () => leadership.leader()
   const clusterVersion = () => store.clusterVersion()
   const leaseAges = new LeaseAges({
     clusterVersion,
@@ -154,7 +154,7 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     silenceMs: 2 * electionMs,
     leader,
     config: () => raw.status().config,
-    ask: (to, topic, body, timeoutMs) => questions.ask(to, topic, body, timeoutMs),
+    ask: (to, topic, body, timeoutMs) => peerRequests.ask(to, topic, body, timeoutMs),
     exists: (id) => (store.lease('user', id) ?? store.lease('system', id)) !== undefined,
   })
   const lessor = newLessor(settings, {
@@ -165,13 +165,13 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     logger,
     confirmLeading,
     isAlive: (member) => membership.isActive(member),
-    revoke: (keyspace, id) => host.propose(revocation(keyspace, id, standing.term)),
+    revoke: (keyspace, id) => host.propose(revocation(keyspace, id, leadership.term)),
     nextTurn: () => new Promise((resolve) => nextTurn(resolve)),
   })
-  const renewals = new Renewals({ leader, send, nextTurn }, lessor, { incarnation, retryTicks, patienceTicks })
+  const renewals = new Renewals({ leader, send, nextTurn }, lessor, { incarnation, retryTicks, timeoutTicks })
   const propose = (keyspace: Keyspace, revision: number) => host.propose({ kind: 'compact', keyspace, revision })
   const compactor = new Compactor({ store, clock, policy: settings.compaction, propose })
-  const questions = new Questions({
+  const peerRequests = new PeerRequests({
     clock,
     incarnation,
     send,
@@ -186,18 +186,18 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     wake,
     quotaBytes: settings.quotaBytes,
     space: () => disk.space(),
-    ask: (to, topic, body) => questions.ask(to, topic, body),
+    ask: (to, topic, body) => peerRequests.ask(to, topic, body),
   })
-  questions.onAsk(spaceTopic, (body, from) => spaceQuota.answer(body, from))
-  questions.onAsk(renewedTopic, (body) => leaseAges.answerRenewed(body))
-  questions.onAsk(agesTopic, (body) => leaseAges.answerAges(body))
-  const otherLeader = () => standing.otherLeader()
+  peerRequests.onAsk(spaceTopic, (body, from) => spaceQuota.answer(body, from))
+  peerRequests.onAsk(renewedTopic, (body) => leaseAges.answerRenewed(body))
+  peerRequests.onAsk(agesTopic, (body) => leaseAges.answerAges(body))
+  const otherLeader = () => leadership.otherLeader()
   const earlyElection = new EarlyElection({
     clock,
     random,
     leader: otherLeader,
     leaderLost: () => raw.leaderLost,
-    asksInVain: () => raw.asksInVain,
+    campaignFailed: () => raw.campaignFailed,
     votesSplit: () => raw.votesSplit,
     campaign: host.campaign,
   })
@@ -217,13 +217,18 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     },
     { active: engine.recovering, incarnation },
   )
-  const membership = new Membership({ ...core, silenceMs: 2 * electionMs, patienceTicks, heir: () => standing.heir() })
+  const membership = new Membership({
+    ...core,
+    silenceMs: 2 * electionMs,
+    timeoutTicks,
+    successor: () => leadership.successor(),
+  })
   const removalNotices = new RemovalNotices({
     clock,
     closed,
     send,
-    patienceMs: limits.removalPatienceMs,
-    // one that hands over, or was removed itself, may propose nothing by which it could find out
+    timeoutMs: limits.removalPatienceMs,
+    // A leader that is transferring leadership, or was removed, cannot propose the entry that `othersKnow` needs.
     leads: () => raw.role === 'leader' && raw.status().leadTransferee === NONE && state.takesPart(raw.status().id),
     othersKnow: () => membership.othersKnow(),
     takesPart: (id) => state.takesPart(id),
@@ -236,13 +241,13 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
     recovery,
     renewals,
     state,
-    questions,
+    peerRequests,
     earlyElection,
     removalNotices,
     halted,
     fault,
-    forwarding: traffic.forwarding,
-    queue: traffic.queue,
+    forwarding: writePath.forwarding,
+    queue: writePath.queue,
     applied: () => store.appliedIndex,
   })
   const loop = new ReadyLoop(
@@ -258,27 +263,27 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
       fault,
       nextTurn,
       feed: () => {
-        traffic.feed()
+        writePath.feed()
         reads.start()
       },
-      standingChanged: () => {
-        standing.note()
-        membership.noteStanding()
+      checkLeadership: () => {
+        leadership.note()
+        membership.noteLeader()
       },
     }),
   )
   return {
     state,
     flusher,
-    traffic,
+    writePath,
     reads,
-    standing,
+    leadership,
     shutdown,
     lessor,
     leaseAges,
     renewals,
     compactor,
-    questions,
+    peerRequests,
     earlyElection,
     recovery,
     membership,
@@ -288,14 +293,14 @@ export function assemble(options: MemberOptions, settings: Settings, engine: Eng
   }
 }
 
-/** By the leader of that term; a proposal may wait, and go to the next leader. */
+/** Revokes a lease only in `term`, because a queued proposal may reach a later leader. */
 const revocation = (keyspace: Keyspace, id: bigint, term: number): Command['body'] => ({
   kind: 'txn',
   keyspace,
   txn: { compares: [{ target: 'term', term }], success: [{ kind: 'leaseRevoke', id }], failure: [] },
 })
 
-interface LoopParts extends Pick<ReadyHost, 'feed' | 'standingChanged' | 'fault' | 'nextTurn'> {
+interface LoopParts extends Pick<ReadyHost, 'feed' | 'checkLeadership' | 'fault' | 'nextTurn'> {
   readonly disk: MemberDisk
   readonly fsync: Durations | undefined
   readonly log: MemoryStorage
@@ -305,7 +310,7 @@ interface LoopParts extends Pick<ReadyHost, 'feed' | 'standingChanged' | 'fault'
   readonly reads: ReadRounds
 }
 
-/** What the Ready loop makes happen, done by the member's parts. */
+/** Connects the Ready loop to the member's components. */
 function loopHost(parts: LoopParts): ReadyHost {
   const { disk, log, flusher, state, peers, reads } = parts
   return {
@@ -314,7 +319,7 @@ function loopHost(parts: LoopParts): ReadyHost {
       if (!sync && !hardState) return undefined
       const durable = disk.append({ entries, ...(hardState && { hardState }) })
       if (sync) return timed(parts.fsync, durable)
-      // a commit index alone rides with the next entries
+      // Do not wait for a write of the commit index alone. It goes to disk with the next entries.
       durable.catch(parts.fault)
       return undefined
     },
@@ -330,7 +335,7 @@ function loopHost(parts: LoopParts): ReadyHost {
     answer: (states) => {
       for (const one of states) reads.answered(one)
     },
-    standingChanged: parts.standingChanged,
+    checkLeadership: parts.checkLeadership,
     fault: parts.fault,
     nextTurn: parts.nextTurn,
   }

@@ -11,12 +11,12 @@ import { type MemberOptions, type Settings, settingsOf } from '../options.js'
 import type { MemberEntry, MemberStatus, OpenedSnapshot, StartedMember } from '../types.js'
 import { type Engine, loadEngine } from './boot.js'
 import { assemble, type MemberParts } from './member-parts.js'
-import type { Answerer } from './questions.js'
+import type { RequestHandler } from './peer-requests.js'
 import type { Topic } from './topics.js'
 
 /**
- * Starts a member on an opened data folder. A single voter is ready to write when this resolves. Rejects E_LOST_TAIL
- * or E_CORRUPT when the folder is damaged and no other member can vouch for it; the disk is closed then.
+ * Starts a member on an opened data folder. A single voter is ready to write when this resolves. If the folder is
+ * damaged and there are no peers to recover from, it closes the disk and rejects with E_LOST_TAIL or E_CORRUPT.
  */
 export async function startMember(options: MemberOptions): Promise<StartedMember> {
   const settings = settingsOf(options)
@@ -38,17 +38,17 @@ class RunningMember implements StartedMember {
   readonly #engine: Engine
   readonly #logger: Logger
   readonly #parts: MemberParts
-  readonly #leadership = new Listeners<[leading: boolean, term: number]>()
+  readonly #leadershipListeners = new Listeners<[leading: boolean, term: number]>()
   readonly halted: Promise<void>
   #cancelTick: CancelTimer = () => {}
   #fault: KeeperError | undefined
-  #tellHalted: () => void = () => {}
+  #resolveHalted: () => void = () => {}
   #stopping: Promise<void> | undefined
 
   constructor(options: MemberOptions, settings: Settings, engine: Engine) {
     this.store = engine.store
     this.halted = new Promise((resolve) => {
-      this.#tellHalted = resolve
+      this.#resolveHalted = resolve
     })
     this.#options = options
     this.#settings = settings
@@ -61,7 +61,7 @@ class RunningMember implements StartedMember {
       fault: (error) => this.#halt(error),
       leadershipChanged: (leading, term) => this.#noteLeadership(leading, term),
       campaign: () => this.#campaign(),
-      propose: (body) => this.#parts.traffic.propose({ principal: 'system', body }),
+      propose: (body) => this.#parts.writePath.propose({ principal: 'system', body }),
       confirm: () => this.#confirmed(),
     })
     this.#parts.state.onApplied((entry) => this.#noteApplied(entry))
@@ -73,7 +73,7 @@ class RunningMember implements StartedMember {
     for (const note of notes) this.#logger.warn({ condition, reason }, note)
     this.#parts.peers.start()
     this.#armTick()
-    if (!this.#parts.standing.alone) {
+    if (!this.#parts.leadership.alone) {
       this.#parts.loop.wake()
       return
     }
@@ -82,11 +82,11 @@ class RunningMember implements StartedMember {
   }
 
   propose(command: Command, options: { signal?: AbortSignal } = {}): Promise<CommandResult> {
-    return timed(this.#options.timings?.commit, this.#parts.traffic.propose(command, options.signal))
+    return timed(this.#options.timings?.commit, this.#parts.writePath.propose(command, options.signal))
   }
 
   proposeTogether(commands: readonly Command[]): Promise<readonly (CommandResult | KeeperError)[]> {
-    return timed(this.#options.timings?.commit, this.#parts.traffic.proposeTogether(commands), commands.length)
+    return timed(this.#options.timings?.commit, this.#parts.writePath.proposeTogether(commands), commands.length)
   }
 
   flushed(): Promise<void> {
@@ -108,7 +108,7 @@ class RunningMember implements StartedMember {
   }
 
   onLeadership(listener: (leading: boolean, term: number) => void): () => void {
-    return this.#leadership.add(listener)
+    return this.#leadershipListeners.add(listener)
   }
 
   async renewLeases(keyspace: Keyspace, ids: readonly bigint[]): Promise<readonly bigint[]> {
@@ -127,7 +127,7 @@ class RunningMember implements StartedMember {
 
   ask(to: MemberId, topic: Topic, body: Uint8Array, options: { timeoutMs?: number } = {}): Promise<Uint8Array> {
     const closed = this.#closed()
-    return closed ? Promise.reject(closed) : this.#parts.questions.ask(to, topic, body, options.timeoutMs)
+    return closed ? Promise.reject(closed) : this.#parts.peerRequests.ask(to, topic, body, options.timeoutMs)
   }
 
   memberList(): readonly MemberEntry[] {
@@ -148,13 +148,13 @@ class RunningMember implements StartedMember {
     return await openedSnapshot(this.#options.disk, this.#parts.flusher, this.store)
   }
 
-  onAsk(topic: Topic, answerer: Answerer): () => void {
-    return this.#parts.questions.onAsk(topic, answerer)
+  onAsk(topic: Topic, handler: RequestHandler): () => void {
+    return this.#parts.peerRequests.onAsk(topic, handler)
   }
 
-  /** A halted member leads no other and follows none. */
+  /** A halted member reports itself as a follower without a leader. */
   status(): MemberStatus {
-    const { flusher, recovery, spaceQuota, traffic, reads } = this.#parts
+    const { flusher, recovery, spaceQuota, writePath, reads } = this.#parts
     const { role, term, leader, commit } = this.#engine.raw.status()
     const running = this.#stopping ? 'stopped' : recovery.active ? 'recovering' : 'clean'
     const fault = this.#fault
@@ -170,7 +170,7 @@ class RunningMember implements StartedMember {
       logBytes: flusher.logBytes,
       alarms: spaceQuota.alarms(),
       freeBytes: this.#options.disk.space().freeBytes,
-      unansweredMs: Math.max(traffic.forwarding.unansweredTicks, reads.unansweredTicks) * this.#settings.tickMs,
+      unansweredMs: Math.max(writePath.forwarding.unansweredTicks, reads.unansweredTicks) * this.#settings.tickMs,
       ...(fault && { fault }),
       ...(this.#parts.state.isStuck && { isStuck: true }),
     }
@@ -189,10 +189,10 @@ class RunningMember implements StartedMember {
     return this.#stopping
   }
 
-  // -- what the parts tell
+  // -- callbacks of the components
 
   #noteApplied(entry: AppliedEntry): void {
-    this.#parts.traffic.applied(entry)
+    this.#parts.writePath.applied(entry)
     this.#parts.lessor.applied(entry)
     this.#parts.leaseAges.applied(entry)
     this.#parts.reads.applied(entry.index)
@@ -201,7 +201,7 @@ class RunningMember implements StartedMember {
   }
 
   #noteReplaced(index: number): void {
-    this.#parts.traffic.skippedTo(index)
+    this.#parts.writePath.skippedTo(index)
     this.#parts.membership.skippedTo(index)
     this.#parts.reads.applied(index)
     this.#parts.recovery.applied(index)
@@ -211,10 +211,10 @@ class RunningMember implements StartedMember {
     this.#logger.info({ term }, leading ? 'leads' : 'leads no more')
     this.#parts.lessor.leadership(leading)
     if (leading) this.#parts.compactor.restart()
-    this.#leadership.call(leading, term)
+    this.#leadershipListeners.call(leading, term)
   }
 
-  /** A recovering member does not stand for election, nor does one that ends. */
+  /** A recovering, halted or stopping member does not stand for election. */
   #campaign(): void {
     if (this.#fault || this.#stopping || this.#parts.recovery.active) return
     try {
@@ -234,14 +234,14 @@ class RunningMember implements StartedMember {
   #tick(): void {
     if (this.#fault) return
     try {
-      // nor does a recovering member stand for election
+      // Raft gets no ticks during recovery, so that it starts no election.
       if (!this.#parts.recovery.active) this.#engine.raw.tick()
     } catch (thrown) {
       this.#halt(thrown)
       return
     }
     this.#parts.earlyElection.tick()
-    this.#parts.traffic.tick()
+    this.#parts.writePath.tick()
     this.#parts.reads.tick()
     this.#parts.leaseAges.tick()
     this.#parts.lessor.tick()
@@ -249,7 +249,7 @@ class RunningMember implements StartedMember {
     this.#parts.recovery.tick()
     this.#parts.membership.tick()
     this.#parts.spaceQuota.tick()
-    if (this.#parts.standing.leading && !this.#stopping) this.#parts.compactor.tick()
+    if (this.#parts.leadership.leading && !this.#stopping) this.#parts.compactor.tick()
     this.#parts.flusher.maybeFlush()
     this.#parts.loop.wake()
     this.#armTick()
@@ -260,14 +260,14 @@ class RunningMember implements StartedMember {
     return this.#parts.reads.read(signal)
   }
 
-  // -- ends
+  // -- halting and stopping
 
   #closed(): KeeperError | undefined {
     if (this.#fault) return this.#fault
     return this.#stopping ? new KeeperError('E_STOPPED', 'this keeper stops') : undefined
   }
 
-  /** The member acknowledges nothing from here on, and lives to say why. */
+  /** The member acknowledges nothing from here on. The process keeps running, so that it can report the fault. */
   #halt(error: unknown): void {
     if (this.#fault) return
     const cause = asKeeperError(error)
@@ -278,15 +278,15 @@ class RunningMember implements StartedMember {
     this.#parts.earlyElection.stop()
     void this.#parts.loop.end()
     this.#rejectAll(this.#fault)
-    this.#parts.standing.note()
-    this.#tellHalted()
+    this.#parts.leadership.note()
+    this.#resolveHalted()
   }
 
   #rejectAll(error: KeeperError): void {
-    this.#parts.traffic.rejectAll(error)
+    this.#parts.writePath.rejectAll(error)
     this.#parts.reads.rejectAll(error)
     this.#parts.renewals.rejectAll(error)
-    this.#parts.questions.rejectAll(error)
+    this.#parts.peerRequests.rejectAll(error)
     this.#parts.membership.rejectAll(error)
   }
 
@@ -297,7 +297,7 @@ class RunningMember implements StartedMember {
     this.#parts.earlyElection.stop()
     this.#options.disk.waitNoMore()
     await this.#parts.loop.end()
-    this.#parts.standing.end()
+    this.#parts.leadership.end()
     this.#rejectAll(new KeeperError('E_STOPPED', 'this keeper stopped'))
     await this.#options.transport?.close()
     if (!this.#fault) await this.#parts.flusher.flushNow().catch((error) => this.#halt(error))
@@ -308,7 +308,7 @@ class RunningMember implements StartedMember {
 
 const attempts = 5
 
-/** Flushes and opens what was flushed; again, when another flush came between. */
+/** Flushes, and opens a view of the flushed state. Retries if another flush came in between. */
 async function openedSnapshot(disk: MemberDisk, flusher: Flusher, store: StoreReader): Promise<OpenedSnapshot> {
   for (let attempt = 0; attempt < attempts; attempt++) {
     let index = 0

@@ -8,11 +8,11 @@ import type { PeerMessage, PeerReceiver, StateRecord, Transport } from '../../tr
 import type { Renewals } from '../leases/renewals.js'
 import type { EarlyElection } from '../membership/early-election.js'
 import type { Membership } from '../membership/membership.js'
-import { type Recovery, recoveringHears, recoveringSays } from '../membership/recovery.js'
+import { filterIncoming, filterOutgoing, type Recovery } from '../membership/recovery.js'
 import type { RemovalNotices } from '../membership/removal-notice.js'
 import type { Forwarding } from '../writes/forwarding.js'
 import type { ProposalQueue } from '../writes/proposal-queue.js'
-import type { Questions } from './questions.js'
+import type { PeerRequests } from './peer-requests.js'
 import type { StatePort } from './state-port.js'
 
 export interface PeersParts {
@@ -25,7 +25,7 @@ export interface PeersParts {
   readonly renewals: Renewals
   readonly state: StatePort
   readonly queue: ProposalQueue
-  readonly questions: Questions
+  readonly peerRequests: PeerRequests
   readonly earlyElection: EarlyElection
   readonly removalNotices: RemovalNotices
   readonly applied: () => number
@@ -39,13 +39,13 @@ type Handlers = {
   readonly [Kind in PeerMessage['kind']]: (from: MemberId, message: Extract<PeerMessage, { kind: Kind }>) => void
 }
 
-/** What this member says to the others and hears from them. */
+/** Sends messages to the other members, and dispatches the messages that they send. */
 export class Peers implements PeerReceiver {
   readonly #parts: PeersParts
   readonly #handlers: Handlers
 
   constructor(parts: PeersParts) {
-    const { forwarding, renewals, queue, questions } = parts
+    const { forwarding, renewals, queue, peerRequests } = parts
     this.#parts = parts
     this.#handlers = {
       raft: (from, { message }) => this.#step(from, message),
@@ -58,10 +58,10 @@ export class Peers implements PeerReceiver {
       refused: (_from, message) => forwarding.refused(message),
       renew: (from, message) => void renewals.serve(from, message),
       renewed: (_from, message) => renewals.renewed(message),
-      recover: (from, message) => void this.#vouch(from, message),
+      recover: (from, message) => void this.#serveRecovery(from, message),
       recoverIndex: (_from, message) => parts.recovery.confirmed(message, parts.applied()),
-      ask: (from, message) => void questions.serve(from, message),
-      answer: (from, message) => questions.answered(from, message),
+      ask: (from, message) => void peerRequests.serve(from, message),
+      answer: (from, message) => peerRequests.answered(from, message),
     }
   }
 
@@ -77,15 +77,15 @@ export class Peers implements PeerReceiver {
   sendRaft(messages: readonly Message[]): void {
     const batches = new Map<MemberId, PeerMessage[]>()
     for (const message of messages) {
-      const said = this.#mayLeave(message)
-      if (!said) continue
-      if (said.type === 'MsgSnap') {
-        this.#parts.state.sendSnapshot(said)
+      const outgoing = this.#filterOutgoing(message)
+      if (!outgoing) continue
+      if (outgoing.type === 'MsgSnap') {
+        this.#parts.state.sendSnapshot(outgoing)
         continue
       }
-      const batch = batches.get(said.to)
-      if (batch) batch.push({ kind: 'raft', message: said })
-      else batches.set(said.to, [{ kind: 'raft', message: said }])
+      const batch = batches.get(outgoing.to)
+      if (batch) batch.push({ kind: 'raft', message: outgoing })
+      else batches.set(outgoing.to, [{ kind: 'raft', message: outgoing }])
     }
     for (const [to, batch] of batches) this.send(to, batch, true)
   }
@@ -108,10 +108,10 @@ export class Peers implements PeerReceiver {
     this.#parts.wake()
   }
 
-  /** A voter whose connection to the leader broke asks the others before its timeout: one of them may have lost it, too. */
+  /** Losing the connection to the leader starts an early election, because the others may have lost it too. */
   connectionLost(to: MemberId): void {
     if (this.#parts.halted()) return
-    this.#parts.questions.lost(to)
+    this.#parts.peerRequests.lost(to)
     this.#guard(() => {
       this.#parts.raw.transportLost(to)
       this.#parts.raw.reportUnreachable(to)
@@ -123,7 +123,7 @@ export class Peers implements PeerReceiver {
     if (!this.#parts.halted()) this.#guard(() => this.#parts.raw.reportUnreachable(to))
   }
 
-  /** Another process speaks for this member. Two of them could vote twice, so this one ends. */
+  /** Another process uses this member's identity. Together they could vote twice, so this one halts. */
   displaced(error: KeeperError): void {
     if (!this.#parts.halted()) this.#parts.fault(error)
   }
@@ -131,7 +131,7 @@ export class Peers implements PeerReceiver {
   #offer(message: Message, snapshot: Snapshot, staged: StagedSnapshot): void {
     const { raw, state } = this.#parts
     raw.step(message)
-    // one that brings nothing new is ignored, and must not displace one that waits to be installed
+    // Raft ignores a stale snapshot. It must not replace one that waits to be installed.
     if (raw.commit === snapshot.index) state.stage(snapshot, staged)
     else state.discard(staged)
   }
@@ -142,7 +142,7 @@ export class Peers implements PeerReceiver {
     this.#guard(() => handler(from, message))
   }
 
-  /** What the core throws means that its state is beyond trust. */
+  /** Halts the member if Raft throws, because its state can no longer be trusted. */
   #guard(work: () => void): void {
     try {
       work()
@@ -156,21 +156,21 @@ export class Peers implements PeerReceiver {
       this.#parts.removalNotices.asked(from)
       return
     }
-    // a snapshot comes with its records, see receiveSnapshot
+    // Snapshots arrive through `receiveSnapshot`, with their records.
     if (message.type === 'MsgSnap') return
     const { raw, recovery } = this.#parts
-    const heard = recovery.active ? recoveringHears(message, raw.commit) : message
-    if (heard) raw.step(heard)
+    const incoming = recovery.active ? filterIncoming(message, raw.commit) : message
+    if (incoming) raw.step(incoming)
   }
 
-  /** One that missed its own removal would ask for votes for ever. */
+  /** A member that missed its own removal would request votes for ever. */
   #isRemoved(id: MemberId): boolean {
     return !this.#parts.state.takesPart(id) && wasRemoved(this.#parts.store, id)
   }
 
-  #mayLeave(message: Message): Message | undefined {
+  #filterOutgoing(message: Message): Message | undefined {
     const { raw, recovery } = this.#parts
-    return recovery.active ? recoveringSays(message, raw.commit, recovery.vouched) : message
+    return recovery.active ? filterOutgoing(message, raw.commit, recovery.vouched) : message
   }
 
   #leadsTerm(): number | undefined {
@@ -178,8 +178,11 @@ export class Peers implements PeerReceiver {
     return role === 'leader' ? term : undefined
   }
 
-  /** A member lost what it may have acknowledged: take its word back, then see how far a quorum without it stands. */
-  async #vouch(from: MemberId, { id }: Extract<PeerMessage, { kind: 'recover' }>): Promise<void> {
+  /**
+   * Serves a recovering member: discards its acknowledgements, and sends it a committed index that a quorum without
+   * it confirms.
+   */
+  async #serveRecovery(from: MemberId, { id }: Extract<PeerMessage, { kind: 'recover' }>): Promise<void> {
     const term = this.#leadsTerm()
     if (term === undefined) return
     this.#parts.raw.forgetMatch(from)

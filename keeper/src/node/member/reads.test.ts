@@ -11,7 +11,7 @@ function member() {
       return world.leads
     },
     term: () => world.term,
-    patience: { retryTicks: 5, failTicks: 50, applyTicks: 20 },
+    timeouts: { retryTicks: 5, failTicks: 50, applyTicks: 20 },
     incarnation: Buffer.from('here'),
     applied: 9,
   })

@@ -8,11 +8,11 @@ interface Reader {
 }
 
 interface Round {
-  /** Number of its first question; a repeated one has a number of its own. */
-  readonly firstQuestion: number
+  /** Sequence number of the round's first ReadIndex request. Each retry gets a new number. */
+  readonly firstSequence: number
   readonly readers: readonly Reader[]
   ticks: number
-  /** In which term the leader was asked, and when; no term while there was none to ask. */
+  /** The term in which the leader was asked; undefined while there was no leader. */
   askedTerm: number | undefined
   askedAtTick: number
 }
@@ -23,23 +23,23 @@ interface Confirmed {
   readonly untilTick: number
 }
 
-/** How many ticks until a round that brought no answer is asked again, until it is given up, and until a confirmed one is. */
-export interface ReadPatience {
+/** Ticks until an unanswered round is retried, and until it fails. */
+export interface ReadTimeouts {
   readonly retryTicks: number
   readonly failTicks: number
-  /** For what was confirmed to be applied here. */
+  /** Ticks to wait until the confirmed index is applied here. */
   readonly applyTicks: number
 }
 
 /**
- * Linearizable reads (Raft thesis §6.4): all that ask in one turn of the event loop share one round; reads that come
- * during a round share the next one.
+ * Linearizable reads by ReadIndex (Raft thesis §6.4). Reads of one event loop iteration share a round. Reads that
+ * arrive during a round share the next one.
  */
 export class ReadRounds {
   readonly #ask: (context: Uint8Array) => boolean
   readonly #term: () => number
-  readonly #patience: ReadPatience
-  /** Tells this incarnation's rounds from those of the one before. */
+  readonly #timeouts: ReadTimeouts
+  /** Distinguishes this process's rounds from those before a restart. */
   readonly #incarnation: Uint8Array
   #waiting: Reader[] = []
   #round: Round | undefined
@@ -47,20 +47,20 @@ export class ReadRounds {
   #confirmed: Confirmed[] = []
   #ticks = 0
   #applied: number
-  #questions = 0
+  #sequence = 0
 
   constructor(options: {
-    /** Asks the core; false if there is no leader to ask. */
+    /** Requests a read index from Raft. Returns false if there is no leader. */
     ask: (context: Uint8Array) => boolean
     /** The present term: a leader of an earlier term does not answer any more. */
     term: () => number
-    patience: ReadPatience
+    timeouts: ReadTimeouts
     incarnation: Uint8Array
     applied: number
   }) {
     this.#ask = options.ask
     this.#term = options.term
-    this.#patience = options.patience
+    this.#timeouts = options.timeouts
     this.#incarnation = options.incarnation
     this.#applied = options.applied
   }
@@ -69,12 +69,15 @@ export class ReadRounds {
     return this.#waiting.length > 0
   }
 
-  /** Ticks for which the leader of this term has not answered the round under way. */
+  /** Ticks for which the leader of this term has not answered the round in flight. */
   get unansweredTicks(): number {
     return this.#round ? this.#round.ticks - this.#round.askedAtTick : 0
   }
 
-  /** Resolves when a quorum confirmed an index after this call and it is applied here. Rejects E_UNAVAILABLE when either takes too long. */
+  /**
+   * Resolves when a quorum has confirmed an index after this call and it is applied here. Rejects with E_UNAVAILABLE
+   * on timeout.
+   */
   read(signal?: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(signal.reason)
@@ -94,11 +97,14 @@ export class ReadRounds {
     })
   }
 
-  /** Starts the next round if there is need and none under way; asks again where there was no leader, or is another one. */
+  /**
+   * Starts a round if reads are waiting and none is in flight. Resends the request if the leader was unknown or has
+   * changed.
+   */
   start(): void {
     if (!this.#round && this.#waiting.length > 0) {
       const fresh = { ticks: 0, askedTerm: undefined, askedAtTick: 0 }
-      this.#round = { ...fresh, firstQuestion: this.#questions + 1, readers: this.#waiting }
+      this.#round = { ...fresh, firstSequence: this.#sequence + 1, readers: this.#waiting }
       this.#waiting = []
     }
     if (this.#round && this.#round.askedTerm !== this.#term()) this.#askNext(this.#round)
@@ -106,10 +112,10 @@ export class ReadRounds {
 
   answered(state: ReadState): void {
     const round = this.#round
-    const question = this.#questionOf(state.context)
-    if (!round || question === undefined || question < round.firstQuestion) return
+    const sequence = this.#sequenceOf(state.context)
+    if (!round || sequence === undefined || sequence < round.firstSequence) return
     this.#round = undefined
-    const untilTick = this.#ticks + this.#patience.applyTicks
+    const untilTick = this.#ticks + this.#timeouts.applyTicks
     this.#confirmed.push({ index: state.index, readers: round.readers, untilTick })
     this.applied(this.#applied)
   }
@@ -122,20 +128,20 @@ export class ReadRounds {
     for (const { readers } of ready) for (const reader of readers) reader.resolve()
   }
 
-  /** Asks again; gives up a round that no quorum answers, and what was confirmed but is not applied here in time. */
+  /** Retries the round in flight, and times out unconfirmed rounds and unapplied indexes. */
   tick(): void {
     this.#ticks++
-    this.#giveUpLate()
+    this.#failUnapplied()
     const round = this.#round
     if (!round) return
     round.ticks++
-    if (round.ticks >= this.#patience.failTicks) {
+    if (round.ticks >= this.#timeouts.failTicks) {
       this.#round = undefined
       rejectReaders(round.readers, new KeeperError('E_UNAVAILABLE', 'no quorum confirmed the read in time'))
-    } else if (round.ticks % this.#patience.retryTicks === 0) this.#askNext(round)
+    } else if (round.ticks % this.#timeouts.retryTicks === 0) this.#askNext(round)
   }
 
-  #giveUpLate(): void {
+  #failUnapplied(): void {
     const late = this.#confirmed.filter(({ untilTick }) => untilTick <= this.#ticks)
     if (late.length === 0) return
     this.#confirmed = this.#confirmed.filter(({ untilTick }) => untilTick > this.#ticks)
@@ -152,14 +158,14 @@ export class ReadRounds {
 
   #askNext(round: Round): void {
     const context = new ByteWriter(24).bytes(this.#incarnation)
-    context.uint(++this.#questions)
+    context.uint(++this.#sequence)
     const term = this.#term()
     const isKnown = this.#ask(Uint8Array.from(context.finish()))
     if (isKnown && round.askedTerm !== term) round.askedAtTick = round.ticks
     round.askedTerm = isKnown ? term : undefined
   }
 
-  #questionOf(context: Uint8Array): number | undefined {
+  #sequenceOf(context: Uint8Array): number | undefined {
     const reader = new ByteReader(context)
     return reader.bytes().equals(this.#incarnation) ? reader.uint() : undefined
   }

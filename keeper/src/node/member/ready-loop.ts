@@ -1,34 +1,34 @@
 import type { RawNode } from '../../raft/raw-node.js'
 import type { Entry, HardState, Message, ReadState, Ready, Snapshot } from '../../raft/types.js'
 
-/** What the loop makes happen. Whatever throws or rejects ends the loop: the member must not go on. */
+/** The loop's side effects. If one throws or rejects, the loop ends and the member must halt. */
 export interface ReadyHost {
   /** Hands waiting proposals and reads to the core. */
   feed(): void
   /** Durable when it resolves; `sync` is false when only the commit index moved. */
   persist(entries: readonly Entry[], hardState: HardState | undefined, sync: boolean): Promise<void> | undefined
-  /** After the persist, to the core's view of the log. */
+  /** Called after `persist`, to update the in-memory log that Raft reads. */
   persisted(entries: readonly Entry[], hardState: HardState | undefined): void
   install(snapshot: Snapshot): Promise<void>
   send(messages: readonly Message[]): void
-  /** What to wait for before `apply`, which may have to read the disk. */
+  /** Pending while the disk cannot be read. `apply` must wait for it. */
   readable(): Promise<void> | undefined
   apply(entries: readonly Entry[]): void
   answer(reads: readonly ReadState[]): void
   /** Role, leader or term may have changed. */
-  standingChanged(): void
+  checkLeadership(): void
   fault(error: unknown): void
-  /** Runs in a later turn of the event loop. */
+  /** Runs `run` in a later event loop iteration. */
   nextTurn(run: () => void): void
 }
 
-/** Rounds without a disk write after which other work gets its turn. */
-const roundsPerTurnMax = 16
+/** The loop yields to the event loop after this number of rounds without a disk write. */
+const roundsBeforeYieldMax = 16
 
 /**
- * The one loop over Ready: persist, send, apply, advance. Only MsgApp leaves before the persist is durable, since the
- * followers may well write while the leader writes (Raft thesis §10.2.1); votes and acknowledgements vouch for the
- * disk and wait for it. What other turns bring while a write is under way is fed to the next round at once.
+ * Processes Raft's Ready: persist, send, apply, advance. Only MsgApp is sent before the write is durable, so that
+ * followers write in parallel with the leader (Raft thesis §10.2.1). Votes and acknowledgements wait for the disk.
+ * Work that arrives during a write goes into the next round at once.
  */
 export class ReadyLoop {
   readonly #raw: RawNode
@@ -41,14 +41,14 @@ export class ReadyLoop {
     this.#host = host
   }
 
-  /** There may be work: it is looked at once this turn of the event loop is over. */
+  /** Schedules a check for work in the next event loop iteration. */
   wake(): void {
     if (this.#state !== 'idle') return
     this.#state = 'scheduled'
     this.#host.nextTurn(() => void this.#run())
   }
 
-  /** No round begins after it; resolves when none is under way. */
+  /** Stops the loop. Resolves when the current round has finished. */
   async end(): Promise<void> {
     const running = this.#state === 'running'
     this.#state = 'ended'
@@ -68,19 +68,19 @@ export class ReadyLoop {
   }
 
   async #rounds(): Promise<void> {
-    let sinceTurn = 0
+    let sinceYield = 0
     while (this.#state === 'running') {
       this.#host.feed()
       if (!this.#raw.hasReady()) {
-        // in the same turn as the check, so that no later wake-up is lost
+        // Set synchronously with the check, so that no wake-up is lost.
         this.#state = 'idle'
         return
       }
       const waited = await this.#round(this.#raw.ready())
-      sinceTurn = waited ? 0 : sinceTurn + 1
-      if (sinceTurn >= roundsPerTurnMax) {
+      sinceYield = waited ? 0 : sinceYield + 1
+      if (sinceYield >= roundsBeforeYieldMax) {
         await new Promise<void>((resolve) => this.#host.nextTurn(resolve))
-        sinceTurn = 0
+        sinceYield = 0
       }
     }
   }
@@ -88,10 +88,10 @@ export class ReadyLoop {
   async #round(ready: Ready): Promise<boolean> {
     const { entries, hardState, committedEntries, messages, snapshot } = ready
     if (snapshot) await this.#host.install(snapshot)
-    // before the write here begins, which keeps the processor for a moment that the followers' writes would wait
+    // Send first: starting the local write takes CPU time, which would delay the followers' writes.
     this.#host.send(messages.filter((message) => message.type === 'MsgApp'))
     const durable = this.#host.persist(entries, hardState, ready.mustSync)
-    // a fault of what runs meanwhile must not leave this rejection unhandled
+    // If the code below throws, this rejection must not go unhandled.
     durable?.catch(() => {})
     const fresh = entries[0]?.index ?? Number.POSITIVE_INFINITY
     const opening = this.#host.readable()
@@ -104,7 +104,7 @@ export class ReadyLoop {
     if (again) await again
     this.#host.apply(committedEntries.filter((entry) => entry.index >= fresh))
     this.#raw.advance()
-    this.#host.standingChanged()
+    this.#host.checkLeadership()
     this.#host.answer(ready.readStates)
     return durable !== undefined || snapshot !== undefined
   }

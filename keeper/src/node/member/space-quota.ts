@@ -16,37 +16,39 @@ export interface SpaceQuotaParts {
   readonly store: StoreReader
   readonly clock: Clock
   readonly quotaBytes: number
-  /** Of this member's disk. */
+  /** Free space on this member's disk. */
   readonly space: () => DiskSpace
   readonly leader: () => MemberId | 'self' | undefined
   readonly ask: (to: MemberId, topic: Topic, body: Uint8Array) => Promise<Uint8Array>
   readonly wake: () => void
 }
 
-/** What members tell the leader of their disks, and it them. */
+/** Topic on which followers report their disk space. The leader's response says whether writes are allowed. */
 export const spaceTopic = 'space'
 
 const LOW = Uint8Array.of(1)
 const AMPLE = Uint8Array.of(0)
 
-/** A principal such as `token:ci`, or a keeper itself, which takes a failed rollout back. */
-const isProven = (principal: string): boolean => principal.includes(':') || principal === 'system'
+/**
+ * True for an authenticated principal such as `token:ci`, and for `system`, which must be able to undo a failed
+ * rollout.
+ */
+const isAuthenticated = (principal: string): boolean => principal.includes(':') || principal === 'system'
 
 /**
- * May the store grow? Not over its quota, and not while the disks that must take it are almost full. The leader decides
- * about the disks, since every entry goes through its own and a majority's: it refuses when its own disk is low, or
- * when without the members whose disks are low there is no majority. etcd refuses as soon as any member is low; here one
- * full disk of three costs redundancy, as one lost member does, and not the cluster's writes. A leader that is low
- * while a majority is not gives its place to one of them.
+ * Decides whether the store may grow. It may not when it is over its quota, when the leader's disk is low, or when the
+ * members with free space are not a majority. So one full disk of three costs redundancy, not writes.
+ * A leader with a low disk transfers leadership if a majority has space.
  *
- * Stored data has no owner, so nobody can tell who filled the store. Each principal gets a part of a reserve above the quota.
+ * Stored data has no owner, so the client that filled the store is unknown. Instead, each principal gets a part of a
+ * reserve above the quota.
  */
 export class SpaceQuota {
   readonly #parts: SpaceQuotaParts
   /** What each member last reported of its disk; only at the leader. */
   readonly #reports = new Map<MemberId, { readonly isLow: boolean; readonly at: MonotonicMs }>()
-  /** What the leader said last; empty when all is well. */
-  #told: { readonly reason: string; readonly at: MonotonicMs } | undefined
+  /** The leader's last response. `reason` is empty if writes are allowed. */
+  #leaderResponse: { readonly reason: string; readonly at: MonotonicMs } | undefined
   #nextAt: number
   /** Bytes that each principal has written through this member since the store went over its quota. */
   readonly #reserveUsed = new Map<string, number>()
@@ -56,7 +58,7 @@ export class SpaceQuota {
     this.#nextAt = parts.clock.monotonic()
   }
 
-  /** Why nothing is taken that makes the store larger; undefined when all is well. */
+  /** The error for writes that grow the store; undefined if they are allowed. */
   refusal(): KeeperError | undefined {
     const { store, quotaBytes } = this.#parts
     if (this.#overQuota())
@@ -69,7 +71,7 @@ export class SpaceQuota {
   useReserve(command: Command): boolean {
     const { store, quotaBytes } = this.#parts
     const { principal } = command
-    if (!isProven(principal) || !this.#overQuota() || this.#disksFull() !== '') return false
+    if (!isAuthenticated(principal) || !this.#overQuota() || this.#disksFull() !== '') return false
     const reserve = quotaBytes * limits.reserveShare
     const used = this.#reserveUsed.get(principal) ?? 0
     if (used >= reserve / limits.storeReserveClients || store.bytesInUse() >= quotaBytes + reserve) return false
@@ -85,7 +87,7 @@ export class SpaceQuota {
     return alarms
   }
 
-  /** A follower tells of its disk, and hears whether the cluster may grow. */
+  /** Records a follower's disk report. Responds with the reason to refuse writes, or with an empty text. */
   answer(body: Uint8Array, from: MemberId): Uint8Array {
     this.#reports.set(from, { isLow: body[0] === LOW[0], at: this.#parts.clock.monotonic() })
     return encodeText(this.#parts.leader() === 'self' ? this.#disksFull() : '')
@@ -98,16 +100,16 @@ export class SpaceQuota {
     if (!this.#overQuota()) this.#reserveUsed.clear()
     const to = leader()
     if (to === 'self') {
-      this.#giveWay()
+      this.#transferIfLow()
       return
     }
     this.#reports.clear()
     if (to === undefined) return
     ask(to, spaceTopic, space().low ? LOW : AMPLE).then(
       (answer) => {
-        this.#told = { reason: decodeText(answer), at: clock.monotonic() }
+        this.#leaderResponse = { reason: decodeText(answer), at: clock.monotonic() }
       },
-      // a leader that does not answer is one to be replaced, or an older one
+      // Ignore failures: the leader is about to be replaced, or runs an older version.
       () => {},
     )
   }
@@ -121,7 +123,9 @@ export class SpaceQuota {
     const { leader, space } = this.#parts
     const leads = leader()
     if (leads !== 'self')
-      return leads !== undefined && this.#told && this.#isFresh(this.#told.at) ? this.#told.reason : ''
+      return leads !== undefined && this.#leaderResponse && this.#isFresh(this.#leaderResponse.at)
+        ? this.#leaderResponse.reason
+        : ''
     if (space().low) return `the disk of the leader is almost full: ${space().freeBytes} bytes are free`
     const isAnyLow = [...this.#reports.values()].some(({ isLow }) => isLow)
     return !isAnyLow || this.#isMajority((member) => this.#isLow(member) !== true)
@@ -145,19 +149,19 @@ export class SpaceQuota {
   }
 
   /**
-   * To the most up-to-date of those that have reported space. A new leader has no reports yet: if it took that for space,
-   * members with low disks would pass the leadership round for ever.
+   * Transfers leadership to the most up-to-date member that has reported free space. A missing report does not count
+   * as space, or members with low disks would pass leadership around for ever.
    */
-  #giveWay(): void {
+  #transferIfLow(): void {
     const { raw, space, wake } = this.#parts
     const hasSpace = (member: MemberId): boolean => this.#isLow(member) === false
     if (!space().low || !this.#isMajority(hasSpace)) return
-    const fit = [...raw.status().progress].filter(
+    const candidates = [...raw.status().progress].filter(
       ([other, one]) => !one.isLearner && one.recentActive && hasSpace(other),
     )
-    const heir = fit.sort(([, a], [, b]) => b.match - a.match)[0]?.[0]
-    if (heir === undefined) return
-    raw.transferLeader(heir)
+    const successor = candidates.sort(([, a], [, b]) => b.match - a.match)[0]?.[0]
+    if (successor === undefined) return
+    raw.transferLeader(successor)
     wake()
   }
 }

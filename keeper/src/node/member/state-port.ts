@@ -21,11 +21,11 @@ export interface StatePortParts {
   readonly flusher: () => Flusher
   /** A membership change was applied, or refused by the configuration. */
   readonly decided: (index: number, refused?: KeeperError) => void
-  /** This member led and is no voter any more; `removal` says so when it takes no part at all. */
+  /** This leader is no longer a voter. `removal` is set if it left the cluster altogether. */
   readonly stepsDown: (removal: KeeperError | undefined) => void
-  /** This member had a vote and takes no part any more; others may not know yet. */
+  /** This voter was removed, and other members may not know that yet. */
   readonly lingers: (removal: KeeperError) => void
-  /** Those take no part any more. */
+  /** These other members were removed. */
   readonly left: (ids: readonly MemberId[]) => void
   readonly fault: (error: unknown) => void
   readonly wake: () => void
@@ -33,19 +33,19 @@ export interface StatePortParts {
 
 const noData = new Uint8Array()
 
-/** How committed entries and snapshots get into the state machine, and snapshots out of it. */
+/** Applies committed entries to the state machine, and installs and sends snapshots. */
 export class StatePort {
   readonly #parts: StatePortParts
   readonly #applied = new Listeners<[applied: AppliedEntry]>()
   readonly #replaced = new Listeners<[index: number]>()
-  /** The newest snapshot that came whole and that the core has not taken yet. */
+  /** The newest fully received snapshot that is not installed yet. */
   #staged: { readonly snapshot: Snapshot; readonly staged: StagedSnapshot } | undefined
-  /** Counts installed snapshots: records staged before one of them are gone. */
+  /** Counts installed snapshots. An installation invalidates the records that were staged before it. */
   #installs = 0
   /** The newest snapshot in flight to each member. */
   readonly #sending = new Map<MemberId, Message>()
   #confState: ConfState
-  /** The applied index at which a snapshot last had no room. */
+  /** The applied index at which staging a snapshot last failed for lack of space. */
   #stuckAt: number | undefined
 
   constructor(parts: StatePortParts) {
@@ -58,12 +58,12 @@ export class StatePort {
     return this.#confState
   }
 
-  /** This member needs a snapshot and has no room for it, so its state stands still. */
+  /** This member needs a snapshot but has no disk space for it, so it cannot make progress. */
   get isStuck(): boolean {
     return this.#stuckAt === this.#parts.store.appliedIndex
   }
 
-  /** As of the applied index, in whatever way. */
+  /** Is `id` a voter or a learner, as of the applied index? */
   takesPart(id: MemberId): boolean {
     return takesPart(this.#confState, id)
   }
@@ -76,7 +76,7 @@ export class StatePort {
     return this.#replaced.add(listener)
   }
 
-  /** Throws E_HALTED at what this version does not know. */
+  /** Throws E_HALTED for a command that this version does not know. */
   apply(entries: readonly Entry[]): void {
     const { store } = this.#parts
     const flusher = this.#parts.flusher()
@@ -117,7 +117,7 @@ export class StatePort {
     else if (removal) throw removal
   }
 
-  /** Writes a snapshot's records beside the state; undefined when another one replaced everything meanwhile. */
+  /** Stages a snapshot's records on disk. Resolves with undefined if another snapshot was installed meanwhile. */
   async receive(records: AsyncIterable<StateRecord>): Promise<StagedSnapshot | undefined> {
     const installs = this.#installs
     const staged = await this.#stage(records)
@@ -126,18 +126,18 @@ export class StatePort {
     return undefined
   }
 
-  /** The core took a snapshot, and its records are on disk. */
+  /** Remembers a snapshot that Raft accepted, until `install`. */
   stage(snapshot: Snapshot, staged: StagedSnapshot): void {
     this.#drop(this.#staged?.staged)
     this.#staged = { snapshot, staged }
   }
 
-  /** Records that are not wanted after all. */
+  /** Deletes the staged records of a snapshot that Raft ignored. */
   discard(staged: StagedSnapshot): void {
     this.#drop(staged)
   }
 
-  /** Replaces everything by the snapshot that the core took. */
+  /** Replaces the state and the log with the snapshot that Raft accepted. */
   async install(snapshot: Snapshot): Promise<void> {
     const { disk, store, log, logger } = this.#parts
     const staged = this.#staged
@@ -179,7 +179,7 @@ export class StatePort {
     )
   }
 
-  /** A sender that breaks off is nothing to halt for; a disk that fails is, though nobody waits for what it was to write. */
+  /** A failure of the sender does not halt this member. A failure of the disk does. */
   async #stage(records: AsyncIterable<StateRecord>): Promise<StagedSnapshot> {
     let broken: unknown
     const watched = async function* () {
@@ -193,7 +193,7 @@ export class StatePort {
     try {
       return await this.#parts.disk.stageSnapshot(watched())
     } catch (thrown) {
-      // nor is a disk with no room for it, which writes other things on
+      // A lack of space does not halt it either, because smaller writes may still succeed.
       const noRoom = thrown instanceof KeeperError && thrown.code === 'E_NO_SPACE'
       if (noRoom) this.#stuckAt = this.#parts.store.appliedIndex
       if (thrown !== broken && !noRoom) this.#parts.fault(thrown)
@@ -206,7 +206,7 @@ export class StatePort {
   }
 
   async #stream(message: Message): Promise<void> {
-    // a flush from before the member was added does not concern it: it would not take it
+    // The receiver would reject a snapshot whose configuration does not include it, so flush again.
     if (!takesPart(message.snapshot?.confState, message.to)) await this.#parts.flusher().flushNow()
     const { index, term, confState, records } = await this.#parts.disk.openSnapshot()
     const snapshot: Snapshot = { index, term, confState, data: noData }

@@ -1,6 +1,6 @@
 /**
- * The questions between members, each with the cluster version from which every member understands it. A new topic gets
- * the next version. A question or answer that changes its meaning gets a new topic.
+ * The topics of requests between members, each with the cluster version from which every member understands it. A
+ * new topic gets the next version. A request or response that changes its meaning needs a new topic.
  */
 export const topicSince = {
   space: 0,

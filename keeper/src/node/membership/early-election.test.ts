@@ -18,7 +18,7 @@ function voter(seed = 1) {
     random: seededRandom(seed),
     leader: () => knows.leader,
     leaderLost: () => knows.leaderLost,
-    asksInVain: () => knows.asksInVain,
+    campaignFailed: () => knows.asksInVain,
     votesSplit: () => knows.votesSplit,
     campaign: () => void asked++,
   })

@@ -5,7 +5,7 @@ import type { RawNode } from '../../raft/raw-node.js'
 import type { ConfChangeType } from '../../raft/types.js'
 import type { Command } from '../../store/types.js'
 import { idOf, LocalCluster, put, soon, valueAt } from '../testing/local-cluster.js'
-import { Standing } from './standing.js'
+import { Leadership } from './leadership.js'
 
 let cluster: LocalCluster | undefined
 afterEach(async () => {
@@ -187,7 +187,7 @@ test('an heir is there at every moment, though the core has just wiped whom it h
   }
   const raw = { status: () => status } as unknown as RawNode
   const quiet = { changed: () => {}, confirm: async () => {}, halted: () => false }
-  expect(new Standing({ raw, ...quiet, alive: () => true }).heir()).toBe(3)
-  expect(new Standing({ raw, ...quiet, alive: (id) => id === 2 }).heir()).toBe(2)
-  expect(new Standing({ raw, ...quiet, alive: () => false }).heir()).toBeUndefined()
+  expect(new Leadership({ raw, ...quiet, alive: () => true }).successor()).toBe(3)
+  expect(new Leadership({ raw, ...quiet, alive: (id) => id === 2 }).successor()).toBe(2)
+  expect(new Leadership({ raw, ...quiet, alive: () => false }).successor()).toBeUndefined()
 })

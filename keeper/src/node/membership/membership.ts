@@ -9,37 +9,37 @@ import { dropped, OwnEntries } from './own-entries.js'
 export interface MembershipParts {
   readonly raw: RawNode
   readonly clock: Clock
-  /** A member that was silent for longer is not counted on. */
+  /** A member counts as inactive after this time without a message. */
   readonly silenceMs: number
-  /** Ticks that a change, or a handing over, may take. */
-  readonly patienceTicks: number
+  /** Timeout of a membership change or a leadership transfer. */
+  readonly timeoutTicks: number
   /** Rejects E_NOT_LEADER. */
   readonly confirmLeading: () => Promise<void>
-  readonly heir: () => MemberId | undefined
+  readonly successor: () => MemberId | undefined
   readonly closed: () => KeeperError | undefined
   readonly wake: () => void
 }
 
-interface HandingOver {
+interface PendingTransfer {
   readonly to: MemberId
   ticksLeft: number
   resolve(leader: MemberId): void
   reject(error: KeeperError): void
 }
 
-/** Changes of the members and of the leader, one at a time, and what this member knows of the others. */
+/** Runs membership changes and leadership transfers, one at a time, and tracks which members are active. */
 export class Membership {
   readonly #parts: MembershipParts
   readonly #heardAt = new Map<MemberId, MonotonicMs>()
-  #turn: Promise<unknown> = Promise.resolve()
+  #lastChange: Promise<unknown> = Promise.resolve()
   readonly #entries: OwnEntries
-  #handingOver: HandingOver | undefined
-  /** What became of the last change that was applied here. */
+  #transfer: PendingTransfer | undefined
+  /** The outcome of the last change that was applied here. */
   #decided: { readonly index: number; readonly refused?: KeeperError } | undefined
 
   constructor(parts: MembershipParts) {
     this.#parts = parts
-    this.#entries = new OwnEntries(parts.patienceTicks)
+    this.#entries = new OwnEntries(parts.timeoutTicks)
   }
 
   /** See Member.memberList. */
@@ -66,14 +66,17 @@ export class Membership {
 
   /** See Member.changeMembership. */
   change(change: ConfChange): Promise<void> {
-    const done = this.#turn.then(() => this.#change(change))
-    this.#turn = done.catch(() => {})
+    const done = this.#lastChange.then(() => this.#change(change))
+    this.#lastChange = done.catch(() => {})
     const removes = change.changes.some(({ type }) => type === 'removeNode')
-    return removes ? done.then(() => this.#told()) : done
+    return removes ? done.then(() => this.#awaitRemovalKnown()) : done
   }
 
-  /** A removed member must run until a quorum of the rest knows of its removal: they may still ask the old members for votes. */
-  async #told(): Promise<void> {
+  /**
+   * A removed member must run until a quorum of the rest knows of its removal: they may still ask the old members for
+   * votes.
+   */
+  async #awaitRemovalKnown(): Promise<void> {
     await this.othersKnow().catch((cause) => {
       throw new KeeperError(
         'E_UNCERTAIN',
@@ -85,16 +88,16 @@ export class Membership {
   }
 
   /**
-   * Resolves when a quorum of the configuration knows that what is applied here is committed: it has an entry that was proposed
-   * after that, and wrote the commit index that came with it. A confirmation that this member leads is not enough: the
-   * member that gives it may lack the change. Rejects E_NOT_LEADER, E_PROPOSAL_DROPPED, E_UNCERTAIN.
+   * Resolves when a quorum knows that everything applied here is committed. It commits an empty entry, because a
+   * member that stores it also stores the commit index sent with it. A leadership check is not enough: the responder
+   * may lack the change. Rejects with E_NOT_LEADER, E_PROPOSAL_DROPPED or E_UNCERTAIN.
    */
   async othersKnow(): Promise<void> {
     const { raw, closed, confirmLeading, wake } = this.#parts
     const refusal = closed()
     if (refusal) throw refusal
     if (raw.role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member does not lead')
-    // a leader that was removed itself, or hands over, may propose nothing
+    // A leader that was removed, or is transferring leadership, cannot propose.
     if (raw.propose(noData) !== 'ok') return await confirmLeading()
     const known = this.#entries.applied({ index: raw.lastIndex, term: raw.term })
     wake()
@@ -103,30 +106,31 @@ export class Membership {
 
   /** See Member.transferLeadership. */
   async transfer(to: MemberId | undefined): Promise<MemberId> {
-    const { raw, heir, closed, wake, patienceTicks } = this.#parts
+    const { raw, successor, closed, wake, timeoutTicks } = this.#parts
     const refusal = closed()
     if (refusal) throw refusal
     const { role, id } = raw.status()
     if (role !== 'leader') throw new KeeperError('E_NOT_LEADER', 'this member does not lead')
-    const target = to ?? heir()
+    const target = to ?? successor()
     if (target === undefined) throw new KeeperError('E_UNAVAILABLE', 'no other voter is there to take over')
     if (target === id) return id
-    this.#expectFit(target)
+    this.#assertCanLead(target)
     return await new Promise((resolve, reject) => {
-      this.#handingOver?.reject(new KeeperError('E_CONFLICT', 'leadership is to go to another member meanwhile'))
-      this.#handingOver = { to: target, ticksLeft: patienceTicks, resolve, reject }
+      this.#transfer?.reject(new KeeperError('E_CONFLICT', 'leadership is to go to another member meanwhile'))
+      this.#transfer = { to: target, ticksLeft: timeoutTicks, resolve, reject }
       raw.transferLeader(target)
       wake()
     })
   }
 
-  /** Something came from a member. */
+  /** Records that a message arrived from a member. */
   heard(from: MemberId): void {
     this.#heardAt.set(from, this.#parts.clock.monotonic())
   }
 
   /**
-   * Was it heard of lately? The core's own mark is wiped by each check of the quorum: just after it nobody would count.
+   * Did a message arrive from `id` recently? Raft's `recentActive` does not serve, because each quorum check resets
+   * it.
    */
   isActive(id: MemberId): boolean {
     const at = this.#heardAt.get(id)
@@ -144,7 +148,7 @@ export class Membership {
   }
 
   #outcome(index: number): KeeperError | undefined {
-    // the core strikes out a change while another one is under way
+    // Raft replaces a change with an empty entry while another change is pending.
     if (this.#decided?.index !== index)
       return new KeeperError('E_CONFLICT', 'another change of the membership is under way')
     return this.#decided.refused
@@ -155,38 +159,38 @@ export class Membership {
     this.#entries.skippedTo(index)
   }
 
-  /** Who leads may have changed. */
-  noteStanding(): void {
-    const handing = this.#handingOver
-    if (!handing) return
+  /** Completes a pending transfer once another member leads. */
+  noteLeader(): void {
+    const transfer = this.#transfer
+    if (!transfer) return
     const { role, leader } = this.#parts.raw
     if (role === 'leader' || leader === NONE) return
-    this.#handingOver = undefined
-    handing.resolve(leader)
+    this.#transfer = undefined
+    transfer.resolve(leader)
   }
 
   tick(): void {
     if (this.#parts.raw.role !== 'leader') this.#entries.tick()
-    const handing = this.#handingOver
-    if (!handing) return
+    const transfer = this.#transfer
+    if (!transfer) return
     const { role, leadTransferee } = this.#parts.raw.status()
     const givenUp = role === 'leader' && leadTransferee === NONE
-    if (!givenUp && --handing.ticksLeft > 0) return
-    this.#handingOver = undefined
-    handing.reject(new KeeperError('E_TIMEOUT', `member ${handing.to} did not take over in time`))
+    if (!givenUp && --transfer.ticksLeft > 0) return
+    this.#transfer = undefined
+    transfer.reject(new KeeperError('E_TIMEOUT', `member ${transfer.to} did not take over in time`))
   }
 
   rejectAll(error: KeeperError): void {
     this.#entries.rejectAll(error)
-    this.#handingOver?.reject(error)
-    this.#handingOver = undefined
+    this.#transfer?.reject(error)
+    this.#transfer = undefined
   }
 
   async #change(change: ConfChange): Promise<void> {
     const { raw, closed, confirmLeading, wake } = this.#parts
     const refusal = closed()
     if (refusal) throw refusal
-    // and with it an entry of this term is applied: the core admits no change before
+    // This also waits until an entry of this term is applied. Raft accepts no change before that.
     await confirmLeading()
     if (raw.proposeConfChange(change) !== 'ok') throw dropped('leadership is on its way to another member')
     const { lastIndex: index, term } = raw
@@ -196,7 +200,7 @@ export class Membership {
   }
 
   /** Throws unless the member can take over at once. */
-  #expectFit(id: MemberId): void {
+  #assertCanLead(id: MemberId): void {
     const entry = this.list().find((one) => one.id === id)
     if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is none of this cluster`)
     if (!entry.voter) throw new KeeperError('E_INVALID_ARGUMENT', `member ${id} is a learner: it cannot lead`)

@@ -4,30 +4,30 @@ import type { AppliedEntry } from '../../store/types.js'
 interface Waiting {
   readonly index: number
   readonly term: number
-  /** Asked as the entry is applied: what came of it, if it is in the log at all. */
+  /** Called when the entry is applied. Returns the error to reject with, if any. */
   readonly verdict: () => KeeperError | undefined
   ticksLeft: number
   resolve(): void
   reject(error: KeeperError): void
 }
 
-/** Entries that this member proposed as the leader and that are no commands, with their waiting callers. */
+/** Lets callers wait for entries without commands (membership changes, empty entries) that this leader proposed. */
 export class OwnEntries {
-  readonly #patienceTicks: number
+  readonly #timeoutTicks: number
   #waiting: readonly Waiting[] = []
 
-  constructor(patienceTicks: number) {
-    this.#patienceTicks = patienceTicks
+  constructor(timeoutTicks: number) {
+    this.#timeoutTicks = timeoutTicks
   }
 
   /**
-   * Resolves when the entry at that place is applied. Rejects with the verdict, with E_PROPOSAL_DROPPED where another took
-   * the place, with E_UNCERTAIN where nobody can tell.
+   * Resolves when the entry at `place` is applied. Rejects with the error of `verdict`, with E_PROPOSAL_DROPPED if
+   * another entry replaced it, or with E_UNCERTAIN if the outcome is unknown.
    */
   applied(place: { index: number; term: number }, verdict: Waiting['verdict'] = () => undefined): Promise<void> {
     const { index, term } = place
     return new Promise((resolve, reject) => {
-      this.#waiting = [...this.#waiting, { index, term, verdict, resolve, reject, ticksLeft: this.#patienceTicks }]
+      this.#waiting = [...this.#waiting, { index, term, verdict, resolve, reject, ticksLeft: this.#timeoutTicks }]
     })
   }
 
@@ -50,8 +50,8 @@ export class OwnEntries {
 
   /** To be called each tick while this member does not lead. */
   tick(): void {
-    const tired = this.#take((one) => --one.ticksLeft <= 0)
-    for (const { reject } of tired)
+    const timedOut = this.#take((one) => --one.ticksLeft <= 0)
+    for (const { reject } of timedOut)
       reject(new KeeperError('E_UNCERTAIN', 'leadership changed while the change was under way'))
   }
 

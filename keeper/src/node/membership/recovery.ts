@@ -8,7 +8,7 @@ export interface RecoveryHost {
   leader(): MemberId | undefined
   send(to: MemberId, messages: readonly PeerMessage[]): void
   lastIndex(): number
-  /** Gives its vote in this term to the leader; false while there is none. */
+  /** Records this term's vote as cast for the leader. Returns false while there is no leader. */
   pledge(): boolean
   /** Makes the pledge durable, then leaves the recovering condition. */
   markClean(): Promise<void>
@@ -19,9 +19,9 @@ const askEveryTicks = 5
 const complainEveryTicks = 300
 
 /**
- * The way back of a member that lost a part of its log: it asks the leader, which forgets what this member
- * once acknowledged and confirms, with a quorum that does not count it, how far the log is committed. Once it has
- * applied up to there, everything that its lost acknowledgements helped to commit is here again.
+ * Recovers a member that lost part of its log. The member asks the leader, which discards its old acknowledgements
+ * and confirms the commit index with a quorum that excludes it. Once the member has applied that index, it again
+ * has every entry that its lost acknowledgements helped to commit.
  */
 export class Recovery {
   readonly #host: RecoveryHost
@@ -43,7 +43,7 @@ export class Recovery {
     return this.#active
   }
 
-  /** The leader has taken back this member's word, and told up to where it has to come. */
+  /** The leader has discarded this member's old acknowledgements and sent the index to reach. */
   get vouched(): boolean {
     return this.#target !== undefined
   }
@@ -56,7 +56,7 @@ export class Recovery {
         {},
         'still recovering: no quorum of other members has confirmed where the log stands; if they are lost for ever, see keeper member recover-quorum',
       )
-    // there was no leader to pledge itself to
+    // Retry finishing, in case there was no leader to pledge to.
     this.applied(this.#applied)
     const leader = this.#host.leader()
     if (leader === undefined || this.#target !== undefined || this.#ticks < this.#askAgainAt) return
@@ -71,8 +71,8 @@ export class Recovery {
   }
 
   /**
-   * It may have voted in this term, and lost that, too: before it votes again its vote goes to the elected leader, or a
-   * second candidate of the term could get a second vote.
+   * Finishes recovery at the target index. The member may have lost its vote of this term too, so it first pledges
+   * that vote to the elected leader. Otherwise it could vote twice in one term.
    */
   applied(index: number): void {
     this.#applied = index
@@ -88,14 +88,11 @@ export class Recovery {
   }
 }
 
-/**
- * What a member may hear and say while it is recovering: its disk lost something that it may have
- * acknowledged, so until a quorum without it has told how far the log is committed, and all that is here again, it
- * must not help to elect a leader nor count for a commit.
- */
+// Message filters for a recovering member. It may have lost entries that it acknowledged, so until recovery ends it
+// must neither help to elect a leader nor count towards a commit.
 
-const deaf: ReadonlySet<MessageType> = new Set<MessageType>(['MsgVote', 'MsgPreVote', 'MsgTimeoutNow'])
-const mute: ReadonlySet<MessageType> = new Set<MessageType>([
+const blockedIncoming: ReadonlySet<MessageType> = new Set<MessageType>(['MsgVote', 'MsgPreVote', 'MsgTimeoutNow'])
+const blockedOutgoing: ReadonlySet<MessageType> = new Set<MessageType>([
   'MsgVote',
   'MsgPreVote',
   'MsgVoteResp',
@@ -104,30 +101,29 @@ const mute: ReadonlySet<MessageType> = new Set<MessageType>([
 ])
 
 /**
- * A message from a peer as a recovering member takes it; undefined: not at all. A heartbeat commits nothing: it speaks of
- * entries that were acknowledged, which may be lost here, with others in their place. An append says what it rests on.
+ * Filters an incoming message; undefined means drop it. A heartbeat must not advance the commit index, because the
+ * leader assumes entries that may be lost or different here. An append is safe, because it names its preceding
+ * entry.
  */
-export function recoveringHears(message: Message, committed: number): Message | undefined {
-  if (deaf.has(message.type)) return undefined
+export function filterIncoming(message: Message, committed: number): Message | undefined {
+  if (blockedIncoming.has(message.type)) return undefined
   if (message.type === 'MsgHeartbeat' && message.commit > committed) return { ...message, commit: committed }
   return message
 }
 
 /**
- * A message of a recovering member as it may leave; undefined: not at all. `vouched`: the leader has forgotten what this
- * member once acknowledged. Before that, a refused append would only make the leader send the same again, at once and
- * for ever: it goes back no further than what it believes acknowledged. An answer that acknowledges nothing may leave at
- * any time: to a leader of an earlier term it is the word of the later one, without which it would lead on there, and this
- * member follow nobody.
+ * Filters an outgoing message; undefined means drop it. `vouched`: the leader has discarded the old acknowledgements.
+ * Before that, a rejection would make the leader resend the same append in a tight loop, because it never probes below
+ * its match index. A response that acknowledges nothing always passes: it tells a stale leader of the newer term.
  */
-export function recoveringSays(message: Message, committed: number, vouched: boolean): Message | undefined {
-  if (mute.has(message.type)) return undefined
+export function filterOutgoing(message: Message, committed: number, vouched: boolean): Message | undefined {
+  if (blockedOutgoing.has(message.type)) return undefined
   if (message.type === 'MsgAppResp' && !vouched && (message.reject || message.index > 0)) return undefined
   if (message.type === 'MsgAppResp' && !message.reject)
-    // what is committed already is committed without this member's word
+    // Acknowledge only entries that are already committed without this member.
     return { ...message, index: Math.min(message.index, committed) }
   if (message.type === 'MsgHeartbeatResp' && message.context) {
-    // the context would count towards a read index; being alive may be said
+    // The context would count towards a read quorum. Without it the response only shows liveness.
     const { context: _, ...bare } = message
     return bare
   }

@@ -10,7 +10,7 @@ function member() {
   const now = { leads: true, known: true, back: false, closed: false, asked: 0 }
   const removalNotices = new RemovalNotices({
     clock,
-    patienceMs: 1_000,
+    timeoutMs: 1_000,
     leads: () => now.leads,
     othersKnow: async () => {
       now.asked++

@@ -6,7 +6,7 @@ import type { PeerMessage } from '../../transport/types.js'
 export interface RemovalNoticesParts {
   readonly clock: Clock
   /** How long a removed member waits for the notice. */
-  readonly patienceMs: number
+  readonly timeoutMs: number
   /** Does this member lead, and may it propose? */
   readonly leads: () => boolean
   /** See Membership.othersKnow. */
@@ -16,18 +16,18 @@ export interface RemovalNoticesParts {
   readonly closed: () => KeeperError | undefined
 }
 
-const lookEveryMs = 100
+const pollMs = 100
 
 /**
- * Sends removed members the notice of their removal. The leader sends it once a quorum of the rest knows that the removal is
- * committed. A member that does not know it yet asks the old members for votes, and may need the vote of the removed one. All
- * members remember the removed ones for a while, because the leader may change.
+ * Sends removed members the notice of their removal. The leader sends it once a quorum of the rest knows that the
+ * removal is committed. A member that does not know it yet asks the old members for votes, and may need the vote of the
+ * removed one. All members remember the removed ones for a while, because the leader may change.
  */
 export class RemovalNotices {
   readonly #parts: RemovalNoticesParts
   /** Removed members, and until when they wait for the notice. */
   readonly #leaving = new Map<MemberId, MonotonicMs>()
-  #looking = false
+  #isPolling = false
 
   constructor(parts: RemovalNoticesParts) {
     this.#parts = parts
@@ -35,10 +35,10 @@ export class RemovalNotices {
 
   /** These members were removed. */
   to(ids: readonly MemberId[]): void {
-    const { clock, patienceMs } = this.#parts
-    const until = (clock.monotonic() + patienceMs) as MonotonicMs
+    const { clock, timeoutMs } = this.#parts
+    const until = (clock.monotonic() + timeoutMs) as MonotonicMs
     for (const id of ids) this.#leaving.set(id, until)
-    if (ids.length > 0 && !this.#looking) void this.#look()
+    if (ids.length > 0 && !this.#isPolling) void this.#poll()
   }
 
   /**
@@ -50,19 +50,19 @@ export class RemovalNotices {
     else if (!this.#leaving.has(id)) this.#parts.send(id, [{ kind: 'removed' }])
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { clock, leads, closed } = this.#parts
-    this.#looking = true
+    this.#isPolling = true
     while (this.#leaving.size > 0 && !closed()) {
-      if (leads() && (await this.#tell())) continue
-      await delay(clock, lookEveryMs)
+      if (leads() && (await this.#notify())) continue
+      await delay(clock, pollMs)
       for (const [id, until] of this.#leaving) if (until <= clock.monotonic()) this.#leaving.delete(id)
     }
-    this.#looking = false
+    this.#isPolling = false
   }
 
   /** Notifies the members that wait. False when the others do not know yet. */
-  async #tell(): Promise<boolean> {
+  async #notify(): Promise<boolean> {
     const { othersKnow, takesPart, send } = this.#parts
     const ids = [...this.#leaving.keys()]
     const known = await othersKnow().then(

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { RawNode } from '../../raft/raw-node.js'
 import { ManualClock } from '../../session/testing/manual-clock.js'
+import { Leadership } from './leadership.js'
 import { Shutdown } from './shutdown.js'
-import { Standing } from './standing.js'
 
 const settled = () => new Promise((resolve) => setImmediate(resolve))
 
@@ -35,10 +35,10 @@ function stopping(members: number, following: readonly number[]) {
     transferLeader: (to: number) => void handed.push(to),
   } as unknown as RawNode
   const alive = (id: number) => follows.has(id)
-  const standing = new Standing({ raw, alive, halted: () => false, changed: () => {}, confirm: async () => {} })
-  const patience = { patienceMs: 1_000, othersPatienceMs: 500 }
+  const leadership = new Leadership({ raw, alive, halted: () => false, changed: () => {}, confirm: async () => {} })
+  const timeouts = { timeoutMs: 1_000, othersTimeoutMs: 500 }
   const quiet = { underWay: () => 0, halted: () => false, wake: () => {} }
-  const shutdown = new Shutdown({ clock, raw, standing, ...patience, ...quiet })
+  const shutdown = new Shutdown({ clock, raw, leadership, ...timeouts, ...quiet })
   const pass = async (ms: number) => {
     for (let at = 0; at < ms; at += 5) {
       await settled()

@@ -1,22 +1,22 @@
 import { type Clock, delay } from '../../base/clock.js'
 import type { RawNode } from '../../raft/raw-node.js'
-import type { Standing } from './standing.js'
+import type { Leadership } from './leadership.js'
 
 export interface ShutdownParts {
   readonly clock: Clock
   readonly raw: Pick<RawNode, 'transferLeader'>
-  readonly standing: Pick<Standing, 'heir' | 'leader' | 'othersSuffice'>
+  readonly leadership: Pick<Leadership, 'successor' | 'leader' | 'othersSuffice'>
   /** Longest wait for each step. */
-  readonly patienceMs: number
-  /** Longest wait for another member that is on its way back. */
-  readonly othersPatienceMs: number
+  readonly timeoutMs: number
+  /** Longest wait for a member that is reconnecting. */
+  readonly othersTimeoutMs: number
   /** How many commands of this member have no outcome yet. */
-  readonly underWay: () => number
+  readonly inFlight: () => number
   readonly halted: () => boolean
   readonly wake: () => void
 }
 
-const lookEveryMs = 5
+const pollMs = 5
 
 /** Graceful shutdown: clients notice no pause. */
 export class Shutdown {
@@ -31,25 +31,25 @@ export class Shutdown {
    * could not commit without this member, because a third one is only just returning, this one leads for a moment more.
    */
   async handOver(): Promise<void> {
-    const { standing, raw, wake, othersPatienceMs } = this.#parts
-    if (standing.heir() === undefined) return
-    await this.#until(() => standing.othersSuffice || standing.heir() === undefined, othersPatienceMs)
-    const heir = standing.heir()
-    if (heir === undefined) return
-    raw.transferLeader(heir)
+    const { leadership, raw, wake, othersTimeoutMs } = this.#parts
+    if (leadership.successor() === undefined) return
+    await this.#until(() => leadership.othersSuffice || leadership.successor() === undefined, othersTimeoutMs)
+    const successor = leadership.successor()
+    if (successor === undefined) return
+    raw.transferLeader(successor)
     wake()
-    await this.#until(() => standing.leader() !== 'self' && standing.leader() !== undefined)
+    await this.#until(() => leadership.leader() !== 'self' && leadership.leader() !== undefined)
   }
 
-  /** Hands over, then waits for the commands under way. */
+  /** Transfers leadership, then waits for the commands in flight. */
   async drain(): Promise<void> {
     await this.handOver()
-    await this.#until(() => this.#parts.underWay() === 0)
+    await this.#until(() => this.#parts.inFlight() === 0)
   }
 
-  async #until(done: () => boolean, patienceMs = this.#parts.patienceMs): Promise<void> {
+  async #until(done: () => boolean, timeoutMs = this.#parts.timeoutMs): Promise<void> {
     const { clock, halted } = this.#parts
-    const deadline = clock.monotonic() + patienceMs
-    while (!done() && !halted() && clock.monotonic() < deadline) await delay(clock, lookEveryMs)
+    const deadline = clock.monotonic() + timeoutMs
+    while (!done() && !halted() && clock.monotonic() < deadline) await delay(clock, pollMs)
   }
 }

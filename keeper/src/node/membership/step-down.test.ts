@@ -12,8 +12,8 @@ function leaving(known: () => boolean | Promise<never>) {
   let closed: KeeperError | undefined
   const stepDown = new StepDown({
     clock,
-    patienceMs: 1_000,
-    standing: {
+    timeoutMs: 1_000,
+    leadership: {
       leader: () => 'self',
       confirmLeading: async () => {
         if (!(await known())) throw new KeeperError('E_NOT_LEADER', 'nobody says so')

@@ -1,26 +1,26 @@
 import { type Clock, delay } from '../../base/clock.js'
 import type { KeeperError } from '../../base/errors.js'
+import type { Leadership } from './leadership.js'
 import type { Shutdown } from './shutdown.js'
-import type { Standing } from './standing.js'
 
 export interface StepDownParts {
   readonly clock: Clock
-  readonly standing: Pick<Standing, 'leader' | 'confirmLeading'>
+  readonly leadership: Pick<Leadership, 'leader' | 'confirmLeading'>
   readonly shutdown: Pick<Shutdown, 'handOver'>
   /** Longest wait for the members that stay. */
-  readonly patienceMs: number
+  readonly timeoutMs: number
   readonly closed: () => KeeperError | undefined
   /** Was this member added again? */
   readonly isBack: () => boolean
   readonly fault: (error: KeeperError) => void
 }
 
-const lookEveryMs = 20
+const pollMs = 20
 
 /**
- * How a leader steps down that is no voter any more. The others have the change in their logs, but learn only from this
- * member that it is committed. Until then they may need its vote. So it leads until a quorum of the rest knows (Raft thesis
- * §4.2.2), then hands over.
+ * Steps down a leader that is no longer a voter. The others learn only from this leader that the change is
+ * committed, and may need its vote until then. So it leads until a quorum of the rest knows (Raft thesis §4.2.2),
+ * then transfers leadership.
  */
 export class StepDown {
   readonly #parts: StepDownParts
@@ -29,7 +29,7 @@ export class StepDown {
     this.#parts = parts
   }
 
-  /** `removal`: what this member halts with in the end; absent: it stays as a learner. */
+  /** Afterwards the member halts with `removal`. Without one, it stays as a learner. */
   begin(removal: KeeperError | undefined): void {
     this.#leave().then(() => {
       if (removal && !this.#parts.closed()) this.#parts.fault(removal)
@@ -38,26 +38,26 @@ export class StepDown {
 
   /** A removed voter that does not lead votes on until the removal notice comes, or for `patienceMs` without one. */
   linger(removal: KeeperError): void {
-    const { clock, patienceMs, closed, isBack, fault } = this.#parts
-    void delay(clock, patienceMs).then(() => {
+    const { clock, timeoutMs, closed, isBack, fault } = this.#parts
+    void delay(clock, timeoutMs).then(() => {
       if (!closed() && !isBack()) fault(removal)
     })
   }
 
   async #leave(): Promise<void> {
-    const { clock, shutdown, patienceMs, closed } = this.#parts
-    const deadline = clock.monotonic() + patienceMs
-    const tired = delay(clock, patienceMs).then(() => false)
+    const { clock, shutdown, timeoutMs, closed } = this.#parts
+    const deadline = clock.monotonic() + timeoutMs
+    const timedOut = delay(clock, timeoutMs).then(() => false)
     while (!closed() && clock.monotonic() < deadline) {
-      // a new leader answers with entries, and those are no longer sent to this member
-      if (await Promise.race([this.#othersKnow(), tired])) return await shutdown.handOver()
-      await delay(clock, lookEveryMs)
+      // The check needs a timeout: a new leader sends no entries to this member, so it might never finish.
+      if (await Promise.race([this.#othersKnow(), timedOut])) return await shutdown.handOver()
+      await delay(clock, pollMs)
     }
   }
 
-  /** The question whether this member leads carries its commit index, so an answer shows that the other has it. */
+  /** A leadership check carries the commit index, so a response shows that the follower has received it. */
   #othersKnow(): Promise<boolean> {
-    return this.#parts.standing.confirmLeading().then(
+    return this.#parts.leadership.confirmLeading().then(
       () => true,
       () => false,
     )

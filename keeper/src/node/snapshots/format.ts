@@ -1,11 +1,11 @@
 /**
- * A snapshot as a file, apart from any data folder:
+ * The format of a standalone snapshot file:
  *
  *     magic (8 bytes) · block…
- *     block: kind (1 byte) · length (4 bytes LE) · body · CRC-32 of kind, length and body, going on from the block before
+ *     block: kind (1 byte) · length (4 bytes LE) · body · CRC-32 of kind, length and body
  *
- * One header, records, one end. Each sum goes on from the last, so that a block that is missing, twice or out of order
- * does not fit.
+ * The blocks are one header, the records, and one end. Each CRC is seeded with the previous block's, which detects
+ * missing, duplicate and reordered blocks.
  */
 
 import { crc32 } from '../../base/checksum.js'
@@ -31,7 +31,7 @@ export interface SnapshotHeader {
   readonly systemRevision: number
   readonly records: number
   readonly wallMs: number
-  /** Of the program that wrote it. */
+  /** Version of the keeper that wrote it. */
   readonly version: string
 }
 
@@ -40,27 +40,30 @@ interface StateRecord {
   readonly value: Uint8Array
 }
 
-/** The file in pieces, each with how many records have gone into the file with it. */
+/** Yields the file in chunks, each with the number of records written so far. */
 export async function* encodeSnapshot(
   header: SnapshotHeader,
   records: AsyncIterable<StateRecord>,
 ): AsyncGenerator<{ bytes: Buffer; records: number }> {
-  const sealer = new Sealer()
-  yield { bytes: Buffer.concat([magic, sealer.seal('header', encodeText(JSON.stringify(header)))]), records: 0 }
+  const encoder = new BlockEncoder()
+  yield { bytes: Buffer.concat([magic, encoder.encode('header', encodeText(JSON.stringify(header)))]), records: 0 }
   let count = 0
   let block = new ByteWriter()
   for await (const { key, value } of records) {
     block.bytes(key).bytes(value)
     count++
     if (block.length < limits.snapshotChunkBytes) continue
-    yield { bytes: sealer.seal('records', block.finish()), records: count }
+    yield { bytes: encoder.encode('records', block.finish()), records: count }
     block = new ByteWriter()
   }
-  if (block.length > 0) yield { bytes: sealer.seal('records', block.finish()), records: count }
-  yield { bytes: sealer.seal('end', encodeText(JSON.stringify({ records: count }))), records: count }
+  if (block.length > 0) yield { bytes: encoder.encode('records', block.finish()), records: count }
+  yield { bytes: encoder.encode('end', encodeText(JSON.stringify({ records: count }))), records: count }
 }
 
-/** Reads a file. Rejects E_BAD_SNAPSHOT, E_DATA_VERSION; `records` does so where the damage is. To be iterated once. */
+/**
+ * Reads a file. Rejects with E_BAD_SNAPSHOT or E_DATA_VERSION. `records` can be iterated once, and throws on
+ * reaching damage.
+ */
 export async function decodeSnapshot(
   pieces: AsyncIterable<Uint8Array>,
 ): Promise<{ header: SnapshotHeader; records: AsyncIterable<StateRecord> }> {
@@ -124,10 +127,10 @@ async function* readBlocks(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Bl
   if (!begun || held.length > 0) throw bad('it is cut off')
 }
 
-class Sealer {
+class BlockEncoder {
   #sum = 0
 
-  seal(kind: keyof typeof blockKinds, body: Uint8Array): Buffer {
+  encode(kind: keyof typeof blockKinds, body: Uint8Array): Buffer {
     const block = Buffer.allocUnsafe(headBytes + body.length + 4)
     block[0] = blockKinds[kind]
     block.writeUInt32LE(body.length, 1)

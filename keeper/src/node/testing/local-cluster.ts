@@ -43,11 +43,11 @@ export const put = (key: string, value: string): Command => ({
 export const valueAt = (member: StartedMember, key: string): string | undefined =>
   member.store.get('user', encodeText(key))?.value.toString()
 
-/** Resolves with what `look` gives once it does not throw nor give undefined. */
-export const soon = <T>(look: () => T | undefined): Promise<T> =>
+/** Polls `probe` until it neither throws nor returns undefined or false. */
+export const soon = <T>(probe: () => T | undefined): Promise<T> =>
   vi.waitFor(
     () => {
-      const found = look()
+      const found = probe()
       if (found === undefined || found === false) throw new Error('not yet')
       return found
     },
@@ -59,7 +59,7 @@ export class LocalCluster {
   readonly founders: readonly number[]
   readonly members = new Map<number, StartedMember>()
   readonly disks = new Map<number, MemberDisk>()
-  /** Members that nothing reaches and that reach nobody. */
+  /** Members that are partitioned from all others. */
   readonly cut = new Set<number>()
   readonly #folder: string
   readonly #network: LocalNetwork
@@ -100,7 +100,7 @@ export class LocalCluster {
     return member
   }
 
-  /** As a crash does it, but for the disk's lock. */
+  /** Stops a member and releases its data folder. */
   async stop(id: number): Promise<void> {
     await this.members.get(id)?.stop()
     this.members.delete(id)
@@ -110,7 +110,7 @@ export class LocalCluster {
     return join(this.#folder, `n${id}`)
   }
 
-  /** The one that leads by its own word and that of a majority. */
+  /** Waits for a leader that a majority follows. */
   leader(): Promise<StartedMember> {
     return soon(() => {
       const all = [...this.members.values()].filter((member) => member.status().condition === 'clean')

@@ -1,6 +1,6 @@
 /**
- * Cuts large bytes into pieces where the last `WINDOW_BYTES` say so, not at fixed places. So an edit changes only the pieces it
- * lies in: the bytes behind it move, and are cut as before. (Gear hashing: Xia et al., FastCDC, USENIX ATC 2016.)
+ * Content-defined chunking: the last `WINDOW_BYTES` decide where a piece ends. An edit therefore changes only the
+ * pieces that contain it. (Gear hashing: Xia et al., FastCDC, USENIX ATC 2016.)
  */
 
 import { createHash } from 'node:crypto'
@@ -19,7 +19,7 @@ export interface Blob {
   readonly bytes: Uint8Array
 }
 
-/** The pieces of bytes, in order. The same array is cut once. */
+/** Yields the pieces of `bytes` in order. The result is cached per array. */
 export function* piecesIn(bytes: Uint8Array): Generator<Piece, void> {
   const known = cut.get(bytes)
   if (known) return yield* known
@@ -32,15 +32,15 @@ export function* piecesIn(bytes: Uint8Array): Generator<Piece, void> {
   cut.set(bytes, pieces)
 }
 
-/** All of them at once. */
+/** `piecesIn` as an array. */
 export const piecesOf = (bytes: Uint8Array): readonly Piece[] => [...piecesIn(bytes)]
 
 const cut = new WeakMap<Uint8Array, readonly Piece[]>()
 
-/** The number of bytes before a cut that decide about it. */
+/** Size of the rolling hash's window. */
 const WINDOW_BYTES = 32
 
-/** Where the piece ends that begins at `from`. */
+/** The end offset of the piece that starts at `from`. */
 function endOfPiece(bytes: Uint8Array, from: number): number {
   const least = from + limits.blobPieceBytesMin
   const end = Math.min(bytes.length, from + limits.blobPieceBytesMax)
@@ -52,7 +52,7 @@ function endOfPiece(bytes: Uint8Array, from: number): number {
   return end
 }
 
-/** One of `limits.blobPieceBytes` places is a cut. */
+/** On average, one position in `limits.blobPieceBytes` is a boundary. */
 const SHIFT = 32 - Math.log2(limits.blobPieceBytes)
 
 /** A number for each byte. They must never change, or new values would share no piece with stored ones. */

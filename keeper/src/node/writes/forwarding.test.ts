@@ -31,8 +31,8 @@ function bundleOf(commands: number): { bundle: Bundle; told: Told } {
 function makePair() {
   const sent: PeerMessage[] = []
   const send = (_to: number, messages: readonly PeerMessage[]) => void sent.push(...messages)
-  const follower = new Forwarding({ send, incarnation: 'f', patienceTicks: 3 })
-  const leader = new Forwarding({ send, incarnation: 'l', patienceTicks: 3 })
+  const follower = new Forwarding({ send, incarnation: 'f', timeoutTicks: 3 })
+  const leader = new Forwarding({ send, incarnation: 'l', timeoutTicks: 3 })
   const forward = (...bundles: Bundle[]) => {
     follower.forward(groupOf(bundles), 1, 5)
     return sent.pop() as Extract<PeerMessage, { kind: 'propose' }>
@@ -59,9 +59,9 @@ describe('forwarded proposals', () => {
     const { follower, forward } = makePair()
     const { bundle, told } = bundleOf(1)
     forward(bundle)
-    follower.overtaken(5)
+    follower.failOlderTerms(5)
     expect(told.code).toBeUndefined()
-    follower.overtaken(6)
+    follower.failOlderTerms(6)
     expect([told.code, follower.count]).toEqual(['E_UNCERTAIN', 0])
   })
 

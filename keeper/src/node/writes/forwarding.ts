@@ -7,41 +7,41 @@ import type { Bundle, Group } from './proposal-queue.js'
 type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>
 type Send = (to: MemberId, messages: readonly PeerMessage[]) => void
 
-/** Batches of one term whose ids a leader remembers, so that a repeated message is not appended twice. */
+/** Number of batch ids that a leader remembers per term, so that a duplicate message is not appended twice. */
 const rememberedMax = 16_384
 
-/** Proposals of a follower that go through the leader's log, on both sides. */
+/** Forwards a follower's proposals to the leader. Contains both the follower's and the leader's side. */
 export class Forwarding {
   readonly #send: Send
   readonly #incarnation: string
-  readonly #patienceTicks: number
+  readonly #timeoutTicks: number
   readonly #sent = new Map<string, { readonly group: Group; readonly term: number; ticksLeft: number }>()
-  /** Ids taken in `#takenTerm`, oldest first. */
+  /** Ids accepted in `#takenTerm`, oldest first. */
   readonly #taken = new Set<string>()
   #takenTerm = 0
   #sequence = 0
   #count = 0
 
-  constructor(options: { send: Send; incarnation: string; patienceTicks: number }) {
+  constructor(options: { send: Send; incarnation: string; timeoutTicks: number }) {
     this.#send = options.send
     this.#incarnation = options.incarnation
-    this.#patienceTicks = options.patienceTicks
+    this.#timeoutTicks = options.timeoutTicks
   }
 
-  /** Commands sent to a leader that has not said where they went. */
+  /** Forwarded commands whose log position the leader has not reported yet. */
   get count(): number {
     return this.#count
   }
 
-  /** Ticks for which the leader has not said where the oldest of them went. */
+  /** Age of the oldest unanswered batch, in ticks. */
   get unansweredTicks(): number {
-    for (const { ticksLeft } of this.#sent.values()) return this.#patienceTicks - ticksLeft
+    for (const { ticksLeft } of this.#sent.values()) return this.#timeoutTicks - ticksLeft
     return 0
   }
 
   forward(group: Group, leader: MemberId, term: number): void {
     const id = `${this.#incarnation}/${++this.#sequence}`
-    this.#sent.set(id, { group, term, ticksLeft: this.#patienceTicks })
+    this.#sent.set(id, { group, term, ticksLeft: this.#timeoutTicks })
     this.#count += group.count
     const batch = joinBatch(
       { wallMs: 0, seed: 0n },
@@ -51,10 +51,10 @@ export class Forwarding {
   }
 
   /**
-   * There is a newer term than the one whose leader was asked: it will not say any more where the proposals went, so
-   * proposals that can be repeated need not wait.
+   * Fails the batches that were sent in an earlier term. Their leader will not answer, so callers can retry without
+   * waiting for the timeout.
    */
-  overtaken(term: number): void {
+  failOlderTerms(term: number): void {
     for (const [id, sent] of this.#sent) {
       if (sent.term >= term) continue
       for (const bundle of this.#take(id))
@@ -77,7 +77,10 @@ export class Forwarding {
     for (const bundle of this.#take(id)) bundle.refuse(error)
   }
 
-  /** At the leader of `term`: a follower's batch as a bundle for the queue; undefined for a repeated or belated one. */
+  /**
+   * On the leader: turns a follower's batch into a bundle for the queue. Undefined for a duplicate, stale or
+   * malformed batch.
+   */
   accept(from: MemberId, { id, term, batch }: Message<'propose'>, leadsTerm: number | undefined): Bundle | undefined {
     if (leadsTerm !== term) {
       this.#send(from, [{ kind: 'refused', id, code: 'E_PROPOSAL_DROPPED', message: 'no longer the leader' }])

@@ -5,14 +5,14 @@ import type { Random } from '../../base/random.js'
 import { type EncodedCommands, joinBatch } from '../../store/commands/command-codec.js'
 import type { EntryPlace } from '../../transport/types.js'
 
-/** Commands that stay together: one of this member's own, or what a follower sent in one message. */
+/** Commands that go into the same entry: one local proposal, or one message from a follower. */
 export interface Bundle {
   readonly commands: EncodedCommands
-  /** Sent by a follower: of no use unless this member leads. */
+  /** Forwarded by a follower. Refused unless this member leads. */
   readonly foreign: boolean
-  /** The leader appended them. */
+  /** Called when the leader has appended the commands. */
   placed(place: EntryPlace): void
-  /** They were not taken and never will be. */
+  /** Called when the proposal fails. */
   refuse(error: KeeperError): void
 }
 
@@ -38,12 +38,12 @@ export const groupOf = (bundles: readonly Bundle[]): Group => ({
  */
 export class ProposalQueue {
   #waiting: { readonly bundle: Bundle; ticksLeft: number }[] = []
-  readonly #patienceTicks: number
+  readonly #timeoutTicks: number
   #commands = 0
 
-  /** A proposal is given up after `patienceTicks` ticks without a leader to take it. */
-  constructor(patienceTicks: number) {
-    this.#patienceTicks = patienceTicks
+  /** A proposal fails after `patienceTicks` ticks without a leader. */
+  constructor(timeoutTicks: number) {
+    this.#timeoutTicks = timeoutTicks
   }
 
   /** Commands that wait. */
@@ -53,7 +53,7 @@ export class ProposalQueue {
 
   add(bundle: Bundle): void {
     this.#commands += bundle.commands.count
-    this.#waiting.push({ bundle, ticksLeft: this.#patienceTicks })
+    this.#waiting.push({ bundle, ticksLeft: this.#timeoutTicks })
   }
 
   /** The bundles of the next entry, still in the queue; undefined when it is empty. */
@@ -70,19 +70,19 @@ export class ProposalQueue {
     return groupOf(bundles)
   }
 
-  /** Takes out what `peek` gave. */
+  /** Removes the group that `peek` returned. */
   remove(group: Group): void {
     this.#waiting = this.#waiting.slice(group.bundles.length)
     this.#commands -= group.count
   }
 
-  /** To be called each tick while nobody takes proposals. */
+  /** Call on each tick while there is no leader. */
   tick(): void {
-    const patient = this.#waiting.filter((waiting) => --waiting.ticksLeft > 0)
-    if (patient.length === this.#waiting.length) return
-    const given = this.#waiting.filter((waiting) => waiting.ticksLeft <= 0)
-    this.#waiting = patient
-    for (const { bundle } of given) {
+    const remaining = this.#waiting.filter((waiting) => --waiting.ticksLeft > 0)
+    if (remaining.length === this.#waiting.length) return
+    const timedOut = this.#waiting.filter((waiting) => waiting.ticksLeft <= 0)
+    this.#waiting = remaining
+    for (const { bundle } of timedOut) {
       this.#commands -= bundle.commands.count
       bundle.refuse(new KeeperError('E_PROPOSAL_DROPPED', 'no leader took the proposal in time'))
     }
@@ -96,7 +96,7 @@ export class ProposalQueue {
   }
 }
 
-/** The data of an entry: commands with the leader's stamps, so that apply needs neither clock nor chance. */
+/** Encodes an entry with the leader's timestamp and random seed, so that applying it is deterministic. */
 export function stampBatch({ bundles }: Group, clock: Clock, random: Random): Uint8Array {
   const seed = Buffer.from(random.bytes(8)).readBigInt64LE()
   const wallMs = Math.max(0, Math.floor(clock.wall()))
@@ -106,7 +106,7 @@ export function stampBatch({ bundles }: Group, clock: Clock, random: Random): Ui
   )
 }
 
-/** Tells each bundle of an appended group where it stands. */
+/** Reports to each bundle of an appended group its position in the log. */
 export function placeGroup(group: Group, index: number, term: number): void {
   let offset = 0
   for (const bundle of group.bundles) {

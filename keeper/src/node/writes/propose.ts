@@ -5,7 +5,7 @@ import type { CommandBody, CommandResult, StoreReader } from '../../store/types.
 import type { Proposer } from '../types.js'
 import { type Blob, type Piece, piecesIn } from './blob-pieces.js'
 
-/** Proposes; a refused command is thrown as its KeeperError. One larger than an entry is the proposer's to split. */
+/** Proposes a command, and throws a KeeperError if it is refused. */
 export async function proposeBody(
   proposer: Proposer,
   principal: string,
@@ -16,7 +16,7 @@ export async function proposeBody(
   return result
 }
 
-/** What brings blobs in: a member, or what does as one. */
+/** The part of a member that writing blobs needs. */
 export interface BlobProposer extends Proposer {
   readonly store: Pick<StoreReader, 'hasBlob' | 'clusterVersion'>
 }
@@ -32,12 +32,13 @@ export async function putBlob(proposer: Proposer, principal: string, hash: strin
   }
 }
 
-/** Proposed in one turn. */
+/** Small blobs that are proposed concurrently. */
 export const BLOBS_IN_FLIGHT = 64
 
 /**
- * Writes many: small ones several at a time, so that they share entries, the first in the turn of the call; large ones one by
- * one, in pieces, of which those go into the log that are not there yet. `pause` lets others have their turn.
+ * Writes blobs. Small ones go in concurrent batches, so that they share entries; the first batch is proposed
+ * synchronously. Large ones go one by one, as pieces, skipping the pieces already stored. `pause` yields to the
+ * event loop.
  */
 export async function putBlobs(
   proposer: BlobProposer,
@@ -60,10 +61,13 @@ const isSmall = ({ bytes }: Blob): boolean => bytes.length <= limits.blobChunkBy
 const putTogether = (proposer: Proposer, principal: string, blobs: readonly Blob[]) =>
   Promise.all(blobs.map(({ hash, bytes }) => putBlob(proposer, principal, hash, bytes)))
 
-/** Cut without a pause: some milliseconds. */
-const CUT_BYTES_PER_TURN = 2 * 1024 * 1024
+/** Bytes chunked between two pauses. This takes a few milliseconds. */
+const CUT_BYTES_PER_PAUSE = 2 * 1024 * 1024
 
-/** False when it has to go in chunks: a member knows no pieces, or they would be too many. */
+/**
+ * Writes a blob as pieces. Returns false if the cluster version is too low, the pieces are too many, or all
+ * attempts fail.
+ */
 async function composeBlob(
   proposer: BlobProposer,
   principal: string,
@@ -76,13 +80,13 @@ async function composeBlob(
     if (pieces.length > limits.blobPiecesMax) return false
     const result = await proposer.propose({ principal, body: { kind: 'blobCompose', hash, pieces } })
     if (result.ok) return true
-    // one that was there was collected as garbage meanwhile
+    // E_NOT_FOUND: a stored piece was garbage-collected meanwhile, so retry.
     if (result.code !== 'E_NOT_FOUND') throw new KeeperError(result.code, result.message)
   }
   return false
 }
 
-/** Writes those that are not there; gives the hashes of all, in order, and stops where they are too many. */
+/** Writes the missing pieces and returns all hashes in order. Stops early past `blobPiecesMax`. */
 async function putPieces(
   proposer: BlobProposer,
   principal: string,
@@ -106,7 +110,7 @@ async function putPieces(
       missingBytes += piece.length
     }
     cutBytes += piece.length
-    if (cutBytes < CUT_BYTES_PER_TURN) continue
+    if (cutBytes < CUT_BYTES_PER_PAUSE) continue
     cutBytes = 0
     await pause()
   }

@@ -12,7 +12,7 @@ const entry = (index: number, term: number, ...revisions: number[]) => ({
   events: [],
 })
 
-const make = () => new Waiters({ applied: 0, patienceTicks: 3 })
+const make = () => new Waiters({ applied: 0, timeoutTicks: 3 })
 const wait = (waiters: Waiters, index: number, term: number, offset: number): Promise<CommandResult> =>
   new Promise((resolve, reject) =>
     waiters.place(

@@ -2,9 +2,9 @@ import { KeeperError } from '../../base/errors.js'
 import type { AppliedEntry, CommandResult } from '../../store/types.js'
 import type { EntryPlace } from '../../transport/types.js'
 
-/** The proposer of commands that stand together in an entry; it waits for their outcomes. */
+/** A caller that waits for the results of consecutive commands in one entry. */
 export interface Waiter {
-  /** How many they are. */
+  /** Number of commands. */
   readonly count: number
   /** Their outcomes, in order. */
   resolve(results: readonly CommandResult[]): void
@@ -19,37 +19,39 @@ interface Placed {
   ticksLeft: number
 }
 
-/** Applied entries whose results are kept for a follower that learns late where its commands went. */
+/**
+ * Applied entries whose results a follower keeps, in case the leader reports a proposal's position after the apply.
+ */
 const recentEntriesMax = 256
 
 /**
- * Proposals that stand in the log at a known place and wait to be applied. An entry of another term applied at that
- * place proves that the proposal is gone for good.
+ * Proposals with a known log position that wait to be applied. If an entry of another term is applied at that
+ * position, the proposal is lost for good.
  */
 export class Waiters {
   readonly #placed = new Map<number, Placed[]>()
   readonly #recent = new Map<number, Pick<AppliedEntry, 'term' | 'index' | 'results'>>()
-  readonly #patienceTicks: number
+  readonly #timeoutTicks: number
   #applied: number
   #count = 0
 
-  constructor(options: { applied: number; patienceTicks: number }) {
+  constructor(options: { applied: number; timeoutTicks: number }) {
     this.#applied = options.applied
-    this.#patienceTicks = options.patienceTicks
+    this.#timeoutTicks = options.timeoutTicks
   }
 
   get count(): number {
     return this.#count
   }
 
-  /** The waiter's commands stand at `place`. */
+  /** Registers a waiter for the commands at a log position. */
   place({ index, term, offset }: EntryPlace, waiter: Waiter): void {
-    const placed = { term, offset, waiter, ticksLeft: this.#patienceTicks }
+    const placed = { term, offset, waiter, ticksLeft: this.#timeoutTicks }
     if (index <= this.#applied) this.#settleLate(index, placed)
     else this.#add(index, placed)
   }
 
-  /** `placesUnknown`: some of this member's commands are in the log at a place that it has yet to learn. */
+  /** `placesUnknown`: the leader has not yet reported the log position of some forwarded commands. */
   applied(entry: AppliedEntry, placesUnknown: boolean): void {
     this.#applied = entry.index
     for (const placed of this.#take(entry.index)) settle(placed, entry)
@@ -57,7 +59,7 @@ export class Waiters {
     else this.#recent.clear()
   }
 
-  /** State jumped to `index` by a snapshot: what became of proposals up to there is not known here. */
+  /** A snapshot moved the state to `index`, so the outcome of proposals up to there is unknown. */
   skippedTo(index: number): void {
     this.#applied = index
     for (const at of [...this.#placed.keys()]) {
@@ -69,17 +71,17 @@ export class Waiters {
   /** To be called each tick while this member does not lead. */
   tick(): void {
     for (const [index, list] of this.#placed) {
-      const patient = list.filter((placed) => --placed.ticksLeft > 0)
-      if (patient.length === list.length) continue
-      this.#count -= commandsOf(list) - commandsOf(patient)
-      if (patient.length > 0) this.#placed.set(index, patient)
+      const remaining = list.filter((placed) => --placed.ticksLeft > 0)
+      if (remaining.length === list.length) continue
+      this.#count -= commandsOf(list) - commandsOf(remaining)
+      if (remaining.length > 0) this.#placed.set(index, remaining)
       else this.#placed.delete(index)
       for (const { waiter, ticksLeft } of list)
         if (ticksLeft <= 0) waiter.reject(uncertain('leadership changed while the proposal was under way'))
     }
   }
 
-  /** A member that merely stops leaves the outcome open: what stands in its log may be applied when it is back. */
+  /** A normal stop leaves the outcome uncertain, because the log may be applied after a restart. */
   rejectAll(error: KeeperError): void {
     const reason = error.code === 'E_STOPPED' ? uncertain(`${error.message} while the proposal was under way`) : error
     for (const index of [...this.#placed.keys()]) for (const { waiter } of this.#take(index)) waiter.reject(reason)
@@ -119,7 +121,7 @@ const uncertain = (message: string) => new KeeperError('E_UNCERTAIN', message)
 
 const commandsOf = (list: readonly Placed[]): number => list.reduce((sum, { waiter }) => sum + waiter.count, 0)
 
-/** Under little load an entry holds one proposal: nothing to cut. */
+/** Avoids the copy when the entry holds only this proposal, as is usual under light load. */
 const outcomes = (results: readonly CommandResult[], from: number, count: number): readonly CommandResult[] =>
   from === 0 && count === results.length ? results : results.slice(from, from + count)
 

@@ -25,7 +25,7 @@ function makeWrites(
   quotaRefusal: () => KeeperError | undefined = () => undefined,
 ): { writes: Writes; queue: ProposalQueue; waiters: Waiters } {
   const queue = new ProposalQueue(10)
-  const waiters = new Waiters({ applied: 0, patienceTicks: 10 })
+  const waiters = new Waiters({ applied: 0, timeoutTicks: 10 })
   const writes = new Writes({
     queue,
     waiters,

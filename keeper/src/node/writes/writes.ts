@@ -15,20 +15,20 @@ export interface WritesParts {
   readonly queue: ProposalQueue
   readonly waiters: Waiters
   readonly store: StoreReader
-  /** Why nothing is taken that makes the store larger; undefined when all is well. */
+  /** The error for writes that grow the store; undefined if they are allowed. */
   readonly quotaRefusal: () => KeeperError | undefined
-  /** Is the command taken all the same? */
+  /** Returns true if the command may use the reserve above the quota. */
   readonly useReserve: (command: Command) => boolean
-  /** Commands that are with another member. */
+  /** Number of commands forwarded to the leader and not yet answered. */
   readonly forwarded: () => number
-  /** Why nothing is taken; undefined when all is well. */
+  /** The error for new requests if the member has stopped or halted. */
   readonly closed: () => KeeperError | undefined
   readonly wake: () => void
-  /** From which cluster version on a command may be proposed. Default: the table of `store/`. */
+  /** The cluster version that a command needs. Default: the table in `store/`. */
   readonly since?: (body: CommandBody) => number
 }
 
-/** The way of a command from its proposer into the queue, and of its outcome back. */
+/** Admits, encodes and queues commands, and returns their results to the callers. */
 export class Writes {
   readonly #parts: WritesParts
 
@@ -49,24 +49,24 @@ export class Writes {
   }
 
   /**
-   * As `Member.proposeTogether`. What is out of the ordinary, as one that is refused or does not fit an entry, makes each go
-   * its own way.
+   * As `Member.proposeTogether`. If one command is refused or they do not fit one entry, each is proposed separately.
+   * Refusals are returned, not thrown.
    */
   proposeTogether(commands: readonly Command[]): Promise<readonly (CommandResult | KeeperError)[]> {
     if (commands.length === 0) return Promise.resolve([])
-    const encoded = this.#together(commands)
+    const encoded = this.#encodeTogether(commands)
     if (encoded) return this.#enqueue(encoded, undefined, (results) => results)
     return Promise.all(commands.map((command) => this.propose(command).catch(asKeeperError)))
   }
 
-  /** All in one, where nothing speaks against any of them. */
-  #together(commands: readonly Command[]): EncodedCommands | undefined {
+  /** Encodes the commands as one batch. Undefined if one is refused or the batch is too large. */
+  #encodeTogether(commands: readonly Command[]): EncodedCommands | undefined {
     try {
       for (const command of commands) this.#admit(command)
       const encoded = encodeForBatch(commands)
       return encoded.bytes.length <= commandsBytesMax ? encoded : undefined
     } catch (thrown) {
-      // the commands then go one by one, and the wrong one gets its error
+      // The caller then proposes them one by one, so that only the bad command gets the error.
       if (thrown instanceof KeeperError) return undefined
       throw thrown
     }
@@ -82,7 +82,7 @@ export class Writes {
     if (refusal && countsForQuota(command.body) && !this.#parts.useReserve(command)) throw refusal
   }
 
-  /** `outcome` picks out of the commands' results what the proposer is told. */
+  /** `outcome` maps the commands' results to the value that the caller gets. */
   #enqueue<Outcome>(
     commands: EncodedCommands,
     signal: AbortSignal | undefined,
@@ -95,10 +95,10 @@ export class Writes {
       if (signal?.aborted) return reject(signal.reason)
       if (queue.count + waiters.count + forwarded() >= limits.proposalQueueMax)
         return reject(new KeeperError('E_TOO_MANY', `${limits.proposalQueueMax} proposals are under way already`))
-      const told = (results: readonly CommandResult[]) => resolve(outcome(results))
+      const onResults = (results: readonly CommandResult[]) => resolve(outcome(results))
       const waiter = {
         count: commands.count,
-        ...(signal ? abortable(signal, told, reject) : { resolve: told, reject }),
+        ...(signal ? abortable(signal, onResults, reject) : { resolve: onResults, reject }),
       }
       const placed = (place: EntryPlace) => waiters.place(place, waiter)
       queue.add({ commands, foreign: false, placed, refuse: waiter.reject })
@@ -107,25 +107,25 @@ export class Writes {
   }
 }
 
-/** A waiter is told of as many results as it has commands. */
+/** A waiter gets one result per command, so the first exists. */
 const first = (results: readonly CommandResult[]): CommandResult => results[0] as CommandResult
 
-/** A waiter that waits no longer once the signal aborts. */
+/** A waiter that rejects when the signal aborts. */
 function abortable(
   signal: AbortSignal,
   resolve: Waiter['resolve'],
   reject: (error: unknown) => void,
 ): Pick<Waiter, 'resolve' | 'reject'> {
   const onAbort = () => reject(signal.reason)
-  const over = () => signal.removeEventListener('abort', onAbort)
+  const removeListener = () => signal.removeEventListener('abort', onAbort)
   signal.addEventListener('abort', onAbort, { once: true })
   return {
     resolve: (results) => {
-      over()
+      removeListener()
       resolve(results)
     },
     reject: (error) => {
-      over()
+      removeListener()
       reject(error)
     },
   }
@@ -153,15 +153,15 @@ function growingOperations(operation: Operation): readonly Operation[] {
 
 type Propose = (command: Command) => Promise<CommandResult>
 
-/** Chunks of one command that are under way at once. */
+/** Chunks of one command that are in flight at once. */
 const chunksInFlightMax = 4
-/** How often a command is put together again after the same one of somebody else used up the blob. */
+/** Attempts per command. An identical concurrent command may consume the blob first. */
 const attemptsMax = 3
 
 /**
- * Proposes a command larger than an entry: its encoding goes into the log as a blob, piece by piece; one
- * small command then executes it, in one atomic step. The blob holds the request id too, so a retry finds the first
- * result. Rejects E_TOO_LARGE, and as `propose`.
+ * Proposes a command that is larger than an entry. It writes the encoded command as a blob, in chunks, and one
+ * small command then executes it atomically. The blob includes the request id, so a retry gets the first result.
+ * Rejects with E_TOO_LARGE, or like `propose`.
  */
 async function proposeSpilled(command: Command, encoded: Uint8Array, propose: Propose): Promise<CommandResult> {
   if (encoded.length > limits.blobBytesMax)

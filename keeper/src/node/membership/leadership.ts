@@ -3,38 +3,38 @@ import { limits } from '../../base/limits.js'
 import type { RawNode } from '../../raft/raw-node.js'
 import type { MemberId } from '../../raft/types.js'
 
-export interface StandingParts {
+export interface LeadershipParts {
   readonly raw: RawNode
   readonly halted: () => boolean
-  /** Was the member heard of lately? */
+  /** Did a message arrive from the member recently? */
   readonly alive: (id: MemberId) => boolean
-  /** Leadership begins or ends here. */
+  /** Called when this member gains or loses leadership. */
   readonly changed: (leading: boolean, term: number) => void
   /** Resolves when a quorum has confirmed, after the call, that the present leader leads. */
   readonly confirm: () => Promise<void>
 }
 
-/** Who leads, as far as this member knows. */
-export class Standing {
-  readonly #parts: StandingParts
+/** This member's view of who leads. Reports changes of its own leadership. */
+export class Leadership {
+  readonly #parts: LeadershipParts
   #leading = false
   #term = 0
 
-  constructor(parts: StandingParts) {
+  constructor(parts: LeadershipParts) {
     this.#parts = parts
   }
 
-  /** As it was told last. */
+  /** The value last reported through `changed`. */
   get leading(): boolean {
     return this.#leading
   }
 
-  /** The term in which it led last, as it was told. */
+  /** The last term in which this member reported that it leads. */
   get term(): number {
     return this.#term
   }
 
-  /** Tells what changed since the last call; an end before the beginning that follows it. */
+  /** Reports any change since the last call. After a re-election it reports the loss first, then the gain. */
   note(): void {
     const { role, term } = this.#parts.raw
     const leading = role === 'leader' && !this.#parts.halted()
@@ -62,13 +62,15 @@ export class Standing {
     return leader === 'self' ? undefined : leader
   }
 
-  /** The only voter there is? */
+  /** Is this member the only voter? */
   get alone(): boolean {
     const { id, config } = this.#parts.raw.status()
     return config.votersOutgoing.length === 0 && config.voters.length === 1 && config.voters[0] === id
   }
 
-  /** Resolves when a quorum confirmed, after the call, that this member leads in the present term. Rejects E_NOT_LEADER. */
+  /**
+   * Resolves when a quorum confirmed, after the call, that this member leads in the present term. Rejects E_NOT_LEADER.
+   */
   async confirmLeading(): Promise<void> {
     const { raw, halted, confirm } = this.#parts
     const { term } = raw
@@ -79,8 +81,8 @@ export class Standing {
   }
 
   /**
-   * Do the other voters go on by themselves: is a majority alive, and follows closely? True as well where there is nothing to wait
-   * for, since they would be no majority if all were there. Only the leader knows.
+   * Can the other voters commit without this member: are enough of them alive and caught up? Also true if they could
+   * never form a majority, because waiting would not help. Meaningful only on the leader.
    */
   get othersSuffice(): boolean {
     const { id, config, progress, commit } = this.#parts.raw.status()
@@ -96,7 +98,7 @@ export class Standing {
   }
 
   /** The most up-to-date of the other voters that are alive; undefined unless this member leads. */
-  heir(): MemberId | undefined {
+  successor(): MemberId | undefined {
     const { role, progress, id } = this.#parts.raw.status()
     if (role !== 'leader') return undefined
     const others = [...progress].filter(([other, one]) => other !== id && !one.isLearner && this.#parts.alive(other))

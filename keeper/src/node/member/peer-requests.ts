@@ -9,17 +9,17 @@ import { type Topic, topicSince } from './topics.js'
 
 type Message<Kind extends PeerMessage['kind']> = Extract<PeerMessage, { kind: Kind }>
 
-/** Answers questions on one topic; what it throws is the asker's to see. */
-export type Answerer = (body: Uint8Array, from: MemberId) => Uint8Array | Promise<Uint8Array>
+/** Handles the requests on one topic. An error that it throws is sent to the requester. */
+export type RequestHandler = (body: Uint8Array, from: MemberId) => Uint8Array | Promise<Uint8Array>
 
-interface Asked {
+interface PendingRequest {
   readonly to: MemberId
   readonly cancel: CancelTimer
   resolve(body: Uint8Array): void
   reject(error: KeeperError): void
 }
 
-export interface QuestionsParts {
+export interface PeerRequestsParts {
   readonly clock: Clock
   readonly incarnation: string
   readonly clusterVersion: () => number
@@ -27,14 +27,14 @@ export interface QuestionsParts {
   readonly send: (to: MemberId, messages: readonly PeerMessage[]) => void
 }
 
-/** Questions between members beside Raft's, for the modules above: soft state that lies on one member is asked for there. */
-export class Questions {
-  readonly #parts: QuestionsParts
-  readonly #answerers = new Map<string, Answerer>()
-  readonly #asked = new Map<string, Asked>()
+/** Request and response between members, outside Raft. Higher modules use it to read another member's soft state. */
+export class PeerRequests {
+  readonly #parts: PeerRequestsParts
+  readonly #handlers = new Map<string, RequestHandler>()
+  readonly #pending = new Map<string, PendingRequest>()
   #sequence = 0
 
-  constructor(parts: QuestionsParts) {
+  constructor(parts: PeerRequestsParts) {
     this.#parts = parts
   }
 
@@ -45,20 +45,20 @@ export class Questions {
     if (version > 0 && version < topicSince[topic]) return Promise.reject(versionTooLow(version, topicSince[topic]))
     const id = `${this.#parts.incarnation}/${++this.#sequence}`
     return new Promise((resolve, reject) => {
-      const late = () =>
+      const onTimeout = () =>
         this.#take(id)?.reject(
           new KeeperError('E_TIMEOUT', `keeper ${this.#parts.nameOf(to)} did not answer within ${timeoutMs} ms`),
         )
-      this.#asked.set(id, { to, resolve, reject, cancel: this.#parts.clock.setTimer(timeoutMs, late) })
+      this.#pending.set(id, { to, resolve, reject, cancel: this.#parts.clock.setTimer(timeoutMs, onTimeout) })
       this.#parts.send(to, [{ kind: 'ask', id, topic, body }])
     })
   }
 
-  /** Returns the way to stop it. */
-  onAsk(topic: Topic, answerer: Answerer): () => void {
-    this.#answerers.set(topic, answerer)
+  /** Registers the handler of a topic. Returns the function that unregisters it. */
+  onAsk(topic: Topic, handler: RequestHandler): () => void {
+    this.#handlers.set(topic, handler)
     return () => {
-      if (this.#answerers.get(topic) === answerer) this.#answerers.delete(topic)
+      if (this.#handlers.get(topic) === handler) this.#handlers.delete(topic)
     }
   }
 
@@ -67,30 +67,30 @@ export class Questions {
   }
 
   answered(from: MemberId, { id, code, body }: Message<'answer'>): void {
-    if (this.#asked.get(id)?.to !== from) return
-    const asked = this.#take(id)
-    if (code === '') asked?.resolve(body)
-    else asked?.reject(new KeeperError(isErrorCode(code) ? code : 'E_UNAVAILABLE', decodeText(body)))
+    if (this.#pending.get(id)?.to !== from) return
+    const pending = this.#take(id)
+    if (code === '') pending?.resolve(body)
+    else pending?.reject(new KeeperError(isErrorCode(code) ? code : 'E_UNAVAILABLE', decodeText(body)))
   }
 
-  /** The connection to a member broke: what it was asked is as good as not asked. */
+  /** Fails the pending requests to a member whose connection broke. */
   lost(to: MemberId): void {
-    for (const [id, asked] of this.#asked)
-      if (asked.to === to)
+    for (const [id, pending] of this.#pending)
+      if (pending.to === to)
         this.#take(id)?.reject(
           new KeeperError('E_CONNECTION', `the connection to keeper ${this.#parts.nameOf(to)} broke`),
         )
   }
 
   rejectAll(error: KeeperError): void {
-    for (const id of [...this.#asked.keys()]) this.#take(id)?.reject(error)
+    for (const id of [...this.#pending.keys()]) this.#take(id)?.reject(error)
   }
 
   async #answer(from: MemberId, id: string, topic: string, body: Uint8Array): Promise<Message<'answer'>> {
     try {
-      const answerer = this.#answerers.get(topic)
-      if (!answerer) throw new KeeperError('E_UNSUPPORTED', `this member knows no answer to "${topic}"`)
-      const answer = await answerer(body, from)
+      const handler = this.#handlers.get(topic)
+      if (!handler) throw new KeeperError('E_UNSUPPORTED', `this member knows no answer to "${topic}"`)
+      const answer = await handler(body, from)
       if (answer.length > limits.peerAnswerBytesMax)
         throw new KeeperError(
           'E_TOO_LARGE',
@@ -103,10 +103,10 @@ export class Questions {
     }
   }
 
-  #take(id: string): Asked | undefined {
-    const asked = this.#asked.get(id)
-    this.#asked.delete(id)
-    asked?.cancel()
-    return asked
+  #take(id: string): PendingRequest | undefined {
+    const pending = this.#pending.get(id)
+    this.#pending.delete(id)
+    pending?.cancel()
+    return pending
   }
 }

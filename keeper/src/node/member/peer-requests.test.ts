@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { ManualClock } from '../../session/testing/manual-clock.js'
 import { CLUSTER_VERSION } from '../../store/commands/cluster-version.js'
-import { Questions } from './questions.js'
+import { PeerRequests } from './peer-requests.js'
 import { topicSince } from './topics.js'
 
 function memberAt(version) {
   const sent = []
-  const questions = new Questions({
+  const questions = new PeerRequests({
     clock: new ManualClock(),
     incarnation: 'a',
     clusterVersion: () => version,
@@ -31,7 +31,7 @@ test.each([0, CLUSTER_VERSION])('a member of a cluster of version %i sends every
 
 test('a question without an answer names its keeper', async () => {
   const clock = new ManualClock()
-  const questions = new Questions({ clock, clusterVersion: () => 0, nameOf: (id) => `n${id}`, send() {} })
+  const questions = new PeerRequests({ clock, clusterVersion: () => 0, nameOf: (id) => `n${id}`, send() {} })
   const asked = [2, 3].map((to) => questions.ask(to, 'space', new Uint8Array(), 5).catch(({ message }) => message))
   questions.lost(2)
   clock.advance(5)

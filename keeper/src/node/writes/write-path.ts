@@ -11,40 +11,43 @@ import { groupOf, ProposalQueue, placeGroup, stampBatch } from './proposal-queue
 import { Waiters } from './waiters.js'
 import { Writes } from './writes.js'
 
-export interface TrafficParts {
+export interface WritePathParts {
   readonly raw: RawNode
   readonly store: StoreReader
   readonly clock: Clock
   readonly random: Random
-  /** Why nothing is taken that makes the store larger; undefined when all is well. */
+  /** The error for writes that grow the store; undefined if they are allowed. */
   readonly quotaRefusal: () => KeeperError | undefined
   readonly useReserve: (command: Command) => boolean
-  readonly patienceTicks: number
+  readonly timeoutTicks: number
   readonly incarnation: string
   readonly applied: number
   readonly send: (to: MemberId, messages: readonly PeerMessage[]) => void
-  /** The log in memory is at its limit: nothing is appended until a flush lets go of some. */
+  /** The in-memory log is at its limit. Appends wait until a flush truncates it. */
   readonly logFull: () => boolean
   readonly closed: () => KeeperError | undefined
   readonly wake: () => void
 }
 
-/** Everything between `propose` and the outcome of a command: the queue, the log or the leader, and the waiting proposers. */
-export class Traffic {
+/**
+ * The write path from `propose` to a command's result: queueing, appending or forwarding, and waiting for the
+ * apply.
+ */
+export class WritePath {
   readonly queue: ProposalQueue
   readonly forwarding: Forwarding
-  readonly #parts: TrafficParts
+  readonly #parts: WritePathParts
   readonly #groupCommit: GroupCommit
   readonly #waiters: Waiters
   readonly #writes: Writes
 
-  constructor(parts: TrafficParts) {
-    const { patienceTicks, incarnation, applied, send, store, quotaRefusal, useReserve, closed, wake } = parts
+  constructor(parts: WritePathParts) {
+    const { timeoutTicks, incarnation, applied, send, store, quotaRefusal, useReserve, closed, wake } = parts
     this.#parts = parts
     this.#groupCommit = new GroupCommit(parts.clock, wake)
-    this.queue = new ProposalQueue(patienceTicks)
-    this.forwarding = new Forwarding({ send, incarnation, patienceTicks })
-    this.#waiters = new Waiters({ applied, patienceTicks })
+    this.queue = new ProposalQueue(timeoutTicks)
+    this.forwarding = new Forwarding({ send, incarnation, timeoutTicks })
+    this.#waiters = new Waiters({ applied, timeoutTicks })
     const { queue } = this
     const waiters = this.#waiters
     this.#writes = new Writes({
@@ -59,8 +62,8 @@ export class Traffic {
     })
   }
 
-  /** Commands whose outcome somebody here waits for. */
-  get underWay(): number {
+  /** Commands that have no result yet. */
+  get inFlight(): number {
     return this.queue.count + this.#waiters.count + this.forwarding.count
   }
 
@@ -72,10 +75,10 @@ export class Traffic {
     return this.#writes.proposeTogether(commands)
   }
 
-  /** Hands what waits to the log, or to the leader. */
+  /** Appends the queued proposals, or forwards them to the leader. */
   feed(): void {
     const { role, leader, term } = this.#parts.raw
-    this.forwarding.overtaken(term)
+    this.forwarding.failOlderTerms(term)
     if (role !== 'leader') this.#groupCommit.stop()
     if (role === 'leader') this.#append()
     else if (leader !== 0) this.#forward(leader, term)
@@ -105,7 +108,7 @@ export class Traffic {
     this.#waiters.rejectAll(error)
   }
 
-  /** Everything that waits, in as few entries as it fits. */
+  /** Appends the queued proposals in as few entries as possible. */
   #append(): void {
     const { raw, clock, random, logFull } = this.#parts
     for (let group = this.queue.peek(); group; group = this.queue.peek()) {
