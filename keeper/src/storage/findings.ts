@@ -1,15 +1,20 @@
-/** From what lies on disk to what may be believed: the mark, the state and the log put together. */
+/** Cross-checks the marks, the state and the log at startup, and decides which data can be trusted. */
 
 import type { HardState } from '../raft/types.js'
 import { emptyMark, type Mark, newestMark, type Redo, redoneEntries } from './marks.js'
-import type { Stores } from './open-disk.js'
 import { type Damage, type FoundState, type Keep, readState } from './recover.js'
 import { type FoundLog, readLog } from './recover-log.js'
 import type { Side } from './side-file.js'
 import { emptyManifest } from './state-records.js'
-import type { RawDisk, Recovered } from './types.js'
+import type { RawDb, RawDisk, RawLog, Recovered } from './types.js'
 
-/** Everything that was found, put together. */
+/** The two stores of an open data folder. */
+export interface Stores {
+  readonly log: RawLog
+  readonly state: RawDb
+}
+
+/** The result of examining a data folder. */
 export interface Findings {
   readonly mark: Mark
   readonly slot: 0 | 1
@@ -47,13 +52,13 @@ export async function examine(raw: RawDisk, stores: Stores, keep: Keep): Promise
   }
 }
 
-/** A damaged state as an empty one; the configuration is the last one known. */
+/** Treats a damaged state as empty, keeping the last known configuration. */
 function emptied(state: FoundState, mark: Mark): FoundState {
   const confState = mark.flush.number > 0 ? mark.confState : state.manifest.confState
   return { ...state, manifest: { ...emptyManifest, confState }, manifestSum: 0 }
 }
 
-/** The batch that the mark has and the log has not; damage when it does not follow what the log has. */
+/** The append that is in the mark but missing from the log. Reports damage if it does not continue the log. */
 function redoFor(log: FoundLog, state: FoundState, mark: Mark): { redo?: Redo; damage?: Damage } {
   const { manifest } = state
   if (!mark.redo || mark.head.sequence <= (log.head?.sequence ?? 0) || mark.head.epoch !== manifest.logEpoch) return {}
@@ -63,18 +68,18 @@ function redoFor(log: FoundLog, state: FoundState, mark: Mark): { redo?: Redo; d
   return { damage: { reason: 'hole', detail: `entry ${before}, on which the newest append rests, is not in the log` } }
 }
 
-/** Do the log's entries follow the state? Not after a state that is damaged, nor before a snapshot that is lost. */
+/** Does the log continue the state? Not if the state is damaged, or if the log follows a snapshot that was lost. */
 export const isLogUsable = ({ state, log, mark }: Findings): boolean =>
   !state.damage && Math.max(log.head?.epoch ?? 0, mark.head.epoch) <= state.manifest.logEpoch
 
-/** The findings as the node sees them: the log with the batch that is to be done again. */
+/** Converts the findings for `node/`. The entries include the append that is replayed from the mark. */
 export function recoveredOf(findings: Findings, { identity, home, condition, reason }: Side): Recovered {
   const { index, term, confState } = findings.state.manifest
   const kept = isLogUsable(findings) ? findings.log.entries : []
   const redone = findings.redo ? redoneEntries(findings.redo) : []
   const entries = [...kept.filter((entry) => entry.index < (redone[0]?.index ?? Number.POSITIVE_INFINITY)), ...redone]
-  // of a damaged log only the flush is known to be committed: an entry at the place of one that is lost may be one that
-  // a later leader had replaced
+  // With a damaged log, only the flush is known to be committed. A surviving entry may be one that a later leader
+  // had overwritten.
   const commit = findings.damage ? index : Math.min(Math.max(findings.hardState.commit, index), index + entries.length)
   const hardState = { ...findings.hardState, commit }
   const flush = { index, term, confState }

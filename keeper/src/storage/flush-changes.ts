@@ -1,4 +1,4 @@
-/** A flush as operations, slice by slice, and what it makes of the totals in the manifest. */
+/** Turns a flush into database operations, and updates the record count and total checksum of the manifest. */
 
 import { ByteWriter } from '../base/codec.js'
 import type { StateFlush } from '../store/types.js'
@@ -7,24 +7,24 @@ import { isLarge, type RecordSums } from './record-sums.js'
 import { addToSum, type Manifest, stateKey, takeFromSum } from './state-records.js'
 import type { RawBatchOperation, RawDb } from './types.js'
 
-/** Slices of operations, each good until the next is asked for, and at last the manifest that they come to. */
+/** Yields slices of operations, each valid until the next is requested. Returns the new manifest. */
 export type Changes = AsyncGenerator<readonly RawBatchOperation[], Manifest>
 
-/** Few enough that nobody notices one of them. */
+/** Small enough that one slice does not delay other work. */
 const SLICE_RECORDS = 48
 const SLICE_BYTES = 256 * 1024
 
-interface Wanted {
+interface Change {
   readonly key: Uint8Array
-  /** Absent: it is deleted. */
+  /** Absent for a delete. */
   readonly value?: Uint8Array
   readonly fresh?: boolean
 }
 
 const textOf = (key: Buffer): string => key.toString('latin1')
 
-function* slices(puts: StateFlush['puts'], deletes: StateFlush['deletes']): Generator<Wanted[]> {
-  let slice: Wanted[] = []
+function* slices(puts: StateFlush['puts'], deletes: StateFlush['deletes']): Generator<Change[]> {
+  let slice: Change[] = []
   let bytes = 0
   for (const put of puts) {
     slice.push(put)
@@ -39,7 +39,7 @@ function* slices(puts: StateFlush['puts'], deletes: StateFlush['deletes']): Gene
     yield deletes.slice(at, at + SLICE_RECORDS).map((key) => ({ key }))
 }
 
-/** The sum of each record as this flush leaves it; none of what it deleted. */
+/** The checksum of each record that this flush wrote; no checksum for a deleted record. */
 type Written = Map<string, { readonly key: Buffer; readonly sum?: number; readonly bytes: number }>
 
 export interface ChangesParts {
@@ -47,23 +47,26 @@ export interface ChangesParts {
   readonly sums: RecordSums
 }
 
-/** One flush on its way to disk. To be used once. */
+/** The operations of one flush. Use an instance only once. */
 export class FlushChanges {
   readonly #parts: ChangesParts
-  /** May what calls itself fresh be believed? Not when this flush may have been written before. */
-  readonly #first: boolean
+  /** True on the first attempt. On a retry, a key marked `fresh` may already exist. */
+  readonly #isFirstAttempt: boolean
   readonly #written: Written = new Map()
   /** The records of a slice. */
   readonly #records = new ByteWriter(16 * 1024)
   #count = 0
   #sum = 0
 
-  constructor(parts: ChangesParts, first: boolean) {
+  constructor(parts: ChangesParts, isFirstAttempt: boolean) {
     this.#parts = parts
-    this.#first = first
+    this.#isFirstAttempt = isFirstAttempt
   }
 
-  /** The totals without what it overwrites, whose sums are known or must be read. The last operation on a key counts. */
+  /**
+   * Overwritten records are subtracted from the totals, using cached or re-read checksums. The last operation on a
+   * key wins.
+   */
   async *operations({ puts, deletes }: StateFlush, next: Manifest): Changes {
     this.#count = next.count
     this.#sum = next.sum
@@ -71,12 +74,12 @@ export class FlushChanges {
       const keys = slice.map(({ key }) => stateKey(next.generation, key))
       const before = await this.#sumsBefore(slice, keys)
       this.#records.truncate(0)
-      yield slice.map((wanted, at) => this.#operation(wanted, keys[at] as Buffer, before[at]))
+      yield slice.map((change, at) => this.#operation(change, keys[at] as Buffer, before[at]))
     }
     return { ...next, count: this.#count, sum: this.#sum }
   }
 
-  /** It is on disk. */
+  /** Updates the checksum cache. Call once the flush is durable. */
   settle(): void {
     const { sums } = this.#parts
     for (const { key, sum, bytes } of this.#written.values()) {
@@ -85,15 +88,15 @@ export class FlushChanges {
     }
   }
 
-  #isFresh({ fresh }: Wanted): boolean {
-    return this.#first && fresh === true
+  #isFresh({ fresh }: Change): boolean {
+    return this.#isFirstAttempt && fresh === true
   }
 
-  /** What stood under each key before this flush; undefined: nothing. */
-  async #sumsBefore(slice: readonly Wanted[], keys: readonly Buffer[]): Promise<(number | undefined)[]> {
+  /** The checksum of each key's record before this flush; undefined if there was none. */
+  async #sumsBefore(slice: readonly Change[], keys: readonly Buffer[]): Promise<(number | undefined)[]> {
     const { db, sums } = this.#parts
-    const before = keys.map((key, at) => (this.#isFresh(slice[at] as Wanted) ? undefined : sums.get(key)))
-    const unknown = keys.flatMap((_, at) => (before[at] === undefined && !this.#isFresh(slice[at] as Wanted) ? at : []))
+    const before = keys.map((key, at) => (this.#isFresh(slice[at] as Change) ? undefined : sums.get(key)))
+    const unknown = keys.flatMap((_, at) => (before[at] === undefined && !this.#isFresh(slice[at] as Change) ? at : []))
     if (unknown.length === 0) return before
     const records = await db.getMany(unknown.map((at) => keys[at] as Buffer))
     for (const [row, at] of unknown.entries()) {
@@ -103,9 +106,9 @@ export class FlushChanges {
     return before
   }
 
-  #operation(wanted: Wanted, key: Buffer, before: number | undefined): RawBatchOperation {
-    if (!this.#isFresh(wanted)) this.#forget(key, before)
-    const { value } = wanted
+  #operation(change: Change, key: Buffer, before: number | undefined): RawBatchOperation {
+    if (!this.#isFresh(change)) this.#subtract(key, before)
+    const { value } = change
     if (!value) {
       this.#written.set(textOf(key), { key, bytes: 0 })
       return { type: 'del', key }
@@ -114,16 +117,16 @@ export class FlushChanges {
     this.#sum = addToSum(this.#sum, sum)
     this.#count++
     const bytes = record.length
-    if (!this.#isFresh(wanted) || isLarge(bytes)) this.#written.set(textOf(key), { key, sum, bytes })
+    if (!this.#isFresh(change) || isLarge(bytes)) this.#written.set(textOf(key), { key, sum, bytes })
     return { type: 'put', key, value: record }
   }
 
-  /** Takes what stands under the key out of the totals: what this flush put there, or else what was there before it. */
-  #forget(key: Buffer, before: number | undefined): void {
+  /** Subtracts the key's current record from the totals, whether this flush or an earlier one wrote it. */
+  #subtract(key: Buffer, before: number | undefined): void {
     const earlier = this.#written.get(textOf(key))
-    const there = earlier ? earlier.sum : before
-    if (there === undefined) return
-    this.#sum = takeFromSum(this.#sum, there)
+    const current = earlier ? earlier.sum : before
+    if (current === undefined) return
+    this.#sum = takeFromSum(this.#sum, current)
     this.#count--
   }
 }

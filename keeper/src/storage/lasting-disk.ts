@@ -10,9 +10,9 @@ import type { DiskSpace, MemberDisk, RawDisk, Recovered, SnapshotView, StagedSna
 
 type RecordStream = AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
 
-/** A write that is not done yet, and may have to be done again. */
-interface Work {
-  /** What an append appends. */
+/** An unacknowledged write, which may have to be retried. */
+interface PendingWrite {
+  /** Set if the write is an append. */
   readonly append?: Append
   attempt(disk: MemberDisk): Promise<void>
   resolve(): void
@@ -20,14 +20,13 @@ interface Work {
 }
 
 /**
- * As openMemberDisk, for a member that outlasts a full disk. A write that fails for want of space is no reason to end:
- * the folder is closed, the ballast given up, the folder opened again and verified as after a crash, and what was not
- * acknowledged is written again. While there is no space at all, writes wait; nothing is acknowledged meanwhile.
+ * Like `openMemberDisk`, but the disk survives running out of space. It then deletes the ballast, reopens and verifies
+ * the folder as after a crash, and retries the unacknowledged writes. Writes wait while there is no space at all.
+ * Any other failed write halts the member.
  *
- * Why open again, and not just write again? After a failed write the state's write-ahead log may end in half a record
- * behind which LevelDB would lose whatever follows, and after a failed sync the kernel may have dropped what it says it
- * has. Opening writes everything that is read back from there into a new, synced table, and the rest is our own check:
- * the log's head and the marks must know of every append that was acknowledged. Any other failed write ends the member.
+ * A plain retry would be unsafe. After a failed write, LevelDB's write-ahead log may end in a partial record, and
+ * later records would be lost. After a failed fsync, the kernel may have dropped pages that it still serves from cache.
+ * Reopening rewrites that log as a synced table, and checks that every acknowledged append is in the log or the marks.
  */
 export async function openLastingDisk(
   raw: RawDisk,
@@ -41,30 +40,30 @@ export async function openLastingDisk(
     return await openMemberDisk(raw, options)
   })
   await guard.start()
-  return new LastingDisk(raw, options, disk, { clock, logger, guard })
+  return new ReopeningDisk(raw, options, disk, { clock, logger, guard })
 }
 
-/** A full disk, or a write that was not tried because of one. */
+/** True for E_NO_SPACE, and for a write that was refused after an earlier E_NO_SPACE. */
 const isFull = (error: unknown): boolean =>
   error instanceof KeeperError &&
   (error.code === 'E_NO_SPACE' || (error.code === 'E_DISK' && error.cause !== error && isFull(error.cause)))
 
-class LastingDisk implements MemberDisk {
+class ReopeningDisk implements MemberDisk {
   readonly recovered: Recovered
   readonly reader: StateReader
   readonly #raw: RawDisk
   readonly #options: OpenOptions
   readonly #parts: { readonly clock: Clock; readonly logger: Logger; readonly guard: SpaceGuard }
   #disk: MemberDisk
-  /** In the order they came; what is in here was not acknowledged. */
-  readonly #works = new Set<Work>()
+  /** Unacknowledged writes, in order of arrival. */
+  readonly #pending = new Set<PendingWrite>()
   readonly #attempts = new Set<Promise<void>>()
-  #healing: Promise<void> | undefined
-  /** Openings since anything was written. */
-  #vain = 0
-  /** Why nothing is waited for any more. */
+  #reopening: Promise<void> | undefined
+  /** Attempts to reopen since the last successful write. */
+  #reopenAttempts = 0
+  /** Set once writes no longer wait for space: on shutdown, or after reopening failed. */
   #ended: KeeperError | undefined
-  readonly #hurry = new AbortController()
+  readonly #stopWaiting = new AbortController()
   /** The last entry and the term that were acknowledged. */
   #last: { index: number; term: number } | undefined
   #term = 0
@@ -77,7 +76,7 @@ class LastingDisk implements MemberDisk {
   ) {
     this.recovered = disk.recovered
     this.#raw = raw
-    // nobody loads what is read again after the disk was full
+    // Drop `keep`, because the store is not reloaded after a reopen.
     const { keep, ...rest } = options
     this.#options = rest
     this.#disk = disk
@@ -120,15 +119,15 @@ class LastingDisk implements MemberDisk {
   }
 
   async installSnapshot(snapshot: Parameters<MemberDisk['installSnapshot']>[0]): Promise<void> {
-    // entries that were acknowledged beyond it go with all that it replaces, maybe before it is done
+    // Installing may drop acknowledged entries even if it then fails, so `#verify` must not expect them.
     this.#last = undefined
     await this.#perform((disk) => disk.installSnapshot(snapshot))
     this.#last = undefined
   }
 
-  /** Not done again by itself: the records come but once. A sender that is told so sends them again. */
+  /** Not retried, because the stream can be read only once. The sender resends after the error. */
   async stageSnapshot(records: RecordStream): Promise<StagedSnapshot> {
-    await this.#healing
+    await this.#reopening
     await this.#parts.guard.reserve(limits.stateLogBytesMax)
     const disk = this.#disk
     try {
@@ -136,7 +135,7 @@ class LastingDisk implements MemberDisk {
       return { ...staged, discard: () => this.#discard(disk, staged) }
     } catch (thrown) {
       // the folder may have been closed meanwhile, to be opened again with more room
-      const reopened = disk !== this.#disk || this.#healing !== undefined
+      const reopened = disk !== this.#disk || this.#reopening !== undefined
       if (!isFull(thrown) && !reopened) throw thrown
       if (!reopened) this.#noteFull(disk, thrown)
       throw new KeeperError('E_NO_SPACE', 'a snapshot has no room on the disk', {}, { cause: thrown })
@@ -160,44 +159,44 @@ class LastingDisk implements MemberDisk {
   }
 
   opening(): Promise<void> | undefined {
-    return this.#healing?.catch(() => {})
+    return this.#reopening?.catch(() => {})
   }
 
   waitNoMore(): void {
     this.#ended ??= new KeeperError('E_NO_SPACE', 'the disk is full, and this keeper stops')
-    this.#hurry.abort(this.#ended)
+    this.#stopWaiting.abort(this.#ended)
   }
 
   async close(): Promise<void> {
     this.waitNoMore()
     await this.#parts.guard.close()
-    await this.#healing?.catch(() => {})
+    await this.#reopening?.catch(() => {})
     await this.#disk.close()
   }
 
   // -- writes
 
-  #perform(attempt: Work['attempt'], append?: Append): Promise<void> {
+  #perform(attempt: PendingWrite['attempt'], append?: Append): Promise<void> {
     return new Promise((resolve, reject) => {
-      const work = { attempt, resolve, reject, ...(append && { append }) }
-      this.#works.add(work)
-      if (!this.#healing) this.#try(work)
+      const write = { attempt, resolve, reject, ...(append && { append }) }
+      this.#pending.add(write)
+      if (!this.#reopening) this.#try(write)
     })
   }
 
-  #try(work: Work): void {
+  #try(write: PendingWrite): void {
     const disk = this.#disk
-    const attempt = work.attempt(disk).then(
+    const attempt = write.attempt(disk).then(
       () => {
-        this.#vain = 0
-        this.#works.delete(work)
-        work.resolve()
+        this.#reopenAttempts = 0
+        this.#pending.delete(write)
+        write.resolve()
       },
       (error) => {
-        // a folder found damaged is not opened a second time: its remains are to be examined, not believed
+        // Never reopen a damaged folder: its files must be preserved for examination.
         if (isFull(error) && !this.recovered.damaged && !this.#ended) return this.#noteFull(disk, error)
-        this.#works.delete(work)
-        work.reject(error)
+        this.#pending.delete(write)
+        write.reject(error)
       },
     )
     this.#attempts.add(attempt)
@@ -205,33 +204,36 @@ class LastingDisk implements MemberDisk {
   }
 
   #noteFull(disk: MemberDisk, error: unknown): void {
-    if (this.#healing || disk !== this.#disk) return
+    if (this.#reopening || disk !== this.#disk) return
     this.#parts.logger.error({ error }, 'the disk is full: writes wait')
-    this.#healing = this.#heal().finally(() => {
-      this.#healing = undefined
+    this.#reopening = this.#reopen().finally(() => {
+      this.#reopening = undefined
     })
-    this.#healing.then(
+    this.#reopening.then(
       () => {
         this.#parts.logger.warn({}, 'the data folder was opened again: writes go on')
-        this.#again()
+        this.#retryPending()
       },
       (failed) => {
         this.#ended ??= failed
-        for (const work of this.#works) work.reject(failed)
-        this.#works.clear()
+        for (const write of this.#pending) write.reject(failed)
+        this.#pending.clear()
       },
     )
   }
 
-  /** Appends as one: the log may have the first of them already, and those overwritten by others since. */
-  #again(): void {
-    const works = [...this.#works]
-    const appends = works.filter(({ append }) => append)
-    const others = works.filter(({ append }) => !append)
-    this.#works.clear()
+  /**
+   * Retries the pending writes. Appends are merged, because the log may already hold some, partly overwritten by
+   * later ones.
+   */
+  #retryPending(): void {
+    const pending = [...this.#pending]
+    const appends = pending.filter(({ append }) => append)
+    const others = pending.filter(({ append }) => !append)
+    this.#pending.clear()
     if (appends.length > 0) {
-      const append = merge(appends.flatMap((work) => work.append ?? []))
-      this.#works.add({
+      const append = merge(appends.flatMap((write) => write.append ?? []))
+      this.#pending.add({
         append,
         attempt: (disk) => disk.append(append),
         resolve: () => {
@@ -242,17 +244,17 @@ class LastingDisk implements MemberDisk {
         },
       })
     }
-    for (const work of others) this.#works.add(work)
-    for (const work of [...this.#works]) this.#try(work)
+    for (const write of others) this.#pending.add(write)
+    for (const write of [...this.#pending]) this.#try(write)
   }
 
-  async #heal(): Promise<void> {
+  async #reopen(): Promise<void> {
     const { guard } = this.#parts
     await guard.giveUpBallast()
     while (this.#attempts.size > 0) await Promise.all(this.#attempts)
     await this.#disk.close().catch(() => {})
-    for (; ; this.#vain++) {
-      if (this.#vain > 0) await this.#untilRoom()
+    for (; ; this.#reopenAttempts++) {
+      if (this.#reopenAttempts > 0) await this.#untilRoom()
       try {
         this.#disk = await openMemberDisk(this.#raw, { ...this.#options, create: false, keepStaged: true })
         break
@@ -260,26 +262,28 @@ class LastingDisk implements MemberDisk {
         if (!isFull(thrown)) throw asKeeperError(thrown)
       }
     }
-    this.#vain++
+    this.#reopenAttempts++
     this.#verify(this.#disk.recovered)
   }
 
   async #untilRoom(): Promise<void> {
     const { clock, guard } = this.#parts
-    do await delay(clock, limits.diskCheckIntervalMs, this.#hurry.signal)
+    do await delay(clock, limits.diskCheckIntervalMs, this.#stopWaiting.signal)
     while (!(await guard.hasRoom(0)))
   }
 
-  /** Is everything there that was acknowledged? The marks have seen to it; this costs nothing. */
+  /**
+   * Checks that the last acknowledged term and entry survived. The marks guarantee it; this is a cheap second check.
+   */
   #verify({ damaged, reason, notes, entries, flush, hardState }: Recovered): void {
     const fault = (what: string) => new KeeperError('E_CORRUPT', `after the disk was full: ${what}`, { reason, notes })
     if (damaged) throw fault([reason, ...notes].join(': '))
     if (hardState.term < this.#term) throw fault(`term ${this.#term} was acknowledged, ${hardState.term} is there`)
     const last = this.#last
     if (!last || last.index <= flush.index) return
-    // the entries of a newer term, not acknowledged yet, may stand there already instead
-    const there = entries[last.index - flush.index - 1]
-    if (there ? there.term < last.term : (entries.at(-1)?.term ?? 0) <= last.term)
+    // Unacknowledged entries of a newer term may have replaced it.
+    const stored = entries[last.index - flush.index - 1]
+    if (stored ? stored.term < last.term : (entries.at(-1)?.term ?? 0) <= last.term)
       throw fault(`entry ${last.index} was acknowledged and is not there`)
   }
 
@@ -294,9 +298,9 @@ class LastingDisk implements MemberDisk {
     }
   }
 
-  /** Whatever is not dropped now is dropped at the next start. */
+  /** If the staged records cannot be deleted now, the next start deletes them. */
   async #discard(disk: MemberDisk, staged: StagedSnapshot): Promise<void> {
-    await this.#healing?.catch(() => {})
+    await this.#reopening?.catch(() => {})
     if (disk !== this.#disk) return
     await staged.discard().catch((error) => {
       if (!isFull(error)) throw error
@@ -304,40 +308,43 @@ class LastingDisk implements MemberDisk {
     })
   }
 
-  /** For callers that cannot wait. */
+  /** The reader for synchronous callers. Throws while the folder is being reopened. */
   #readingNow(): StateReader {
-    if (this.#healing) throw new KeeperError('E_UNAVAILABLE', 'the disk was full, and its folder is opened again')
+    if (this.#reopening) throw new KeeperError('E_UNAVAILABLE', 'the disk was full, and its folder is opened again')
     return this.#disk.reader
   }
 
   async #reading<T>(read: (disk: MemberDisk) => Promise<T>): Promise<T> {
     for (;;) {
-      await this.#healing
+      await this.#reopening
       const disk = this.#disk
       try {
         return await read(disk)
       } catch (thrown) {
-        if (disk === this.#disk && !this.#healing) throw thrown
+        if (disk === this.#disk && !this.#reopening) throw thrown
       }
     }
   }
 
-  /** What is read at the call is of the moment of the call; a stream that is under way when the folder is closed breaks. */
+  /**
+   * Opens the stream at once if possible, to fix its view. A stream that a reopen interrupts fails with
+   * E_UNAVAILABLE.
+   */
   #streaming(open: (disk: MemberDisk) => RecordStream): RecordStream {
     const disk = this.#disk
-    return this.#healing ? this.#later(open) : this.#unbroken(disk, open(disk))
+    return this.#reopening ? this.#streamAfterReopen(open) : this.#mapReopenError(disk, open(disk))
   }
 
-  async *#later(open: (disk: MemberDisk) => RecordStream): RecordStream {
-    await this.#healing
-    yield* this.#unbroken(this.#disk, open(this.#disk))
+  async *#streamAfterReopen(open: (disk: MemberDisk) => RecordStream): RecordStream {
+    await this.#reopening
+    yield* this.#mapReopenError(this.#disk, open(this.#disk))
   }
 
-  async *#unbroken(disk: MemberDisk, stream: RecordStream): RecordStream {
+  async *#mapReopenError(disk: MemberDisk, stream: RecordStream): RecordStream {
     try {
       yield* stream
     } catch (thrown) {
-      if (disk === this.#disk && !this.#healing) throw thrown
+      if (disk === this.#disk && !this.#reopening) throw thrown
       throw new KeeperError('E_UNAVAILABLE', 'the disk was full, and its folder is opened again', {}, { cause: thrown })
     }
   }

@@ -1,4 +1,4 @@
-/** What records of the log are made of, wherever they stand: entries, and the head that says where the log ends. */
+/** Encodings shared by segments and marks: log entries, and the head that records where the log ends. */
 
 import type { ByteReader, ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
@@ -7,7 +7,7 @@ import type { Entry, EntryType, HardState } from '../raft/types.js'
 /** Types by their number on disk. */
 const entryTypes: readonly EntryType[] = ['normal', 'confChange', 'confChangeV2']
 
-/** What stands in front of an entry's data takes no more. */
+/** Upper bound on the encoded size of an entry without its data. */
 export const ENTRY_HEADER_BYTES = 24
 
 export function writeEntry(writer: ByteWriter, entry: Entry): ByteWriter {
@@ -24,10 +24,10 @@ export function readEntry(reader: ByteReader): Entry {
   return { term, index, type, data: reader.bytes() }
 }
 
-/** Where the log ends and what goes with it; `sequence` counts synced appends. */
+/** The end of the log and the hard state. `sequence` counts synced appends. */
 export interface LogHead {
   readonly sequence: number
-  /** Grows whenever the log is replaced as a whole: entries of another epoch are as good as deleted. */
+  /** Incremented when the whole log is replaced. Entries of another epoch count as deleted. */
   readonly epoch: number
   readonly hardState: HardState
   readonly lastIndex: number

@@ -14,74 +14,74 @@ import {
 import type { RawLog, RawSegment } from './types.js'
 
 /** A segment with records in it. */
-type Begun = RawSegment & { readonly header: SegmentHeader }
+type UsedSegment = RawSegment & { readonly header: SegmentHeader }
 
-/** A writer that once held more than this is let go. */
+/** A buffer that grew beyond this size is not reused. */
 const KEPT_BYTES_MAX = 1024 * 1024
 
 /**
- * Where records go: one behind the other into the newest segment, and into the next when it is full. The next one is made
- * ahead of time, in the background, out of one that is no longer needed where there is one: an append neither waits for
- * it nor ever finds the disk full in its midst. Appends come one at a time; so do `drop` and what `keepOnly` does.
+ * Appends records to the newest segment, and rotates when it is full. The next segment is preallocated in the
+ * background, by recycling an obsolete one if possible. So an append normally neither waits for a new file nor hits
+ * a full disk midway. Appends must not overlap, nor must calls of `drop` and `keepNewest`.
  */
 export class LogSegments {
   readonly #raw: RawLog
   #current: RawSegment | undefined
-  /** Where the next record begins; 0 in a segment that has not begun. */
+  /** Offset of the next record; 0 in a segment without a header yet. */
   #at = 0
   #link: number
-  /** Those with records, the oldest first; the current one when it has begun. */
-  #begun: Begun[]
-  /** To be written next, in this order. */
+  /** Segments with records, oldest first. */
+  #used: UsedSegment[]
+  /** Preallocated segments, in order of use. */
   #ready: RawSegment[]
-  /** Neither needed nor ready. */
-  #dead: RawSegment[]
+  /** Obsolete segments, to be recycled or deleted. */
+  #obsolete: RawSegment[]
   #numberMax: number
   /** Segments are made, renumbered and removed one after another. */
   #housekeeping: Promise<unknown> = Promise.resolve()
   #making: Promise<void> | undefined
-  /** In turns: the bytes of an append stay until the one after the next, for the marks. */
+  /** Two alternating buffers, because the mark still refers to the previous append's bytes. */
   #writers = [new ByteWriter(4096), new ByteWriter(4096)]
 
   constructor(raw: RawLog, { segments, end }: Pick<FoundLog, 'segments' | 'end'>) {
-    const isBegun = (segment: (typeof segments)[number]): segment is Begun => segment.header !== undefined
+    const isUsed = (segment: (typeof segments)[number]): segment is UsedSegment => segment.header !== undefined
     const upTo = end?.number ?? 0
-    // one that was begun behind the end would be believed again some day if another took its place before it
-    const notReady = Math.max(upTo, ...segments.filter(isBegun).map(({ number }) => number))
+    // Never reuse a number at or below a stale segment past the log's end, or recovery could replay that segment.
+    const notReady = Math.max(upTo, ...segments.filter(isUsed).map(({ number }) => number))
     this.#raw = raw
-    this.#begun = segments.filter(isBegun).filter(({ number }) => number <= upTo)
+    this.#used = segments.filter(isUsed).filter(({ number }) => number <= upTo)
     this.#ready = segments.filter(({ number }) => number > notReady)
-    this.#dead = segments.filter(
-      (one) => one.number <= notReady && !this.#begun.some(({ number }) => number === one.number),
+    this.#obsolete = segments.filter(
+      (one) => one.number <= notReady && !this.#used.some(({ number }) => number === one.number),
     )
     this.#numberMax = segments.at(-1)?.number ?? 0
-    this.#current = this.#begun.at(-1)
+    this.#current = this.#used.at(-1)
     this.#at = end?.at ?? 0
     this.#link = end?.link ?? 0
   }
 
-  /** Is there room for the entries at once? */
+  /** Do the entries fit into the current segment? */
   fits(entries: NewRecord['entries']): boolean {
     return this.#current !== undefined && this.#at + recordBytesMax(entries) <= this.#current.bytes
   }
 
-  /** Goes on to a segment with room for the entries. Rejects E_NO_SPACE, E_DISK. */
-  async turn(entries: NewRecord['entries']): Promise<void> {
+  /** Switches to a segment with room for the entries. Rejects with E_NO_SPACE or E_DISK. */
+  async rotate(entries: NewRecord['entries']): Promise<void> {
     const bytes = SEGMENT_HEADER_BYTES + recordBytesMax(entries)
     await this.#making
     const [next] = this.#ready
-    if (!next || next.bytes < bytes) await this.#tidied(() => this.#make(Math.max(bytes, this.#bytesNext()), next))
+    if (!next || next.bytes < bytes) await this.#serialized(() => this.#make(Math.max(bytes, this.#bytesNext()), next))
     this.#current = this.#ready.shift()
     this.#at = 0
   }
 
-  /** Begins a segment although the last one has room: whatever stands before it can be dropped at once. */
-  async beginAnew(entries: NewRecord['entries']): Promise<void> {
-    await this.turn(entries)
+  /** Starts a new log in a fresh segment, so that all earlier segments can be dropped. */
+  async startNewLog(entries: NewRecord['entries']): Promise<void> {
+    await this.rotate(entries)
     this.#link = 0
   }
 
-  /** One write behind the last, for which there is room. `lastIndex` is where the log ended before it. */
+  /** Starts writing a record, which must fit. `lastIndex` is the log's last index before it. */
   begin(record: Omit<NewRecord, 'link'>, lastIndex: number): WrittenRecord & { readonly done: Promise<void> } {
     const current = this.#current as RawSegment
     const header = { number: current.number, epoch: record.head.epoch, lastIndex, link: this.#link }
@@ -95,16 +95,18 @@ export class LogSegments {
       this.#at = end
       this.#link = written.sum
       if (at > 0) return
-      this.#begun.push({ ...current, header })
-      void this.ahead()
+      this.#used.push({ ...current, header })
+      void this.preallocate()
     })
     return { ...written, done }
   }
 
-  /** Makes the next segment if there is none. Never rejects: the append that needs it tries again and gets the error. */
-  ahead(): Promise<void> {
+  /**
+   * Prepares the next segment if none is ready. Never rejects: the append that needs it retries and gets the error.
+   */
+  preallocate(): Promise<void> {
     if (this.#ready.length > 0) return Promise.resolve()
-    this.#making ??= this.#tidied(async () => {
+    this.#making ??= this.#serialized(async () => {
       if (this.#ready.length === 0) await this.#make(this.#bytesNext())
     })
       .catch(() => {})
@@ -114,17 +116,17 @@ export class LogSegments {
     return this.#making
   }
 
-  /** Lets go of the segments in which nothing stands that a flush at `index` does not cover. Rejects E_DISK. */
+  /** Releases the segments that a flush at `index` fully covers. Rejects with E_DISK. */
   async drop(epoch: number, index: number): Promise<void> {
-    const first = this.#begun.findLastIndex(({ header }) => header.epoch === epoch && header.lastIndex <= index)
-    if (first > 0) this.#dead.push(...this.#begun.splice(0, first))
-    await this.#bury()
+    const first = this.#used.findLastIndex(({ header }) => header.epoch === epoch && header.lastIndex <= index)
+    if (first > 0) this.#obsolete.push(...this.#used.splice(0, first))
+    await this.#recycle()
   }
 
-  /** Lets go of all but the segment that was begun last. Rejects E_DISK. */
+  /** Releases all segments but the newest. Rejects with E_DISK. */
   async keepNewest(): Promise<void> {
-    this.#dead.push(...this.#begun.splice(0, this.#begun.length - 1))
-    await this.#bury()
+    this.#obsolete.push(...this.#used.splice(0, this.#used.length - 1))
+    await this.#recycle()
   }
 
   /** Resolves when nothing is being made or removed. */
@@ -132,24 +134,24 @@ export class LogSegments {
     await this.#housekeeping.catch(() => {})
   }
 
-  /** Dead segments are used again, as far as they are wanted. */
-  #bury(): Promise<void> {
-    return this.#tidied(async () => {
+  /** Recycles obsolete segments until enough are ready, and deletes the rest. */
+  #recycle(): Promise<void> {
+    return this.#serialized(async () => {
       const { max } = this.#raw.segmentBytes
       while (this.#ready.length < limits.logSegmentsReady) {
-        const at = this.#dead.findIndex(({ bytes }) => bytes >= this.#bytesNext() && bytes <= max)
-        const [used] = at < 0 ? [] : this.#dead.splice(at, 1)
+        const at = this.#obsolete.findIndex(({ bytes }) => bytes >= this.#bytesNext() && bytes <= max)
+        const [used] = at < 0 ? [] : this.#obsolete.splice(at, 1)
         if (!used) break
         const number = ++this.#numberMax
         await this.#raw.renumber(used.number, number)
         this.#ready.push({ number, bytes: used.bytes })
       }
-      const gone = this.#dead.splice(0).map(({ number }) => number)
+      const gone = this.#obsolete.splice(0).map(({ number }) => number)
       if (gone.length > 0) await this.#raw.remove(gone)
     })
   }
 
-  /** At the end of those that are ready, or in place of one that is too small. */
+  /** Creates a ready segment: a new last one, or a replacement for `instead`, which is too small. */
   async #make(bytes: number, instead?: RawSegment): Promise<void> {
     const number = instead?.number ?? ++this.#numberMax
     await this.#raw.make(number, bytes)
@@ -157,7 +159,7 @@ export class LogSegments {
     this.#ready = instead ? [made, ...this.#ready.filter((one) => one.number !== number)] : [...this.#ready, made]
   }
 
-  /** Small at first, so that a keeper that writes little takes little. */
+  /** Segment sizes start small and double, so that an idle keeper uses little space. */
   #bytesNext(): number {
     const { min, max } = this.#raw.segmentBytes
     return Math.min(max, Math.max(min, (this.#current?.bytes ?? 0) * 2))
@@ -169,7 +171,7 @@ export class LogSegments {
     return next.truncate(0)
   }
 
-  #tidied<T>(work: () => Promise<T>): Promise<T> {
+  #serialized<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#housekeeping.then(work, work)
     this.#housekeeping = done.catch(() => {})
     return done

@@ -6,7 +6,7 @@ import type { LogSegments } from './log-segments.js'
 import { fitsMark, type MarkWriter } from './marks.js'
 import type { WriteGate } from './write-gate.js'
 
-/** The last entry that is no longer in the log: where the state flush stands. */
+/** The entry just before the log's first: the last one that the state flush covers. */
 export interface LogBase {
   readonly index: number
   readonly chain: number
@@ -24,7 +24,7 @@ interface Waiting extends Append {
   reject(reason: unknown): void
 }
 
-/** Appends to the log in groups: what arrives while one synced write is under way shares the next. */
+/** Appends to the log in groups. Appends that arrive during one synced write share the next. */
 export class LogWriter {
   readonly #segments: LogSegments
   readonly #marks: MarkWriter
@@ -35,10 +35,10 @@ export class LogWriter {
   #chains: number[]
   #sequence: number
   #hardState: HardState
-  /** The last index once everything that waits is written. */
+  /** The last index including queued appends. */
   #submitted: number
-  /** The next append begins a log of its own. */
-  #anew = false
+  /** The next append starts a new log in a fresh segment. */
+  #startsNewLog = false
   #queue: Waiting[] = []
   #pump: Promise<void> | undefined
 
@@ -57,7 +57,7 @@ export class LogWriter {
     this.#submitted = this.lastIndex
   }
 
-  /** Of the last durable entry. */
+  /** Index of the last durable entry. */
   get lastIndex(): number {
     return this.#base.index + this.#chains.length
   }
@@ -66,7 +66,7 @@ export class LogWriter {
     return this.#epoch
   }
 
-  /** Resolves when the entries are durable and watched over by a mark; see MemberDisk.append. */
+  /** Resolves when the entries and their mark are durable; see MemberDisk.append. */
   append(append: Append): Promise<void> {
     this.#gate.check()
     this.#submit(append.entries)
@@ -81,7 +81,7 @@ export class LogWriter {
     return this.append({ entries: [] })
   }
 
-  /** Resolves when nothing waits or is under way, whether it went well or not. */
+  /** Resolves when no write is queued or in flight. Never rejects. */
   async idle(): Promise<void> {
     while (this.#pump) await this.#pump
     await this.#segments.idle()
@@ -94,41 +94,38 @@ export class LogWriter {
     return chain
   }
 
-  /** The state was flushed at `index`: what lies at or below it may be forgotten. */
+  /** Moves the base to a flush at `index`, and drops the checksums up to it. */
   rebase(index: number): void {
     const chain = this.chainAt(index)
     this.#chains.splice(0, index - this.#base.index)
     this.#base = { index, chain }
   }
 
-  /** Drops entries at or below `index`, as far as they fill segments. */
+  /** Drops the segments that hold only entries at or below `index`. */
   async truncate(index: number): Promise<void> {
     if (index > this.#base.index)
       throw new KeeperError('E_INTERNAL', `log truncated at ${index}, above the flush at ${this.#base.index}`)
     await this.#gate.run(() => this.#segments.drop(this.#epoch, index))
   }
 
-  /** Starts an empty log after `base` and writes its head; all that was before is dropped. */
+  /** Starts an empty log after `base`, and drops the old log. */
   async restart(epoch: number, base: LogBase): Promise<void> {
     await this.idle()
     this.#epoch = epoch
     this.#base = base
     this.#chains = []
     this.#submitted = base.index
-    this.#anew = true
+    this.#startsNewLog = true
     const commit = Math.max(this.#hardState.commit, base.index)
     await this.append({ entries: [], hardState: { ...this.#hardState, commit }, force: true })
     await this.#gate.run(() => this.#segments.keepNewest())
   }
 
-  /**
-   * Writes the whole log again, in one record of a new segment and without a mark: the old one is damaged. `entries`
-   * are all that it has.
-   */
+  /** Replaces a damaged log with `entries`, as one record in a new segment. Writes no mark. */
   rewrite(entries: readonly Entry[]): Promise<LogHead> {
     const append = { entries, hardState: this.#hardState, first: this.#base.index + 1 }
     return this.#gate.run(async () => {
-      await this.#segments.beginAnew(entries)
+      await this.#segments.startNewLog(entries)
       const { chains, head, done } = this.#begin(append, this.#base.chain, this.#base.index)
       await done
       this.#sequence = head.sequence
@@ -138,12 +135,12 @@ export class LogWriter {
     })
   }
 
-  /** Drops what stood there before `rewrite`. */
+  /** Drops the old log after `rewrite`. */
   dropRewritten(): Promise<void> {
     return this.#gate.run(() => this.#segments.keepNewest())
   }
 
-  /** All of them or none: a refused batch leaves no trace. */
+  /** Checks that the indexes are contiguous, and advances `#submitted`. A refused batch changes nothing. */
   #submit(entries: readonly Entry[]): void {
     let last = this.#submitted
     for (const [at, { index }] of entries.entries()) {
@@ -154,7 +151,7 @@ export class LogWriter {
     this.#submitted = last
   }
 
-  /** Begins the write in the same turn: the caller wakes other work next, which would delay it. */
+  /** Starts the write synchronously, because the caller's next work would delay it. */
   async #run(): Promise<void> {
     while (this.#queue.length > 0) await this.#writeGroup(takeGroup(this.#queue))
     this.#pump = undefined
@@ -174,9 +171,9 @@ export class LogWriter {
       entries.length > 0 || force || hardState.term !== this.#hardState.term || hardState.vote !== this.#hardState.vote
     this.#hardState = hardState
     if (!mustBeDurable) return
-    if (this.#anew) await this.#segments.beginAnew(entries)
-    else if (!this.#segments.fits(entries)) await this.#segments.turn(entries)
-    this.#anew = false
+    if (this.#startsNewLog) await this.#segments.startNewLog(entries)
+    else if (!this.#segments.fits(entries)) await this.#segments.rotate(entries)
+    this.#startsNewLog = false
     const first = entries[0]?.index ?? this.lastIndex + 1
     const chainBefore = this.chainAt(first - 1)
     const { head, chains, entryBytes, done } = this.#begin({ entries, hardState, first }, chainBefore, this.lastIndex)
@@ -213,7 +210,10 @@ function takeGroup(queue: Waiting[]): Waiting[] {
   return queue.splice(0, over === -1 ? queue.length : over)
 }
 
-/** Several appends as one: a later one replaces the suffix of an earlier one. Fits a log in which the first of them are done, too. */
+/**
+ * Merges appends; a later one replaces the suffix of an earlier one. The result is also valid if some are already
+ * in the log.
+ */
 export function merge(group: readonly Append[]): Append {
   if (group.length === 1 && group[0]) return group[0]
   const entries: Entry[] = []

@@ -9,57 +9,54 @@ import { emptyConfState, readConfState, writeConfState } from './state-records.j
 import { MARK_SLOT_BYTES, type RawDisk } from './types.js'
 
 /**
- * The mark file: what must be on disk besides log and state, so that a lost tail is told from a short log.
+ * A mark records where the log ends, in a file of its own, so that recovery can detect a lost tail.
  *
- * The log alone cannot tell. A record at its end that does not fit its sum may be one that a crash tore before it was
- * acknowledged, or one that was acknowledged and then spoiled; and a segment that is as it was a minute ago looks sound
- * all through. So the end of the log is also written down here. When?
+ * The log alone cannot show that. A last record with a bad checksum may be a torn, unacknowledged write, or an
+ * acknowledged one that was corrupted later. A segment that reverted to an older content looks valid.
  *
- * - A mark now and then lets the newest acknowledgements go unwatched: a follower that forgets one of them may help
- *   elect a leader without a committed entry. That breaks Raft, however rarely; a lagging mark is no protection.
- * - A mark after every sync, before the acknowledgement, doubles the latency of a lone writer.
- * - A mark beside the sync, at the same time, can only say what *will* be in the log; after a crash nobody knows whether
- *   a missing last batch was under way or was lost.
+ * There are three possible times to write the mark:
+ * - Periodically. This leaves the newest acknowledgements unprotected. A follower that forgets one may help elect a
+ *   leader that lacks a committed entry.
+ * - After each log sync, before the acknowledgement. This doubles the latency of a single writer.
+ * - In parallel with the log sync. After a crash, a missing last batch could then be either unfinished or lost.
  *
- * The third, with the batch itself in the mark, has no such doubt: a batch that is in the newest mark but not in the
- * log is simply written again, which is right both ways (it was acknowledged, or it might as well have been written
- * just before the crash). Both writes must be durable before an append is acknowledged, so every acknowledged batch was
- * at that moment on disk twice, and any later append repeats in its head where the log must end. A batch too large for
- * a slot is written to the log first and marked then: two syncs in a row, paid only where the bytes cost more than the
- * sync.
+ * Keeper writes in parallel, and removes the ambiguity by copying the batch into the mark. Recovery replays a batch
+ * that is only in the mark, which is correct whether or not it was acknowledged. An append is acknowledged only when
+ * both writes are durable. A batch too large for a slot is written to the log first and marked afterwards; at that
+ * size the bytes cost more than the second sync.
  *
- * Measured (ext4 on an SSD, one writer, median): one synced write in place 0.22 ms, two at once in two files 0.24 ms;
- * with three members on one machine 0.30 and 0.43 ms. Marks within the log's own file would save 0.1 ms there, but a
- * log that somebody put back from yesterday would then look whole. A mark is overwritten in place in a file of fixed size,
- * so that its sync writes no metadata; two slots take turns, so that a torn write spoils only the newer one.
+ * Median latency (ext4 on an SSD, one writer): 0.22 ms for one synced write, 0.24 ms for two parallel ones; 0.30 and
+ * 0.43 ms with three members on one machine. Marks inside the log file would save that 0.1 ms, but a log restored from
+ * an old copy would look complete. The file has a fixed size, so a sync writes no metadata. Its two slots alternate,
+ * so a torn write damages only the newer mark.
  *
- * One fault (a lost or damaged piece of the state, of the log or of this file) is thus always noticed or healed. Two at
- * once that fit each other, the newest mark and the very tail it speaks of, are not.
+ * So any single fault in the state, the log or this file is detected or repaired. Losing both the newest mark and the
+ * tail that it describes is not.
  */
 export interface Mark {
   /** Counts writes of marks: the higher of two is the newer. */
   readonly number: number
   /** Where the log ends once the newest append is done. */
   readonly head: LogHead
-  /** The newest append itself; absent when it was in the log before this mark was made. */
+  /** A copy of the newest append; absent if it was already in the log when this mark was written. */
   readonly redo?: Redo
   readonly flush: { readonly number: number; readonly index: number; readonly term: number }
   readonly confState: ConfState
 }
 
-/** One append, to be done again if the log lacks it. */
+/** An append to replay if the log lacks it. */
 export interface Redo {
   /** Checksum of the entry before the first. */
   readonly chainBefore: number
   readonly count: number
-  /** The entries as they stand in a record of the log. */
+  /** The entries, encoded as in a log record. */
   readonly bytes: Uint8Array
 }
 
 export const redoneEntries = ({ bytes, count, chainBefore }: Redo): readonly Entry[] =>
   readEntries(bytes, count, chainBefore)?.entries ?? []
 
-/** Of a folder that was never written to. */
+/** The mark of a new folder. */
 export const emptyMark: Mark = {
   number: 0,
   head: { sequence: 0, epoch: 0, hardState: { term: 0, vote: 0, commit: 0 }, lastIndex: 0, chain: 0 },
@@ -77,8 +74,8 @@ export const fitsMark = (entries: readonly Entry[]): boolean =>
   entries.reduce((bytes, entry) => bytes + entry.data.length + ENTRY_HEADER_BYTES, 0) <= REDO_BYTES_MAX
 
 /**
- * Length and record of all but the entries, then these, which the head's chain vouches for. What stands behind it in the
- * slot is left over from an older mark.
+ * Layout: a length, a checksummed record of all fields but the entries, then the entries, which `head.chain`
+ * protects. The rest of the slot is left over from older marks.
  */
 export function encodeMark(mark: Mark, writer = new ByteWriter(512)): Uint8Array {
   writer.uint32(0).byte(RECORD_VERSION).uint(mark.number)
@@ -111,14 +108,14 @@ function readRedo(reader: ByteReader, outer: ByteReader, head: LogHead): Redo {
   return redo
 }
 
-/** The newer sound mark and its slot. A damaged slot counts as never written: a crash may well have torn it. */
+/** The newest valid mark and its slot. A damaged slot is ignored, because a crash may have torn it. */
 export async function newestMark(raw: RawDisk): Promise<{ mark: Mark; slot: 0 | 1 } | undefined> {
-  const [first, second] = (await raw.readMarks()).map(decodeIfSound)
+  const [first, second] = (await raw.readMarks()).map(decodeIfValid)
   if (first && (!second || first.number > second.number)) return { mark: first, slot: 0 }
   return second && { mark: second, slot: 1 }
 }
 
-function decodeIfSound(slot: Uint8Array | undefined): Mark | undefined {
+function decodeIfValid(slot: Uint8Array | undefined): Mark | undefined {
   if (!slot) return undefined
   try {
     return decodeMark(slot)
@@ -128,13 +125,13 @@ function decodeIfSound(slot: Uint8Array | undefined): Mark | undefined {
   }
 }
 
-/** Writes marks one after another, the slots in turn; changes that come while one is written share the next. */
+/** Writes marks one at a time, alternating the slots. Changes that arrive during a write share the next one. */
 export class MarkWriter {
   readonly #raw: RawDisk
   readonly #writer = new ByteWriter(4096)
   #mark: Mark
   #slot: 0 | 1
-  /** The write under way, and the one that waits behind it. */
+  /** The write in flight, and the one queued after it. */
   #current: Promise<void> | undefined
   #next: Promise<void> | undefined
 
@@ -145,7 +142,7 @@ export class MarkWriter {
     this.#slot = slot
   }
 
-  /** Resolves when a mark with this change is durable. The bytes of a redo must stay as they are until there is another. */
+  /** Resolves when a mark with this change is durable. The bytes of `redo` must not change until it is replaced. */
   update(change: Partial<Omit<Mark, 'number' | 'redo'>> & { redo?: Redo | undefined }): Promise<void> {
     const { redo, ...rest } = 'redo' in change ? change : { ...change, redo: this.#mark.redo }
     const { redo: _old, ...mark } = this.#mark
@@ -158,7 +155,7 @@ export class MarkWriter {
     return this.#next
   }
 
-  /** Begins the write in the same turn: the caller wakes other work next, which would delay it. */
+  /** Starts the write synchronously, because the caller's next work would delay it. */
   #begin(): Promise<void> {
     const writing = this.#write()
     this.#current = writing

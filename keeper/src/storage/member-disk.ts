@@ -1,37 +1,37 @@
 import { KeeperError } from '../base/errors.js'
-import { examine } from './findings.js'
+import { examine, type Stores } from './findings.js'
 import { emptyMark, MarkWriter } from './marks.js'
-import { OpenDisk, type Stores } from './open-disk.js'
+import { OpenDisk } from './open-disk.js'
 import type { Keep } from './recover.js'
 import { SEGMENT_HEADER_BYTES } from './segment-records.js'
 import { decodeSide, encodeSide, type Side } from './side-file.js'
 import type { Condition, Home, Identity, MemberDisk, RawDb, RawDisk, RawLog, RawSegment } from './types.js'
 
 export interface OpenOptions {
-  /** Whose folder it must be. What is absent is taken as it stands there; a new folder needs a cluster id. */
+  /** The expected owner. Absent fields are not checked. A new folder needs a cluster id. */
   readonly identity: Pick<Identity, 'memberId' | 'memberName'> & Partial<Identity>
   /** Make a new folder's files when there are none (the default). */
   readonly create?: boolean
-  /** What a new folder begins with. Default: a cluster of one, and a folder without a name. */
+  /** The `Home` of a new folder. Default: a cluster of one, and no folder id. */
   readonly home?: Home
   /** Condition of a new folder: `recovering` for that of a member whose disk was lost. */
   readonly condition?: Condition
-  /** Keep snapshots that are staged and not installed, for a caller that goes on with them. Default: they are dropped. */
+  /** Keeps staged snapshots that are not installed, for a caller that will continue with them. Default: drop them. */
   readonly keepStaged?: boolean
-  /** Which records of the state `kept` hands out, by their keys. Default: none. */
+  /** Selects by key the state records that `kept` returns. Default: none. */
   readonly keep?: Keep
 }
 
 /**
- * Opens a member's data folder, verifies every record in it, and says what can be believed. Rejects E_DATA_LOCKED,
+ * Opens a member's data folder and verifies every record in it. Rejects with E_DATA_LOCKED,
  * E_DATA_FOREIGN, E_DATA_VERSION, E_CORRUPT (the side file, or a database that does not open), E_NOT_FOUND (nothing
  * there and not to be created), E_DISK, E_NO_SPACE.
  *
- * - A batch that only the newest mark holds is written again (see marks.ts): `clean`.
- * - A lost flush whose entries are all still in the log is made up by them: `clean`, with a note.
- * - Anything else that is missing or does not fit its sum: `recovering`, written to the side file before this resolves.
- *   A damaged state is handed out as an empty one at index 0; nothing on disk is deleted before the first write, so
- *   that a single voter's folder can still be examined.
+ * - A batch that is only in the newest mark is replayed (see marks.ts): `clean`.
+ * - A lost flush whose entries are all still in the log is rebuilt from them: `clean`, with a note.
+ * - Any other loss or checksum mismatch: `recovering`, written to the side file before this resolves. A damaged state
+ *   is returned as an empty one at index 0. Nothing on disk is deleted before the first write, so that a single
+ *   voter's folder can still be examined.
  */
 export async function openMemberDisk(raw: RawDisk, options: OpenOptions): Promise<MemberDisk> {
   await raw.open()
@@ -49,8 +49,8 @@ export async function openMemberDisk(raw: RawDisk, options: OpenOptions): Promis
 }
 
 /**
- * Looks whose folder this is before a cluster is known; a new one gets its name, durably, so that it is the same folder
- * at the next try. Rejects E_DATA_LOCKED, E_DATA_FOREIGN, E_DATA_VERSION, E_CORRUPT, E_DISK.
+ * Reads the folder's id and owner before the cluster is known. A new folder durably gets an id, which stays the
+ * same across retries. Rejects with E_DATA_LOCKED, E_DATA_FOREIGN, E_DATA_VERSION, E_CORRUPT or E_DISK.
  */
 export async function claimFolder(
   raw: RawDisk,
@@ -62,7 +62,7 @@ export async function claimFolder(
     const bytes = await raw.readSide()
     const found = bytes && decodeSide(bytes)
     if (found && !('forming' in found)) return { folder: found.home.folder, identity: found.identity }
-    if (!found && !(await isNew(raw))) throw nameless()
+    if (!found && !(await isNew(raw))) throw sideFileMissing()
     const owner = found?.forming.memberName ?? memberName
     if (owner !== memberName)
       throw new KeeperError('E_DATA_FOREIGN', `the data folder was claimed by ${owner}, not ${memberName}`)
@@ -74,12 +74,12 @@ export async function claimFolder(
   }
 }
 
-const nameless = () =>
+const sideFileMissing = () =>
   new KeeperError('E_CORRUPT', 'side file member.json is missing beside a log: nothing says whose data this is')
 
 async function createFolder(raw: RawDisk, { log }: Stores, options: OpenOptions): Promise<Side> {
   const { identity, create = true, home = { folder: '', founders: [] }, condition = 'clean' } = options
-  if (!(await isNew(raw))) throw nameless()
+  if (!(await isNew(raw))) throw sideFileMissing()
   if (!create) throw new KeeperError('E_NOT_FOUND', 'no member has ever used this data folder')
   const { clusterId, memberId, memberName, storeEpoch = 1 } = identity
   if (!clusterId) throw new KeeperError('E_INVALID_ARGUMENT', 'a new data folder needs a cluster id')
@@ -98,7 +98,7 @@ async function isNew(raw: RawDisk): Promise<boolean> {
   return await isEmpty(await raw.state())
 }
 
-/** A folder whose making broke off may have a segment of zeros. */
+/** An interrupted creation may have left a segment of zeros. */
 const isUnused = async (log: RawLog, { number }: RawSegment): Promise<boolean> =>
   (await log.read(number, 0, SEGMENT_HEADER_BYTES)).every((byte) => byte === 0)
 
@@ -108,7 +108,7 @@ async function isEmpty(db: RawDb): Promise<boolean> {
 }
 
 function checkIdentity(found: Identity, wanted: OpenOptions['identity']): void {
-  // the name first: the id follows from it and says less
+  // Check the name before the id, which derives from it and makes a less helpful message.
   for (const field of ['clusterId', 'memberName', 'memberId', 'storeEpoch'] as const) {
     const expected = wanted[field]
     if (expected === undefined || expected === found[field]) continue

@@ -1,32 +1,17 @@
 import type { StateFlush, StateReader } from '../store/types.js'
-import { type Findings, isLogUsable, recoveredOf } from './findings.js'
+import { type Findings, isLogUsable, recoveredOf, type Stores } from './findings.js'
 import { LogSegments } from './log-segments.js'
 import { LogWriter } from './log-writer.js'
 import { MarkWriter, redoneEntries } from './marks.js'
 import { encodeSide, type Side } from './side-file.js'
 import { StateWriter } from './state-writer.js'
-import type {
-  Condition,
-  DiskSpace,
-  MemberDisk,
-  RawDb,
-  RawDisk,
-  RawLog,
-  Recovered,
-  SnapshotView,
-  StagedSnapshot,
-} from './types.js'
+import type { Condition, DiskSpace, MemberDisk, RawDisk, Recovered, SnapshotView, StagedSnapshot } from './types.js'
 import { WriteGate } from './write-gate.js'
-
-export interface Stores {
-  readonly log: RawLog
-  readonly state: RawDb
-}
 
 type KeyAndValue = { key: Uint8Array; value: Uint8Array }
 
-/** Each once, and then no more of it here. */
-function* letGo(records: KeyAndValue[]): Generator<KeyAndValue> {
+/** Yields each record and drops the array's reference to it, so that it can be garbage-collected. */
+function* drain(records: KeyAndValue[]): Generator<KeyAndValue> {
   for (const [at, record] of records.entries()) {
     records[at] = nothing
     yield record
@@ -46,11 +31,11 @@ export class OpenDisk implements MemberDisk {
   readonly #log: LogWriter
   readonly #state: StateWriter
   #side: Side
-  /** What must happen before the first write to a damaged folder. */
+  /** The repair that must run before the first write to a damaged folder. */
   #repair: (() => Promise<void>) | undefined
   readonly #stateDamaged: boolean
   #kept: KeyAndValue[] | undefined
-  /** Work on the state is done one after another; appends wait only where the log is replaced. */
+  /** Serializes work on the state. Appends wait (`#blocked`) only while the log is replaced. */
   #stateWork: Promise<unknown> = Promise.resolve()
   #blocked: Promise<unknown> | undefined
 
@@ -77,21 +62,24 @@ export class OpenDisk implements MemberDisk {
     )
     this.#state = new StateWriter({ db: stores.state, ...parts, log: this.#log }, state)
     this.reader = this.#state.reader()
-    this.#repair = findings.damage && (() => this.#gate.run(() => this.#mend(findings, usable)))
+    this.#repair = findings.damage && (() => this.#gate.run(() => this.#repairFolder(findings, usable)))
     this.#stateDamaged = state.damage !== undefined
     this.#kept = state.kept.length > 0 ? [...state.kept] : undefined
   }
 
-  /** Does what a crash interrupted: the append that only the mark has or only the log, the dropping of what was replaced. */
+  /**
+   * Completes work that a crash interrupted: an append that reached only the mark or only the log, and pending
+   * deletions.
+   */
   async finishInterrupted({ redo, state, mark, log }: Findings, keepStaged: boolean): Promise<void> {
     if (state.manifest.number < mark.flush.number) await this.#state.mark()
     const { head } = log
-    // the marks may be one append behind the log, not two: a second crash must find them level again
+    // The marks may lag the log by at most one append, so catch them up before another crash can happen.
     if (head && head.sequence > mark.head.sequence)
       await this.#gate.run(() => this.#marks.update({ head, redo: undefined }))
     if (redo) await this.#log.append({ entries: redoneEntries(redo), force: true })
     await this.#segments.drop(state.manifest.logEpoch, state.manifest.index)
-    void this.#segments.ahead()
+    void this.#segments.preallocate()
     if (keepStaged) await this.#state.dropOldGenerations()
     else await this.#state.dropOtherGenerations()
   }
@@ -112,7 +100,7 @@ export class OpenDisk implements MemberDisk {
   }
 
   async stageSnapshot(records: Parameters<MemberDisk['stageSnapshot']>[0]): Promise<StagedSnapshot> {
-    // a damaged folder is mended first: nothing may be written beside remains that nobody understands
+    // Repair a damaged folder first, because nothing may be written next to damaged data.
     await this.#onState(async () => {})
     return await this.#state.stage(records)
   }
@@ -130,7 +118,7 @@ export class OpenDisk implements MemberDisk {
   kept(): Iterable<KeyAndValue> | undefined {
     const kept = this.#kept
     this.#kept = undefined
-    return kept && letGo(kept)
+    return kept && drain(kept)
   }
 
   openSnapshot(): Promise<SnapshotView> {
@@ -145,7 +133,7 @@ export class OpenDisk implements MemberDisk {
     })
   }
 
-  /** Nobody watches over it here; see lasting-disk.ts. */
+  /** This class does not monitor free space; see lasting-disk.ts. */
   space(): DiskSpace {
     return { freeBytes: Number.POSITIVE_INFINITY, low: false }
   }
@@ -184,9 +172,9 @@ export class OpenDisk implements MemberDisk {
     return work
   }
 
-  async #mend({ state, log }: Findings, usable: boolean): Promise<void> {
-    if (!usable) return await this.#state.beginAnew(state.manifest, state.damage !== undefined)
-    // a crash before the marks know of the new log finds them one append behind, which is sound
+  async #repairFolder({ state, log }: Findings, usable: boolean): Promise<void> {
+    if (!usable) return await this.#state.resetAfterDamage(state.manifest, state.damage !== undefined)
+    // A crash before the mark is written leaves the marks one append behind, which recovery accepts.
     const head = await this.#log.rewrite(log.entries)
     await this.#gate.run(() => this.#marks.update({ head, redo: undefined }))
     await this.#log.dropRewritten()

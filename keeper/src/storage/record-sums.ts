@@ -1,11 +1,11 @@
 /**
- * Checksums of the large records on disk, so that a flush need not read a record that it overwrites. A record on disk may
- * be missing here.
+ * Caches the checksums of large records on disk, so that a flush need not read a record that it overwrites. A miss
+ * does not mean that the record is absent.
  */
 
 import { asBuffer } from './record.js'
 
-/** A smaller record is quickly read, and there may be many. */
+/** Smaller records are not cached: they are cheap to read, and there may be many. */
 const RECORD_BYTES_MIN = 512
 
 export const isLarge = (recordBytes: number): boolean => recordBytes >= RECORD_BYTES_MIN
@@ -13,7 +13,7 @@ export const isLarge = (recordBytes: number): boolean => recordBytes >= RECORD_B
 const textOf = (key: Uint8Array): string => asBuffer(key).toString('latin1')
 
 export class RecordSums {
-  /** As signed numbers of 32 bits, for which V8 makes no object. */
+  /** Stored as signed 32-bit integers, which V8 does not box. */
   readonly #sums = new Map<string, number>()
 
   get(key: Uint8Array): number | undefined {
@@ -21,7 +21,7 @@ export class RecordSums {
     return sum === undefined ? undefined : sum >>> 0
   }
 
-  /** A record of so many bytes stands under `key` now. */
+  /** Records that `key` now has a record of size `bytes`. */
   set(key: Uint8Array, sum: number, bytes: number): void {
     if (isLarge(bytes)) this.#sums.set(textOf(key), sum | 0)
     else this.#sums.delete(textOf(key))

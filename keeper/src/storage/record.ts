@@ -3,17 +3,17 @@ import type { ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 
 /**
- * Every record on disk, in both databases and in the mark file:
+ * The envelope of state records, manifests, marks and segment headers:
  *
  *     format version (1 byte) · body · CRC-32 of key, version and body (4 bytes, little-endian)
  *
- * The key is in the sum, so that a record found under another's key is noticed too. Version byte and trailing sum stay
- * where they are in every format to come: the sum is checked first, and only a sound record may claim a newer version.
+ * The checksum covers the key, which detects a record under the wrong key. Future formats must keep the version byte
+ * and the checksum in place: the checksum is verified first, so that corruption is not mistaken for a newer version.
  */
 export const RECORD_VERSION = 1
 const OVERHEAD = 5
 
-/** A sound record: its body (a view) and its checksum. */
+/** A verified record: its body (a view) and its checksum. */
 export interface Unsealed {
   readonly body: Buffer
   readonly sum: number
@@ -29,14 +29,14 @@ export function seal(key: Uint8Array, body: Uint8Array): { record: Buffer; sum: 
   return { record, sum }
 }
 
-/** As `seal`, behind what `written` holds: as good as what it gives. */
+/** Like `seal`, but appends to `written`. The result is a view of that writer's buffer. */
 export function sealInto(written: ByteWriter, key: Uint8Array, body: Uint8Array): { record: Buffer; sum: number } {
   const from = written.length
   const sum = crc32(written.byte(RECORD_VERSION).raw(body).finish(from), crc32(key))
   return { record: written.uint32(sum).finish(from), sum }
 }
 
-/** Throws E_CORRUPT when the sum does not fit, E_DATA_VERSION for a sound record of a newer format. */
+/** Throws E_CORRUPT on a checksum mismatch, and E_DATA_VERSION for a valid record of a newer format. */
 export function unseal(key: Uint8Array, record: Uint8Array): Unsealed {
   const bytes = asBuffer(record)
   const end = bytes.length - 4

@@ -1,4 +1,4 @@
-/** What the log holds, verified record by record, and whether that is all there should be. Pure reading. */
+/** Reads and verifies the log at startup, and checks that it is complete. Writes nothing. */
 
 import type { Entry } from '../raft/types.js'
 import type { LogHead } from './log-records.js'
@@ -14,18 +14,18 @@ import {
 import type { Manifest } from './state-records.js'
 import type { RawLog, RawSegment } from './types.js'
 
-/** A segment and what its header says; none where it was never begun under its number. */
+/** A segment and its header. The header is absent if the segment has not been written under this number. */
 export type FoundSegment = RawSegment & { readonly header?: SegmentHeader }
 
 export interface FoundLog {
   /** Undefined when there is none or it is damaged. */
   readonly head: LogHead | undefined
-  /** Entries after the flush, up to the first that does not fit. */
+  /** Entries after the flush, up to the first invalid one. */
   readonly entries: readonly Entry[]
   /** Checksum of each of `entries`. */
   readonly chains: readonly number[]
   readonly damage?: Damage
-  /** All files, whatever is in them, by number. */
+  /** All segment files, used or not, ordered by number. */
   readonly segments: readonly FoundSegment[]
   /** Where the last record ends; undefined when there is none. */
   readonly end?: LogEnd
@@ -40,21 +40,21 @@ export interface LogEnd {
 
 /** Reads what follows the flush; `mark` is the newest one. Rejects E_DATA_VERSION, E_DISK. */
 export async function readLog(raw: RawLog, flush: Manifest, mark: Mark): Promise<FoundLog> {
-  const segments = await survey(raw)
-  const begun = segments.filter(({ header }) => header)
+  const segments = await readHeaders(raw)
+  const used = segments.filter(({ header }) => header)
   let scan = new Scan(flush)
-  for (const start of starts(begun, flush)) {
+  for (const start of starts(used, flush)) {
     scan = new Scan(flush)
-    await scan.read(raw, begun.slice(start))
+    await scan.read(raw, used.slice(start))
     if (scan.head) break
   }
   const { head, entries, chains, end } = scan
   const damage = scan.gap() ?? compareHead(scan, flush, mark) ?? undefined
-  const found = { head, segments, ...(end && { end }), ...(damage && { damage: scan.named(damage) }) }
+  const found = { head, segments, ...(end && { end }), ...(damage && { damage: scan.classify(damage) }) }
   return scan.gap() ? { ...found, entries: [], chains: [] } : { ...found, entries, chains }
 }
 
-async function survey(raw: RawLog): Promise<FoundSegment[]> {
+async function readHeaders(raw: RawLog): Promise<FoundSegment[]> {
   const found: FoundSegment[] = []
   for (const { number, bytes } of await raw.segments()) {
     const header = readSegmentHeader(await raw.read(number, 0, SEGMENT_HEADER_BYTES), number)
@@ -64,18 +64,18 @@ async function survey(raw: RawLog): Promise<FoundSegment[]> {
 }
 
 /**
- * Where reading may begin, the best first: at the newest segment before which nothing stands that the flush does not
- * cover; one whose first record was torn is none. Else at the oldest, to find what is left.
+ * Candidate segments for the start of the scan, best first. The best is the newest segment whose predecessors the
+ * flush fully covers, but its first record may be torn. The last resort is the oldest segment.
  */
-function starts(begun: readonly FoundSegment[], flush: Manifest): number[] {
-  const good = [...begun.keys()].reverse().filter((at) => {
-    const { header } = begun[at] as FoundSegment
+function starts(used: readonly FoundSegment[], flush: Manifest): number[] {
+  const good = [...used.keys()].reverse().filter((at) => {
+    const { header } = used[at] as FoundSegment
     return header?.epoch === flush.logEpoch && header.lastIndex <= flush.index
   })
-  return good.at(-1) === 0 || begun.length === 0 ? good : [...good, 0]
+  return good.at(-1) === 0 || used.length === 0 ? good : [...good, 0]
 }
 
-/** Record by record through segments that follow each other. */
+/** Reads consecutive segments record by record. */
 class Scan {
   readonly #flush: Manifest
   head: LogHead | undefined
@@ -84,8 +84,8 @@ class Scan {
   end: LogEnd | undefined
   /** Checksum of the entry before the first of `entries`. */
   #before = 0
-  /** Something stands where the next record should, and it does not fit. */
-  #spoiled = false
+  /** There are non-zero bytes after the last valid record. */
+  #hasTrailingBytes = false
 
   constructor(flush: Manifest) {
     this.#flush = flush
@@ -99,7 +99,7 @@ class Scan {
     }
   }
 
-  /** Was there any record that goes on from the last one? */
+  /** Reads one segment. Returns false if none of its records continues the log. */
   #take(number: number, content: Buffer, before: number): boolean {
     let at = SEGMENT_HEADER_BYTES
     let link = before
@@ -111,11 +111,11 @@ class Scan {
       link = record.sum
       this.end = { number, at, link }
     }
-    this.#spoiled = content.subarray(at, at + 4).some((byte) => byte !== 0)
+    this.#hasTrailingBytes = content.subarray(at, at + 4).some((byte) => byte !== 0)
     return at > SEGMENT_HEADER_BYTES
   }
 
-  /** Its entries replace those at their indexes and all behind them. */
+  /** Adds a record's entries, replacing any from the first one's index on. */
   #add({ head, entries, chains, chainBefore }: FoundRecord): void {
     const { index, logEpoch } = this.#flush
     this.head = head
@@ -132,7 +132,7 @@ class Scan {
     }
   }
 
-  /** Do the entries follow the flush? */
+  /** Reports damage unless the entries continue the flush. */
   gap(): Damage | undefined {
     const { index, chain } = this.#flush
     const first = this.entries[0]?.index
@@ -142,9 +142,9 @@ class Scan {
     return { reason: 'hole', detail: `entry ${first} does not follow the flush before it` }
   }
 
-  /** A tail is lost where nothing stands any more; where something does, it was spoiled. */
-  named(damage: Damage): Damage {
-    if (damage.reason !== 'lost-tail' || !this.#spoiled) return damage
+  /** Reclassifies a lost tail as a bad checksum if invalid bytes follow the last record. */
+  classify(damage: Damage): Damage {
+    if (damage.reason !== 'lost-tail' || !this.#hasTrailingBytes) return damage
     return { reason: 'bad-sum', detail: `${damage.detail}; what stands behind that does not fit its sum` }
   }
 }
@@ -152,7 +152,7 @@ class Scan {
 const sameEnd = (a: LogHead, b: LogHead): boolean =>
   a.epoch === b.epoch && a.lastIndex === b.lastIndex && a.chain === b.chain
 
-/** Does the log end where its head and the mark say? */
+/** Reports damage unless the log ends where its head and the mark say. */
 export function compareHead(
   { head, entries, chains }: Pick<FoundLog, 'head' | 'entries' | 'chains'>,
   flush: Manifest,

@@ -1,7 +1,4 @@
-/**
- * What the state on disk holds, verified record by record. Pure reading: whatever must be written because of it is done
- * by member-disk.ts.
- */
+/** Reads and verifies the state at startup. Writes nothing; open-disk.ts makes any repairs. */
 
 import { KeeperError } from '../base/errors.js'
 import { unseal } from './record.js'
@@ -19,7 +16,7 @@ import {
 } from './state-records.js'
 import type { RawDb, SnapshotView } from './types.js'
 
-/** Why a member may not be believed, and in words what was found. */
+/** The kind of damage found in a data folder, and a description. */
 export interface Damage {
   readonly reason: 'lost-tail' | 'hole' | 'bad-sum'
   readonly detail: string
@@ -30,18 +27,18 @@ export interface FoundState {
   readonly manifest: Manifest
   /** Checksum of its record: the next flush links to it. */
   readonly manifestSum: number
-  /** Greatest manifest number and generation met: new ones lie above. */
+  /** The greatest manifest number and generation on disk. New ones must be greater. */
   readonly numberMax: number
   readonly generationMax: number
-  /** Of the records of the live generation. */
+  /** Checksums of the live generation's records. */
   readonly sums: RecordSums
-  /** Those that are to be kept, verified, in the order of their keys. */
+  /** The verified records that `keep` selected, in key order. */
   readonly kept: readonly KeyAndValue[]
   readonly damage?: Damage
 }
 
-/** What `read` finds; a record that does not fit its sum, or that the database cannot read, is damage and no error. */
-export async function noticing(read: () => Promise<Damage | undefined>): Promise<Damage | undefined> {
+/** Runs `read`, and returns an E_CORRUPT error as `Damage` instead of throwing it. */
+export async function catchDamage(read: () => Promise<Damage | undefined>): Promise<Damage | undefined> {
   try {
     return await read()
   } catch (thrown) {
@@ -57,7 +54,7 @@ export type Keep = (key: Uint8Array) => boolean
 export async function readState(db: RawDb, keep: Keep): Promise<FoundState> {
   const scanned: Scanned = { sums: new RecordSums(), kept: [] }
   let state: FoundState = { manifest: emptyManifest, manifestSum: 0, numberMax: 0, generationMax: 0, ...scanned }
-  const damage = await noticing(async () => {
+  const damage = await catchDamage(async () => {
     state = { ...state, generationMax: await greatestGeneration(db) }
     const [newest, before] = await newestManifests(db)
     if (!newest) return undefined
@@ -89,14 +86,14 @@ async function newestManifests(db: RawDb): Promise<KeyAndValue[]> {
   return found
 }
 
-/** Is the flush before the newest one the one that it was made upon? */
+/** Reports damage unless `manifest` links to the manifest before it. */
 function checkLink(manifest: Manifest, before: KeyAndValue | undefined): Damage | undefined {
   if (manifest.link === 0) return undefined
   if (before && unsealManifest(before.key, before.value).sum === manifest.link) return undefined
   return { reason: 'hole', detail: `the flush before flush ${manifest.number} is missing` }
 }
 
-/** One scan: every record sound, their number and the sum of their checksums as the manifest says. */
+/** Verifies each record, and compares their count and total checksum with the manifest. */
 async function verifyRecords(
   db: RawDb,
   manifest: Manifest,

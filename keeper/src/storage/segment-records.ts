@@ -2,16 +2,16 @@
  * The log's segments. A segment is a file of fixed size:
  *
  *     header (64 bytes): its number, epoch, where the log ended before it, and the link to the last record before it
- *     records, one behind the other, each an append:
- *         bytes of all of it (u32) · bytes of its entries (u32) · sum (u32)
+ *     records, one per append:
+ *         total length (u32) · length of the entries (u32) · checksum (u32)
  *         entries
  *         format version · head · checksum of the entry before the first (u32) · number of entries
- *     zeros up to the end of the page that was written last; then whatever was there before
+ *     zeros up to the end of the last written page; then old content
  *
- * Segments are used again, so what stands behind the last record may be a sound record of former times. Nothing tells it
- * from a new one but the chain: the sum of a record continues from that of the record before it (the link), and its
- * head counts on. The sum covers all but the entries; they have a chain of their own, whose end is in the head. So each
- * byte is summed once, and an entry's checksum, which marks and flushes name, comes for free.
+ * Segments are recycled, so a valid record of an earlier use may follow the last record. Two things expose it: each
+ * record's checksum is seeded with the previous record's (the link), and the head's sequence number increases by one.
+ * The record's checksum covers all but the entries. These have their own checksum chain, which ends in the head. So
+ * each byte is checksummed once, and marks and flushes get a checksum per entry for free.
  */
 
 import { crc32 } from '../base/checksum.js'
@@ -24,22 +24,22 @@ import { seal, unseal } from './record.js'
 export const SEGMENT_HEADER_BYTES = 64
 const SEGMENT_FORMAT = 1
 const PREFIX_BYTES = 12
-/** A head and what goes with it take no more. */
+/** Upper bound on the bytes that follow a record's entries. */
 const TAIL_BYTES_MAX = 80
 const PAGE_BYTES = 4096
 const KEY = new TextEncoder().encode('segment')
 
 export interface SegmentHeader {
   readonly number: number
-  /** Of all its records. */
+  /** The epoch of all its records. */
   readonly epoch: number
-  /** Where the log ended when it was begun. */
+  /** The log's last index when this segment was started. */
   readonly lastIndex: number
   /** Sum of the last record before it. */
   readonly link: number
 }
 
-/** Always so many bytes. */
+/** Always writes `SEGMENT_HEADER_BYTES`. */
 export function writeSegmentHeader(writer: ByteWriter, header: SegmentHeader): ByteWriter {
   const from = writer.length
   const body = writer.uint(header.number).uint(header.epoch).uint(header.lastIndex).uint32(header.link).finish(from)
@@ -48,7 +48,7 @@ export function writeSegmentHeader(writer: ByteWriter, header: SegmentHeader): B
   return writer.zeros(SEGMENT_HEADER_BYTES - (writer.length - from))
 }
 
-/** The header of segment `number`; undefined when there is none, or that of another. Throws E_DATA_VERSION. */
+/** The header of segment `number`; undefined if it is invalid or has another number. Throws E_DATA_VERSION. */
 export function readSegmentHeader(bytes: Uint8Array, number: number): SegmentHeader | undefined {
   return unlessCorrupt(() => {
     const { body } = unseal(KEY, new ByteReader(bytes).bytes())
@@ -58,7 +58,7 @@ export function readSegmentHeader(bytes: Uint8Array, number: number): SegmentHea
   })
 }
 
-/** Such an append takes no more bytes, without a header. */
+/** Upper bound on the size of a record with these entries. */
 export const recordBytesMax = (entries: readonly Entry[]): number =>
   entries.reduce((bytes, { data }) => bytes + data.length + ENTRY_HEADER_BYTES, PREFIX_BYTES + TAIL_BYTES_MAX)
 
@@ -72,14 +72,14 @@ export interface NewRecord {
   readonly link: number
 }
 
-/** What was written of an append besides its bytes. */
+/** The result of encoding an append. */
 export interface WrittenRecord {
   /** Sum of the record: the link for the next. */
   readonly sum: number
   readonly head: LogHead
   /** Checksum of each entry. */
   readonly chains: readonly number[]
-  /** The bytes of the entries alone, one behind the other; valid as long as the writer's. */
+  /** The encoded entries; a view of the writer's buffer. */
   readonly entryBytes: Buffer
 }
 
@@ -114,7 +114,7 @@ export const padToPage = (writer: ByteWriter, at: number, segmentBytes: number):
 const sumOf = (bytes: Buffer, from: number, tailFrom: number, end: number, link: number): number =>
   crc32(bytes.subarray(tailFrom, end), crc32(bytes.subarray(from, from + 8), link))
 
-/** A sound record of a segment. */
+/** A verified record of a segment. */
 export interface FoundRecord {
   readonly head: LogHead
   readonly chainBefore: number
@@ -143,7 +143,7 @@ export function readRecord(bytes: Buffer, at: number, link: number): FoundRecord
   return read && read.chain === head.chain ? { head, chainBefore, sum, end, ...read } : undefined
 }
 
-/** Entries that stand one behind the other, and their checksums; undefined when they are not so many. They hold a copy. */
+/** Decodes a copy of consecutive entries, with their checksums. Undefined unless there are exactly `count`. */
 export function readEntries(bytes: Uint8Array, count: number, chainBefore: number) {
   return unlessCorrupt(() => {
     const copy = Buffer.from(bytes)

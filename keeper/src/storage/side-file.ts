@@ -5,7 +5,10 @@ import type { Condition, Founder, Home, Identity } from './types.js'
 
 export const DATA_FORMAT = 2
 
-/** The side file: whose folder this is, and whether its member may be believed. Written rarely, so people may read it. */
+/**
+ * The content of the side file `member.json`: the folder's owner and condition. It is rarely written, so it is
+ * JSON.
+ */
 export interface Side {
   readonly identity: Identity
   readonly home: Home
@@ -13,7 +16,7 @@ export interface Side {
   readonly reason?: string
 }
 
-/** Of a folder whose member has yet to find its cluster. */
+/** The side file of a member that has not yet formed or joined a cluster. */
 export interface Forming {
   readonly forming: { readonly folder: string; readonly memberName: string }
 }

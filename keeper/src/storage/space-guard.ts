@@ -9,32 +9,35 @@ export interface SpaceGuardParts {
   readonly logger: Logger
 }
 
-/** Marks of a file system of this size, in bytes. */
-export const spaceMarks = (totalBytes: number) => {
+/**
+ * Free-space thresholds for a file system of this size, in bytes. Growth stops below `low` and resumes above `ample`.
+ * `room` is the headroom kept for essential writes.
+ */
+export const spaceThresholds = (totalBytes: number) => {
   const low = Math.min(limits.diskLowBytes, totalBytes * limits.diskLowShare)
   const ballast = Math.floor(Math.min(limits.ballastBytes, totalBytes * limits.ballastShare))
   return { low, ample: low * 1.25, ballast, room: low / 4 }
 }
 
 /**
- * Watches how much of the disk is free: once per interval, and sooner when much is written. Below the low mark nothing
- * should be taken that makes the store larger; what must go on (elections, deletes, compaction, the flush that lets go
- * of the log) has the rest, and the ballast when that is gone.
+ * Monitors free disk space: periodically, and sooner after heavy writing. Below the low threshold the store should
+ * not grow. The remaining space, and then the ballast, is for essential writes: elections, deletes, compaction and
+ * flushes.
  */
 export class SpaceGuard {
   readonly #parts: SpaceGuardParts
   #space: DiskSpace = { freeBytes: Number.POSITIVE_INFINITY, low: false }
-  #marks = spaceMarks(Number.POSITIVE_INFINITY)
+  #thresholds = spaceThresholds(Number.POSITIVE_INFINITY)
   #written = 0
   #ballast = 0
-  /** A write found no space since the last look: what is free now must be ample. */
-  #struck = false
-  /** There is room to open the folder with, as far as it is known. */
+  /** The disk was full since the last check, so the `ample` threshold applies. */
+  #wasFull = false
+  /** The reserve for opening the folder exists, as far as is known. */
   #reserved = false
   #reserving: Promise<void> = Promise.resolve()
   #checking: Promise<void> | undefined
   #cancel: CancelTimer = () => {}
-  /** What it does by itself. */
+  /** The periodic background check. */
   #work: Promise<void> = Promise.resolve()
   #closed = false
 
@@ -46,7 +49,7 @@ export class SpaceGuard {
     return this.#space
   }
 
-  /** Looks once, and from then on by itself. */
+  /** Checks once, and then periodically. */
   async start(): Promise<void> {
     await this.check()
     this.#arm()
@@ -55,46 +58,46 @@ export class SpaceGuard {
   /** `bytes` are about to be written. */
   wrote(bytes: number): void {
     this.#written += bytes
-    if (this.#written > this.#marks.room / 2) void this.check()
+    if (this.#written > this.#thresholds.room / 2) void this.check()
   }
 
-  /** Is there room for `bytes` more, with what must go on beside them? */
+  /** Is there space for `bytes` more, plus the headroom? */
   async hasRoom(bytes: number): Promise<boolean> {
     await this.check()
-    return this.#space.freeBytes > bytes + this.#marks.room
+    return this.#space.freeBytes > bytes + this.#thresholds.room
   }
 
   /**
    * Call before `next` bytes of state are written. Reserves the space that opening the folder needs afterwards, even if
-   * other programs fill the disk. If the disk lacks that space, the state is written all the same, because the flush lets
-   * the member truncate its log.
+   * other programs fill the disk. If the disk lacks that space, the state is written all the same, because the flush
+   * lets the member truncate its log.
    */
   reserve(next: number): Promise<void> {
     this.#reserving = this.#reserving.then(() => this.#reserve(next))
     return this.#reserving
   }
 
-  /** Looks now; a disk that cannot be asked is taken as it was. */
+  /** Measures free space now. If that fails, the previous value stays. */
   check(): Promise<void> {
-    this.#checking ??= this.#look().finally(() => {
+    this.#checking ??= this.#measure().finally(() => {
       this.#checking = undefined
     })
     return this.#checking
   }
 
-  /** The disk is full: what is kept for this moment is given up. Opening the folder may take the reserve as well. */
+  /** Deletes the ballast, because the disk is full. Reopening the folder may consume the reserve as well. */
   async giveUpBallast(): Promise<void> {
     this.#ballast = 0
     this.#reserved = false
-    this.#struck = true
+    this.#wasFull = true
     await this.#parts.raw.setBallast(0).catch((error) => this.#parts.logger.warn({ error }, 'ballast stays'))
-    // A look that began before saw the disk as it was with the ballast.
+    // A check in flight measured the disk before the ballast was deleted.
     await this.#checking
-    this.#struck = true
+    this.#wasFull = true
     await this.check()
   }
 
-  /** Nothing of it is in the folder any more when it resolves. */
+  /** Stops monitoring. Resolves when no background work touches the folder any more. */
   async close(): Promise<void> {
     this.#closed = true
     this.#cancel()
@@ -111,15 +114,15 @@ export class SpaceGuard {
     })
   }
 
-  async #look(): Promise<void> {
+  async #measure(): Promise<void> {
     const { raw, logger } = this.#parts
     this.#written = 0
     const found = await raw.space().catch((error) => void logger.warn({ error }, 'free space is not known'))
     if (!found) return
     const { freeBytes, totalBytes } = found
-    this.#marks = spaceMarks(totalBytes)
-    const low = freeBytes < (this.#space.low || this.#struck ? this.#marks.ample : this.#marks.low)
-    this.#struck = false
+    this.#thresholds = spaceThresholds(totalBytes)
+    const low = freeBytes < (this.#space.low || this.#wasFull ? this.#thresholds.ample : this.#thresholds.low)
+    this.#wasFull = false
     if (low !== this.#space.low)
       logger.warn(
         { freeBytes },
@@ -130,7 +133,7 @@ export class SpaceGuard {
 
   async #reserve(next: number): Promise<void> {
     const { raw, logger } = this.#parts
-    const reserved = await raw.reserve({ next, leave: next + this.#marks.room }).catch((error) => {
+    const reserved = await raw.reserve({ next, leave: next + this.#thresholds.room }).catch((error) => {
       logger.warn({ error }, 'the reserve cannot be made')
       return false
     })
@@ -142,13 +145,13 @@ export class SpaceGuard {
     this.#reserved = reserved
   }
 
-  /** Made while there is plenty, given up when almost nothing is left, in time for writes not to fail at all. */
+  /** Creates the ballast while there is plenty of space, and deletes it just before writes would fail. */
   async #keepBallast(): Promise<void> {
     const { freeBytes, low } = this.#space
     if (this.#closed) return
-    if (this.#ballast > 0 && freeBytes < this.#marks.room) return await this.giveUpBallast()
-    if (this.#ballast > 0 || low || freeBytes < this.#marks.ample + this.#marks.ballast) return
-    this.#ballast = this.#marks.ballast
+    if (this.#ballast > 0 && freeBytes < this.#thresholds.room) return await this.giveUpBallast()
+    if (this.#ballast > 0 || low || freeBytes < this.#thresholds.ample + this.#thresholds.ballast) return
+    this.#ballast = this.#thresholds.ballast
     await this.#parts.raw.setBallast(this.#ballast).catch(() => {
       this.#ballast = 0
     })

@@ -4,8 +4,8 @@
  *     m <number u64>             manifest of a flush; the newest two are kept
  *     s <generation u32> <key>   a record of the state
  *
- * The generation grows whenever the state is replaced as a whole (a snapshot): one batch with a manifest that names the
- * new generation makes the change, whatever is left of the old one no longer counts.
+ * The generation increases when a snapshot replaces the whole state. One batch with a manifest that names the new
+ * generation makes the switch. Leftover records of the old generation are ignored.
  */
 
 import { ByteReader, ByteWriter } from '../base/codec.js'
@@ -16,11 +16,11 @@ const MANIFEST = 0x6d
 const STATE = 0x73
 const PREFIX = 5
 
-/** What one flush left behind. */
+/** Describes the state after one flush. */
 export interface Manifest {
   /** 1 for the first flush; 0 stands for a state never flushed. */
   readonly number: number
-  /** The link: checksum of the manifest before; 0 when the state begins here (the first flush, or after damage). */
+  /** Checksum of the previous manifest; 0 for the first flush, or the first after damage. */
   readonly link: number
   readonly index: number
   readonly term: number

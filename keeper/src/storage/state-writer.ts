@@ -40,7 +40,7 @@ async function* unchanged(manifest: Manifest): Changes {
   return manifest
 }
 
-/** What is on disk to begin with. */
+/** The state on disk at startup. */
 type Start = Pick<FoundState, 'manifest' | 'manifestSum' | 'numberMax' | 'generationMax' | 'sums'>
 
 /** Writes the state: flush by flush, or all at once from a snapshot. One call at a time. */
@@ -64,7 +64,7 @@ export class StateWriter {
     this.#manifestSum = start.manifestSum
     this.#numberMax = start.numberMax
     this.#sums = start.sums
-    // an empty state has no record to tell its generation by
+    // An empty state has no record that shows its generation.
     this.#generationMax = Math.max(start.generationMax, start.manifest.generation)
   }
 
@@ -72,10 +72,10 @@ export class StateWriter {
     const { appliedIndex: index, appliedTerm: term } = flush
     if (index < this.#manifest.index)
       throw new KeeperError('E_INTERNAL', `flush at ${index} below the last one at ${this.#manifest.index}`)
-    // an append still under way may replace the entry at this index
+    // An append in flight may replace the entry at this index.
     await this.#log.written()
     const chain = this.#log.chainAt(index)
-    // one that is written again, after the disk was full, may stand there already
+    // A flush that is retried after a full disk may already be on disk.
     const changes = new FlushChanges({ db: this.#db, sums: this.#sums }, index > this.#manifest.index)
     await this.#gate.run(async () => {
       await this.#write(changes.operations(flush, { ...this.#manifest, index, term, chain, confState }))
@@ -85,7 +85,7 @@ export class StateWriter {
     this.#log.rebase(index)
   }
 
-  /** Each staging has a generation of its own, so that several may be under way. */
+  /** Each staged snapshot gets its own generation, so that several can be staged at once. */
   async stage(records: Records): Promise<Staged> {
     const generation = ++this.#generationMax
     const discard = () => this.#gate.run(() => this.#db.clear(generationRange(generation, generation)))
@@ -100,33 +100,33 @@ export class StateWriter {
 
   async installSnapshot({ index, term, confState, staged }: SnapshotToInstall): Promise<void> {
     const { generation, totals } = staged as Staged
-    // done before, as far as the disk is concerned, when it was full then and is being written to again
+    // A retry after a full disk: the snapshot is already installed.
     if (generation === this.#manifest.generation && index === this.#manifest.index) return
     if (generation <= this.#manifest.generation)
       throw new KeeperError('E_INTERNAL', `snapshot ${index} was overtaken by one that was staged after it`)
     const logEpoch = this.#log.epoch + 1
-    await this.#begin({ ...emptyManifest, ...totals, index, term, confState, generation, logEpoch })
+    await this.#switchTo({ ...emptyManifest, ...totals, index, term, confState, generation, logEpoch })
   }
 
-  /** After damage: keeps the verified state, or begins an empty one, and an empty log after it. */
-  async beginAnew(manifest: Manifest, damaged: boolean): Promise<void> {
+  /** After damage: keeps the verified state or starts an empty one, and starts an empty log after it. */
+  async resetAfterDamage(manifest: Manifest, damaged: boolean): Promise<void> {
     if (damaged) await this.#gate.run(() => this.#db.renew())
     const generation = manifest.count === 0 ? ++this.#generationMax : manifest.generation
-    await this.#begin({ ...manifest, generation, logEpoch: this.#log.epoch + 1 })
+    await this.#switchTo({ ...manifest, generation, logEpoch: this.#log.epoch + 1 })
   }
 
-  /** After a lost flush: the marks speak of the one that there is. */
+  /** Writes a mark for the current flush, in case the marks name a newer one that was lost. */
   async mark(): Promise<void> {
     await this.#gate.run(() => this.#marks.update(this.#marked()))
   }
 
-  /** Drops what no manifest names any more. Not synced: remains do no harm. */
+  /** Deletes the generations before the current one. Not synced, because leftovers are harmless. */
   async dropOldGenerations(): Promise<void> {
     const { generation } = this.#manifest
     if (generation > 0) await this.#gate.run(() => this.#db.clear(generationRange(0, generation - 1)))
   }
 
-  /** As above, and what was staged and never installed. Only while nothing is being staged. */
+  /** Deletes all generations but the current one. Call only while nothing is being staged. */
   async dropOtherGenerations(): Promise<void> {
     await this.dropOldGenerations()
     const { generation } = this.#manifest
@@ -163,8 +163,8 @@ export class StateWriter {
     }
   }
 
-  /** The one batch that flips to `manifest`, then the log that follows it. A crash in between leaves an empty log, as it should be. */
-  async #begin(manifest: Manifest): Promise<void> {
+  /** Switches to `manifest` in one batch, then restarts the log. A crash in between correctly yields an empty log. */
+  async #switchTo(manifest: Manifest): Promise<void> {
     if (manifest.generation !== this.#manifest.generation) this.#sums.clear()
     await this.#gate.run(() => this.#write(unchanged(manifest)))
     const marked = this.#marks.update(this.#marked())
@@ -177,12 +177,12 @@ export class StateWriter {
     return { flush: { number, index, term }, confState }
   }
 
-  /** One batch: the changes, and the manifest that they come to. */
+  /** Writes the changes and the resulting manifest in one batch. */
   async #write(changes: Changes): Promise<void> {
     const number = this.#numberMax + 1
-    const place: Place = { number, link: this.#manifestSum }
-    await this.#db.batch(withManifest(changes, place), { sync: true })
-    const { written } = place
+    const draft: ManifestDraft = { number, link: this.#manifestSum }
+    await this.#db.batch(withManifest(changes, draft), { sync: true })
+    const { written } = draft
     if (!written) throw new KeeperError('E_INTERNAL', `flush ${number} was not asked for its end`)
     this.#manifest = written.manifest
     this.#manifestSum = written.sum
@@ -211,19 +211,19 @@ export class StateWriter {
   }
 }
 
-/** Where a flush stands among the others, and what it came to. */
-interface Place {
+/** The number and link of the manifest to write. `withManifest` sets `written`. */
+interface ManifestDraft {
   readonly number: number
   readonly link: number
   written?: { readonly manifest: Manifest; readonly sum: number }
 }
 
 /** The changes of a flush and, last, its manifest. */
-async function* withManifest(changes: Changes, place: Place): AsyncGenerator<readonly RawBatchOperation[]> {
-  const { number, link } = place
+async function* withManifest(changes: Changes, draft: ManifestDraft): AsyncGenerator<readonly RawBatchOperation[]> {
+  const { number, link } = draft
   const manifest = { ...(yield* changes), number, link }
   const { key, record, sum } = sealManifest(manifest)
-  place.written = { manifest, sum }
+  draft.written = { manifest, sum }
   const last: RawBatchOperation[] = [{ type: 'put', key, value: record }]
   if (number > 2) last.push({ type: 'del', key: manifestKey(number - 2) })
   yield last

@@ -1,6 +1,6 @@
 /**
- * The room that knows the disk. Two layers: `RawDisk`, which files with LevelDB and the simulator's failing double both
- * are, and `MemberDisk`, our format upon it (checksums, chained entries, linked flushes, side file, recovery).
+ * The two layers of storage. `RawDisk` is files and LevelDB, or the simulator's failing disk. `MemberDisk` is Keeper's
+ * format on top of it: checksums, chained entries, linked flushes, the side file and recovery.
  */
 
 import type { ConfState, Entry, HardState } from '../raft/types.js'
@@ -15,17 +15,17 @@ export interface RawBatchOperation {
 /** An ordered key-value database that promises only what LevelDB promises. */
 export interface RawDb {
   /**
-   * Atomic; durable when it resolves and `sync` was set. A large one comes in slices, so that other work gets its turn
-   * between them; nothing of it counts when making them fails. What a slice holds may change once the next is asked for.
+   * Atomic, and durable on resolving if `sync` is set. A large batch comes as slices, so that other work can run
+   * between them. If the iterable throws, nothing is written. A slice is valid only until the next is requested.
    */
   batch(
     operations: readonly RawBatchOperation[] | AsyncIterable<readonly RawBatchOperation[]>,
     options: { sync: boolean },
   ): Promise<void>
   get(key: Uint8Array): Promise<Uint8Array | undefined>
-  /** As `get`, at once. */
+  /** A synchronous `get`. */
   getSync(key: Uint8Array): Uint8Array | undefined
-  /** The values in the order of the keys, all of one moment. */
+  /** The values in the order of `keys`, from one consistent view. */
   getMany(keys: readonly Uint8Array[]): Promise<readonly (Uint8Array | undefined)[]>
   /** Over a consistent view taken at the call: low ≤ key < high. */
   iterate(range: {
@@ -36,7 +36,7 @@ export interface RawDb {
   }): AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
   /** Drops a key range: low ≤ key < high. Not synced, not atomic: a crash may leave some of it. */
   clear(range: { low: Uint8Array; high: Uint8Array }): Promise<void>
-  /** Begins anew, empty, whatever state it is in: a damaged one can neither be read through nor cleared. Nobody may be reading. */
+  /** Replaces the database with an empty one, even if it is too damaged to clear. No read may be in progress. */
   renew(): Promise<void>
   close(): Promise<void>
 }
@@ -49,24 +49,24 @@ export interface RawSegment {
 }
 
 /**
- * Files of fixed size that are written in place, so that a synced write changes nothing that the file system keeps of
- * them. What is in them is for log-segments.ts to know.
+ * The log's segment files. They have a fixed size and are written in place, so that a synced write changes no file
+ * system metadata. segment-records.ts defines their content.
  */
 export interface RawLog {
   /** The least and the greatest size that a segment should have on this disk. */
   readonly segmentBytes: { readonly min: number; readonly max: number }
-  /** Those there are, by number. One that was being made when it crashed is not there. */
+  /** All segments, ordered by number, except any whose creation a crash interrupted. */
   segments(): Promise<readonly RawSegment[]>
   /** `count` bytes from `at`; fewer where the segment ends before. */
   read(number: number, at: number, count: number): Promise<Uint8Array>
   /**
-   * Overwrites; durable when it resolves. One at a time. Never reaches over the segment's end. A crash meanwhile leaves
-   * each sector of it as it was or as it was to be, in no order.
+   * Overwrites bytes within a segment, durably. Calls must not overlap. After a crash, each sector holds either its
+   * old or its new content, in any combination.
    */
   write(number: number, at: number, bytes: Uint8Array): Promise<void>
-  /** A segment of so many zeros in place of any that has this number; durable when it resolves. Rejects E_NO_SPACE. */
+  /** Durably creates a segment of `bytes` zeros, replacing any with this number. Rejects with E_NO_SPACE. */
   make(number: number, bytes: number): Promise<void>
-  /** Gives a segment another number that none has, its bytes as they are; durable when it resolves. */
+  /** Durably renames a segment to an unused number, keeping its content. */
   renumber(from: number, to: number): Promise<void>
   remove(numbers: readonly number[]): Promise<void>
 }
@@ -87,16 +87,19 @@ export interface RawDisk {
   writeSide(bytes: Uint8Array): Promise<void>
   /** Both slots of the mark file; undefined where nothing was ever written. */
   readMarks(): Promise<readonly [Uint8Array | undefined, Uint8Array | undefined]>
-  /** Overwrites one slot in place, at most MARK_SLOT_BYTES; durable when it resolves. A crash meanwhile leaves garbage in this slot only. */
+  /** Durably overwrites one slot with at most MARK_SLOT_BYTES. A crash can damage only this slot. */
   writeMark(slot: 0 | 1, bytes: Uint8Array): Promise<void>
   /** The file system that this folder is on. May be asked before `open`. */
   space(): Promise<{ readonly freeBytes: number; readonly totalBytes: number }>
-  /** Keeps a file of so many bytes that nothing is read from, to be given up when the disk is full; 0 for none. May be called before `open`. */
+  /**
+   * Keeps a filler file of size `bytes`, to be deleted when the disk is full. 0 deletes it. May be called before
+   * `open`.
+   */
   setBallast(bytes: number): Promise<void>
   /**
-   * Keeps a file that gives the state room to be opened, after `next` more bytes of it were written, when somebody else
-   * has taken every byte of the disk. False when growing it would not leave `leave` bytes free: then it is as it was.
-   * Only `open` gives it up. Rejects E_NO_SPACE, E_DISK.
+   * Grows the reserve file, so that the state can be opened on a full disk after `next` more bytes are written.
+   * Returns false, without growing it, if less than `leave` bytes would stay free. Only `open` deletes it. Rejects
+   * with E_NO_SPACE or E_DISK.
    */
   reserve(wanted: { readonly next: number; readonly leave: number }): Promise<boolean>
   close(): Promise<void>
@@ -113,15 +116,15 @@ export interface Identity {
 export interface Founder {
   readonly id: number
   readonly name: string
-  /** Where it listened for the others, `host:port`. */
+  /** Its peer address at that time, `host:port`. */
   readonly peer: string
-  /** Of its data folder then. */
+  /** The id of its data folder at that time. */
   readonly folder: string
 }
 
-/** Where a member's data lives, and what it began with. */
+/** The id of a member's data folder, and the founders of its cluster. */
 export interface Home {
-  /** Random, made with the folder: a member that comes with another one has lost its disk. */
+  /** A random id, created with the folder. A member that returns with another id has lost its disk. */
   readonly folder: string
   /** Empty for a cluster that began with one member. */
   readonly founders: readonly Founder[]
@@ -134,44 +137,44 @@ export interface Recovered {
   readonly hardState: HardState
   /** Entries after the flush's applied index, contiguous and verified. */
   readonly entries: readonly Entry[]
-  /** Where the verified state flush stands; index 0 for an empty one. */
+  /** The log position of the verified state flush; index 0 for an empty one. */
   readonly flush: { readonly index: number; readonly term: number; readonly confState: ConfState }
   /**
-   * `clean`, or why this member must not vote, campaign or acknowledge before a quorum vouches for it:
-   * `lost-tail` (the side file knows of a later synced entry), `hole`, `bad-sum`.
+   * While `recovering`, the member must not vote, campaign or acknowledge. `reason` then says why: `lost-tail` (the
+   * marks know of a later synced entry), `hole`, `bad-sum` or `lost-disk`.
    */
   readonly condition: Condition
   readonly reason?: string
-  /** Was anything found damaged just now? A member may be recovering although its folder is whole again. */
+  /** This open found damage. A member can still be `recovering` from earlier damage when this is false. */
   readonly damaged: boolean
-  /** What was found damaged and put right from a second copy, for the log. */
+  /** Descriptions of the damage that was found or repaired, for logging. */
   readonly notes: readonly string[]
 }
 
 export type Condition = 'clean' | 'recovering'
 
-/** One flush, whole: where it stands in the log and all its records. */
+/** A consistent view of one flush: its log position and all its records. */
 export interface SnapshotView {
   readonly index: number
   readonly term: number
   readonly confState: ConfState
-  /** How many there are. */
+  /** Number of records. */
   readonly count: number
   /** In key order, each verified; rejects E_CORRUPT at the end when some are missing. To be iterated once. */
   readonly records: AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
 }
 
-/** Records on disk that are no state yet. To be installed or discarded, once. */
+/** A snapshot's records on disk, not yet installed. Install or discard it exactly once. */
 export interface StagedSnapshot {
   readonly count: number
   /** Drops it. Not synced: what a crash leaves behind is dropped at the next start. */
   discard(): Promise<void>
 }
 
-/** Of the disk under a member. */
+/** Free space on a member's disk. */
 export interface DiskSpace {
   readonly freeBytes: number
-  /** So little is free that nothing should be taken that makes the store larger. */
+  /** So little is free that writes that grow the store should be refused. */
   readonly low: boolean
 }
 
@@ -180,14 +183,14 @@ export interface MemberDisk {
   readonly recovered: Recovered
   /**
    * Entries and hard state in one atomic write; durable (fsync) when it resolves. Entries at or below the last index
-   * replace the suffix. Calls made while a write is under way share the next one. A hard state that only moves
-   * `commit` costs no write of its own: it rides with the next entries (Raft may forget it). Rejects E_DISK,
+   * replace the suffix. Calls made during a write share the next one. A hard state that only moves `commit` is
+   * written with the next entries, because Raft may forget it. Rejects E_DISK,
    * E_NO_SPACE; after a failed write every later one rejects E_DISK.
    */
   append(batch: { readonly entries: readonly Entry[]; readonly hardState?: HardState }): Promise<void>
   /**
-   * One atomic synced batch; only after it may the log be truncated. Waits for the entries it covers to be durable here.
-   * Rejects E_NO_SPACE when there is no room for it: then nothing happened, and the same flush may come again.
+   * One atomic synced batch; only after it may the log be truncated. Waits for the entries it covers to be durable
+   * here. Rejects with E_NO_SPACE if it does not fit. Nothing was written then, and the same flush may be retried.
    */
   flush(flush: StateFlush, confState: ConfState): Promise<void>
   /** Drops entries at or below `index`, which must not lie above the last verified flush. */
@@ -195,16 +198,16 @@ export interface MemberDisk {
   /** All records of the last flush, verified one by one; rejects E_CORRUPT. */
   stateRecords(): AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
   /**
-   * The records that were to be kept when the folder was opened, as they were read then, in key order; let go as they
-   * are handed out. Undefined when none were, at the second call, and after the first flush.
+   * The records that `OpenOptions.keep` selected at open, in key order. Each is released as it is yielded. Undefined
+   * if there were none, on a second call, and after the first flush.
    */
   kept(): Iterable<{ key: Uint8Array; value: Uint8Array }> | undefined
-  /** The last flush as something to send: a consistent view, whatever is flushed meanwhile. Rejects E_CORRUPT. */
+  /** A consistent view of the last flush, unaffected by later flushes. Rejects with E_CORRUPT. */
   openSnapshot(): Promise<SnapshotView>
   readonly reader: StateReader
   /**
-   * Writes a snapshot's records beside the state, as they come; nothing of it counts before `installSnapshot`. Appends
-   * and flushes go on meanwhile. Rejects as the disk does, and with what `records` throws: then nothing stays.
+   * Writes a snapshot's records next to the state; they take effect only with `installSnapshot`. Appends and flushes
+   * continue meanwhile. If the disk fails or `records` throws, it discards the records and rejects.
    */
   stageSnapshot(records: AsyncIterable<{ key: Uint8Array; value: Uint8Array }>): Promise<StagedSnapshot>
   /** Replaces the whole state and log by a staged snapshot, atomically as seen after a crash. */
@@ -216,11 +219,11 @@ export interface MemberDisk {
   }): Promise<void>
   /** Durably enters or leaves the recovering condition. */
   setCondition(condition: Condition, reason?: string): Promise<void>
-  /** As it was when last looked at. */
+  /** The result of the last check of free space. */
   space(): DiskSpace
-  /** What waits for space on a full disk waits no longer: it rejects E_NO_SPACE. */
+  /** Makes writes that wait for disk space reject with E_NO_SPACE. */
   waitNoMore(): void
-  /** Until it resolves the folder is being opened again and cannot be read at once; undefined when it can. */
+  /** Pending while the folder is being reopened and synchronous reads fail; otherwise undefined. */
   opening(): Promise<void> | undefined
   close(): Promise<void>
 }

@@ -6,34 +6,34 @@ type Batch = ReturnType<typeof newBatch>
 
 const newBatch = (db: Database) => db.batch()
 
-/** What `write` of a chained batch does in LevelDB; it then closes the batch, too. */
+/** The internal write method of a chained batch. Unlike `write`, it leaves the batch open. */
 interface Reusable {
   _write?(options: { sync: boolean }): Promise<void>
 }
 
 /**
- * Batches to gather large writes in, one behind the other in the same memory. LevelDB gathers a batch in a string that
- * doubles: each time all of it is copied into memory that nobody has touched, and the kernel has to make every page of
- * that. For flushes of 20 MB that was a tenth of a keeper's CPU under load. One that is emptied keeps its room.
+ * Reuses one LevelDB batch for large writes. LevelDB builds a batch in a string that doubles as it grows, each time
+ * copying it into fresh pages. For flushes of 20 MB that costs a tenth of a keeper's CPU under load. A cleared
+ * batch keeps its capacity.
  */
 export class BatchMemory {
   #spare: { readonly batch: Batch; readonly db: Database } | undefined
-  #rest: NodeJS.Timeout | undefined
+  #dropTimer: NodeJS.Timeout | undefined
 
-  /** An empty batch: to be written here, or closed. */
+  /** Returns an empty batch. The caller must pass it to `write` or close it. */
   take(db: Database): Batch {
     const spare = this.#spare
     this.#spare = undefined
-    clearTimeout(this.#rest)
+    clearTimeout(this.#dropTimer)
     if (spare?.db === db) return spare.batch
     void spare?.batch.close()
     return newBatch(db)
   }
 
-  /** Writes what a batch of so many bytes holds; it is not to be used any more. */
+  /** Writes a batch of size `bytes`. The caller must not use it afterwards. */
   async write(db: Database, batch: Batch, bytes: number, options: { sync: boolean }): Promise<void> {
     const { _write } = batch as Reusable
-    // it is `write` that refuses a database that is closed: LevelDB's own would end the process
+    // Only the public `write` rejects on a closed database; `_write` would crash the process.
     if (!_write || db.status !== 'open' || bytes < limits.batchKeptBytesMin || bytes > limits.batchKeptBytesMax)
       return await batch.write(options)
     try {
@@ -42,15 +42,15 @@ export class BatchMemory {
       await batch.close()
       throw thrown
     }
-    // a database that is closed meanwhile lets the write end, and has closed the batch
+    // If the database was closed during the write, it has closed the batch too.
     if (db.status !== 'open') return
     batch.clear()
     this.#keep(db, batch)
   }
 
-  /** Lets go of what is kept; collected whenever V8 comes to it. */
+  /** Releases the spare batch to the garbage collector. */
   drop(): void {
-    clearTimeout(this.#rest)
+    clearTimeout(this.#dropTimer)
     void this.#spare?.batch.close()
     this.#spare = undefined
   }
@@ -58,6 +58,6 @@ export class BatchMemory {
   #keep(db: Database, batch: Batch): void {
     this.drop()
     this.#spare = { batch, db }
-    this.#rest = setTimeout(() => this.drop(), limits.batchKeptMs).unref()
+    this.#dropTimer = setTimeout(() => this.drop(), limits.batchKeptMs).unref()
   }
 }

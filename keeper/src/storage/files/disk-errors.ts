@@ -1,9 +1,8 @@
 import { KeeperError } from '../../base/errors.js'
 
 /**
- * What the disk and LevelDB throw, as errors of the registry: full → E_NO_SPACE, damaged → E_CORRUPT, in use →
- * E_DATA_LOCKED, anything else → E_DISK. LevelDB gives the operating system's reason only as text, hence the one
- * place in the project that reads a foreign message.
+ * Maps file system and LevelDB errors to codes: full → E_NO_SPACE, damaged → E_CORRUPT, in use → E_DATA_LOCKED,
+ * anything else → E_DISK. It matches on messages, because LevelDB gives the operating system's reason only as text.
  */
 export function asDiskError(thrown: unknown, doing: string): KeeperError {
   if (thrown instanceof KeeperError) return thrown
@@ -19,7 +18,7 @@ export function asDiskError(thrown: unknown, doing: string): KeeperError {
   return new KeeperError('E_DISK', message, {}, { cause })
 }
 
-/** A file that the database names is not there, or ends before the place that is read. */
+/** A file of the database is missing or truncated. */
 const lostFile = /No such file or directory|Invalid argument|cannot find the (?:file|path)|File not found/
 const fullDisk = /No space left on device|Disk quota exceeded|not enough space on the disk/
 
@@ -31,7 +30,7 @@ function innermost(error: Error): Error {
 const codeOf = (error: Error): string | undefined =>
   'code' in error && typeof error.code === 'string' ? error.code : undefined
 
-/** Runs `work`; what it throws becomes a KeeperError that says what was being done. */
+/** Runs `work`, and converts its error to a KeeperError whose message begins with `doing`. */
 export async function guarded<T>(doing: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work()

@@ -6,7 +6,7 @@ import { syncFolder } from '../../base/platform.js'
 import type { RawBatchOperation, RawDb } from '../types.js'
 import { BatchMemory } from './batch-memory.js'
 import { asDiskError, guarded } from './disk-errors.js'
-import { SoundTables } from './sound-tables.js'
+import { TableVerifier } from './table-verifier.js'
 
 type Database = Level<Uint8Array, Uint8Array>
 type Range = Parameters<RawDb['iterate']>[0]
@@ -14,8 +14,8 @@ type Range = Parameters<RawDb['iterate']>[0]
 /** How many bytes an iterator fetches ahead in one go. */
 const FETCH_BYTES = 256 * 1024
 const FETCH_RECORDS = 1_000
-/** For so long a large batch is gathered before other work gets its turn, and for how long. */
-const TURN_MS = 1
+/** Building a large batch pauses for `REST_MS` after each `SLICE_MS` of work, so that other work can run. */
+const SLICE_MS = 1
 const REST_MS = 4
 
 export interface LevelDbOptions {
@@ -28,18 +28,18 @@ export interface LevelDbOptions {
 }
 
 /**
- * One LevelDB database as a RawDb. Checksums of records are ours: LevelDB here neither verifies blocks nor reports dropped
- * records. One whose tables are damaged is not opened at all: it rejects E_CORRUPT, whatever is asked of it, until it is
- * begun anew.
+ * A LevelDB database as a RawDb. Records carry Keeper's own checksums, because LevelDB here neither verifies blocks
+ * nor reports dropped records. A database with damaged tables is not opened: every call rejects with E_CORRUPT
+ * until `renew`.
  */
 export class LevelDb implements RawDb {
   readonly #folder: string
   readonly #options: LevelDbOptions
-  readonly #tables: SoundTables
+  readonly #tables: TableVerifier
   readonly #batches = new BatchMemory()
   #opened: Database | KeeperError
 
-  private constructor(folder: string, options: LevelDbOptions, tables: SoundTables, found: Database | KeeperError) {
+  private constructor(folder: string, options: LevelDbOptions, tables: TableVerifier, found: Database | KeeperError) {
     this.#folder = folder
     this.#options = options
     this.#tables = tables
@@ -47,15 +47,15 @@ export class LevelDb implements RawDb {
   }
 
   /**
-   * Opens (and creates) the database in `folder`; takes LevelDB's own lock. `tables` knows which ones need no second
-   * look. Rejects E_DATA_LOCKED, E_CORRUPT, E_DISK.
+   * Opens or creates the database in `folder`, and takes LevelDB's lock. `tables` skips tables that it has verified
+   * before. Rejects with E_DATA_LOCKED, E_CORRUPT or E_DISK.
    */
-  static async open(folder: string, options: LevelDbOptions, tables = new SoundTables()): Promise<LevelDb> {
-    await guarded(`clear ${asideOf(folder)}`, () => rm(asideOf(folder), { recursive: true, force: true }))
+  static async open(folder: string, options: LevelDbOptions, tables = new TableVerifier()): Promise<LevelDb> {
+    await guarded(`clear ${discardPathOf(folder)}`, () => rm(discardPathOf(folder), { recursive: true, force: true }))
     const damage = await tables.damage(folder)
-    // somebody else's database looks like anything while he writes to it
+    // A database that another process is writing can look damaged.
     if (damage !== undefined) await refuseLocked(folder)
-    const found = damage === undefined ? await opened(folder, options) : new KeeperError('E_CORRUPT', damage)
+    const found = damage === undefined ? await openDatabase(folder, options) : new KeeperError('E_CORRUPT', damage)
     return new LevelDb(folder, options, tables, found)
   }
 
@@ -63,11 +63,11 @@ export class LevelDb implements RawDb {
     await this.close()
     this.#tables.forget()
     await guarded(`renew ${this.#folder}`, async () => {
-      // in one step: of half a database nobody could tell what it was
-      await rename(this.#folder, asideOf(this.#folder))
-      this.#opened = await opened(this.#folder, this.#options)
+      // Rename first: a crash during deletion would leave half a database.
+      await rename(this.#folder, discardPathOf(this.#folder))
+      this.#opened = await openDatabase(this.#folder, this.#options)
       await syncFolder(dirname(this.#folder))
-      await rm(asideOf(this.#folder), { recursive: true, force: true })
+      await rm(discardPathOf(this.#folder), { recursive: true, force: true })
     })
   }
 
@@ -84,7 +84,7 @@ export class LevelDb implements RawDb {
     )
   }
 
-  /** Gathered on LevelDB's side as the slices come. */
+  /** Adds each slice to a native batch as it arrives. */
   async #batchOfSlices(
     slices: AsyncIterable<readonly RawBatchOperation[]>,
     { sync }: { sync: boolean },
@@ -100,7 +100,7 @@ export class LevelDb implements RawDb {
           if (type === 'put') batch.put(key, value ?? nothing)
           else batch.del(key)
         }
-        if (performance.now() - since < TURN_MS) continue
+        if (performance.now() - since < SLICE_MS) continue
         await new Promise((resolve) => setTimeout(resolve, REST_MS))
         since = performance.now()
       }
@@ -128,7 +128,7 @@ export class LevelDb implements RawDb {
   }
 
   iterate(range: Range): AsyncIterable<{ key: Uint8Array; value: Uint8Array }> {
-    // opened here, not at the first record: LevelDB's view is of the moment the iterator is made
+    // Create the iterator now, not at the first record, because its creation fixes LevelDB's view.
     const iterator = this.#db.iterator({
       ...(range.low && { gte: range.low }),
       ...(range.high && { lt: range.high }),
@@ -151,32 +151,32 @@ export class LevelDb implements RawDb {
   }
 }
 
-/** Where a database that is given up is on its way to being removed. */
-const asideOf = (folder: string): string => `${folder}.damaged`
+/** The path to which a discarded database is moved before it is deleted. */
+const discardPathOf = (folder: string): string => `${folder}.damaged`
 
-/** Rejects E_DATA_LOCKED when another process has the database, and does nothing to it. */
+/** Rejects with E_DATA_LOCKED if another process has the database open. Does not modify it. */
 async function refuseLocked(folder: string): Promise<void> {
-  const asked = new Level(folder, { errorIfExists: true })
+  const probe = new Level(folder, { errorIfExists: true })
   try {
-    await asked.open()
-    await asked.close()
+    await probe.open()
+    await probe.close()
   } catch (thrown) {
     const error = asDiskError(thrown, `open ${folder}`)
     if (error.code === 'E_DATA_LOCKED') throw error
   }
 }
 
-async function opened(folder: string, options: LevelDbOptions): Promise<Database> {
+async function openDatabase(folder: string, options: LevelDbOptions): Promise<Database> {
   const db: Database = new Level(folder, { keyEncoding: 'view', valueEncoding: 'view', ...options })
   await guarded(`open ${folder}`, () => db.open())
   return db
 }
 
-/** Bytes of the write-ahead logs in a database's folder: what opening it next makes tables of. 0 where there is none. */
+/** Size of the database's write-ahead logs, which the next open converts to tables. 0 if there are none. */
 export async function writeAheadBytes(folder: string): Promise<number> {
   const names = await readdir(folder).catch(() => [])
   const logs = names.filter((name) => name.endsWith('.log'))
-  // one may go meanwhile: its table is there then
+  // A log may disappear meanwhile, once it has become a table.
   const sizes = await Promise.all(
     logs.map(async (name) => (await stat(join(folder, name)).catch(() => undefined))?.size),
   )
@@ -197,7 +197,7 @@ interface Fetching {
 }
 
 async function* records(iterator: Fetching, folder: string): AsyncGenerator<{ key: Uint8Array; value: Uint8Array }> {
-  // fetched ahead: LevelDB reads in a thread of its own while the records before are used
+  // Prefetch: LevelDB reads on its own thread while the previous records are consumed.
   const ahead = () => {
     const fetching = iterator.nextv(FETCH_RECORDS)
     fetching.catch(() => {})

@@ -9,8 +9,8 @@ import { MARK_SLOT_BYTES, type RawDb, type RawDisk, type RawLog } from '../types
 import { asDiskError, guarded } from './disk-errors.js'
 import { LevelDb, type LevelDbOptions, writeAheadBytes } from './level-db.js'
 import { SegmentFiles } from './segment-files.js'
-import { SoundTables } from './sound-tables.js'
 import { InPlaceFile } from './synced-files.js'
+import { TableVerifier } from './table-verifier.js'
 
 const KILOBYTE = 1024
 const MEGABYTE = 1024 * KILOBYTE
@@ -28,17 +28,17 @@ const stateOptions: LevelDbOptions = {
  *
  *     segments/      the log; see segment-files.ts
  *     state/         a LevelDB database
- *     member.json    the side file: whose folder this is and its condition
+ *     member.json    the side file: the folder's owner and condition
  *     marks          two fixed slots, overwritten in place
- *     ballast        bytes that mean nothing, given up when the disk is full; see lasting-disk.ts
- *     reserve        others, given up when there is no room otherwise for LevelDB to open `state/`; see `open`
- *     holder         process id of the last who opened it; for people, the lock is LevelDB's own
+ *     ballast        filler, deleted when the disk is full; see lasting-disk.ts
+ *     reserve        filler, deleted when LevelDB has no space to open `state/`; see `open`
+ *     holder         pid of the last process that opened it; only for messages, the lock is LevelDB's
  */
 export class LevelDisk implements RawDisk {
   readonly folder: string
   readonly #ballast: SpareFile
   readonly #reserve: SpareFile
-  readonly #tables = new SoundTables()
+  readonly #tables = new TableVerifier()
   #state: LevelDb | undefined
   #log: SegmentFiles | undefined
   #marks: InPlaceFile | undefined
@@ -50,14 +50,15 @@ export class LevelDisk implements RawDisk {
   }
 
   /**
-   * LevelDB writes what its write-ahead log holds into tables before it is open, and lets go of the log only then. On a
-   * full disk the reserve is what it does that in; the log's own room, free afterwards, makes the next reserve.
+   * Opens the folder. LevelDB needs space to open, because it first converts its write-ahead log into tables. On a
+   * full disk, deleting the ballast and then the reserve provides that space. The space of the old log then becomes
+   * the next reserve.
    */
   async open(): Promise<void> {
-    if (await this.#opens()) return
-    await this.#ballast.giveUp()
-    if (await this.#opens()) return
-    await this.#reserve.giveUp()
+    if (await this.#tryOpen()) return
+    await this.#ballast.remove()
+    if (await this.#tryOpen()) return
+    await this.#reserve.remove()
     try {
       await this.#openAll()
     } finally {
@@ -65,8 +66,8 @@ export class LevelDisk implements RawDisk {
     }
   }
 
-  /** False: there is no room for it. */
-  async #opens(): Promise<boolean> {
+  /** Returns false if the disk is too full to open the folder. */
+  async #tryOpen(): Promise<boolean> {
     try {
       await this.#openAll()
       return true
@@ -135,7 +136,7 @@ export class LevelDisk implements RawDisk {
   }
 
   setBallast(bytes: number): Promise<void> {
-    return bytes === 0 ? this.#ballast.giveUp() : this.#ballast.keep(bytes)
+    return bytes === 0 ? this.#ballast.remove() : this.#ballast.growTo(bytes)
   }
 
   async reserve({ next, leave }: { next: number; leave: number }): Promise<boolean> {
@@ -145,7 +146,7 @@ export class LevelDisk implements RawDisk {
     const growth = wanted - (await this.#reserve.size())
     if (growth <= 0) return true
     if ((await this.space()).freeBytes < growth + leave) return false
-    await this.#reserve.keep(wanted)
+    await this.#reserve.growTo(wanted)
     return true
   }
 
@@ -154,7 +155,7 @@ export class LevelDisk implements RawDisk {
     this.#marks = undefined
     this.#log = undefined
     this.#state = undefined
-    // each of them, whatever becomes of the others: a lock that stays would keep out the next who opens
+    // Close all even if one fails, or a leftover lock would block the next open.
     const closed = await Promise.allSettled(parts.map((part) => part?.close()))
     const failed = closed.find((one) => one.status === 'rejected')
     if (failed) throw asDiskError(failed.reason, `close ${this.folder}`)
@@ -183,11 +184,11 @@ export class LevelDisk implements RawDisk {
   async #openFiles(): Promise<void> {
     await writeFile(this.#path('holder'), `${process.pid}\n`)
     const path = this.#path('marks')
-    const there = await readIfThere(path)
-    // full length from the start: overwriting in place then changes no metadata, so a sync writes data alone
-    if (there?.length !== 2 * MARK_SLOT_BYTES) {
+    const existing = await readIfThere(path)
+    // Preallocate the file, so that overwriting it changes no metadata and a sync writes only data.
+    if (existing?.length !== 2 * MARK_SLOT_BYTES) {
       const whole = new Uint8Array(2 * MARK_SLOT_BYTES)
-      whole.set(there?.subarray(0, whole.length) ?? [])
+      whole.set(existing?.subarray(0, whole.length) ?? [])
       await writeSynced(path, whole)
       await syncFolder(this.folder)
     }
@@ -223,7 +224,7 @@ async function writeSynced(path: string, bytes: Uint8Array): Promise<void> {
 
 const CHUNK_BYTES = 1024 * 1024
 
-/** Room on a disk that is kept for when there is none: a file of noise, which no file system makes smaller. */
+/** A file that reserves disk space. It holds random bytes, so that the file system cannot compress it. */
 class SpareFile {
   readonly #path: string
 
@@ -231,18 +232,18 @@ class SpareFile {
     this.#path = path
   }
 
-  /** 0 where there is none. */
+  /** 0 if the file does not exist. */
   async size(): Promise<number> {
     return (await stat(this.#path).catch(() => undefined))?.size ?? 0
   }
 
-  /** Makes it so large, if it is not, durably. Rejects E_NO_SPACE, E_DISK; then it is as large as before. */
-  async keep(bytes: number): Promise<void> {
+  /** Durably grows the file to at least `bytes`. On E_NO_SPACE or E_DISK it keeps its old size. */
+  async growTo(bytes: number): Promise<void> {
     const before = await this.size()
     if (before < bytes) await guarded(`write ${this.#path}`, () => this.#grow(before, bytes))
   }
 
-  async giveUp(): Promise<void> {
+  async remove(): Promise<void> {
     await guarded(`remove ${this.#path}`, () => rm(this.#path, { force: true }))
   }
 

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { seededRandom } from '../../base/testing/seeded-random.js'
 import { LevelDb } from './level-db.js'
 import { liveTables, tableDamage } from './level-format.js'
-import { SoundTables } from './sound-tables.js'
+import { TableVerifier } from './table-verifier.js'
 
 const options = { writeBufferSize: 64 * 1024, blockSize: 1_024, compression: true, maxOpenFiles: 64 }
 const bytes = (text: string) => new TextEncoder().encode(text)
@@ -48,7 +48,7 @@ describe('what LevelDB wrote', () => {
     const names = await tables(folder)
     expect(names.length).toBeGreaterThan(1)
     expect(new Set(names.map(numberOf))).toEqual(liveTables(await currentManifest(folder)))
-    expect(await new SoundTables().damage(folder)).toBeUndefined()
+    expect(await new TableVerifier().damage(folder)).toBeUndefined()
   })
 
   test('cannot lose a bit anywhere in a table without being noticed', async () => {
@@ -97,7 +97,7 @@ describe('a database', () => {
 
   test('is not called damaged for a table that a crash left half written', async () => {
     await writeFile(join(state(), '999999.ldb'), 'the beginning of a table')
-    expect(await new SoundTables().damage(state())).toBeUndefined()
+    expect(await new TableVerifier().damage(state())).toBeUndefined()
     await (await LevelDb.open(state(), options)).close()
   })
 
@@ -117,7 +117,7 @@ describe('a database', () => {
   })
 
   test('that was begun anew is looked through again, although its tables have the names of those before', async () => {
-    const known = new SoundTables()
+    const known = new TableVerifier()
     const db = await LevelDb.open(state(), options, known)
     await db.renew()
     await db.close()

@@ -1,19 +1,19 @@
 /**
- * As much of LevelDB's files as it takes to say whether they are whole: which tables count (the manifest), and where in
- * a table the blocks lie. After LevelDB's doc/log_format.md and doc/table_format.md, and Snappy's format_description.txt.
+ * Parses enough of LevelDB's files to verify them: the live tables in the manifest, and the blocks of a table.
+ * See LevelDB's doc/log_format.md and doc/table_format.md, and Snappy's format_description.txt.
  */
 
 import { crc32c } from '../../base/checksum.js'
 import { ByteReader } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 
-/** The manifest is a log of blocks of this size; no record's head reaches over a block's end. */
+/** The manifest is a log of blocks of this size. A record header never spans two blocks. */
 const LOG_BLOCK_BYTES = 32 * 1024
 const LOG_HEAD_BYTES = 7
 const FIRST_OR_WHOLE = new Set([1, 2])
 const LAST_OR_WHOLE = new Set([1, 4])
 
-/** The numbers of the tables that a database is made of. Throws E_CORRUPT when the manifest cannot be understood. */
+/** The numbers of the database's live tables. Throws E_CORRUPT if the manifest is malformed. */
 export function liveTables(manifest: Buffer): Set<number> {
   const live = new Set<number>()
   for (const edit of logRecords(manifest)) {
@@ -25,7 +25,7 @@ export function liveTables(manifest: Buffer): Set<number> {
   return live
 }
 
-/** A record that a crash cut off at the end is none. */
+/** Yields the log's records, ignoring a last one that a crash truncated. */
 function* logRecords(log: Buffer): Generator<Buffer> {
   let parts: Buffer[] = []
   for (let at = 0; at + LOG_HEAD_BYTES <= log.length; ) {
@@ -47,7 +47,7 @@ function readEdit(edit: ByteReader): { added: number[]; deleted: number[] } {
   const [added, deleted]: [number[], number[]] = [[], []]
   while (edit.remaining > 0) {
     const tag = edit.uint()
-    // the comparator; the numbers of the log, of the next file, of the last write and of the log before
+    // Tag 1 is the comparator. Tags 2, 3, 4 and 9 are the log, next file, last sequence and previous log numbers.
     if (tag === 1) edit.bytes()
     else if (tag === 2 || tag === 3 || tag === 4 || tag === 9) edit.uint()
     else if (tag === 5) skipCompaction(edit)
@@ -58,19 +58,19 @@ function readEdit(edit: ByteReader): { added: number[]; deleted: number[] } {
   return { added, deleted }
 }
 
-/** Where a level's next compaction begins: level and key. */
+/** Skips a compaction pointer: level and key. */
 function skipCompaction(edit: ByteReader): void {
   edit.uint()
   edit.bytes()
 }
 
-/** Level and number. */
+/** Reads a level and a table number; returns the number. */
 function tableOf(edit: ByteReader): number {
   edit.uint()
   return edit.uint()
 }
 
-/** Level and number; size, first and last key. */
+/** Reads a new-table record (level, number, size, first and last key); returns the number. */
 function newTableOf(edit: ByteReader): number {
   const number = tableOf(edit)
   edit.uint()
@@ -79,7 +79,7 @@ function newTableOf(edit: ByteReader): number {
   return number
 }
 
-/** Where a block's bytes lie; its type and its sum stand behind them. */
+/** The location of a block. Its type and checksum follow it. */
 interface Handle {
   readonly at: number
   readonly size: number
@@ -89,10 +89,10 @@ const BLOCK_TRAILER_BYTES = 5
 const FOOTER_BYTES = 48
 const MAGIC = Buffer.from([0x57, 0xfb, 0x80, 0x8b, 0x24, 0x75, 0x47, 0xdb])
 
-/** What is wrong with a table, in words; undefined when each of its blocks is as LevelDB wrote it. */
+/** Describes the damage in a table; undefined if all its blocks are intact. */
 export function tableDamage(table: Buffer): string | undefined {
   try {
-    for (const handle of blocksOf(table)) soundBlock(table, handle)
+    for (const handle of blocksOf(table)) verifiedBlock(table, handle)
     return undefined
   } catch (thrown) {
     if (thrown instanceof KeeperError && thrown.code === 'E_CORRUPT') return thrown.message
@@ -100,7 +100,7 @@ export function tableDamage(table: Buffer): string | undefined {
   }
 }
 
-/** The index, and all that it leads to. */
+/** Yields the metaindex and index blocks, and every block that they point to. */
 function* blocksOf(table: Buffer): Generator<Handle> {
   const footer = table.subarray(Math.max(0, table.length - FOOTER_BYTES))
   if (!footer.subarray(-MAGIC.length).equals(MAGIC))
@@ -109,14 +109,14 @@ function* blocksOf(table: Buffer): Generator<Handle> {
   for (let which = 0; which < 2; which++) {
     const handle = readHandle(handles)
     yield handle
-    for (const value of blockValues(soundBlock(table, handle))) yield readHandle(new ByteReader(value))
+    for (const value of blockValues(verifiedBlock(table, handle))) yield readHandle(new ByteReader(value))
   }
 }
 
 const readHandle = (reader: ByteReader): Handle => ({ at: reader.uint(), size: reader.uint() })
 
-/** A block as it was before it was compressed. Throws E_CORRUPT when it does not fit its sum. */
-function soundBlock(table: Buffer, { at, size }: Handle): Buffer {
+/** Returns a block's stored bytes followed by its type byte. Throws E_CORRUPT on a checksum mismatch. */
+function verifiedBlock(table: Buffer, { at, size }: Handle): Buffer {
   const end = at + size
   if (end + BLOCK_TRAILER_BYTES > table.length) throw new KeeperError('E_CORRUPT', `it ends before its block at ${at}`)
   if (masked(crc32c(table.subarray(at, end + 1))) !== table.readUInt32LE(end + 1))
@@ -124,10 +124,10 @@ function soundBlock(table: Buffer, { at, size }: Handle): Buffer {
   return table.subarray(at, end + 1)
 }
 
-/** So that sums of what contains sums are good ones. */
+/** LevelDB's CRC masking, which keeps the CRC reliable for data that contains CRCs. */
 const masked = (sum: number): number => (((sum >>> 15) | (sum << 17)) + 0xa282ead8) >>> 0
 
-/** The values in a block that is followed by its type. */
+/** Yields the values of a block. `typed` ends with the block's type byte. */
 function* blockValues(typed: Buffer): Generator<Buffer> {
   const [bytes, type] = [typed.subarray(0, -1), typed.readUInt8(typed.length - 1)]
   const block = type === 1 ? uncompressed(bytes) : bytes
@@ -142,7 +142,7 @@ function* blockValues(typed: Buffer): Generator<Buffer> {
   }
 }
 
-/** Snappy: literals, and copies of what came before. */
+/** Decompresses Snappy: literals and back references. */
 function uncompressed(bytes: Buffer): Buffer {
   const reader = new ByteReader(bytes)
   const whole = Buffer.alloc(reader.uint())
@@ -158,7 +158,7 @@ function uncompressed(bytes: Buffer): Buffer {
     }
     const count = kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1
     const back = kind === 1 ? ((tag >>> 5) << 8) | reader.byte() : littleEndian(reader, kind === 2 ? 2 : 4)
-    // byte by byte: a copy may reach into what it writes
+    // Copy byte by byte, because source and destination may overlap.
     for (const end = length + count; length < end; length++) whole[length] = whole[length - back] ?? 0
   }
   return whole

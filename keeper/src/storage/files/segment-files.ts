@@ -9,7 +9,7 @@ import { InPlaceFile } from './synced-files.js'
 
 const NAME = /^(\d{8,})\.segment$/
 const nameOf = (number: number): string => `${String(number).padStart(8, '0')}.segment`
-/** A new segment is filled so much at a time. */
+/** A new segment is filled with zeros in writes of this size. */
 const CHUNK_BYTES = 1024 * 1024
 const PAGE_BYTES = 4096
 
@@ -17,7 +17,7 @@ const PAGE_BYTES = 4096
 export class SegmentFiles implements RawLog {
   readonly segmentBytes: { readonly min: number; readonly max: number }
   readonly #folder: string
-  /** Of those that were written to, made or given another number. */
+  /** Open files, by segment number. */
   readonly #files = new Map<number, InPlaceFile>()
   #closed = false
 
@@ -28,13 +28,13 @@ export class SegmentFiles implements RawLog {
     this.segmentBytes = { min, max: Math.max(min, Math.min(logSegmentBytesMax, share)) }
   }
 
-  /** Makes the folder if there is none, and drops what was being made when it crashed. Rejects E_DISK, E_NO_SPACE. */
+  /** Creates the folder if needed, and deletes temporary files left by a crash. Rejects with E_DISK or E_NO_SPACE. */
   static open(folder: string, diskBytes: number): Promise<SegmentFiles> {
     return guarded(`open ${folder}`, async () => {
       const isNew = (await mkdir(folder, { recursive: true, mode: 0o700 })) !== undefined
       if (isNew) await syncFolder(join(folder, '..'))
-      const begun = (await readdir(folder)).filter((name) => name.endsWith('.tmp'))
-      for (const name of begun) await rm(join(folder, name))
+      const unfinished = (await readdir(folder)).filter((name) => name.endsWith('.tmp'))
+      for (const name of unfinished) await rm(join(folder, name))
       return new SegmentFiles(folder, diskBytes)
     })
   }
@@ -71,7 +71,7 @@ export class SegmentFiles implements RawLog {
     }
   }
 
-  /** Written in full, so that no later write has to find room for a block or mark it as written. */
+  /** Creates a segment filled with zeros, so that later writes allocate no blocks and change no metadata. */
   make(number: number, bytes: number): Promise<void> {
     const unfinished = `${this.#path(number)}.tmp`
     return guarded(`make ${this.#path(number)}`, async () => {

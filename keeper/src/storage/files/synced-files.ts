@@ -17,21 +17,21 @@ export class InPlaceFile {
     return new InPlaceFile(await open(path, constants.O_RDWR | (platform.syncsOnWrite ? constants.O_DSYNC : 0)))
   }
 
-  /** All of `bytes` at `at`; durable when it resolves. One at a time. */
+  /** Writes `bytes` at offset `at`, durably. Calls must not overlap. */
   write(at: number, bytes: Uint8Array): Promise<void> {
     const writing = writeSynced(this.#handle.fd, at, bytes)
     this.#writing = writing.catch(() => {})
     return writing
   }
 
-  /** After the write that is under way: its file descriptor may be another file's by then. */
+  /** Waits for the write in flight, because a closed descriptor may be reused for another file. */
   async close(): Promise<void> {
     await this.#writing
     await this.#handle.close()
   }
 }
 
-/** By callback: a promise of node:fs costs several times as much, and every append makes two of these calls. */
+/** Uses callbacks, because node:fs promises cost several times as much and every append makes two of these calls. */
 const writeSynced = (fd: number, at: number, bytes: Uint8Array): Promise<void> =>
   new Promise((resolve, reject) => {
     write(fd, bytes, 0, bytes.length, at, (error, written) => {

@@ -7,23 +7,23 @@ import { guarded } from './disk-errors.js'
 import { liveTables, tableDamage } from './level-format.js'
 
 /**
- * Looks through a database's tables before LevelDB does: it takes what it reads for granted, and where that makes no
- * sense to it it ends the whole process ("Assertion failed"), be it at the start or in a compaction behind our back.
+ * Verifies a database's tables before LevelDB opens them. LevelDB trusts what it reads, and damage can abort the
+ * process with an assertion, at startup or in a background compaction.
  */
-export class SoundTables {
-  /** By path. Tables are written once, as long as the database is the same. */
-  readonly #known = new Set<string>()
+export class TableVerifier {
+  /** Paths of verified tables. A table never changes once it is written. */
+  readonly #verified = new Set<string>()
 
-  /** The database was begun anew: the names of its tables begin again. */
+  /** Call when the database is recreated, because table names are then reused. */
   forget(): void {
-    this.#known.clear()
+    this.#verified.clear()
   }
 
-  /** What is wrong with the first table that is not as it was written; undefined when all are, or there is no database. */
+  /** Describes the first damaged table; undefined if all are intact or there is no database. */
   async damage(folder: string): Promise<string | undefined> {
-    const paths = (await tablesOf(folder)).map((name) => join(folder, name)).filter((path) => !this.#known.has(path))
+    const paths = (await tablesOf(folder)).map((name) => join(folder, name)).filter((path) => !this.#verified.has(path))
     const buffers = [new TableBuffer(), new TableBuffer()]
-    // one is looked through while the next is read
+    // Verify one table while the next is read.
     let next = buffers[0]?.read(paths[0])
     for (const [at, path] of paths.entries()) {
       const table = await next
@@ -33,25 +33,25 @@ export class SoundTables {
         await next
         return `table ${path} is damaged: ${damage}`
       }
-      this.#known.add(path)
+      this.#verified.add(path)
     }
     return undefined
   }
 }
 
-/** Memory for one table after the other: hundreds of megabytes may pass through it. */
+/** A reusable read buffer, because the tables may total hundreds of megabytes. */
 class TableBuffer {
   #bytes = Buffer.alloc(0)
 
-  /** Valid until the next call. Undefined where there is no such file: LevelDB says so itself. */
+  /** The result is valid until the next call. Undefined for a missing file, which LevelDB reports itself. */
   read(path: string | undefined): Promise<Buffer | undefined> {
     const reading = path === undefined ? Promise.resolve(undefined) : guarded(`read ${path}`, () => this.#read(path))
-    // the caller that awaits it gets the error; it may fail before that
+    // The read may fail before the caller awaits it.
     reading.catch(() => {})
     return reading
   }
 
-  /** In one step that is not this thread's: it has sums to make meanwhile. */
+  /** Opens synchronously, so that the read runs on the thread pool while this thread computes checksums. */
   async #read(path: string): Promise<Buffer | undefined> {
     const file = openedSync(path)
     if (file === undefined) return undefined
@@ -80,8 +80,8 @@ function openedSync(path: string): number | undefined {
 }
 
 /**
- * Those that the manifest names: a crash leaves others, half written, which LevelDB removes unread. What is missing, or
- * makes no sense here, is for LevelDB to say: it does so in words.
+ * The tables that the manifest lists. A crash may leave others half written, which LevelDB deletes unread. A
+ * missing or malformed manifest is left to LevelDB, which reports it as an error.
  */
 async function tablesOf(folder: string): Promise<string[]> {
   const names = await readdir(folder).catch(() => [])
