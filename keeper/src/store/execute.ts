@@ -1,28 +1,28 @@
-/** One small executor per kind of command. Each may throw a typed error half-way: its caller rolls back. */
+/** One executor per kind of command. Each may throw a KeeperError midway, and the caller then rolls back. */
 
 import { KeeperError } from '../base/errors.js'
 import { historyPartsSince, steppedDeletesVersion } from './commands/cluster-version.js'
-import { deleteStep, SteppedRoom } from './commands/stepped-deletes.js'
+import { deleteStep, SteppedBudget } from './commands/stepped-deletes.js'
 import { executeTxn, type TxnOutcome } from './commands/txn.js'
+import { TxnBudget } from './commands/txn-budget.js'
 import { mutates } from './commands/txn-check.js'
-import { TxnRoom } from './commands/txn-room.js'
 import type { Change } from './keys/keyspace.js'
 import type { State } from './state.js'
 import { editTree, endTreeSession, executeTree } from './tree/actions.js'
 import type { TreeResult } from './tree/types.js'
 import type { CommandBody, Keyspace } from './types.js'
 
-/** What the entry around a command says. */
+/** Values from the entry that contains the command. */
 export interface EntryContext {
   readonly index: number
   readonly term: number
   readonly wallMs: number
   readonly nextId: () => bigint
   /** The command is a large delete that has begun. */
-  readonly goesOn?: boolean
+  readonly isContinuation?: boolean
 }
 
-/** `refused`: an outcome that changed something and still is a failure. */
+/** `refused` is set for a command that failed but keeps its changes. */
 export type Outcome = TxnOutcome & { readonly refused?: KeeperError; readonly tree?: TreeResult }
 
 type Kind = Exclude<CommandBody['kind'], 'blobExecute'>
@@ -38,18 +38,18 @@ type Executors = {
 const done: Outcome = { succeeded: true, results: [] }
 
 /** The limits of a user's transaction. An entry must give the result that it gives at a member of that version. */
-function roomIn(version: number): TxnRoom | undefined {
-  if (version >= historyPartsSince) return new TxnRoom()
-  return version === steppedDeletesVersion ? new SteppedRoom() : undefined
+function budgetFor(version: number): TxnBudget | undefined {
+  if (version >= historyPartsSince) return new TxnBudget()
+  return version === steppedDeletesVersion ? new SteppedBudget() : undefined
 }
 
 const executors: Executors = {
-  txn: ({ keyspace, txn }, state, change, { term, goesOn = false }) => {
-    const room = keyspace === 'user' ? roomIn(state.clusterVersion) : undefined
-    const step = room instanceof SteppedRoom && deleteStep(txn, state.user.keyspace, change, goesOn)
+  txn: ({ keyspace, txn }, state, change, { term, isContinuation = false }) => {
+    const budget = keyspace === 'user' ? budgetFor(state.clusterVersion) : undefined
+    const step = budget instanceof SteppedBudget && deleteStep(txn, state.user.keyspace, change, isContinuation)
     if (step) return { succeeded: true, results: [step] }
     const hasBlob = (hash: string) => state.blobs.has(hash)
-    return executeTxn(txn, { keyspace: state.side(keyspace).keyspace, change, term, hasBlob, room })
+    return executeTxn(txn, { keyspace: state.side(keyspace).keyspace, change, term, hasBlob, budget })
   },
   leaseGrant: ({ keyspace, id, ttlSeconds }, state, change) => {
     const lease = state.side(keyspace).keyspace.grant(id, ttlSeconds, change)
@@ -91,7 +91,7 @@ const executors: Executors = {
   },
 }
 
-/** Executes a command's body. Throws typed errors with things half-done. */
+/** Executes a command's body. If it throws, the caller must roll back. */
 export function execute(
   body: Exclude<CommandBody, { kind: 'blobExecute' }>,
   state: State,

@@ -5,7 +5,7 @@ import { KeeperError } from '../base/errors.js'
 import { Blobs } from './blobs/blobs.js'
 import { CLUSTER_VERSION, smallStateSince } from './commands/cluster-version.js'
 import { Dedup } from './commands/dedup.js'
-import { DeletesUnderWay } from './commands/stepped-deletes.js'
+import { DeletesInProgress } from './commands/stepped-deletes.js'
 import { Collector } from './history/collector.js'
 import { History } from './history/history.js'
 import { isHistory } from './history/history-codec.js'
@@ -36,7 +36,7 @@ const META_KEY = Buffer.of(META)
 const META_TABLE = 0
 const EMPTY = Buffer.alloc(0)
 
-/** One keyspace with its past. */
+/** One keyspace with its history. */
 export interface Side {
   readonly keyspace: KeyspaceState
   readonly history: History
@@ -54,14 +54,14 @@ interface SideMeta {
 const freshSide: SideMeta = { revision: 1, compacted: 0, metered: { total: 0, base: 0, marked: 0 }, collected: 0 }
 
 /** What the tables of a state share. */
-interface Ground {
+interface Shared {
   readonly reader: StateReader
   readonly tables: Tables
   readonly hash: StateHash
   readonly journal: Journal
 }
 
-function newGround(reader: StateReader): Ground {
+function newShared(reader: StateReader): Shared {
   const [hash, journal]: [StateHash, Journal] = [new StateHash(), []]
   return { reader, hash, journal, tables: createTables(hash, journal, reader) }
 }
@@ -70,7 +70,7 @@ export class State {
   readonly journal: Journal
   readonly blobs: Blobs
   readonly dedup: Dedup
-  readonly deletes: DeletesUnderWay
+  readonly deletes: DeletesInProgress
   readonly tree: Tree
   readonly user: Side
   readonly system: Side
@@ -78,13 +78,13 @@ export class State {
   readonly #hash: StateHash
   readonly #tables: Tables
 
-  private constructor({ reader, tables, hash, journal }: Ground, meta: Meta) {
+  private constructor({ reader, tables, hash, journal }: Shared, meta: Meta) {
     this.#hash = hash
     this.#tables = tables
     this.journal = journal
     this.blobs = new Blobs(this.#tables)
     this.dedup = new Dedup(this.#tables)
-    this.deletes = new DeletesUnderWay(this.#tables.deletesUnderWay)
+    this.deletes = new DeletesInProgress(this.#tables.deletesUnderWay)
     this.tree = new Tree(tables)
     const t = this.#tables
     const user = { kv: t.userKv, leases: t.userLeases, leaseKeys: t.userLeaseKeys }
@@ -95,7 +95,7 @@ export class State {
   }
 
   static empty(reader: StateReader): State {
-    return new State(newGround(reader), { user: freshSide, system: freshSide, clusterVersion: 0 })
+    return new State(newShared(reader), { user: freshSide, system: freshSide, clusterVersion: 0 })
   }
 
   /** The state that flushes left behind. Throws E_CORRUPT when its hash is not the one that was flushed with it. */
@@ -103,8 +103,8 @@ export class State {
     reader: StateReader,
     records: AsyncIterable<{ key: Uint8Array; value: Uint8Array }>,
   ): Promise<State> {
-    const ground = newGround(reader)
-    const loader = new TableLoader(ground.tables)
+    const shared = newShared(reader)
+    const loader = new TableLoader(shared.tables)
     let meta: Uint8Array | undefined
     for await (const { key, value } of records) {
       if (isHistory(key) || loader.add(key, value)) continue
@@ -115,7 +115,7 @@ export class State {
     if (!meta && loader.empty) return State.empty(reader)
     if (!meta) throw new KeeperError('E_CORRUPT', 'the state has no meta record')
     loader.finish()
-    const state = new State(ground, decodeMeta(meta))
+    const state = new State(shared, decodeMeta(meta))
     const flushed = new ByteReader(meta).raw(17).subarray(1).toString('latin1')
     if (state.hash() !== flushed)
       throw new KeeperError('E_CORRUPT', `state hash ${state.hash()}, but ${flushed} was flushed`)
@@ -130,7 +130,7 @@ export class State {
     return this.#withMeta(this.#hash.copy()).hex()
   }
 
-  /** As `hash`, from scratch: slow, proves the other one. */
+  /** Recomputes the hash from scratch, to check the incremental one. Slow. */
   recomputeHash(): string {
     const hash = new StateHash()
     addTables(this.#tables, hash)
@@ -147,7 +147,7 @@ export class State {
 
   /** Bytes of large chunks of blobs that no flush has taken. */
   freshLargeBytes(): number {
-    return this.#tables.blobChunks.beside.freshLargeBytes
+    return this.#tables.blobChunks.overflow.freshLargeBytes
   }
 
   /** Bytes of blobs in memory; the others lie on disk. */
@@ -155,7 +155,7 @@ export class State {
     return heldBytes(this.#tables)
   }
 
-  /** What was taken last is on disk, and can be read there. */
+  /** Call once the last `takeFlush` is readable on disk. */
   flushed(): void {
     tablesFlushed(this.#tables)
   }
@@ -182,7 +182,7 @@ export class State {
     return hash
   }
 
-  /** What every member has alike at the same index. */
+  /** The metadata that is identical on all members at the same index. */
   #logicalMeta(): ByteWriter {
     const to = new ByteWriter(64)
     for (const { keyspace, meter } of [this.user, this.system]) {

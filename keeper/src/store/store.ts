@@ -1,5 +1,5 @@
 /**
- * The replicated state machine. `apply` is synchronous and pure: what it needs of time and chance stands in the entry.
+ * The replicated state machine. `apply` is synchronous and deterministic: time and randomness come from the entry.
  */
 
 import { asKeeperError, type ErrorCode, KeeperError } from '../base/errors.js'
@@ -36,13 +36,13 @@ export interface StoreOptions {
   readonly reader: StateReader
 }
 
-/** The state machine with what tests and tools ask besides. */
+/** The state machine, with extra methods for tests and tools. */
 export interface Store extends StateMachine {
   /** Bytes of blobs in memory; the others lie on disk. */
   heldBlobBytes(): number
   /** `hash()` from scratch. */
   recomputeHash(): string
-  /** Resolves when no read for the removal of compacted history is under way; the next flush holds what it found. */
+  /** Resolves when the history collector has finished reading. The next flush deletes what it found. */
   settled(): Promise<void>
 }
 
@@ -55,9 +55,9 @@ class MvccStore implements Store {
   #appliedIndex = 0
   #appliedTerm = 0
   #halted: KeeperError | undefined
-  /** The disk has another state than memory. */
+  /** A snapshot is being loaded, so disk and memory hold different states. */
   #loading = false
-  /** Of the entry that is being applied. */
+  /** Collected for the entry that is being applied. */
   #treeEvents: TreeEvent[] = []
   #hasLargeRevision = false
 
@@ -217,7 +217,7 @@ class MvccStore implements Store {
     for (const { collector } of [this.#state.user, this.#state.system]) await collector.settled()
   }
 
-  /** Half of the old state in memory and half of the new one on disk would tell of neither. */
+  /** Refuses history reads while loading, because they would mix the old state in memory with the new one on disk. */
   #past(keyspace: Keyspace): Side {
     if (this.#loading) throw new KeeperError('E_UNAVAILABLE', 'the state is being replaced by a snapshot')
     return this.#state.side(keyspace)
@@ -229,7 +229,7 @@ class MvccStore implements Store {
     return this.#orHalt(() => decodeBatch(data))
   }
 
-  /** Whatever is not a command's own failure stops this member: going on would make it differ from the others. */
+  /** Halts on any error that is not a command's own failure, because continuing would make this member diverge. */
   #orHalt<T>(act: () => T): T {
     try {
       return act()
@@ -249,7 +249,7 @@ class MvccStore implements Store {
     const known = before === 0 ? dedup.find(requestId) : undefined
     if (known === 'forgotten') return this.#failed(body, forgotten(requestId.sequence))
     if (known) return known.ok ? { ...known, repeated: true } : known
-    const step = this.#attempt(body, before === 0 ? entry : { ...entry, goesOn: true }, events)
+    const step = this.#attempt(body, before === 0 ? entry : { ...entry, isContinuation: true }, events)
     const result = deletes.count(requestId, before, step)
     if (!hasMore(result)) dedup.record(requestId, result, entry.index, this.#state.clusterVersion >= smallStateSince)
     journal.length = 0
@@ -270,7 +270,7 @@ class MvccStore implements Store {
     }
   }
 
-  /** The inner command stands for itself, with its own request id; the blob goes, whatever came of it. */
+  /** Executes the command in a blob, under its own request id. Deletes the blob whatever the result. */
   #executeBlob(hash: string, entry: EntryContext, events: Event[]): CommandResult {
     const { blobs, journal } = this.#state
     const bytes = blobs.read(hash)

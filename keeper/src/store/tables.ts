@@ -1,10 +1,10 @@
-/** The tables that hold all that must survive, and their records in a flush. Table numbers are on disk: append only. */
+/** The tables of the persistent state, and their records in a flush. Table numbers are on disk: append only. */
 
 import { KeeperError } from '../base/errors.js'
 import { numberBytes, readNumber } from './keys/kv-codec.js'
-import type { Shelf } from './pages/beside-values.js'
 import type { Journal } from './pages/journal.js'
 import { lazily } from './pages/lazily.js'
+import type { ValueSource } from './pages/overflow-values.js'
 import { asBuffer, type Page, readPage } from './pages/page.js'
 import { PagedMap } from './pages/paged-map.js'
 import type { StateHash } from './pages/state-hash.js'
@@ -42,16 +42,16 @@ const VALUE = 0x62
 /** First byte of the meta record's key; see state.ts. */
 export const META = 0x6d
 
-/** Chunks of blobs lie on disk: values, files and all that they were before. */
+/** Only blob chunks are evicted from memory, because they hold all current and past values and files. */
 export const createTables = (hash: StateHash, journal: Journal, reader: StateReader): Tables =>
   Object.fromEntries(
     names.map((name) => {
-      const shelf = name === 'blobChunks' ? shelfOf(reader, numbers[name]) : undefined
-      return [name, new PagedMap(numbers[name], hash, journal, shelf)]
+      const source = name === 'blobChunks' ? valueSourceOf(reader, numbers[name]) : undefined
+      return [name, new PagedMap(numbers[name], hash, journal, source)]
     }),
   ) as Tables
 
-function shelfOf(reader: StateReader, table: number): Shelf {
+function valueSourceOf(reader: StateReader, table: number): ValueSource {
   let generation: number | undefined
   return {
     begin: () => {
@@ -68,9 +68,9 @@ function shelfOf(reader: StateReader, table: number): Shelf {
 }
 
 /** Bytes of blobs in memory. */
-export const heldBytes = ({ blobChunks }: Tables): number => blobChunks.beside.heldBytes
+export const heldBytes = ({ blobChunks }: Tables): number => blobChunks.overflow.heldBytes
 
-/** What was taken last is on disk, and can be read there. */
+/** Call once the last `takeTables` is readable on disk. */
 export function tablesFlushed(tables: Tables): void {
   for (const name of names) tables[name].flushed()
 }
@@ -88,7 +88,7 @@ export function addTables(tables: Tables, hash: StateHash): void {
 const recordKey = (kind: number, table: number, id: number): Buffer =>
   Buffer.concat([Buffer.of(kind, table), numberBytes(id)])
 
-/** What a flush writes of all tables: as it is now, whatever is changed before it is asked for. */
+/** The changes of all tables for one flush. Later writes do not affect it. */
 export interface TakenTables {
   readonly puts: Iterable<StatePut>
   readonly deletes: readonly Uint8Array[]
@@ -124,7 +124,7 @@ function* tablePuts(taken: readonly TakenRecord[]): Generator<StatePut> {
 
 const newestKinds = [VALUE, META, PAGE]
 
-/** Is a store loaded from the record under this key? From all but history, which is most of a flush and stays on disk. */
+/** Is this record needed to load a store? All are but history, which stays on disk. */
 export const isNewest = (key: Uint8Array): boolean => newestKinds.includes(key[0] as number)
 
 /** The records of a flush that a store is loaded from. */
@@ -134,11 +134,11 @@ export async function* newestRecords(
   for (const kind of newestKinds) yield* reader.iterate({ low: Uint8Array.of(kind), high: Uint8Array.of(kind + 1) })
 }
 
-/** Fills empty tables with the records of a flush as they come, in any order; the order of their keys costs least. */
+/** Loads a flush's records into empty tables. Any order works; key order is cheapest. */
 export class TableLoader {
   readonly #tables: Tables
   readonly #pages = new Map<TableName, Page[]>()
-  /** Pages that came before a value of theirs. */
+  /** Pages that arrived before one of their overflow values. */
   readonly #late = new Map<TableName, Page[]>()
   #empty = true
 

@@ -1,11 +1,14 @@
 /**
- * The replicated state machine's words. `apply` is pure: the same log gives the same bytes on every member.
+ * The types of the replicated state machine. `apply` is pure: the same log gives the same bytes on every member.
  * Revisions, versions and indexes are safe integers; lease and session ids are 64-bit and bigint.
  */
 
 import type { TreeAction, TreeEdit, TreeEvent, TreeReader, TreeResult } from './tree/types.js'
 
-/** `user` is etcd's model, for users; `system` holds our own records (see records.ts). Each has its own revisions and leases. */
+/**
+ * `user` is etcd's model, for users; `system` holds Keeper's own records (see `model/`). Each has its own revisions
+ * and leases.
+ */
 export type Keyspace = 'user' | 'system'
 
 export interface KeyValue {
@@ -34,7 +37,7 @@ export interface Command {
   readonly body: CommandBody
 }
 
-/** What one entry holds: stamped by the leader, so that apply needs neither clock nor chance. */
+/** The content of one entry. The leader adds time and a seed, so that applying it is deterministic. */
 export interface CommandBatch {
   /** The leader's wall clock, milliseconds since the Unix epoch. */
   readonly wallMs: number
@@ -56,10 +59,12 @@ export type CommandBody =
       readonly chunks: number
       readonly bytes: Uint8Array
     }
-  /** A blob out of others in their order, which stay as long as it does: each must be whole, and not composed itself. */
+  /**
+   * Composes a blob of pieces, which are kept as long as it exists. Each must be complete, and not composed itself.
+   */
   | { readonly kind: 'blobCompose'; readonly hash: string; readonly pieces: readonly string[] }
   | { readonly kind: 'blobDelete'; readonly hashes: readonly string[] }
-  /** Executes the command encoded in blob `hash` and deletes the blob: how a command larger than an entry is one atomic step. */
+  /** Executes the command in blob `hash`, then deletes the blob. This makes a command larger than an entry atomic. */
   | { readonly kind: 'blobExecute'; readonly hash: string }
   /** Gates new commands: the least version of all members. Only grows. */
   | { readonly kind: 'clusterVersion'; readonly version: number }
@@ -68,7 +73,10 @@ export type CommandBody =
   /** A transaction of the system keyspace. If its compares hold, the edits of the tree commit with it. */
   | { readonly kind: 'treeTxn'; readonly txn: Txn; readonly edits: readonly TreeEdit[] }
 
-/** etcd's transaction, with three additions for the system keyspace: blob and term compares, lease operations, revision-suffixed keys. */
+/**
+ * etcd's transaction, plus three additions for the system keyspace: blob and term compares, lease operations, and
+ * revision-suffixed keys.
+ */
 export interface Txn {
   readonly compares: readonly Compare[]
   readonly success: readonly Operation[]
@@ -147,7 +155,9 @@ export interface RangeRequest {
   readonly maxModRevision?: number
   readonly minCreateRevision?: number
   readonly maxCreateRevision?: number
-  /** Ends with `more` before the key that would make it larger, but has one. Not for sorted or filtered ranges. */
+  /**
+   * Size limit of the result, which has at least one key and sets `more` if cut. Not for sorted or filtered ranges.
+   */
   readonly bytesMax?: number
   /** `count` is 0, so that the past need not be read to the end of the range. Not for sorted or filtered ranges. */
   readonly withoutCount?: boolean
@@ -181,7 +191,7 @@ export type CommandResult =
       readonly revision: number
       readonly succeeded: boolean
       readonly results: readonly OperationResult[]
-      /** The request was carried out before. Of a large result the key-values are not kept. */
+      /** The result of an earlier execution of this request. A large result lacks its key-values. */
       readonly repeated?: true
       readonly tree?: TreeResult
     }
@@ -195,12 +205,12 @@ export type CommandResult =
 export interface Event {
   readonly keyspace: Keyspace
   readonly type: 'put' | 'delete'
-  /** After the change; of a delete the tombstone: key and modRevision. */
+  /** The version after the change. For a delete it is a tombstone with only key and modRevision. */
   readonly kv: KeyValue
   readonly prevKv?: KeyValue
 }
 
-/** What applying one entry did. `events` are in order; those of one revision stand together. */
+/** The effects of one entry. `events` are in order, and those of one revision are adjacent. */
 export interface AppliedEntry {
   readonly index: number
   readonly term: number
@@ -235,14 +245,14 @@ export interface StateFlush {
   /** Made one by one during the iteration, the same every time, so that the writer need not hold all of them. */
   readonly puts: Iterable<StatePut>
   readonly deletes: readonly Uint8Array[]
-  /** About how many bytes `puts` are; 0 when nobody counted. */
+  /** Approximate size of `puts`; absent or 0 if unknown. */
   readonly bytes?: number
 }
 
-/** What the store reads back from disk: history below the newest versions. Declared here, given by storage. */
+/** The store's access to flushed records, such as history and blobs. `storage/` implements it. */
 export interface StateReader {
   get(key: Uint8Array): Promise<Uint8Array | undefined>
-  /** As `get`, at once. Throws E_UNAVAILABLE while the folder is opened again, E_CORRUPT, E_DISK. */
+  /** A synchronous `get`. Throws E_UNAVAILABLE while the folder is being reopened, E_CORRUPT or E_DISK. */
   getSync(key: Uint8Array): Uint8Array | undefined
   /** Changes when all records were replaced by a snapshot's. */
   readonly generation: number
@@ -255,16 +265,16 @@ export interface StateReader {
   }): AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
 }
 
-/** A blob that others are made of, and how long it is. */
+/** A piece of a composed blob, and its size. */
 export interface BlobPiece {
   readonly hash: string
   readonly bytes: number
 }
 
-/** The reading side of the store, for every room that only looks. */
+/** Read-only access to the store. */
 export interface StoreReader {
   readonly appliedIndex: number
-  /** ZooKeeper's tree. A snapshot replaces it, so do not keep it across turns. */
+  /** ZooKeeper's tree. A snapshot replaces it, so do not keep it across an `await`. */
   readonly tree: TreeReader
   revision(keyspace: Keyspace): number
   compactedRevision(keyspace: Keyspace): number
@@ -284,16 +294,18 @@ export interface StoreReader {
     from: number,
     range: { key: Uint8Array; rangeEnd?: Uint8Array },
   ): AsyncIterable<readonly Event[]>
-  /** The whole of it; a large one is read from disk. Not to be changed. Throws E_UNAVAILABLE while the disk cannot be read. */
+  /**
+   * A blob's bytes, possibly read from disk. Do not modify them. Throws E_UNAVAILABLE while the disk cannot be read.
+   */
   blob(hash: string): Uint8Array | undefined
-  /** Bytes of a blob that is there, which the caller keeps anyway and never changes: while he does, `blob` gives them. */
+  /** Lets `blob` return the caller's immutable copy of a stored blob, for as long as the caller keeps it alive. */
   lendBlob(hash: string, bytes: Uint8Array): void
   hasBlob(hash: string): boolean
-  /** How long `blob` would be; 0 for none. */
+  /** A blob's size; 0 if it is missing. */
   blobBytes(hash: string): number
-  /** What it is made of, in that order: itself, where it was not composed of others; nothing where it is not there. */
+  /** A blob's pieces in order, or the blob itself if it is not composed. Empty if it is missing. */
   blobPieces(hash: string): readonly BlobPiece[]
-  /** All that are no pieces of others, those still coming in among them. */
+  /** All blobs that are not pieces of others, including incomplete ones. */
   blobHashes(): Iterable<string>
   lease(keyspace: Keyspace, id: bigint): Lease | undefined
   leases(keyspace: Keyspace): Iterable<Lease>
@@ -311,14 +323,17 @@ export interface StateMachine extends StoreReader {
   apply(entry: { index: number; term: number; data: Uint8Array }): AppliedEntry
   /**
    * Takes what changed since the last call; the caller makes it durable, and readable through the StateReader, before
-   * it calls again. Throws E_HALTED after a halt: what an entry did half-way never reaches the disk.
+   * it calls again. Throws E_HALTED after a halt, so that a half-applied entry never reaches the disk.
    */
   takeFlush(): StateFlush
-  /** What the last call of `takeFlush` gave is durable. */
+  /** Call once the result of the last `takeFlush` is durable. */
   flushed(): void
-  /** About how many bytes `takeFlush` would give of the newest state and of deleted versions; other history is as long as the entries. */
+  /**
+   * Approximate unflushed bytes of current state and deleted versions. Other history is about as large as its
+   * entries.
+   */
   unflushedBytes(): number
-  /** Those of them that are large chunks of blobs. */
+  /** The part of `unflushedBytes` that is in large blob chunks. */
   unflushedValueBytes(): number
   /** Replaces all state by the records of a verified flush (at start, or from a snapshot). */
   load(

@@ -1,12 +1,12 @@
 import { limits } from '../../base/limits.js'
 import { asBuffer } from '../pages/page.js'
 
-/** So many large ones are remembered, as long as somebody has them. */
+/** Number of weak references to large blobs. */
 const REMEMBERED_MAX = 64
 
-/** The blobs read lately, of large ones those that somebody still has: by hash, so that none can be out of date. */
+/** An LRU cache of blobs, with weak references to large ones. Keys are content hashes, so no entry goes stale. */
 export class BlobCache {
-  /** The one used longest ago first. */
+  /** Least recently used first. */
   readonly #blobs = new Map<string, Buffer>()
   readonly #large = new Map<string, WeakRef<Uint8Array>>()
   #bytes = 0
@@ -19,7 +19,7 @@ export class BlobCache {
     return found
   }
 
-  /** Gives what it was given. */
+  /** Caches `blob` and returns it. */
   add(hash: string, blob: Buffer): Buffer {
     if (blob.length > limits.blobCachedBytesMax) return this.remember(hash, blob)
     this.#blobs.set(hash, blob)
@@ -32,7 +32,7 @@ export class BlobCache {
     return blob
   }
 
-  /** A large blob that lives as long as others have it. */
+  /** Caches a large blob by weak reference. */
   remember<B extends Uint8Array>(hash: string, blob: B): B {
     this.#large.delete(hash)
     this.#large.set(hash, new WeakRef(blob))

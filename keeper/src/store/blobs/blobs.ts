@@ -1,6 +1,7 @@
 /**
- * Content-addressed values, larger than an entry: chunks come in by entries of their own, and count once their sum is right.
- * A large one is made of pieces instead, each a blob itself, so that what it shares with another lies there once and comes in once.
+ * Content-addressed values that may be larger than an entry. Each chunk arrives in its own command, and the blob
+ * becomes readable once its SHA-256 matches. A large blob can instead be composed of pieces, which are blobs
+ * themselves, so that shared content is stored and replicated once.
  */
 
 import { createHash, type Hash } from 'node:crypto'
@@ -16,14 +17,14 @@ import { BlobCache } from './blob-cache.js'
 export interface BlobTables {
   /** Hash → manifest. */
   readonly blobs: PagedMap
-  /** Hash, then chunk number → bytes; of a blob made of pieces, their hashes behind each other are its only chunk. */
+  /** Hash and chunk number → bytes. A composed blob has one chunk: the concatenated hashes of its pieces. */
   readonly blobChunks: PagedMap
 }
 
 type BlobPut = Extract<CommandBody, { kind: 'blobPut' }>
 type BlobCompose = Extract<CommandBody, { kind: 'blobCompose' }>
 
-/** More come in at a time hardly ever, and cost no more than a reading of what is there. */
+/** Most running hashes kept for incomplete blobs. Dropping one only costs re-reading the blob's chunks. */
 const SUMS_MAX = 64
 
 const EMPTY = Buffer.alloc(0)
@@ -37,7 +38,7 @@ const chunkKey = (hash: Uint8Array, chunk: number): Buffer => Buffer.concat([has
 export class Blobs {
   readonly #tables: BlobTables
   readonly #cache = new BlobCache()
-  /** Of blobs that come in chunk by chunk in order: the sum so far, and the chunk that goes on. The oldest first. */
+  /** For blobs whose chunks arrive in order: the running hash and the next chunk number. Oldest first. */
   readonly #sums = new Map<string, { readonly sum: Hash; next: number }>()
 
   constructor(tables: BlobTables) {
@@ -48,30 +49,34 @@ export class Blobs {
     return isHash(hash) && this.#manifest(hashBytes(hash))?.whole === true
   }
 
-  /** Bytes of a blob that the caller keeps anyway, and never changes: as long as he does, no others are made for it. */
+  /**
+   * Lets the cache serve a blob from the caller's immutable bytes while those are alive, which avoids a second copy.
+   */
   lend(hash: string, bytes: Uint8Array): void {
     if (bytes.length > limits.blobCachedBytesMax && this.bytesOf(hash) === bytes.length)
       this.#cache.remember(hash, bytes)
   }
 
-  /** The whole blob, undefined while it is not. */
+  /** The blob's bytes; undefined if it is missing or incomplete. */
   read(hash: string): Buffer | undefined {
     const manifest = isHash(hash) ? this.#manifest(hashBytes(hash)) : undefined
     if (!manifest?.whole) return undefined
     const known = this.#cache.get(hash)
     if (known) return known
     const blob = this.#whole(hashBytes(hash), manifest)
-    // a piece is read to be compared, once
+    // Do not cache a piece, because it is read only once, for a comparison.
     return manifest.users > 0 ? blob : this.#cache.add(hash, blob)
   }
 
-  /** Bytes of the whole blob; 0 while it is not. */
+  /** The blob's size; 0 if it is missing or incomplete. */
   bytesOf(hash: string): number {
     const manifest = isHash(hash) ? this.#manifest(hashBytes(hash)) : undefined
     return manifest?.whole ? manifest.bytes : 0
   }
 
-  /** All that are no pieces of others, those still coming in among them: the collector of garbage must see them. */
+  /**
+   * All blobs that are not pieces of others. Includes incomplete ones, because the garbage collector must see them.
+   */
   hashes(): string[] {
     const hashes: string[] = []
     this.#tables.blobs.scan(EMPTY, undefined, (page, slot) => {
@@ -81,7 +86,7 @@ export class Blobs {
     return hashes
   }
 
-  /** What the whole blob is made of, in its order: itself, where it was not composed. Empty while it is not whole. */
+  /** The blob's pieces in order, or the blob itself if it is not composed. Empty if it is missing or incomplete. */
   pieces(hash: string): readonly BlobPiece[] {
     const manifest = isHash(hash) ? this.#manifest(hashBytes(hash)) : undefined
     if (!manifest?.whole) return []
@@ -90,9 +95,8 @@ export class Blobs {
   }
 
   /**
-   * Makes a blob of others, which stay as long as it does; one that is whole already stays as it is. The
-   * proposer has hashed the bytes, so they are not read again. Throws E_NOT_FOUND for a piece that is not whole, E_INVALID_ARGUMENT,
-   * E_TOO_LARGE.
+   * Composes a blob of pieces, which are kept as long as it exists. Does nothing if the blob is already complete. It
+   * trusts the proposer's hash. Throws E_NOT_FOUND for a missing piece, E_INVALID_ARGUMENT or E_TOO_LARGE.
    */
   compose({ hash, pieces }: BlobCompose): void {
     if (!isHash(hash) || !pieces.every(isHash))
@@ -114,8 +118,8 @@ export class Blobs {
   }
 
   /**
-   * Takes a chunk; one of a whole blob is ignored. Throws E_INVALID_ARGUMENT, E_TOO_LARGE. False when this chunk
-   * completed the blob and its sum is wrong: then all chunks are dropped.
+   * Stores a chunk, unless the blob is already complete. If the last chunk reveals a hash mismatch, it drops all
+   * chunks and returns false. Throws E_INVALID_ARGUMENT or E_TOO_LARGE.
    */
   put(blob: BlobPut): boolean {
     const hash = checked(blob)
@@ -129,7 +133,7 @@ export class Blobs {
     return this.#finish(hash, blob.hash, received)
   }
 
-  /** A piece of others stays. */
+  /** Deletes a blob, unless it is a piece of another. */
   delete(hash: string): void {
     if (!isHash(hash)) throw new KeeperError('E_INVALID_ARGUMENT', `no SHA-256 in hex: ${hash}`)
     const key = hashBytes(hash)
@@ -159,7 +163,7 @@ export class Blobs {
     return manifest
   }
 
-  /** Else all would be read again in the end, from the disk mostly. */
+  /** Hashes chunks as they arrive, which avoids reading them all from disk at the end. */
   #addToSum({ hash, chunk, bytes }: BlobPut): void {
     const known = chunk === 0 ? { sum: createHash('sha256'), next: 0 } : this.#sums.get(hash)
     this.#sums.delete(hash)
@@ -232,13 +236,13 @@ export class Blobs {
     return bytes
   }
 
-  /** More, or fewer, blobs are made of this one. */
+  /** Adjusts a piece's reference count. */
   #count(piece: Buffer, more: number): void {
     const manifest = this.#manifest(piece)
     if (manifest) this.#tables.blobs.put(piece, encodeManifest({ ...manifest, users: manifest.users + more }))
   }
 
-  /** In order, one at a time in memory where they lie on disk. */
+  /** Visits the chunks in order, loading one at a time. */
   #eachChunk(hash: Uint8Array, visit: (chunk: Buffer) => void): void {
     const { blobChunks } = this.#tables
     blobChunks.scan(hash, prefixEnd(hash), (page, slot) => {
@@ -258,27 +262,27 @@ function checked({ hash, chunk, chunks, bytes }: BlobPut): Buffer {
   return hashBytes(hash)
 }
 
-/** What is known of a blob beside its bytes. */
+/** A blob's metadata. */
 interface Manifest {
   readonly chunks: number
   readonly received: number
   readonly bytes: number
   /** All chunks are there and their sum was right. */
   readonly whole: boolean
-  /** Of how many others it is a piece. */
+  /** Reference count: the number of blobs that contain it as a piece. */
   readonly users: number
-  /** It is made of others. */
+  /** It consists of pieces. */
   readonly composed: boolean
 }
 
-/** As before there were pieces, where there are none: members that knew of none have the same bytes. */
+/** Omits the fields for pieces when they are unused, so that the bytes match those of older members. */
 function encodeManifest({ chunks, received, bytes, whole, users, composed }: Manifest): Buffer {
   const to = new ByteWriter(32).uint(chunks).uint(received).uint(bytes).boolean(whole)
   if (users > 0 || composed) to.uint(users).boolean(composed)
   return to.finish()
 }
 
-/** Throws E_CORRUPT for what is none. */
+/** Throws E_CORRUPT for malformed bytes. */
 function decodeManifest(encoded: Uint8Array): Manifest {
   const from = new ByteReader(encoded)
   const [chunks, received, bytes, whole] = [from.uint(), from.uint(), from.uint(), from.boolean()]

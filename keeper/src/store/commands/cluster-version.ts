@@ -1,6 +1,6 @@
 /**
- * The cluster's version is the least that a member understands. An unknown command halts a member, so a command is
- * proposed only when every member understands it.
+ * The cluster's version is the highest one that all members understand. An unknown command halts a member, so a
+ * command is proposed only when every member understands it.
  */
 
 import { KeeperError } from '../../base/errors.js'
@@ -12,14 +12,17 @@ export const CLUSTER_VERSION = 12
 /**
  * A cluster begins at version 0 and stays there until every member has said that it understands more. From this version
  * on the state is smaller: one record holds the results of plain puts in a row, and history lacks the pointers that a
- * reader can do without. All members must change the form of the state at the same entry of the log, so a command does it.
+ * reader can do without. All members must change the form of the state at the same entry of the log, so a command does
+ * it.
  */
 export const smallStateSince = 4
 
 /** In this version alone a large delete goes in steps; see `stepped-deletes.ts`. */
 export const steppedDeletesVersion = 5
 
-/** From this version on the history keeps a large revision in parts, and only its answer bounds a user's transaction. */
+/**
+ * From this version on the history keeps a large revision in parts, and only its answer bounds a user's transaction.
+ */
 export const historyPartsSince = 6
 
 /** From this version on a transaction can edit ZooKeeper's tree, which moves and the bridge need. */
@@ -43,7 +46,7 @@ const since: Readonly<Record<CommandBody['kind'], number>> = {
 /** The least cluster version in which every member understands the command. */
 export const versionOf = (body: CommandBody): number => since[body.kind]
 
-/** The refusal of a command or a question that some member does not understand. */
+/** The error for a command or peer request that some member does not understand. */
 export const versionTooLow = (version: number, needed: number): KeeperError =>
   new KeeperError(
     'E_UNSUPPORTED',

@@ -1,6 +1,6 @@
 /**
- * Commands as the bytes of an entry. The first byte is the format; what this version does not know is E_HALTED,
- * never skipped. Bytes that come out are views on the entry.
+ * Encodes commands as the data of an entry. The first byte is the format. Unknown content throws E_HALTED and is
+ * never skipped. Decoded bytes are views of the entry.
  */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
@@ -8,7 +8,7 @@ import { KeeperError } from '../../base/errors.js'
 import { readTreeAction, readTreeEdit, writeTreeAction, writeTreeEdits } from '../tree/codec.js'
 import type { Command, CommandBatch, CommandBody, Keyspace, RequestId } from '../types.js'
 import { CLUSTER_VERSION } from './cluster-version.js'
-import { natural, readCode, readList, unknown } from './codec-words.js'
+import { natural, readCode, readList, unknown } from './codec-helpers.js'
 import { readTxn, writeTxn } from './txn-codec.js'
 
 const COMMAND_FORMAT = 1
@@ -25,7 +25,7 @@ const writeKeyspace = (to: ByteWriter, keyspace: Keyspace) => to.byte(keyspace =
 
 const readKeyspace = (from: ByteReader): Keyspace => readCode(from, ['user', 'system'] as const, 'keyspace')
 
-/** Who went on at a version that it does not know would have another state than the others from there on. */
+/** Halts at an unknown cluster version, because continuing would make this member's state diverge. */
 function readVersion(from: ByteReader): number {
   const version = from.uint()
   if (version > CLUSTER_VERSION) throw unknown('cluster version', version)
@@ -172,7 +172,7 @@ export function decodeCommand(bytes: Uint8Array): Command {
   return command
 }
 
-/** Some commands as bytes that can stand in any batch. */
+/** Encoded commands that can be placed in any batch. */
 export interface EncodedCommands {
   readonly count: number
   readonly bytes: Uint8Array
@@ -185,10 +185,10 @@ export function encodeForBatch(commands: readonly Command[]): EncodedCommands {
   return { count: commands.length, bytes: to.finish() }
 }
 
-/** What `encodeCommand` gave, for `joinBatch`. */
+/** Converts the output of `encodeCommand` for `joinBatch`. */
 export const inBatch = (encoded: Uint8Array): EncodedCommands => ({ count: 1, bytes: encoded.subarray(1) })
 
-/** The data of one entry. Whether it fits `entryBytesMax` is for the caller to see. */
+/** The data of one entry. The caller must check that it fits `entryBytesMax`. */
 export function joinBatch(stamps: Pick<CommandBatch, 'wallMs' | 'seed'>, parts: readonly EncodedCommands[]): Buffer {
   const [count, bytes] = parts.reduce(([sum, size], part) => [sum + part.count, size + part.bytes.length], [0, 0])
   const to = new ByteWriter(bytes + 32).byte(COMMAND_FORMAT).uint(natural(stamps.wallMs))
@@ -197,11 +197,11 @@ export function joinBatch(stamps: Pick<CommandBatch, 'wallMs' | 'seed'>, parts: 
   return to.finish()
 }
 
-/** As `joinBatch`, of commands that nobody encoded yet. Throws as `encodeCommand`. */
+/** Encodes the commands and joins them. Throws like `encodeCommand`. */
 export const encodeBatch = ({ commands, ...stamps }: CommandBatch): Buffer =>
   joinBatch(stamps, [encodeForBatch(commands)])
 
-/** The commands of a batch, without its stamps; each is looked at as `decodeBatch` does, and throws what that throws. */
+/** Validates a batch and returns its encoded commands, without timestamp and seed. Throws like `decodeBatch`. */
 export function openBatch(bytes: Uint8Array): EncodedCommands {
   const from = new ByteReader(bytes)
   expectFormat(from)

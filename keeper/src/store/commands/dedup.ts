@@ -1,6 +1,6 @@
 /**
- * What each session's requests came to, so that a retry has no second effect. Bounded three ways: the session's
- * low-water mark, results per session, and sessions (and bytes) in all, of which the one longest unused goes first.
+ * Stores the results of each session's requests, so that a retry has no second effect. Three bounds apply: the
+ * session's low-water mark, the results per session, and the total of sessions and bytes (LRU eviction).
  */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
@@ -21,7 +21,7 @@ export interface DedupTables {
 }
 
 interface SessionRow {
-  /** Below it nothing is remembered; behind what the client said by less than `LOW_WATER_STEP`. */
+  /** Results below this sequence are forgotten. It lags the client's mark by less than `LOW_WATER_STEP`. */
   lowWater: number
   /** Rows in `dedupResults`. */
   results: number
@@ -29,12 +29,12 @@ interface SessionRow {
   touched: number
 }
 
-/** A session's last use is known to about so many entries: rewriting it each time would cost more than it tells. */
+/** A session's last use is updated at most once per this number of entries, to save writes. */
 const TOUCH_ENTRIES = 1_024
-/** A mark that moved by less is not taken over: dropping results one by one would cost more than to keep these few. */
+/** The low-water mark advances only in steps of at least this size, so that results are dropped in batches. */
 const LOW_WATER_STEP = 64
-/** Sessions whose rows are kept at hand. */
-const KNOWN_MAX = 16_384
+/** Number of cached session rows. */
+const CACHED_MAX = 16_384
 const EMPTY = Buffer.alloc(0)
 
 const encodeRow = (row: SessionRow) =>
@@ -53,16 +53,16 @@ function resultKey(session: Uint8Array, sequence: number): Buffer {
 }
 const orderKey = (touched: number, session: Uint8Array) => Buffer.concat([numberBytes(touched), session])
 
-/** Results of plain puts, one behind the other in sequence and revision, that are not in the table yet. */
+/** Results of plain puts with consecutive sequences and revisions, not yet written to the table. */
 interface Run {
-  readonly known: Known
+  readonly cached: CachedSession
   readonly first: number
   readonly revision: number
   count: number
 }
 
 /** A session's row while it is in use. Derived from the tables, and written back at the end of each entry. */
-interface Known {
+interface CachedSession {
   readonly session: Buffer
   readonly row: SessionRow
   /** No result of a greater sequence is remembered. */
@@ -72,77 +72,80 @@ interface Known {
 
 export class Dedup {
   readonly #tables: DedupTables
-  readonly #known = new Map<bigint, Known>()
-  /** Of the entry that is being applied. */
+  readonly #cache = new Map<bigint, CachedSession>()
+  /** The open run of the entry that is being applied. */
   #run: Run | undefined
 
   constructor(tables: DedupTables) {
     this.#tables = tables
   }
 
-  /** The recorded result, `forgotten` when it may have been executed and is no longer known, or undefined for a new request. */
+  /**
+   * The recorded result, `forgotten` when it may have been executed and is no longer known, or undefined for a new
+   * request.
+   */
   find(id: RequestId): CommandResult | 'forgotten' | undefined {
-    const known = this.#knownOf(id.session)
-    if (id.sequence < Math.max(id.lowWater, known?.row.lowWater ?? 0)) return 'forgotten'
-    if (!known || id.sequence > known.highest) return undefined
-    return this.#inRun(known, id.sequence) ?? this.#inTable(known, id.sequence)
+    const cached = this.#sessionOf(id.session)
+    if (id.sequence < Math.max(id.lowWater, cached?.row.lowWater ?? 0)) return 'forgotten'
+    if (!cached || id.sequence > cached.highest) return undefined
+    return this.#inRun(cached, id.sequence) ?? this.#inTable(cached, id.sequence)
   }
 
-  /** Remembers the result of a new request, at entry `index`; with `runs` those of plain puts in a row share one. */
+  /** Stores the result of a new request at entry `index`. With `runs`, consecutive plain puts share one row. */
   record(id: RequestId, result: CommandResult, index: number, runs: boolean): void {
-    const known = this.#knownOf(id.session) ?? this.#begin(id.session, index)
-    const { session, row } = known
-    if (!this.#continues(known, id.sequence, result)) this.#keep(known, id.sequence, result, runs)
-    known.highest = Math.max(known.highest, id.sequence)
-    known.changed = true
-    if (index - row.touched >= TOUCH_ENTRIES) this.#touch(known, index)
-    if (id.lowWater - row.lowWater >= LOW_WATER_STEP) this.#forgetBelow(id.lowWater, known)
-    if (row.results > limits.dedupResultsPerSession) this.#forgetBelow(this.#endOfFirst(session), known)
+    const cached = this.#sessionOf(id.session) ?? this.#begin(id.session, index)
+    const { session, row } = cached
+    if (!this.#continues(cached, id.sequence, result)) this.#keep(cached, id.sequence, result, runs)
+    cached.highest = Math.max(cached.highest, id.sequence)
+    cached.changed = true
+    if (index - row.touched >= TOUCH_ENTRIES) this.#touch(cached, index)
+    if (id.lowWater - row.lowWater >= LOW_WATER_STEP) this.#forgetBelow(id.lowWater, cached)
+    if (row.results > limits.dedupResultsPerSession) this.#forgetBelow(this.#endOfFirst(session), cached)
     while (this.#full() && this.#evictOldest(session));
   }
 
-  /** The entry is over: what its requests changed of their sessions' rows goes into the tables. */
+  /** Writes the open run and the changed session rows to the tables. Call at the end of each entry. */
   finishEntry(): void {
     this.#endRun()
-    for (const known of this.#known.values()) {
-      if (!known.changed) continue
-      known.changed = false
-      this.#tables.dedupSessions.put(known.session, encodeRow(known.row))
+    for (const cached of this.#cache.values()) {
+      if (!cached.changed) continue
+      cached.changed = false
+      this.#tables.dedupSessions.put(cached.session, encodeRow(cached.row))
     }
-    if (this.#known.size > KNOWN_MAX) this.#known.clear()
+    if (this.#cache.size > CACHED_MAX) this.#cache.clear()
   }
 
-  /** Is it the next of the run? Then it is in it. */
-  #continues(known: Known, sequence: number, result: CommandResult): boolean {
+  /** Extends the open run if this result continues it. Returns whether it did. */
+  #continues(cached: CachedSession, sequence: number, result: CommandResult): boolean {
     const run = this.#run
-    if (run?.known !== known || sequence !== run.first + run.count) return false
+    if (run?.cached !== cached || sequence !== run.first + run.count) return false
     if (result.revision !== run.revision + run.count || !isPlainPut(result)) return false
     run.count++
     return true
   }
 
-  #keep(known: Known, sequence: number, result: CommandResult, runs: boolean): void {
+  #keep(cached: CachedSession, sequence: number, result: CommandResult, runs: boolean): void {
     this.#endRun()
-    known.row.results++
-    if (runs && isPlainPut(result)) this.#run = { known, first: sequence, revision: result.revision, count: 1 }
-    else this.#tables.dedupResults.put(resultKey(known.session, sequence), encodeResult(result))
+    cached.row.results++
+    if (runs && isPlainPut(result)) this.#run = { cached, first: sequence, revision: result.revision, count: 1 }
+    else this.#tables.dedupResults.put(resultKey(cached.session, sequence), encodeResult(result))
   }
 
   #endRun(): void {
     const run = this.#run
     if (!run) return
     this.#run = undefined
-    this.#tables.dedupResults.put(resultKey(run.known.session, run.first), encodeRun(run))
+    this.#tables.dedupResults.put(resultKey(run.cached.session, run.first), encodeRun(run))
   }
 
-  #inRun(known: Known, sequence: number): CommandResult | undefined {
+  #inRun(cached: CachedSession, sequence: number): CommandResult | undefined {
     const run = this.#run
-    if (run?.known !== known || sequence < run.first || sequence >= run.first + run.count) return undefined
+    if (run?.cached !== cached || sequence < run.first || sequence >= run.first + run.count) return undefined
     return decodeResult(encodeRun(run), sequence - run.first)
   }
 
-  #inTable(known: Known, sequence: number): CommandResult | undefined {
-    const row = this.#rowAt(known.session, sequence)
+  #inTable(cached: CachedSession, sequence: number): CommandResult | undefined {
+    const row = this.#rowAt(cached.session, sequence)
     return row && sequence < row.end ? decodeResult(row.bytes, sequence - row.first) : undefined
   }
 
@@ -154,36 +157,36 @@ export class Dedup {
     return { first, end: first + resultsIn(row.value), bytes: row.value }
   }
 
-  #knownOf(id: bigint): Known | undefined {
-    const known = this.#known.get(id)
-    if (known) return known
+  #sessionOf(id: bigint): CachedSession | undefined {
+    const cached = this.#cache.get(id)
+    if (cached) return cached
     const session = idBytes(id)
     const bytes = this.#tables.dedupSessions.get(session)
     if (!bytes) return undefined
     const read = { session, row: decodeRow(bytes), highest: this.#highestSequence(session), changed: false }
-    this.#known.set(id, read)
+    this.#cache.set(id, read)
     return read
   }
 
-  #begin(id: bigint, index: number): Known {
+  #begin(id: bigint, index: number): CachedSession {
     const session = idBytes(id)
     const row: SessionRow = { lowWater: 0, results: 0, touched: index }
     this.#tables.dedupOrder.put(orderKey(index, session), EMPTY)
     this.#tables.dedupSessions.put(session, encodeRow(row))
-    const known = { session, row, highest: 0, changed: true }
-    this.#known.set(id, known)
-    return known
+    const cached = { session, row, highest: 0, changed: true }
+    this.#cache.set(id, cached)
+    return cached
   }
 
-  /** Moves the mark up, and drops the rows below it: not the one that goes on at it. */
-  #forgetBelow(lowWater: number, { session, row }: Known): void {
+  /** Raises the low-water mark and drops the rows below it, except a run that spans the mark. */
+  #forgetBelow(lowWater: number, { session, row }: CachedSession): void {
     row.lowWater = lowWater
     const last = this.#rowAt(session, lowWater - 1)
     const end = last && last.end > lowWater ? last.first : lowWater
     row.results -= this.#tables.dedupResults.drop(session, resultKey(session, end))
   }
 
-  /** The sequence behind those of the session's first row. */
+  /** The first sequence after the session's first row. */
   #endOfFirst(session: Buffer): number {
     let end = 0
     this.#tables.dedupResults.scan(session, undefined, (page, slot) => {
@@ -198,7 +201,7 @@ export class Dedup {
     return last ? last.end - 1 : 0
   }
 
-  #touch({ session, row }: Known, index: number): void {
+  #touch({ session, row }: CachedSession, index: number): void {
     this.#tables.dedupOrder.delete(orderKey(row.touched, session))
     this.#tables.dedupOrder.put(orderKey(index, session), EMPTY)
     row.touched = index
@@ -222,7 +225,7 @@ export class Dedup {
     })
     if (!oldest) return false
     const session = oldest.subarray(8)
-    this.#known.delete(readId(session))
+    this.#cache.delete(readId(session))
     this.#tables.dedupOrder.delete(oldest)
     this.#tables.dedupSessions.delete(session)
     this.#tables.dedupResults.drop(session, prefixEnd(session))

@@ -1,10 +1,10 @@
-/** Results as the dedup table remembers them. A large one is kept without its key-values: enough to know what happened. */
+/** Encodes results for the dedup table. A large result is stored without its key-values. */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import { isErrorCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import type { CommandResult, KeyValue, OperationResult } from '../types.js'
-import { readCode, readList } from './codec-words.js'
+import { readCode, readList } from './codec-helpers.js'
 
 const RESULT_FORMAT = 1
 /** Results of plain puts whose sequences and revisions both count up: how many, and the first one's revision. */
@@ -21,23 +21,23 @@ export function encodeResult(result: CommandResult): Buffer {
   return whole.length <= limits.dedupResultBytesMax ? whole : write(cut(result))
 }
 
-/** Some results of plain puts in a row as bytes. */
+/** Encodes a run: the results of consecutive plain puts. */
 export const encodeRun = ({ count, revision }: { readonly count: number; readonly revision: number }): Buffer =>
   new ByteWriter(24).byte(RUN_FORMAT).uint(count).uint(revision).finish()
 
-/** May the result stand in a run? */
+/** Can the result be part of a run? */
 export function isPlainPut(result: CommandResult): boolean {
   if (!result.ok || !result.succeeded || result.results.length !== 1) return false
   const [only] = result.results
   return only?.kind === 'put' && only.prevKv === undefined
 }
 
-/** How many results the bytes stand for. */
+/** The number of results that `bytes` encodes. */
 export function resultsIn(bytes: Uint8Array): number {
   return bytes[0] === RUN_FORMAT ? new ByteReader(bytes.subarray(1)).uint() : 1
 }
 
-/** The result that stands `at` behind the first one of the bytes. */
+/** Decodes a result. In a run, `at` selects which one. */
 export function decodeResult(bytes: Uint8Array, at = 0): CommandResult {
   const from = new ByteReader(bytes)
   if (readCode(from, formats, 'result format') === RUN_FORMAT) {

@@ -10,16 +10,16 @@ import { idBytes, numberBytes } from '../keys/kv-codec.js'
 import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
 import type { CommandResult, KeyValue, OperationResult, RequestId, Txn } from '../types.js'
-import { TxnRoom, tooLarge } from './txn-room.js'
+import { TxnBudget, tooLarge } from './txn-budget.js'
 
 /** The most that one revision deletes. */
 const WHOLE = { keys: 10_000, bytes: 32 * 1024 * 1024 }
 const STEP = { keys: 1_000, bytes: 2 * 1024 * 1024 }
 /** Abandoned deletes are forgotten beyond this number. */
-const UNDER_WAY_MAX = 1_000
+const IN_PROGRESS_MAX = 1_000
 
 /** Also bounds the keys and bytes that a transaction deletes or replaces. Throws E_TOO_LARGE. */
-export class SteppedRoom extends TxnRoom {
+export class SteppedBudget extends TxnBudget {
   readonly #left = { ...WHOLE }
 
   override expectDelete(keyspace: KeyspaceState, range: KeyRange): void {
@@ -45,14 +45,14 @@ export function deleteStep(
   { compares, success, failure }: Txn,
   keyspace: KeyspaceState,
   change: Change,
-  goesOn: boolean,
+  isContinuation: boolean,
 ): OperationResult | undefined {
   const [operation] = success
   const isAlone = success.length === 1 && compares.length === 0 && failure.length === 0
   if (!isAlone || operation?.kind !== 'delete' || !operation.rangeEnd || operation.prevKv) return undefined
   expectKey(operation.key)
   const range = keyRange(operation)
-  if (!goesOn && keyspace.fits(range, WHOLE)) return undefined
+  if (!isContinuation && keyspace.fits(range, WHOLE)) return undefined
   const deleted = keyspace.deleteFirst(range, change, STEP).length
   return { kind: 'delete', deleted, prevKvs: [], ...(keyspace.read(range, 1).length > 0 && { more: true }) }
 }
@@ -62,13 +62,13 @@ type Delete = Extract<OperationResult, { kind: 'delete' }>
 const onlyDelete = (result: CommandResult): Delete | undefined =>
   result.ok && result.results[0]?.kind === 'delete' ? result.results[0] : undefined
 
-/** Is it a step of a large delete, which the same command goes on with? */
+/** Is this a step of an unfinished delete? Proposing the same command again continues it. */
 export const hasMore = (result: CommandResult): boolean => onlyDelete(result)?.more === true
 
 /** How many keys the steps up to this one deleted. */
 export const deletedIn = (result: CommandResult): number => onlyDelete(result)?.deleted ?? 0
 
-/** The result of a step, and so many keys deleted before it. */
+/** Adds `before`, the keys deleted by earlier steps, to a step's result. */
 export function withDeleted<Result extends CommandResult>(result: Result, before: number): Result {
   const step = onlyDelete(result)
   return step ? { ...result, results: [{ ...step, deleted: step.deleted + before }] } : result
@@ -80,7 +80,7 @@ const keyOf = ({ session, sequence }: RequestId): Buffer => Buffer.concat([idByt
  * How many keys each large delete has deleted so far, by its request: its answer counts all of them, even when another
  * member goes on with it.
  */
-export class DeletesUnderWay {
+export class DeletesInProgress {
   readonly #map: PagedMap
 
   constructor(map: PagedMap) {
@@ -94,12 +94,12 @@ export class DeletesUnderWay {
     return row ? new ByteReader(row).uint() : 0
   }
 
-  /** Counts what was deleted `before` into the result of a step, and remembers the sum until the last one. */
+  /** Adds the keys deleted `before` to a step's result, and stores the total until the last step. */
   count(id: RequestId, before: number, step: CommandResult): CommandResult {
     const result = before === 0 ? step : withDeleted(step, before)
     if (hasMore(result)) {
       this.#map.put(keyOf(id), new ByteWriter(8).uint(deletedIn(result)).finish())
-      if (this.#map.size > UNDER_WAY_MAX) this.#forgetFirst()
+      if (this.#map.size > IN_PROGRESS_MAX) this.#forgetFirst()
     } else if (before > 0) {
       this.#map.delete(keyOf(id))
     }

@@ -1,4 +1,4 @@
-/** What makes a transaction wrong by itself, whatever is stored: as etcd's checkTxnRequest and checkIntervals. */
+/** Stateless validation of transactions, like etcd's checkTxnRequest and checkIntervals. */
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -9,7 +9,7 @@ import type { Keyspace, Operation, Txn } from '../types.js'
 /** The key that a put writes: known once the transaction's revision is. */
 export type KeyOf = (put: Extract<Operation, { kind: 'put' }>) => Uint8Array
 
-/** A change set is one transaction, however many configs a directory has; users' own are held to less. */
+/** The system keyspace allows more operations, because a change set of any size is one transaction. */
 const operationsMax: Readonly<Record<Keyspace, number>> = {
   user: limits.txnOperationsMax,
   system: limits.changeSetOperationsMax,
@@ -54,7 +54,7 @@ function checkKey(operation: Operation): void {
   else if (operation.kind === 'range') expectKey(operation.range.key)
 }
 
-/** Of one put alone. Throws E_INVALID_ARGUMENT, E_TOO_LARGE. */
+/** Validates one put. Throws E_INVALID_ARGUMENT or E_TOO_LARGE. */
 export function checkPut(put: Extract<Operation, { kind: 'put' }>): void {
   expectKey(put.key)
   if (put.ignoreValue && put.value.length > 0)

@@ -1,8 +1,8 @@
-/** Transactions as bytes: the larger part of command-codec.ts. */
+/** Encodes transactions for command-codec.ts. */
 
 import type { ByteReader, ByteWriter } from '../../base/codec.js'
 import type { Compare, Comparison, DeleteOperation, Operation, PutOperation, RangeRequest, Txn } from '../types.js'
-import { expectDepth, natural, readCode, readCount, readList, unknown } from './codec-words.js'
+import { expectDepth, natural, readCode, readCount, readList, unknown } from './codec-helpers.js'
 
 /** Codes on disk and wire, all of them: append only. */
 const targets = ['version', 'createRevision', 'modRevision', 'lease', 'value', 'blob', 'term'] as const

@@ -1,12 +1,12 @@
-/** Executes transactions as etcd does: all compares first, on the state before, then the operations of the chosen branches. */
+/** Executes transactions as etcd does: first all compares, against the initial state, then the chosen branches. */
 
 import { encodeText } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { keyRange, revisionSuffix } from '../keys/key-range.js'
 import type { Change, KeyspaceState } from '../keys/keyspace.js'
 import type { Compare, Comparison, KeyValue, Operation, OperationResult, PutOperation, Txn } from '../types.js'
+import type { TxnBudget } from './txn-budget.js'
 import { checkPut, checkTxn } from './txn-check.js'
-import type { TxnRoom } from './txn-room.js'
 
 export interface TxnContext {
   readonly keyspace: KeyspaceState
@@ -15,7 +15,7 @@ export interface TxnContext {
   readonly term: number
   readonly hasBlob: (hash: string) => boolean
   /** Absent where nothing bounds the transaction: Keeper's own, and those of a cluster before version 5. */
-  readonly room: TxnRoom | undefined
+  readonly budget: TxnBudget | undefined
 }
 
 export interface TxnOutcome {
@@ -23,7 +23,7 @@ export interface TxnOutcome {
   readonly results: readonly OperationResult[]
 }
 
-/** Throws typed errors half-way: the caller rolls back. */
+/** May throw a KeeperError midway. The caller rolls back. */
 export function executeTxn(txn: Txn, context: TxnContext): TxnOutcome {
   const put = onlyPut(txn)
   if (put) {
@@ -77,25 +77,25 @@ type Executors = {
 
 const executors: Executors = {
   put: (operation, context) => executePut(operation, context),
-  delete: (operation, { keyspace, change, room }) => {
+  delete: (operation, { keyspace, change, budget }) => {
     const range = keyRange(operation)
-    room?.expectDelete(keyspace, range)
+    budget?.expectDelete(keyspace, range)
     const prevKvs: KeyValue[] = []
     let deleted = 0
     for (let gone = keyspace.deleteFirst(range, change); gone.length > 0; gone = keyspace.deleteFirst(range, change)) {
       deleted += gone.length
-      room?.replaced(gone, true)
+      budget?.replaced(gone, true)
       if (!operation.prevKv) continue
-      room?.answered(gone)
+      budget?.answered(gone)
       prevKvs.push(...gone)
     }
     return { kind: 'delete', deleted, prevKvs }
   },
-  range: ({ range }, { keyspace, change, room }) => {
+  range: ({ range }, { keyspace, change, budget }) => {
     const now = change.events.length > 0 ? change.revision : keyspace.revision
     if (range.revision > 0 && range.revision !== now) expectNow(range.revision, keyspace)
-    const result = keyspace.range(room ? { ...range, bytesMax: room.answerBytes } : range, now)
-    room?.answered(result.kvs)
+    const result = keyspace.range(budget ? { ...range, bytesMax: budget.answerBytes } : range, now)
+    budget?.answered(result.kvs)
     return { kind: 'range', result }
   },
   leaseGrant: ({ id, ttlSeconds }, { keyspace, change }) => {
@@ -120,7 +120,7 @@ function putKey(put: PutOperation, context: TxnContext): Uint8Array {
 }
 
 function executePut(put: PutOperation, context: TxnContext): OperationResult {
-  const { keyspace, change, room } = context
+  const { keyspace, change, budget } = context
   const key = putKey(put, context)
   const kept = put.ignoreValue || put.ignoreLease ? keyspace.get(key) : undefined
   if ((put.ignoreValue || put.ignoreLease) && !kept)
@@ -128,9 +128,9 @@ function executePut(put: PutOperation, context: TxnContext): OperationResult {
   const value = put.ignoreValue && kept ? kept.value : put.value
   const lease = put.ignoreLease && kept ? kept.lease : put.lease
   const previous = keyspace.put(key, value, lease, change)
-  if (previous) room?.replaced([previous], false)
+  if (previous) budget?.replaced([previous], false)
   if (!put.prevKv || !previous) return { kind: 'put' }
-  room?.answered([previous])
+  budget?.answered([previous])
   return { kind: 'put', prevKv: previous }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Removes history below the compaction from the disk, a piece per flush: reads which records a stretch of revisions
- * left behind, and hands their keys to the next flush. Reads never depend on how far it is.
+ * Deletes compacted history from disk, one batch per flush. It reads the records of a range of revisions in the
+ * background, and hands their keys to the next flush. Reads never depend on its progress.
  */
 
 import { after } from '../keys/key-range.js'
@@ -8,11 +8,11 @@ import { keyText } from '../pages/page.js'
 import type { Keyspace, StateReader } from '../types.js'
 import { endedKeys, historyKey, historyRevision, partKey, pointedKeys, pointerKey, readChunk } from './history-codec.js'
 
-/** At most so many keys and bytes read per flush: it reads what it deletes once more, and takes longer for it. */
-const PIECE_KEYS = 16_384
-const PIECE_BYTES = 64 * 1024 * 1024
+/** Limits of one batch. The flush re-reads the records that it deletes, so a larger batch slows it. */
+const BATCH_KEYS = 16_384
+const BATCH_BYTES = 64 * 1024 * 1024
 
-interface Piece {
+interface DeleteBatch {
   readonly upTo: number
   readonly deletes: readonly Uint8Array[]
 }
@@ -24,7 +24,7 @@ export class Collector {
   #collected: number
   /** Parts before this key are deleted, or in a flush that the reader does not see yet. */
   #nextPart: Uint8Array
-  #ready: Piece | undefined
+  #ready: DeleteBatch | undefined
   #running: Promise<void> | undefined
 
   constructor(keyspace: Keyspace, reader: StateReader, collected: number) {
@@ -40,35 +40,35 @@ export class Collector {
 
   /** Deletes for the flush that is being made. */
   take(): readonly Uint8Array[] {
-    const piece = this.#ready
+    const batch = this.#ready
     this.#ready = undefined
-    if (!piece) return []
-    this.#collected = piece.upTo
-    return piece.deletes
+    if (!batch) return []
+    this.#collected = batch.upTo
+    return batch.deletes
   }
 
-  /** Begins to read the next piece, if there is one at or below `upTo` and none is under way. */
+  /** Starts reading the next batch at or below `upTo`, unless one is being read or is ready. */
   start(upTo: number): void {
     if (this.#running || this.#ready || upTo <= this.#collected) return
     this.#running = this.#readParts(upTo)
-      .then((piece) => piece ?? this.#read(upTo))
-      .then((piece) => {
-        this.#ready = piece
+      .then((batch) => batch ?? this.#read(upTo))
+      .then((batch) => {
+        this.#ready = batch
       })
-      // A reader of the record meets the same disk failure and reports it; this piece is tried again.
+      // Ignore a disk failure: the batch is retried, and any reader of the record reports the failure.
       .catch(() => undefined)
       .finally(() => {
         this.#running = undefined
       })
   }
 
-  /** Resolves when no read is under way. */
+  /** Resolves when no read is in flight. */
   async settled(): Promise<void> {
     await this.#running
   }
 
   /** Parts of large revisions go before their chunks. Undefined when none is left below `upTo`. */
-  async #readParts(upTo: number): Promise<Piece | undefined> {
+  async #readParts(upTo: number): Promise<DeleteBatch | undefined> {
     const keyspace = this.#keyspace
     const deletes: Uint8Array[] = []
     let bytes = 0
@@ -80,7 +80,7 @@ export class Collector {
       for (const ended of pointedKeys(value)) deletes.push(pointerKey(keyspace, ended, revision))
       deletes.push(Buffer.from(key))
       bytes += value.length
-      if (deletes.length > PIECE_KEYS || bytes > PIECE_BYTES) break
+      if (deletes.length > BATCH_KEYS || bytes > BATCH_BYTES) break
     }
     const lastPart = deletes.at(-1)
     if (!lastPart) return undefined
@@ -88,7 +88,7 @@ export class Collector {
     return { upTo: this.#collected, deletes }
   }
 
-  async #read(upTo: number): Promise<Piece> {
+  async #read(upTo: number): Promise<DeleteBatch> {
     const from = this.#collected
     const keyspace = this.#keyspace
     const deletes: Uint8Array[] = []
@@ -110,25 +110,25 @@ export class Collector {
       // the events of revision `upTo` can still be watched
       if (first + records.length <= upTo) deletes.push(Buffer.from(key))
       bytes += value.length
-      if (deletes.length > PIECE_KEYS || bytes > PIECE_BYTES) return { upTo: last, deletes }
+      if (deletes.length > BATCH_KEYS || bytes > BATCH_BYTES) return { upTo: last, deletes }
     }
     return { upTo, deletes }
   }
 
   /**
-   * Does the chunk lack the pointers that a reader can do without? Nothing on disk says so. A chunk from before
-   * `smallStateSince` has all of them, except for revisions that were compacted when it was written. So this looks for the
-   * first and the last one.
+   * Was the chunk written with sparse pointers (see `pointedKeys`)? The disk does not record that. A chunk from
+   * before `smallStateSince` has all pointers, except for revisions already compacted when it was written. So this
+   * probes for the first and the last optional pointer.
    */
   async #isSparse(records: readonly { readonly record: Uint8Array; readonly revision: number }[]): Promise<boolean> {
-    const spared = ({ record, revision }: (typeof records)[number]): Buffer | undefined => {
+    const optionalPointer = ({ record, revision }: (typeof records)[number]): Buffer | undefined => {
       const pointed = new Set(pointedKeys(record).map(keyText))
       const key = endedKeys(record).find((ended) => !pointed.has(keyText(ended)))
       return key && pointerKey(this.#keyspace, key, revision)
     }
     for (const some of [records, [...records].reverse()]) {
       for (const one of some) {
-        const pointer = spared(one)
+        const pointer = optionalPointer(one)
         if (!pointer) continue
         if (await this.#reader.get(pointer)) return false
         break
@@ -137,7 +137,7 @@ export class Collector {
     return true
   }
 
-  /** Key of the chunk that holds `revision`, or of the first one behind. */
+  /** Key of the chunk that holds `revision`, or a lower bound for the next chunk. */
   async #firstKey(revision: number): Promise<Uint8Array> {
     const range = { low: historyKey(this.#keyspace, 0), high: historyKey(this.#keyspace, revision + 1) }
     for await (const { key } of this.#reader.iterate({ ...range, reverse: true, limit: 1 })) return key

@@ -1,4 +1,4 @@
-/** Records of consecutive revisions as one: far fewer for the disk to keep apart. */
+/** Packs the history records of consecutive revisions into one database record. */
 
 import { ByteWriter } from '../../base/codec.js'
 import type { Event, Keyspace, StatePut } from '../types.js'
@@ -14,28 +14,28 @@ import {
 } from './history-codec.js'
 import { type Part, packPart, writeIndex } from './parts.js'
 
-/** From this size on a chunk takes no more. */
+/** A chunk is full at this size. */
 const CHUNK_BYTES = 32 * 1024
-/** For one more record at the end: a buffer that grows is copied, and the smaller ones before it wait for a collection. */
+/** Includes slack for the last record, so that the buffer rarely has to grow. */
 const CAPACITY_BYTES = CHUNK_BYTES + 4 * 1024
 const LENGTH_BYTES = 4
 const EMPTY = Buffer.alloc(0)
 
 export interface HistoryChunk {
   readonly first: number
-  /** The revision behind its last one. */
+  /** One past its last revision. */
   readonly end: number
   readonly bytes: number
   readonly full: boolean
-  /** Puts the record of revision `end` behind the others; gives its bytes. `packed` precedes `events`. */
+  /** Appends the record of revision `end`, and returns its size. `packed` precedes `events`. */
   append(events: readonly Event[], packed?: readonly Part[]): number
   /** Undefined for a revision without parts. */
   parts(revision: number): readonly Buffer[] | undefined
   /** A view; valid until the next append. */
   record(revision: number): Buffer
   /**
-   * What a flush writes of it: itself, and pointers for the versions that ended behind `compacted`; `sparse`: see
-   * `pointedKeys`.
+   * The chunk's records for a flush: the chunk itself, and pointers for the versions that ended after `compacted`.
+   * For `sparse`, see `pointedKeys`.
    */
   puts(keyspace: Keyspace, compacted: number, sparse: boolean): Iterable<StatePut>
 }
@@ -46,9 +46,9 @@ export const newChunk = (first: number): HistoryChunk => new GrowingChunk(first)
 class GrowingChunk implements HistoryChunk {
   readonly first: number
   readonly #to = new ByteWriter(CAPACITY_BYTES).byte(CHUNK_FORMAT)
-  /** Where each record begins, and where the last one ends. */
+  /** The end offset of each record. */
   readonly #ends: number[] = []
-  /** Revisions with pointers, where most have none. */
+  /** The revisions that need pointers in the sparse format. */
   readonly #pointed: number[] = []
   readonly #parts = new Map<number, readonly Buffer[]>()
   #partBytes = 0
@@ -99,7 +99,7 @@ class GrowingChunk implements HistoryChunk {
   }
 
   *puts(keyspace: Keyspace, compacted: number, sparse: boolean): Generator<StatePut> {
-    // what ended at or below `compacted` can be read no more, and its events only at `compacted` itself
+    // Skip a chunk that lies wholly below `compacted`, because nothing in it can be read any more.
     if (this.end <= compacted) return
     yield { key: historyKey(keyspace, this.first), value: this.#to.finish(), fresh: true }
     const [revisions, keysOf] = sparse ? [this.#pointed, pointedKeys] : [this.#all(), endedKeys]

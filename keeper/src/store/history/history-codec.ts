@@ -1,13 +1,15 @@
 /**
- * History on disk. Records of some consecutive revisions, each with all its events and what was before (`e`, under the
- * first of them), and pointers from the key of a replaced or deleted version to the revision that ended it (`k`). The state
- * of a key at revision R is what the first event of the key behind R found, or the newest version when there is none. An
- * event is found by its pointer or, where that was left out, by going back from a later one of the key.
+ * The history format on disk. It has two kinds of records:
+ * - `e` + first revision: a chunk with the events of consecutive revisions, each with the previous version.
+ * - `k` + key + revision: a pointer, which says that this revision replaced or deleted a version of the key.
+ *
+ * A key's value at revision R is the previous version in its first event after R, or else its newest version. That
+ * event is found by its pointer or, if the pointer was omitted, by walking back from a later event of the key.
  */
 
 import { ByteReader, type ByteWriter } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
-import { readList } from '../commands/codec-words.js'
+import { readList } from '../commands/codec-helpers.js'
 import { numberBytes, readNumber, writeNumber } from '../keys/kv-codec.js'
 import { keyText } from '../pages/page.js'
 import type { Event, Keyspace, KeyValue } from '../types.js'
@@ -27,7 +29,7 @@ const keyspaceByte = (keyspace: Keyspace): number => (keyspace === 'user' ? 0 : 
 export const historyKey = (keyspace: Keyspace, revision: number): Buffer =>
   Buffer.concat([Buffer.of(HISTORY, keyspaceByte(keyspace)), numberBytes(revision)])
 
-/** Key of a part of a large revision. Parts sort behind the chunks of both keyspaces. */
+/** Key of a part of a large revision. Parts sort after the chunks of both keyspaces. */
 export const partKey = (keyspace: Keyspace, revision: number, part: number): Buffer =>
   Buffer.concat([Buffer.of(HISTORY, 2 + keyspaceByte(keyspace)), numberBytes(revision), numberBytes(part)])
 
@@ -68,7 +70,7 @@ export function pointerKey(keyspace: Keyspace, key: Uint8Array, revision: number
   return bytes
 }
 
-/** Where the pointers of keys ≥ `key` begin; without `key`: behind all of the keyspace. */
+/** The lower bound of the pointers of keys ≥ `key`. Without `key`, the upper bound of the keyspace's pointers. */
 export const pointerBound = (keyspace: Keyspace, key: Uint8Array | undefined): Buffer =>
   key ? Buffer.concat([pointerPrefix(keyspace), escapeKey(key)]) : Buffer.of(POINTER, keyspaceByte(keyspace) + 1)
 
@@ -113,16 +115,16 @@ export function readChunk(chunk: Uint8Array): Buffer[] {
   return records
 }
 
-/** Keys of which the events of a record ended a version: views on it. */
+/** The keys that a record's events replaced or deleted, as views of the record. */
 export const endedKeys = (record: Uint8Array): Buffer[] => onceEach(keysEnded(record, false))
 
 /**
- * Those of them that need a pointer, when a version can be found from the next version's own record: one that was deleted
- * has no next one, and every so many are pointed to all the same, so that nobody has far to go.
+ * The ended keys that need a pointer in the sparse format. Most versions can be found through the next version's
+ * record. A deleted one has no next version, and every `POINTED_EVERY`th gets a pointer to keep the walk short.
  */
 export const pointedKeys = (record: Uint8Array): Buffer[] => onceEach(keysEnded(record, true))
 
-/** Of two transactions within one, the second may delete what the first put. */
+/** Removes duplicates. They occur when a nested transaction deletes a key that an earlier one put. */
 function onceEach(keys: Buffer[]): Buffer[] {
   if (keys.length < 2) return keys
   return [...new Map(keys.map((key) => [keyText(key), key])).values()]

@@ -1,6 +1,6 @@
 /**
- * How many bytes of history a keyspace holds, the same on every member: counted as it is written, and remembered at a
- * few revisions, so that a compaction knows about how much it frees without reading any.
+ * Counts the bytes of a keyspace's history, identically on every member. It stores the running total about once per
+ * megabyte, so that a compaction can estimate what it frees without reading any history.
  */
 
 import { numberBytes, readNumber } from '../keys/kv-codec.js'
@@ -8,7 +8,7 @@ import { keyView } from '../pages/page.js'
 import type { PagedMap } from '../pages/paged-map.js'
 import type { Keyspace } from '../types.js'
 
-/** Bytes since the beginning; at the last compaction; at the last mark. marked ≤ total, base ≤ total. */
+/** The running total of bytes: now, at the last compaction, and at the last stored mark. */
 export interface Metered {
   readonly total: number
   readonly base: number
@@ -36,7 +36,7 @@ export class HistoryMeter {
     return { total: this.#total, base: this.#base, marked: this.#marked }
   }
 
-  /** Not compacted, to about a megabyte. */
+  /** Bytes of uncompacted history, accurate to about a megabyte. */
   get bytes(): number {
     return this.#total - this.#base
   }

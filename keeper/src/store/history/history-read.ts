@@ -1,6 +1,6 @@
 /**
- * Reads of the past: the newest versions in memory, undone by the history behind the wanted revision. What memory
- * and overlay hold is taken in one synchronous step together with the disk's view, so no flush can come between.
+ * Reads at a past revision: it takes the newest versions from memory and undoes the later changes from the history.
+ * Each step captures memory and the disk's view synchronously, so that no flush can come between them.
  */
 
 import { KeeperError } from '../../base/errors.js'
@@ -31,9 +31,9 @@ import {
 } from './history-codec.js'
 import { readIndex } from './parts.js'
 
-/** Records looked at between two pauses. */
+/** Records scanned per step. */
 const STEP_RECORDS = 512
-/** Pointers followed between two pauses: many keys may be gone where few are left. */
+/** Pointers followed per step. A range with few live keys may have many deleted ones. */
 const STEP_POINTERS = 1_024
 const STEP_BYTES = 4 * 1024 * 1024
 const STEP_CHUNKS = 16
@@ -54,19 +54,21 @@ interface Step {
   readonly kvs: KeyValue[]
   /** Where the next step begins; undefined at the end. */
   readonly next: Uint8Array | undefined
-  /** Key → the first of its changes behind the revision that memory tells of. */
+  /** Key → its first change after the revision, as far as memory knows. */
   readonly changed: Map<string, Change>
   readonly disk: AsyncIterable<{ key: Uint8Array; value: Uint8Array }>
 }
 
-/** `range` at any earlier revision not compacted. `past` is asked again at each step: a snapshot may replace the state. */
+/**
+ * `range` at an uncompacted past revision. `past` is called at each step, because a snapshot may replace the state.
+ */
 export async function rangeAt(past: () => Past, reader: StateReader, request: RangeRequest): Promise<RangeResult> {
   past().keyspace.expectReadable(request.revision)
   const page = new Page(readLimit(request), request.bytesMax)
   let count = 0
   let { low, high }: { low: Uint8Array | undefined; high: Uint8Array | undefined } = keyRange(request)
   while (low && !(request.withoutCount && page.full) && (high === undefined || compareBytes(low, high) < 0)) {
-    // a look at the disk gives others their turn, in the simulator too
+    // The disk read only serves to yield to the event loop, in a way that also works in the simulator.
     while (past().history.indexSome()) await reader.get(historyKey(past().keyspace.keyspace, 0))
     const step = takeStep(past(), reader, { low, high }, request.revision)
     const { kvs, next } = await finishStep(past, reader, step, request.revision)
@@ -78,7 +80,7 @@ export async function rangeAt(past: () => Past, reader: StateReader, request: Ra
   return finishRange(page.kvs, request, request.revision, count)
 }
 
-/** The synchronous part: memory, overlay, and the disk as of now. */
+/** The synchronous part of a step: reads memory and opens the disk's view. */
 function takeStep({ keyspace, history }: Past, reader: StateReader, range: KeyRange, revision: number): Step {
   const changed = new Map<string, Change>()
   const newest = readNewest(keyspace, range, revision, changed)
@@ -91,7 +93,7 @@ function takeStep({ keyspace, history }: Past, reader: StateReader, range: KeyRa
   return { kvs: newest.kvs, next, changed, disk: reader.iterate({ low, high }) }
 }
 
-/** Remembers the first change of each key behind `revision`. */
+/** Keeps the first change of each key after `revision`. */
 function note(changed: Map<string, Change>, change: Change, revision: number): void {
   if (change.revision <= revision) return
   const name = keyText(change.key)
@@ -130,7 +132,7 @@ function readNewest(
   return { kvs, next }
 }
 
-/** The versions up to where the next step begins, which may be earlier than the step had said. */
+/** Completes a step from disk. It may end the step early, so use the returned `next`. */
 async function finishStep(
   past: () => Past,
   reader: StateReader,
@@ -145,16 +147,16 @@ async function finishStep(
     if (++followed === STEP_POINTERS) next = after(change.key)
   }
   const isWithin = ({ key }: { readonly key: Uint8Array }) => !next || compareBytes(key, next) < 0
-  const older = await undone(past, reader, [...changed.values()].filter(isWithin), revision)
+  const older = await versionsAt(past, reader, [...changed.values()].filter(isWithin), revision)
   const all = [...kvs.filter(isWithin), ...older]
   return { next, kvs: older.length === 0 ? all : all.sort((left, right) => compareBytes(left.key, right.key)) }
 }
 
 /**
- * The versions that stood at `revision`, each found by going back from a later change of its key. Where pointers were
- * left out that takes more than one step.
+ * The versions that were current at `revision`, each found by walking back from a later change of its key. With
+ * sparse pointers this takes several rounds.
  */
-async function undone(
+async function versionsAt(
   past: () => Past,
   reader: StateReader,
   changes: readonly Change[],
@@ -164,7 +166,7 @@ async function undone(
   const versionBefore = versionReader(past, reader)
   for (let left = changes; left.length > 0; ) {
     const further: Change[] = []
-    // in the order of revisions: those of one chunk come together
+    // Sort by revision, so that changes in the same chunk are read together.
     for (const change of left.toSorted((one, other) => one.revision - other.revision)) {
       const before = await versionBefore(change)
       // a delete leaves a pointer, so without one the key did not exist before its creation
@@ -177,7 +179,7 @@ async function undone(
   return found
 }
 
-/** Reads what stood at a key before a change. The record or part that was read last is at hand. */
+/** Returns a function that reads a key's version before a change. It caches the last record or part. */
 function versionReader(past: () => Past, reader: StateReader): (change: Change) => Promise<KeyValue | undefined> {
   const recordOf = recordReader(past, reader)
   let last: { readonly revision: number; readonly versions: Map<string, KeyValue | undefined> } | undefined
@@ -193,7 +195,7 @@ function versionReader(past: () => Past, reader: StateReader): (change: Change) 
   }
 }
 
-/** Reads records of single revisions, from memory or disk; the chunk that was read last is at hand. */
+/** Returns a function that reads one revision's record from memory or disk. It caches the last chunk. */
 function recordReader(past: () => Past, reader: StateReader): (revision: number) => Promise<Uint8Array> {
   let chunk: Chunk | undefined
   return async (revision) => {
@@ -226,7 +228,7 @@ async function* eventsOf(
 interface Chunk {
   readonly keyspace: Keyspace
   readonly first: number
-  /** Of the revisions from `first` on. */
+  /** One record per revision, starting at `first`. */
   readonly records: readonly Uint8Array[]
 }
 
@@ -267,7 +269,7 @@ export async function* eventsSince(
   }
 }
 
-/** Some revisions from disk, beginning with `first`; the iterator is closed before anybody waits for a consumer. */
+/** Reads a batch of revisions from disk, starting at `first`, so that no iterator stays open for a slow consumer. */
 async function readRecords(past: () => Past, reader: StateReader, first: number, to: number): Promise<Uint8Array[]> {
   const begin = await readChunkOf(past, reader, first)
   const { keyspace } = begin

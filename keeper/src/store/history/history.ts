@@ -1,6 +1,6 @@
 /**
- * History that no flush holds for certain yet. Records stay here until the flush AFTER the one that took them, so that
- * a reader always finds a revision here or on disk. Below `compacted` nothing is kept, see `collector.ts`.
+ * Recent history that may not be on disk yet. A record stays here until the flush after the one that wrote it, so a
+ * reader always finds a revision here or on disk. `collector.ts` deletes history below `compacted`.
  */
 
 import { lazily } from '../pages/lazily.js'
@@ -13,7 +13,7 @@ import { endedKeys, pointerKey } from './history-codec.js'
 import type { Part } from './parts.js'
 
 const EMPTY = Buffer.alloc(0)
-/** Pointers made in one go. */
+/** Pointers built per call of `indexSome`. */
 const INDEX_STEP_KEYS = 2_000
 
 export class History {
@@ -24,9 +24,9 @@ export class History {
   #chunks: HistoryChunk[] = []
   /** How many of them the last flush took. */
   #taken = 0
-  /** Of records that begin with a delete, since the last flush. */
+  /** Bytes of large revisions and of records that begin with a delete, since the last flush. */
   #deletedBytes = 0
-  /** Pointers of the records here, made when somebody first reads the past. */
+  /** An index of pointers into these records, built on the first read of the past. */
   #pointers: PagedMap | undefined
   #indexed = 0
   /** Parts of the revision after `#indexed` whose pointers are made. */
@@ -42,12 +42,12 @@ export class History {
     return (this.#chunks[0]?.first ?? this.#next) - 1
   }
 
-  /** Not taken by a flush: history of deletes, which is many times as long as their entries. */
+  /** Unflushed bytes of the history of deletes, which can be far larger than their entries. */
   get deletedBytes(): number {
     return this.#deletedBytes
   }
 
-  /** Gives the record's bytes. `packed` precedes `events`. */
+  /** Appends the next revision's record, and returns its size. `packed` precedes `events`. */
   append(events: readonly Event[], packed?: readonly Part[]): number {
     let last = this.#chunks.length > this.#taken ? this.#chunks.at(-1) : undefined
     if (!last || last.full) {
@@ -70,7 +70,7 @@ export class History {
     return this.#chunkOf(revision)?.parts(revision)
   }
 
-  /** Makes the pointers of some more records; false when all are made. */
+  /** Extends the pointer index by one step. Returns false when it is complete. */
   indexSome(): boolean {
     this.#index(INDEX_STEP_KEYS)
     return this.#indexed < this.#next - 1
@@ -81,7 +81,7 @@ export class History {
     return this.#index(Number.POSITIVE_INFINITY).keys(low, high)
   }
 
-  /** The pointer with so many others before it in the range; undefined where there are fewer. */
+  /** The pointer at zero-based position `place` in the range; undefined if there are too few. */
   pointerAt(low: Uint8Array, high: Uint8Array, place: number): Buffer | undefined {
     let [before, found]: [number, Buffer | undefined] = [0, undefined]
     this.#index(Number.POSITIVE_INFINITY).scan(low, high, (page, slot) => {
@@ -93,8 +93,8 @@ export class History {
   }
 
   /**
-   * What the next flush writes, made as it is asked for; what the flush before wrote is let go. `sparse`: without
-   * pointers that can be done without.
+   * The records for the next flush, built lazily. Drops the chunks that the previous flush wrote. `sparse` omits the
+   * optional pointers.
    */
   take(compacted: number, sparse: boolean): { readonly puts: Iterable<StatePut>; readonly bytes: number } {
     this.#chunks = this.#chunks.slice(this.#taken)

@@ -1,16 +1,16 @@
 /**
- * A large revision is kept in parts, so that no record on disk and no list in memory grows with the size of a delete. Each
- * part is a record of events under a key of its own. In the revision's chunk stands an index: the key range of each part.
- * A key occurs in one part only, because a user's transaction cannot write a key twice.
+ * A large revision is kept in parts, so that no record on disk and no list in memory grows with the size of a delete.
+ * Each part is a record of events under its own key. The revision's chunk holds an index with the key range of each
+ * part. A key occurs in one part only, because a user's transaction cannot write a key twice.
  */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
-import { readList } from '../commands/codec-words.js'
+import { readList } from '../commands/codec-helpers.js'
 import { after, compareBytes, type KeyRange } from '../keys/key-range.js'
 import type { Event } from '../types.js'
 import { INDEX_FORMAT, writeHistory } from './history-codec.js'
 
-/** A part is full with so many events or bytes. Both enter the state hash, so other values need a new cluster version. */
+/** The size of a full part. It affects the state hash, so other values need a new cluster version. */
 export const PART = { keys: 4_096, bytes: 2 * 1024 * 1024 } as const
 
 export interface Part {
@@ -34,7 +34,7 @@ export function packPart(events: readonly Event[]): Part {
   return { record: to.finish(), low: Buffer.from(keys[0] as Uint8Array), high: after(keys.at(-1) as Uint8Array) }
 }
 
-/** Appends the record that stands for the parts in their chunk. */
+/** Appends the index record that represents the parts in their chunk. */
 export function writeIndex(to: ByteWriter, parts: readonly Part[]): void {
   to.byte(INDEX_FORMAT).uint(parts.length)
   for (const { low, high } of parts) to.bytes(low).bytes(high)

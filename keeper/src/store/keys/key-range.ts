@@ -1,4 +1,4 @@
-/** etcd's way to name a range of keys, and the work on what it gives. */
+/** Key ranges in etcd's notation, and the filtering, sorting and limiting of range results. */
 
 import type { KeyValue, RangeRequest, RangeResult } from '../types.js'
 
@@ -8,16 +8,16 @@ export interface KeyRange {
   readonly high: Uint8Array | undefined
 }
 
-/** The key right behind `key`. */
+/** The smallest key greater than `key`. */
 export const after = (key: Uint8Array): Buffer => Buffer.concat([key, Buffer.of(0)])
 
-/** Revisions and the like of a key-value in an answer, at the most. */
+/** Upper bound on a key-value's metadata in a response. */
 const KEY_VALUE_OVERHEAD_BYTES = 128
 
 /** About how many bytes a key-value takes in an answer. */
 export const sizeOf = ({ key, value }: KeyValue): number => key.length + value.length + KEY_VALUE_OVERHEAD_BYTES
 
-/** Key-values in order, up to a number and up to so many bytes in all, but for the first one. */
+/** Collects key-values up to a count and a byte limit. The first one may exceed the byte limit. */
 export class Page {
   readonly kvs: KeyValue[] = []
   #limit: number

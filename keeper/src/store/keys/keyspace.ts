@@ -1,6 +1,6 @@
 /**
- * One keyspace: the newest version of each key, and leases with their keys. History is told by the events that
- * changes leave behind; see history.ts. Lengths and revisions are checked here, so that every way in is.
+ * One keyspace: the newest version of each key, and leases with their keys. Changes emit the events that form the
+ * history; see history.ts. Lengths and revisions are validated here, so that no caller can bypass the checks.
  */
 
 import { KeeperError } from '../../base/errors.js'
@@ -28,9 +28,9 @@ export interface Change {
   /** Revision of whatever the command writes. */
   readonly revision: number
   readonly wallMs: number
-  /** The events behind `packed`. Empty only while the command has written nothing. */
+  /** The events after those in `packed`. Empty only while the command has written nothing. */
   readonly events: Event[]
-  /** Keys and values of `events`. */
+  /** Bytes of the keys and values in `events`. */
   eventBytes: number
   /** The earlier events of a large change. Undefined where all events must stay objects. */
   readonly packed: Part[] | undefined
@@ -60,7 +60,7 @@ export class KeyspaceState {
     return payload && decodeKv(Buffer.from(key), payload)
   }
 
-  /** Newest versions; `revision` is what the result says it is of. */
+  /** Reads the newest versions. `revision` only labels the result. */
   range(request: RangeRequest, revision: number): RangeResult {
     if (isSingle(request)) {
       const kv = this.get(request.key)
@@ -71,7 +71,7 @@ export class KeyspaceState {
     return finishRange(kvs, request, revision, this.tables.kv.count(range.low, range.high))
   }
 
-  /** Up to `limit` newest versions of a range, and of `bytes` in all, but for the first one. */
+  /** The newest versions of a range, up to `limit` keys and `bytes` bytes. The first one may exceed `bytes`. */
   read(range: KeyRange, limit: number, bytes = Number.POSITIVE_INFINITY): KeyValue[] {
     const found = new Page(limit, bytes)
     if (found.full) return []
@@ -83,7 +83,7 @@ export class KeyspaceState {
     return found.kvs
   }
 
-  /** Has a range at most so many keys and bytes? Looks no further than that. */
+  /** Is the range within these limits? Stops scanning once it exceeds one. */
   fits(range: KeyRange, { keys, bytes }: Portion): boolean {
     const { kv } = this.tables
     let [keysLeft, bytesLeft] = [keys, bytes]
@@ -128,7 +128,7 @@ export class KeyspaceState {
     })
   }
 
-  /** `id` 0n: one is chosen. Throws E_LEASE_EXISTS, E_INVALID_ARGUMENT. */
+  /** Grants a lease; `id` 0n picks a free id. Throws E_LEASE_EXISTS or E_INVALID_ARGUMENT. */
   grant(id: bigint, ttlSeconds: number, change: Change): Lease {
     if (id < 0n) throw new KeeperError('E_INVALID_ARGUMENT', `lease id ${id} is negative`)
     if (ttlSeconds > limits.leaseTtlSecondsMax)
@@ -194,7 +194,7 @@ export class KeyspaceState {
     this.compacted = revision
   }
 
-  /** Its record is gone. */
+  /** Emits the delete event for a key that was removed from the table. */
   #deleted(kv: KeyValue, change: Change): void {
     const tombstone: KeyValue = {
       key: kv.key,

@@ -1,9 +1,9 @@
-/** How a version of a key lies in its table, and small keys made of numbers. */
+/** Encodings of key versions and leases in their tables, and of numbers in keys. */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
 import type { KeyValue } from '../types.js'
 
-/** The value behind its revisions: what the kv table holds per key. Same bytes as ByteWriter's, in one allocation. */
+/** A row of the kv table: the revisions, then the value. Same bytes as ByteWriter's, in one allocation. */
 export function encodeKv(kv: KeyValue): Buffer {
   const flagged = kv.version * 2 + (kv.lease === 0n ? 0 : 1)
   const sizes = uintSize(kv.createRevision) + uintSize(kv.modRevision) + uintSize(flagged)
@@ -47,7 +47,7 @@ export function revisionsOf(payload: Uint8Array): Pick<KeyValue, 'createRevision
   return { createRevision: from.uint(), modRevision: from.uint() }
 }
 
-/** 8 bytes whose order is the number's. */
+/** 8 big-endian bytes, which sort in numeric order. */
 export function idBytes(id: bigint): Buffer {
   const bytes = Buffer.allocUnsafe(8)
   bytes.writeBigUInt64BE(BigInt.asUintN(64, id))
@@ -56,7 +56,7 @@ export function idBytes(id: bigint): Buffer {
 
 export const readId = (bytes: Buffer): bigint => bytes.readBigInt64BE(0)
 
-/** 8 bytes whose order is the number's, for safe integers. */
+/** As `idBytes`, for a safe integer. */
 export function numberBytes(value: number): Buffer {
   const bytes = Buffer.allocUnsafe(8)
   writeNumber(bytes, 0, value)
@@ -72,7 +72,7 @@ export function writeNumber(bytes: Buffer, at: number, value: number): void {
 export const readNumber = (bytes: Buffer, at = 0): number =>
   bytes.readUInt32BE(at) * 2 ** 32 + bytes.readUInt32BE(at + 4)
 
-/** The smallest key behind all that begin with these bytes; undefined when there is none. */
+/** The smallest key greater than all keys with this prefix; undefined if there is none. */
 export function prefixEnd(prefix: Uint8Array): Buffer | undefined {
   const end = Buffer.from(prefix)
   for (let at = end.length - 1; at >= 0; at--) {
@@ -83,8 +83,7 @@ export function prefixEnd(prefix: Uint8Array): Buffer | undefined {
   return undefined
 }
 
-/** How a lease lies in its table. */
-
+/** A row of the leases table. */
 export interface LeaseRow {
   readonly ttlSeconds: number
   readonly grantedWallMs: number

@@ -1,11 +1,17 @@
-/** What takes the changes of a command that failed half-way back. */
+/** The undo log that rolls back a command that failed midway. */
 
 import { ByteReader, ByteWriter } from '../../base/codec.js'
-import type { PagedMap } from './paged-map.js'
+
+/** The part of `PagedMap` that undoing needs. */
+interface Table {
+  readonly table: number
+  put(key: Uint8Array, value: Uint8Array): void
+  delete(key: Uint8Array): void
+}
 
 /** A changed record, with its value before the change. */
 interface RecordStep {
-  readonly map: PagedMap
+  readonly map: Table
   readonly key: Uint8Array
   readonly old: Buffer | undefined
 }
@@ -13,12 +19,12 @@ interface RecordStep {
 /** Undo steps of the command that runs. */
 export type Journal = (RecordStep | (() => void))[]
 
-/** Takes all changes back, newest first. */
+/** Undoes all changes, newest first. */
 export function rollback(journal: Journal): void {
   for (const step of journal.splice(0).reverse()) {
     if (typeof step === 'function') step()
     else restore(step)
-    // Tables note the undoing too.
+    // Undoing a step writes to the journal too, so discard that.
     journal.length = 0
   }
 }
@@ -34,7 +40,7 @@ const STEP_FRAMING_BYTES = 10
 /** Packs the newest record steps into one buffer, because objects for millions of them would exhaust the heap. */
 export function packJournal(journal: Journal): void {
   const first = journal.findLastIndex((step) => typeof step === 'function') + 1
-  const maps: PagedMap[] = []
+  const maps: Table[] = []
   const steps = journal.splice(first).reverse() as RecordStep[]
   const to = new ByteWriter(
     steps.reduce((sum, { key, old }) => sum + key.length + (old?.length ?? 0) + STEP_FRAMING_BYTES, 0),
@@ -49,6 +55,6 @@ export function packJournal(journal: Journal): void {
   const from = new ByteReader(to.finish())
   journal.push(() => {
     while (from.remaining > 0)
-      restore({ map: maps[from.uint()] as PagedMap, key: from.bytes(), old: from.boolean() ? from.bytes() : undefined })
+      restore({ map: maps[from.uint()] as Table, key: from.bytes(), old: from.boolean() ? from.bytes() : undefined })
   })
 }

@@ -1,6 +1,6 @@
 /**
- * Something to walk through that is made as it is asked for. `walk` begins a generator that is a function of its own module: V8
- * throws away what it compiled for one that is made anew for each walk.
+ * An iterable that calls `walk` for each iteration. `walk` should call a top-level generator function, because V8
+ * discards the optimized code of a generator function that is created anew each time.
  */
 export const lazily = <T>(walk: () => Iterator<T>): Iterable<T> => new Lazy(walk)
 

@@ -1,4 +1,7 @@
-/** Which page holds a key. Two levels, so that a split moves few pointers; one short text per page is all it compares. */
+/**
+ * Finds the page that holds a key. It has two levels, so that a split moves few pointers. It compares one string
+ * per page.
+ */
 
 import { emptyPage, keyText, keyView, type Page } from './page.js'
 
@@ -10,8 +13,8 @@ interface Group {
   readonly fences: string[]
 }
 
-/** Where a page stands; good until the next insert or removal. */
-export interface Place {
+/** A page's position in the directory; valid until the next insert or removal. */
+export interface PagePosition {
   readonly group: number
   readonly page: number
 }
@@ -21,43 +24,43 @@ export class PageDirectory {
   /** The first fence of each group. */
   #groupFences: string[] = []
   #lastKey: Uint8Array | undefined
-  #lastPlace: Place = { group: 0, page: 0 }
+  #lastPosition: PagePosition = { group: 0, page: 0 }
 
   get empty(): boolean {
     return this.#groups.length === 0
   }
 
   /** The last page whose fence is ≤ `key`, or the very first. Not for an empty directory. */
-  locate(key: Uint8Array): Place {
+  locate(key: Uint8Array): PagePosition {
     const text = keyText(key)
     const group = lastAtMost(this.#groupFences, text)
-    this.#lastPlace = { group, page: lastAtMost((this.#groups[group] as Group).fences, text) }
+    this.#lastPosition = { group, page: lastAtMost((this.#groups[group] as Group).fences, text) }
     this.#lastKey = key
-    return this.#lastPlace
+    return this.#lastPosition
   }
 
-  /** As `locate`, free of cost behind a `locate` of the very same key object. */
-  locateAgain(key: Uint8Array): Place {
-    return key === this.#lastKey ? this.#lastPlace : this.locate(key)
+  /** Like `locate`, but reuses the last result if `key` is the same object. */
+  locateAgain(key: Uint8Array): PagePosition {
+    return key === this.#lastKey ? this.#lastPosition : this.locate(key)
   }
 
-  at(place: Place): Page {
-    return (this.#groups[place.group] as Group).pages[place.page] as Page
+  at(position: PagePosition): Page {
+    return (this.#groups[position.group] as Group).pages[position.page] as Page
   }
 
-  /** The pages beside; undefined at the ends of a group, too: good enough for joining small pages. */
-  neighbours({ group, page }: Place): { readonly left: Page | undefined; readonly right: Page | undefined } {
+  /** The adjacent pages within the same group, which suffices for joining small pages. */
+  neighbours({ group, page }: PagePosition): { readonly left: Page | undefined; readonly right: Page | undefined } {
     const { pages } = this.#groups[group] as Group
     return { left: pages[page - 1], right: pages[page + 1] }
   }
 
   /** The page before the one at `place`; undefined at the very first. */
-  before({ group, page }: Place): Page | undefined {
+  before({ group, page }: PagePosition): Page | undefined {
     return page > 0 ? this.#groups[group]?.pages[page - 1] : this.#groups[group - 1]?.pages.at(-1)
   }
 
   /** Calls `visit` for each page from `from` on, in order, until it gives false. */
-  visit(from: Place, visit: (page: Page) => boolean): void {
+  visit(from: PagePosition, visit: (page: Page) => boolean): void {
     for (let g = from.group; g < this.#groups.length; g++) {
       const { pages } = this.#groups[g] as Group
       for (let p = g === from.group ? from.page : 0; p < pages.length; p++) if (!visit(pages[p] as Page)) return
@@ -65,13 +68,13 @@ export class PageDirectory {
   }
 
   /** The first page of an empty directory. */
-  begin(id: number): Place {
+  begin(id: number): PagePosition {
     this.#insertGroup(0, { pages: [emptyPage(id)], fences: [''] })
     return { group: 0, page: 0 }
   }
 
-  /** Puts a page, which has records, behind the one at `place`. */
-  insertBehind({ group, page }: Place, next: Page): void {
+  /** Inserts a non-empty page after the one at the given position. */
+  insertAfter({ group, page }: PagePosition, next: Page): void {
     this.#lastKey = undefined
     const { pages, fences } = this.#groups[group] as Group
     pages.splice(page + 1, 0, next)
@@ -81,7 +84,7 @@ export class PageDirectory {
       this.#insertGroup(group + 1, { pages: pages.splice(half), fences: fences.splice(half) })
   }
 
-  remove({ group, page }: Place): void {
+  remove({ group, page }: PagePosition): void {
     this.#lastKey = undefined
     const { pages, fences } = this.#groups[group] as Group
     pages.splice(page, 1)

@@ -1,7 +1,7 @@
 /**
- * A page: sorted records packed one behind the other in one buffer, edited in place. Its bytes up to `used` are the
- * record that is flushed. Format: version byte, then per record varint key length, varint tag, key, value; the tag
- * is twice the value's length, or 1 when the value lies beside the page and six bytes of its id stand here instead.
+ * A page: sorted records packed into one buffer and edited in place. A flush writes its bytes up to `used`.
+ * Format: a version byte, then per record: varint key length, varint tag, key, value. The tag is twice the value's
+ * length, or 1 for an overflow value, which is stored outside the page and represented by its six-byte id.
  */
 
 import { KeeperError } from '../../base/errors.js'
@@ -9,7 +9,7 @@ import { KeeperError } from '../../base/errors.js'
 export const PAGE_FORMAT = 1
 export const PAGE_BYTES_MAX = 8 * 1024
 export const PAGE_RECORDS_MAX = 64
-/** A larger value lies beside its page. */
+/** A larger value is stored outside the page; see overflow-values.ts. */
 export const INLINE_BYTES_MAX = 2 * 1024
 export const BIG_TAG = 1
 const BIG_ID_BYTES = 6
@@ -23,7 +23,7 @@ export interface Page {
   /** A flush holds `bytes`: copy before the next edit. */
   shared: boolean
   dirty: boolean
-  /** Some flush wrote it: its record must be deleted with it. */
+  /** The page is on disk, so dropping it must delete its record. */
   stored: boolean
 }
 
@@ -63,7 +63,7 @@ export function keyStart(page: Page, slot: number): number {
   return (page.offsets[slot] as number) + varintSize(length) + varintSize(tagAt(page, slot, length))
 }
 
-/** A view, good until the page's next edit. */
+/** A view, valid until the page's next edit. */
 export function keyView(page: Page, slot: number): Buffer {
   const start = keyStart(page, slot)
   return page.bytes.subarray(start, start + keyLength(page, slot))
@@ -80,14 +80,14 @@ export const recordEnd = (page: Page, slot: number): number =>
 
 export const valueStart = (page: Page, slot: number): number => keyStart(page, slot) + keyLength(page, slot)
 
-/** Id of the value beside the page; 0 when it lies in the page. */
+/** The id of the overflow value; 0 if the value is inline. */
 export function bigId(page: Page, slot: number): number {
   return tagAt(page, slot, keyLength(page, slot)) === BIG_TAG
     ? page.bytes.readUIntBE(valueStart(page, slot), BIG_ID_BYTES)
     : 0
 }
 
-/** < 0, 0 or > 0 as the key at `slot` stands before, at or behind `key`. */
+/** Negative, zero or positive as the key at `slot` is less than, equal to or greater than `key`. */
 export function compareKey(page: Page, slot: number, key: Uint8Array): number {
   const { bytes } = page
   const start = keyStart(page, slot)
@@ -151,7 +151,7 @@ export function writeRecord(
 
 export const removeRecord = (page: Page, slot: number): void => removeRecords(page, slot, slot + 1)
 
-/** Those from `from` on, before `to`; at least one. */
+/** Removes the records in [from, to), which must not be empty. */
 export function removeRecords(page: Page, from: number, to: number): void {
   const start = page.offsets[from] as number
   const size = recordEnd(page, to - 1) - start
@@ -166,7 +166,7 @@ export function middleOf(page: Page): number {
   return Math.min(Math.max(half, 1), page.offsets.length - 1)
 }
 
-/** Would the two make a page that is not soon full? */
+/** Would the joined page still have room to grow? */
 export const joinable = (left: Page, right: Page): boolean =>
   left.used + right.used < (PAGE_BYTES_MAX * 3) / 4 && left.offsets.length + right.offsets.length <= PAGE_RECORDS_MAX
 
@@ -181,11 +181,11 @@ export function splitPage(page: Page, slot: number, into: Page): void {
   into.offsets = page.offsets.slice(slot).map((offset) => offset - from + 1)
   page.offsets = page.offsets.slice(0, slot)
   page.used = from
-  // keys that come in order leave it full for ever: nothing to spare
+  // Trim the buffer, because with ascending inserts this page never grows again.
   if (!page.shared) own(page, from)
 }
 
-/** Moves all records of `next`, which stand behind those of `page`, into `page`. */
+/** Appends all records of `next`, whose keys are greater, to `page`. */
 export function joinPages(page: Page, next: Page): void {
   const at = page.used
   const moved = next.used - 1
@@ -194,7 +194,7 @@ export function joinPages(page: Page, next: Page): void {
   for (const offset of next.offsets) page.offsets.push(offset - 1 + at)
 }
 
-/** A page as a flush wrote it, in the very bytes, which are copied before the first edit. Throws E_CORRUPT, E_DATA_VERSION. */
+/** Parses a flushed page. It shares `stored` until the first edit. Throws E_CORRUPT or E_DATA_VERSION. */
 export function readPage(id: number, stored: Uint8Array): Page {
   if (stored[0] !== PAGE_FORMAT) throw new KeeperError('E_DATA_VERSION', `page ${id} has format ${stored[0]}`)
   const bytes = asBuffer(stored)

@@ -4,8 +4,8 @@
  * and to the state hash.
  */
 
-import { BesideValues, type Shelf } from './beside-values.js'
 import type { Journal } from './journal.js'
+import { OverflowValues, type ValueSource } from './overflow-values.js'
 import {
   bigId,
   compareKey,
@@ -30,13 +30,13 @@ import {
   valueStart,
   writeRecord,
 } from './page.js'
-import { PageDirectory, type Place } from './page-directory.js'
+import { PageDirectory, type PagePosition } from './page-directory.js'
 import type { StateHash } from './state-hash.js'
 
 /** What a flush takes from one table. */
 export interface TableChanges {
   readonly pages: readonly Page[]
-  /** As many as `pages`: was it never taken before? */
+  /** For each of `pages`: true if it was never flushed before. */
   readonly fresh: readonly boolean[]
   readonly freedPages: readonly number[]
   readonly values: readonly (readonly [id: number, value: Buffer])[]
@@ -45,7 +45,7 @@ export interface TableChanges {
 
 /** Called per record in order; `false` ends the scan. The map must not change meanwhile. */
 export type Visit = (page: Page, slot: number) => boolean | undefined
-/** Of the records from `from` on, before `end`, those before the slot that it gives. */
+/** Selects a prefix of the records in [from, end), by returning the prefix's end slot. */
 type Choose = (page: Page, from: number, end: number) => number
 
 export class PagedMap {
@@ -56,21 +56,21 @@ export class PagedMap {
   #size = 0
   #bytes = 0
   #nextPage = 1
-  readonly #values: BesideValues
+  readonly #values: OverflowValues
   #dirty = new Set<Page>()
   #dirtyBytes = 0
   #freedPages: number[] = []
-  /** What `get` found last, good until the next change: who gets a key often puts it next. */
+  /** The last lookup, valid until the next change. A `put` often follows a `get` of the same key. */
   #lastKey: Uint8Array | undefined
   #lastSlot = 0
   #lastFound = false
 
-  /** With a shelf, values beside the pages leave memory once they are flushed. */
-  constructor(table: number, hash: StateHash, journal: Journal, shelf?: Shelf) {
+  /** With a `source`, overflow values leave memory once they are flushed. */
+  constructor(table: number, hash: StateHash, journal: Journal, source?: ValueSource) {
     this.table = table
     this.#hash = hash
     this.journal = journal
-    this.#values = new BesideValues(shelf)
+    this.#values = new OverflowValues(source)
   }
 
   get size(): number {
@@ -112,12 +112,12 @@ export class PagedMap {
     return before && this.#recordAt(before, before.offsets.length - 1)
   }
 
-  /** How much of the values beside the pages is in memory. */
-  get beside(): Pick<BesideValues, 'heldBytes' | 'freshLargeBytes'> {
+  /** Memory use of the overflow values. */
+  get overflow(): Pick<OverflowValues, 'heldBytes' | 'freshLargeBytes'> {
     return this.#values
   }
 
-  /** A copy of the value (one beside the page is never changed and comes as it is). */
+  /** A copy of the value. An overflow value is immutable, and is returned without copying. */
   valueAt(page: Page, slot: number): Buffer {
     const big = bigId(page, slot)
     if (big > 0) return this.#values.get(big)
@@ -128,14 +128,14 @@ export class PagedMap {
     return copy
   }
 
-  /** As `valueAt`, but good only until the next change. */
+  /** As `valueAt`, but valid only until the next change. */
   peek(page: Page, slot: number): Buffer {
     const big = bigId(page, slot)
     if (big > 0) return this.#values.get(big)
     return page.bytes.subarray(valueStart(page, slot), recordEnd(page, slot))
   }
 
-  /** To spare a copy: `old` is the value there now, if it has just been read; of a `fixed` value the bytes never change. */
+  /** Two hints avoid copies: `old` is the current value if already read, and `fixed` marks `value` as immutable. */
   put(key: Uint8Array, value: Uint8Array, old?: Buffer, fixed = false): void {
     const directory = this.#directory
     const at = directory.empty ? directory.begin(this.#nextPage++) : directory.locateAgain(key)
@@ -154,7 +154,7 @@ export class PagedMap {
     if (page.offsets.length > PAGE_RECORDS_MAX || page.used > PAGE_BYTES_MAX) this.#split(at, slot)
   }
 
-  /** Was it there? */
+  /** Returns whether the key existed. */
   delete(key: Uint8Array): boolean {
     if (this.#directory.empty) return false
     const at = this.#directory.locateAgain(key)
@@ -173,8 +173,8 @@ export class PagedMap {
   }
 
   /**
-   * Removes keys with low ≤ key < high (no `high`: all from `low` on), page by page; gives how many. `choose` says before
-   * which slot to end, and is to write the journal: without it all go, which is only for where nothing can fail any more.
+   * Removes keys with low ≤ key < high (no `high`: all from `low` on), page by page, and returns their number. `choose`
+   * limits the removal and must write the journal. Without it, all are removed and cannot be rolled back.
    */
   drop(low: Uint8Array, high: Uint8Array | undefined, choose: Choose = (_page, _from, end) => end): number {
     let dropped = 0
@@ -242,19 +242,17 @@ export class PagedMap {
     return changes
   }
 
-  /** What was taken last is on disk, and can be read there. */
+  /** Call once the changes of the last `takeChanges` are readable on disk. */
   flushed(): void {
     this.#values.flushed()
   }
 
-  /**
-   * Takes a page or a value that a flush wrote into an empty map, which is not to be used before `restored`. Values
-   * before the pages that refer to them cost no second look.
-   */
+  /** Loads a flushed overflow value. The map must not be used before `restored`. */
   restoreValue(id: number, value: Buffer): void {
     this.#values.restore(id, value)
   }
 
+  /** Loads a flushed page, or adds it to `late` if one of its overflow values is not loaded yet. */
   restorePage(page: Page, late: Page[]): void {
     this.#nextPage = Math.max(this.#nextPage, page.id + 1)
     for (let slot = 0; slot < page.offsets.length; slot++) {
@@ -268,7 +266,7 @@ export class PagedMap {
     }
   }
 
-  /** All pages were taken. */
+  /** Finishes loading, given all pages. */
   restored(pages: readonly Page[]): void {
     const sorted = pages
       .filter((page) => page.offsets.length > 0)
@@ -302,7 +300,7 @@ export class PagedMap {
     return { key: Buffer.from(keyView(page, slot)), value: this.valueAt(page, slot) }
   }
 
-  /** Takes the value at `slot` out of hash and bytes; gives a copy. */
+  /** Subtracts the value at `slot` from the hash and the byte count, and returns a copy. */
   #forget(page: Page, slot: number, key: Uint8Array, known?: Buffer): Buffer {
     const old = known ?? this.valueAt(page, slot)
     this.#hash.subtract(this.table, key, old, 0, old.length)
@@ -313,7 +311,7 @@ export class PagedMap {
     return old
   }
 
-  /** Takes the record at `slot` out of the hash, and its value from beside the page; gives their bytes. */
+  /** Subtracts the record at `slot` from the hash, frees its overflow value, and returns the record's size. */
   #forgetAt(page: Page, slot: number): number {
     const value = this.peek(page, slot)
     const [from, length] = [keyStart(page, slot), keyLength(page, slot)]
@@ -324,7 +322,7 @@ export class PagedMap {
     return length + value.length
   }
 
-  /** The first page that has records of a range, and which. */
+  /** The first page with records in the range, and their slots. */
   #first(low: Uint8Array, high: Uint8Array | undefined): { page: Page; from: number; to: number } | undefined {
     if (this.#directory.empty) return undefined
     const at = this.#directory.locate(low)
@@ -345,7 +343,7 @@ export class PagedMap {
     return this.#values.keep(value, fixed)
   }
 
-  /** Where `key` stands in its page, or would stand. */
+  /** Finds the slot of `key`, or its insertion point, and caches it. */
   #seek(page: Page, key: Uint8Array): void {
     const slot = lowerBound(page, key)
     this.#lastKey = key
@@ -364,19 +362,19 @@ export class PagedMap {
     this.#dirty.add(page)
   }
 
-  /** Keys that come in ascending order leave full pages behind; others are cut in the middle. */
-  #split(at: Place, slot: number): void {
+  /** An insert at the end splits off only the last record, to keep pages full. Otherwise it splits in the middle. */
+  #split(at: PagePosition, slot: number): void {
     const page = this.#directory.at(at)
     const { length } = page.offsets
     if (length < 2) return
     const next = emptyPage(this.#nextPage++)
     splitPage(page, slot === length - 1 ? length - 1 : middleOf(page), next)
     this.#touch(next)
-    this.#directory.insertBehind(at, next)
+    this.#directory.insertAfter(at, next)
   }
 
-  /** Drops an empty page, or joins a small one with the page behind or before it. */
-  #shrink(at: Place): void {
+  /** Drops an empty page, or joins a small one with a neighbour. */
+  #shrink(at: PagePosition): void {
     const page = this.#directory.at(at)
     const { left, right } = this.#directory.neighbours(at)
     if (page.offsets.length === 0) this.#drop(at)
@@ -384,13 +382,13 @@ export class PagedMap {
     else if (left && joinable(left, page)) this.#join(left, page, at)
   }
 
-  #join(into: Page, from: Page, fromAt: Place): void {
+  #join(into: Page, from: Page, fromAt: PagePosition): void {
     joinPages(into, from)
     this.#touch(into)
     this.#drop(fromAt)
   }
 
-  #drop(at: Place): void {
+  #drop(at: PagePosition): void {
     const page = this.#directory.at(at)
     this.#directory.remove(at)
     this.#dirty.delete(page)

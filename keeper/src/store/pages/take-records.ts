@@ -6,13 +6,15 @@ export interface TakenRecord {
   readonly value: Buffer
 }
 
-/** How much to take at a time: so many keys, and no further one after so many bytes. */
+/** A batch limit: at most `keys` records, and no further record once `bytes` is reached. */
 export interface Portion {
   readonly keys: number
   readonly bytes: number
 }
 
-/** Removes the first records with low ≤ key < high (no `high`: all from `low` on) and gives them; a rollback brings them back. */
+/**
+ * Removes and returns the first records with low ≤ key < high (no `high`: unbounded). Journals them for rollback.
+ */
 export function takeRecords(
   map: PagedMap,
   low: Uint8Array,

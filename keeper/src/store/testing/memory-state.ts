@@ -1,4 +1,4 @@
-/** For tests: a store with a disk in memory under it, and short words for what it is asked. */
+/** Test helpers: a store on an in-memory disk, and builders for its commands. */
 
 import { decodeText, encodeText } from '../../base/codec.js'
 import { encodeBatch } from '../commands/command-codec.js'

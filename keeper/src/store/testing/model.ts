@@ -1,4 +1,4 @@
-/** For tests: a keyspace as plainly as can be, with every state it ever had. */
+/** A reference model of a keyspace for tests. It keeps every past state. */
 
 import type { Event, KeyValue } from '../types.js'
 

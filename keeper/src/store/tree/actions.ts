@@ -2,7 +2,7 @@
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
-import type { Outcome } from '../execute.js'
+import type { TxnOutcome } from '../commands/txn.js'
 import type { Change } from '../keys/keyspace.js'
 import { rollback } from '../pages/journal.js'
 import type { State } from '../state.js'
@@ -18,6 +18,7 @@ import {
   type TreeAction,
   type TreeEdit,
   type TreeOperation,
+  type TreeResult,
   type TreeSession,
   type Written,
   ZXIDS_PER_EPOCH,
@@ -26,8 +27,10 @@ import {
 /** The epoch of a store may jump by trillions, and a zxid must stay a safe integer. */
 const EPOCH_STEP_MAX = 1_000
 
-/** Throws E_SESSION_UNKNOWN, E_FENCED (the session has a newer connection), E_TREE_CLOSED, and E_CONFLICT for an import. */
-export function executeTree(action: TreeAction, state: State, change: Change): Outcome {
+/**
+ * Throws E_SESSION_UNKNOWN, E_FENCED (the session has a newer connection), E_TREE_CLOSED, and E_CONFLICT for an import.
+ */
+export function executeTree(action: TreeAction, state: State, change: Change): TxnOutcome & { tree?: TreeResult } {
   const { tree } = state
   switch (action.kind) {
     case 'open': {

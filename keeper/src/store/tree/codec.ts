@@ -1,7 +1,7 @@
-/** Nodes as they lie in their table, and the command `tree` as it lies in the log. */
+/** Encodings of znodes in their table, and of the commands on the tree in the log. */
 
 import type { ByteReader, ByteWriter } from '../../base/codec.js'
-import { readCode, readList, unknown } from '../commands/codec-words.js'
+import { readCode, readList, unknown } from '../commands/codec-helpers.js'
 import { openAcl } from './acl.js'
 import {
   type Acl,
@@ -36,7 +36,7 @@ const writeData = (to: ByteWriter, data: Uint8Array | null): ByteWriter =>
   data ? to.boolean(true).bytes(data) : to.boolean(false)
 const readData = (from: ByteReader): Uint8Array | null => (from.boolean() ? from.bytes() : null)
 
-/** No ACL is empty, so the empty list stands for the usual one. */
+/** A real ACL is never empty, so the empty list encodes the common `openAcl`. */
 function writeAcl(to: ByteWriter, acl: Acl): ByteWriter {
   if (acl.length === 1 && acl[0]?.scheme === 'world' && acl[0].permissions === Permission.all) return to.uint(0)
   return writeList(to, acl, ({ scheme, id, permissions }) => to.text(scheme).text(id).uint32(permissions))

@@ -1,4 +1,4 @@
-/** What imports and the bridge do to nodes. No ACL applies to them. */
+/** Changes that imports and the bridge make to znodes. ACLs do not apply to them. */
 
 import { isDeepStrictEqual } from 'node:util'
 import { KeeperError } from '../../base/errors.js'
@@ -6,7 +6,9 @@ import { addChild, deleteLeaf, newZnode, type Step, sequenceOf, setAcl, setData 
 import { ancestorsOf, parentOf } from './tree.js'
 import { BRIDGE_OWNER, type BridgePut, EventType, type ImportedZnode, type TreeEdit, type Znode } from './types.js'
 
-/** Does the edit count against the quota? The child of a process does not, because old clients must follow a failover. */
+/**
+ * Does the edit count against the quota? The child of a process does not, because old clients must follow a failover.
+ */
 export const isGrowingEdit = (edit: TreeEdit): boolean =>
   (edit.kind === 'bridgePut' && !edit.ephemeral) || (edit.kind === 'import' && edit.nodes.length > 0)
 

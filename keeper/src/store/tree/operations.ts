@@ -1,4 +1,4 @@
-/** What clients do to nodes. The checks stand in ZooKeeper's order, because clients act on the first error. */
+/** Clients' operations on znodes. The checks run in ZooKeeper's order, because clients act on the first error. */
 
 import { limits } from '../../base/limits.js'
 import { permits } from './acl.js'

@@ -14,7 +14,7 @@ const ID_BYTES = 8
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/'
 
-/** How the paths below a node begin. */
+/** The prefix of all paths below a node. */
 export const folderOf = (path: string): string => (path === '/' ? path : `${path}/`)
 
 /** Is `path` the node `root`, or below it? */
@@ -31,7 +31,7 @@ export function ancestorsOf(path: string): string[] {
   return ancestors.reverse()
 }
 
-/** `/a/b` lies under `/a/\0b`. So the children of a node are one range of keys, and so is its subtree. */
+/** `/a/b` has the key `/a/\0b`. So the children of a node are one range of keys, and so is its subtree. */
 function keyOf(path: string): Buffer {
   const name = path.lastIndexOf('/') + 1
   return Buffer.from(path === '/' ? path : `${path.slice(0, name)}\0${path.slice(name)}`)
@@ -50,9 +50,9 @@ export class Tree implements TreeReader {
   readonly #tables: Tables
   /** A table copies what it is given, so one buffer serves all records. */
   readonly #scratch = new ByteWriter()
-  /** Ephemeral nodes by session. The table is counted at the first question, so the state on disk needs no count. */
+  /** Ephemeral nodes by session. Counted lazily from the table, so no count is stored on disk. */
   readonly #ephemeralCounts = new Map<bigint, number>()
-  /** The table `treeClosed`, decoded, because each request asks. Undefined after a change. */
+  /** A decoded cache of the table `treeClosed`, which every request reads. Undefined after a change. */
   #closed: readonly Subtree[] | undefined
 
   constructor(tables: Tables) {
@@ -77,7 +77,7 @@ export class Tree implements TreeReader {
     return dataLength < 0 ? null : (this.#tables.treeData.get(keyOf(path)) ?? EMPTY)
   }
 
-  /** Writes a node that is not there. Its parent is the caller's to change. */
+  /** Adds a new node. The caller must update its parent. */
   add(path: string, node: Znode, data: Uint8Array | null): void {
     this.putWithData(path, node, data)
     if (node.lifetime !== 'persistent') this.#tables.treeOwners.put(ownerKey(node.owner, path), EMPTY)
@@ -97,7 +97,7 @@ export class Tree implements TreeReader {
     this.put(path, node)
   }
 
-  /** Its parent is the caller's to change. */
+  /** Deletes a node. The caller must update its parent. */
   delete(path: string, node: Znode): void {
     const key = keyOf(path)
     this.#tables.treeNodes.delete(key)
@@ -171,10 +171,10 @@ export class Tree implements TreeReader {
     return this.#closedSubtrees().some(({ root, excluded }) => root === '/' && excluded.length === 0)
   }
 
-  expectOpen(path: string, passes = false): void {
+  expectOpen(path: string, allowAncestors = false): void {
     for (const closed of this.#closedSubtrees()) {
       if (!isInSubtree(path, closed)) continue
-      if (passes && closed.excluded.some((open) => isWithin(open, path)) && this.node(path)) continue
+      if (allowAncestors && closed.excluded.some((open) => isWithin(open, path)) && this.node(path)) continue
       throw new KeeperError('E_TREE_CLOSED', `${closed.root} is closed for a move: see keeper status`)
     }
   }
@@ -223,7 +223,7 @@ export class Tree implements TreeReader {
     this.#tables.treeSessions.put(idBytes(id), record.finish())
   }
 
-  /** Was it there? */
+  /** Returns whether the session existed. */
   deleteSession(id: bigint): boolean {
     this.#ephemeralCounts.delete(id)
     return this.#tables.treeSessions.delete(idBytes(id))

@@ -25,7 +25,7 @@ export const EventType = { created: 1, deleted: 2, dataChanged: 3, childrenChang
 /** The upper half of a zxid is its epoch. */
 export const ZXIDS_PER_EPOCH = 2 ** 32
 
-/** What a connection has proved, such as `digest` with `user:hash`. The scheme `super` passes every ACL. */
+/** An authenticated identity, such as `digest` with `user:hash`. The scheme `super` passes every ACL. */
 export interface Identity {
   readonly scheme: string
   readonly id: string
@@ -37,13 +37,13 @@ export interface AclEntry extends Identity {
 
 export type Acl = readonly AclEntry[]
 
-/** Their places are on disk: append only. */
+/** The array positions are stored on disk: append only. */
 export const lifetimes = ['persistent', 'ephemeral', 'container', 'ttl'] as const
 export type Lifetime = (typeof lifetimes)[number]
 
 /**
- * Who wrote a node. `edited`: a client has changed a node of an import, or deleted a lasting child of it. `ancestor`: the
- * bridge made it above a node of its own. Their places are on disk: append only.
+ * Who wrote a node. `edited`: a client has changed an imported node, or deleted a non-ephemeral child of it.
+ * `ancestor`: the bridge created it above a node of its own. The array positions are stored on disk: append only.
  */
 export const origins = ['client', 'import', 'edited', 'bridge', 'ancestor'] as const
 export type Origin = (typeof origins)[number]
@@ -69,7 +69,7 @@ export interface Znode {
   origin: Origin
   /** The session of an ephemeral node, or `BRIDGE_OWNER`, otherwise 0n. */
   owner: bigint
-  /** Of a TTL node, otherwise 0. */
+  /** 0 unless it is a TTL node. */
   ttlMs: number
   acl: Acl
 }
@@ -172,9 +172,9 @@ export interface RequestOutcome {
 }
 
 export interface TreeResult {
-  /** Of `open` and `attach`. */
+  /** Set by `open` and `attach`. */
   readonly attached?: Attached
-  /** Of `write`, one for each request. */
+  /** Set by `write`, one for each request. */
   readonly outcomes?: readonly RequestOutcome[]
 }
 
@@ -195,7 +195,7 @@ export interface TreeSession {
 }
 
 export interface TreeReader {
-  /** Of the last change; 0 until the tree has begun. */
+  /** The zxid of the last change; 0 until the tree has begun. */
   readonly zxid: number
   /** The epoch of the cluster at the last `begin`. */
   readonly storeEpoch: number
@@ -212,12 +212,15 @@ export interface TreeReader {
   /** Does the path lie in a subtree that is closed for a move? */
   isClosed(path: string): boolean
   isWhollyClosed(): boolean
-  /** Throws E_TREE_CLOSED. With `passes` the ancestors of an excluded subtree count as open, because recipes ask for them. */
-  expectOpen(path: string, passes?: boolean): void
+  /**
+   * Throws E_TREE_CLOSED. With `allowAncestors`, ancestors of an excluded subtree count as open, because recipes
+   * access them.
+   */
+  expectOpen(path: string, allowAncestors?: boolean): void
   /** Paths of the ephemeral nodes of a session, or of all sessions. */
   ephemerals(session?: bigint): string[]
   ephemeralCount(session?: bigint): number
-  /** Paths of containers and TTL nodes behind `after`, in order. */
+  /** Paths of containers and TTL nodes greater than `after`, in order. */
   expirable(after: string, limit: number): string[]
   session(id: bigint): TreeSession | undefined
   size(): { readonly sessions: number; readonly nodes: number; readonly bytes: number }

@@ -4,29 +4,29 @@ import type { KeyRange } from '../keys/key-range.js'
 import type { KeyspaceState } from '../keys/keyspace.js'
 import type { KeyValue } from '../types.js'
 
-/** What a user's transaction may still do. Its answer must fit one frame. */
-export class TxnRoom {
+/** The remaining size budget of a user's transaction, whose response must fit one frame. */
+export class TxnBudget {
   #answerBytes: number = limits.replyBytesMax
 
-  /** How long the next range may be. */
+  /** Bytes left for the response. */
   get answerBytes(): number {
     return this.#answerBytes
   }
 
-  /** Called before a range is deleted. */
+  /** A hook for `SteppedBudget`, called before a range is deleted. */
   expectDelete(_keyspace: KeyspaceState, _range: KeyRange): void {}
 
-  /** Called with the versions that a put or a delete has ended. */
+  /** A hook for `SteppedBudget`, called with the versions that a put or a delete replaced. */
   replaced(_kvs: readonly KeyValue[], _deleted: boolean): void {}
 
-  /** Bytes in an answer: a tag and a varint for each field, and the same for the whole. */
+  /** A key-value's size in the response: a tag and a varint for each field, and the same for the whole. */
   protected sizeOf({ key, value, createRevision, modRevision, version, lease }: KeyValue): number {
     let bytes = key.length + value.length + (lease === 0n ? 0 : LEASE_BYTES)
     for (const number of [key.length, value.length, createRevision, modRevision, version]) bytes += fieldBytes(number)
     return bytes + fieldBytes(bytes)
   }
 
-  /** The answer has these key-values. Throws E_TOO_LARGE. */
+  /** Charges these key-values to the response. Throws E_TOO_LARGE. */
   answered(kvs: readonly KeyValue[]): void {
     for (const kv of kvs) this.#answerBytes -= this.sizeOf(kv)
     if (this.#answerBytes < 0)

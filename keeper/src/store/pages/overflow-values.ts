@@ -1,39 +1,42 @@
 /**
- * Values too large for a page, by id. With a shelf they leave memory as soon as a flush has written them, and are read
- * from disk when somebody asks: large values are many, most of them past, and few are asked for.
+ * Values too large for a page, by id. With a `ValueSource` they leave memory once they are flushed, and are read
+ * from disk on demand, because most large values are old and rarely read.
  */
 
-/** Values as flushes wrote them. */
-export interface Shelf {
-  /** From now on values lie there: what replaces all state later has others under the same ids. */
+/** Reads flushed values from disk. */
+export interface ValueSource {
+  /** Binds the source to the current state. A later snapshot reuses the ids for other values. */
   begin(): void
   /** Throws E_UNAVAILABLE while the disk cannot be read, E_CORRUPT. */
   read(id: number): Buffer
 }
 
-/** So many make a flush of their own worth its while. */
+/** Values of this size or more count towards the flush policy's `valueBytes`. */
 const LARGE_BYTES_MIN = 8 * 1024
 
 const largeBytes = (length: number): number => (length < LARGE_BYTES_MIN ? 0 : length)
 
-export class BesideValues {
-  readonly #shelf: Shelf | undefined
+export class OverflowValues {
+  readonly #source: ValueSource | undefined
   #nextId = 1
   readonly #held = new Map<number, Buffer>()
-  /** Id → bytes of what lies on the shelf only. */
-  readonly #shelved = new Map<number, number>()
+  /** Id → size, for values that are only on disk. */
+  readonly #onDisk = new Map<number, number>()
   /** Not taken by a flush yet. */
   readonly #fresh = new Map<number, Buffer>()
   #freshLargeBytes = 0
-  /** Taken by the flush that is under way. */
+  /** Taken by the flush in progress. */
   #taken: number[] = []
   #freed: number[] = []
 
-  constructor(shelf?: Shelf) {
-    this.#shelf = shelf
+  constructor(source?: ValueSource) {
+    this.#source = source
   }
 
-  /** Takes a copy, but of one that is `fixed`, never to be changed, and most of what it lies in; gives its id. */
+  /**
+   * Stores a value and returns its id. Copies it, unless it is `fixed` (immutable) and fills at least half of its
+   * buffer.
+   */
   keep(value: Uint8Array, fixed = false): number {
     const id = this.#nextId++
     const { buffer, byteOffset, length } = value
@@ -44,34 +47,34 @@ export class BesideValues {
     return id
   }
 
-  /** Not to be changed. Throws as the shelf does. */
+  /** The caller must not modify the result. Throws like `ValueSource.read`. */
   get(id: number): Buffer {
-    return this.#held.get(id) ?? (this.#shelf as Shelf).read(id)
+    return this.#held.get(id) ?? (this.#source as ValueSource).read(id)
   }
 
   has(id: number): boolean {
-    return this.#held.has(id) || this.#shelved.has(id)
+    return this.#held.has(id) || this.#onDisk.has(id)
   }
 
   bytesOf(id: number): number {
-    return this.#held.get(id)?.length ?? this.#shelved.get(id) ?? 0
+    return this.#held.get(id)?.length ?? this.#onDisk.get(id) ?? 0
   }
 
-  /** Bytes of those in memory. */
+  /** Bytes of the values in memory. */
   get heldBytes(): number {
     let bytes = 0
     for (const { length } of this.#held.values()) bytes += length
     return bytes
   }
 
-  /** Of the large ones among them, bytes that no flush has taken. */
+  /** Unflushed bytes in values of at least `LARGE_BYTES_MIN`. */
   get freshLargeBytes(): number {
     return this.#freshLargeBytes
   }
 
   drop(id: number): void {
     this.#held.delete(id)
-    this.#shelved.delete(id)
+    this.#onDisk.delete(id)
     this.#freshLargeBytes -= largeBytes(this.#fresh.get(id)?.length ?? 0)
     if (!this.#fresh.delete(id)) this.#freed.push(id)
   }
@@ -80,35 +83,35 @@ export class BesideValues {
   take(): { readonly values: [id: number, value: Buffer][]; readonly freedValues: number[] } {
     const values = [...this.#fresh]
     const freedValues = this.#freed
-    if (this.#shelf) this.#taken.push(...this.#fresh.keys())
+    if (this.#source) this.#taken.push(...this.#fresh.keys())
     this.#fresh.clear()
     this.#freshLargeBytes = 0
     this.#freed = []
     return { values, freedValues }
   }
 
-  /** What was taken is on disk, and can be read there. */
+  /** Evicts the values of the last `take` from memory. Call once they are readable on disk. */
   flushed(): void {
-    this.#shelve(this.#taken)
+    this.#evict(this.#taken)
     this.#taken = []
   }
 
-  /** Takes one that a flush wrote, into an empty map. */
+  /** Adds a flushed value while loading. */
   restore(id: number, value: Buffer): void {
     this.#held.set(id, value)
     this.#nextId = Math.max(this.#nextId, id + 1)
   }
 
-  /** All were restored. */
+  /** Call when loading is complete. */
   restored(): void {
-    if (this.#shelf) this.#shelve([...this.#held.keys()])
+    if (this.#source) this.#evict([...this.#held.keys()])
   }
 
-  #shelve(ids: readonly number[]): void {
-    if (ids.length > 0) this.#shelf?.begin()
+  #evict(ids: readonly number[]): void {
+    if (ids.length > 0) this.#source?.begin()
     for (const id of ids) {
       const value = this.#held.get(id)
-      if (value) this.#shelved.set(id, value.length)
+      if (value) this.#onDisk.set(id, value.length)
       this.#held.delete(id)
     }
   }

@@ -4,14 +4,14 @@ import type { ByteReader } from '../../base/codec.js'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 
-/** A word of a newer version: apply must stop, not skip. */
+/** The error for a code from a newer version. Apply must halt rather than skip the command. */
 export const unknown = (what: string, code: number | undefined): KeeperError =>
   new KeeperError('E_HALTED', `entry holds ${what} ${code}, which this version does not know`)
 
 /** Requests of foreign clients hold any 64-bit number; a negative count means the same as none. */
 export const natural = (value: number): number => Math.max(0, Math.trunc(value))
 
-/** How long a list is; a count that the bytes cannot hold is refused before anything is allocated. */
+/** Reads a list's length. Rejects a length that the remaining bytes cannot hold, before anything is allocated. */
 export function readCount(from: ByteReader): number {
   const count = from.uint()
   if (count > from.remaining) throw new KeeperError('E_CORRUPT', `list of ${count} in ${from.remaining} bytes`)
@@ -33,7 +33,7 @@ export function expectDepth(depth: number): void {
 
 export function readCode<T>(from: ByteReader, table: readonly T[], what: string): T {
   const code = from.byte()
-  const word = table[code]
-  if (word === undefined) throw unknown(what, code)
-  return word
+  const value = table[code]
+  if (value === undefined) throw unknown(what, code)
+  return value
 }
