@@ -7,27 +7,27 @@ import { type Frame, FrameReader, frame } from './frames.js'
 import { readRefusal, refusalFrame } from './greeting.js'
 
 export interface ConnectionHandler {
-  /** What it throws ends the connection, and the other side is told. */
+  /** If it throws, the error is sent to the peer and the connection closes. */
   onFrame(frame: Frame): void
-  /** Once; `error` says why, as far as is known. */
+  /** Called once, with the reason as far as it is known. */
   onClosed(error: KeeperError): void
 }
 
 const pulse = frame('pulse', new Uint8Array())
 
 /**
- * A socket between two keepers: frames in and out, and both sides say now and then that they live. Without that, a cut
- * network is noticed by nobody, and after it healed TCP may wait for minutes before it tries again.
+ * A framed connection between two keepers. Both sides send keepalives (`pulse` frames). Without them a network
+ * partition would go unnoticed, and TCP could back off for minutes after it heals.
  */
 export class Connection {
   readonly #socket: Socket
   readonly #clock: Clock
   readonly #reader: FrameReader
   #handler: ConnectionHandler
-  #heardAt: MonotonicMs
+  #receivedAt: MonotonicMs
   #cancelPulse: CancelTimer = () => {}
   #error: KeeperError | undefined
-  #over = false
+  #isClosed = false
   #corked = false
   /** Frames that arrived before their handler. */
   #held: Frame[] | undefined
@@ -37,50 +37,52 @@ export class Connection {
     this.#reader = new FrameReader(frameBytesMax)
     this.#clock = clock
     this.#handler = handler
-    this.#heardAt = clock.monotonic()
+    this.#receivedAt = clock.monotonic()
     socket.setNoDelay(true)
-    // Far away that alone takes a while.
+    // Restart the silence timer, because connecting to a distant peer takes a while.
     socket.once('connect', () => {
-      this.#heardAt = clock.monotonic()
+      this.#receivedAt = clock.monotonic()
     })
-    socket.on('data', (chunk: Buffer) => this.#take(chunk))
+    socket.on('data', (chunk: Buffer) => this.#onData(chunk))
     socket.on('error', (error) => {
       this.#error ??= asConnectionError(error)
     })
-    socket.on('close', () => this.#closed())
+    socket.on('close', () => this.#handleClose())
     this.#armPulse()
   }
 
-  /** Bytes that wait to be taken by the other side. */
+  /** Bytes in the socket's send buffer. */
   get queuedBytes(): number {
     return this.#socket.writableLength
   }
 
-  /** Since the other side was last heard. */
+  /** Time since the last bytes arrived. */
   get silentMs(): number {
-    return this.#clock.monotonic() - this.#heardAt
+    return this.#clock.monotonic() - this.#receivedAt
   }
 
-  /** From now on another one handles what comes; also what was held, and the end, should that have come meanwhile. */
+  /**
+   * Replaces the handler. The new one also gets the held frames, and `onClosed` if the connection has already closed.
+   */
   handOver(handler: ConnectionHandler): void {
     this.#handler = handler
-    // not within the call: the new handler is not ready yet
-    if (this.#held || this.#over) queueMicrotask(() => this.#giveHeld())
+    // Deliver asynchronously, because the new handler is not ready yet.
+    if (this.#held || this.#isClosed) queueMicrotask(() => this.#dispatchHeld())
   }
 
-  /** Keeps what comes for whom the connection will be handed over to. */
+  /** Buffers incoming frames until `handOver`. */
   hold(): void {
     this.#held ??= []
   }
 
-  /** Who is known now may send frames as members do. */
+  /** Raises the frame size limit after the peer has identified itself. */
   admit(frameBytesMax: number = limits.peerFrameBytesMax): void {
     this.#reader.bytesMax = frameBytesMax
   }
 
-  /** What is sent in one turn leaves in one go: when the turn is over, or with what leaves `atOnce`. */
+  /** Batches writes until the next tick. `atOnce` flushes the batch immediately. */
   send(bytes: Uint8Array, atOnce = false): void {
-    if (this.#over) return
+    if (this.#isClosed) return
     if (!this.#corked && !atOnce) {
       this.#corked = true
       this.#socket.cork()
@@ -90,32 +92,32 @@ export class Connection {
     if (atOnce) this.#uncork()
   }
 
-  /** Resolves when the other side has taken most of what waits, or the connection is over. */
+  /** Resolves when the send buffer has drained or the connection has closed. */
   async drained(): Promise<void> {
-    while (!this.#over && this.#socket.writableNeedDrain)
+    while (!this.#isClosed && this.#socket.writableNeedDrain)
       await new Promise<void>((resolve) => {
         this.#socket.once('drain', resolve)
         this.#socket.once('close', resolve)
       })
   }
 
-  /** Ends it at once. */
+  /** Closes the connection immediately. */
   close(error: KeeperError): void {
     this.#error ??= error
     this.#uncork()
     this.#socket.destroy()
-    this.#closed()
+    this.#handleClose()
   }
 
-  /** Tells the other side why, then ends it. */
+  /** Sends the error to the peer, then closes the connection. */
   refuse(thrown: unknown): void {
-    if (this.#over) return
+    if (this.#isClosed) return
     this.#error ??= asKeeperError(thrown)
     this.#uncork()
     this.#socket.end(refusalFrame(thrown))
     // a peer that does not read must not keep the socket open
     this.#clock.setTimer(limits.peerLingerMs, () => this.#socket.destroy())
-    this.#closed()
+    this.#handleClose()
   }
 
   #uncork(): void {
@@ -124,32 +126,32 @@ export class Connection {
     this.#socket.uncork()
   }
 
-  #take(chunk: Buffer): void {
-    if (this.#over) return
-    this.#heardAt = this.#clock.monotonic()
+  #onData(chunk: Buffer): void {
+    if (this.#isClosed) return
+    this.#receivedAt = this.#clock.monotonic()
     try {
       for (const found of this.#reader.push(chunk)) {
-        if (this.#over) return
-        this.#give(found)
+        if (this.#isClosed) return
+        this.#dispatch(found)
       }
     } catch (thrown) {
       this.refuse(thrown)
     }
   }
 
-  #give(found: Frame): void {
+  #dispatch(found: Frame): void {
     if (found.kind === 'refusal') this.close(readRefusal(found.body))
     else if (found.kind === 'pulse') return
     else if (this.#held) this.#held.push(found)
     else this.#handler.onFrame(found)
   }
 
-  #giveHeld(): void {
+  #dispatchHeld(): void {
     const held = this.#held ?? []
-    const endedBefore = this.#over
+    const endedBefore = this.#isClosed
     this.#held = undefined
     try {
-      for (const found of held) if (this.#over === endedBefore) this.#handler.onFrame(found)
+      for (const found of held) if (this.#isClosed === endedBefore) this.#handler.onFrame(found)
     } catch (thrown) {
       this.refuse(thrown)
     }
@@ -160,22 +162,22 @@ export class Connection {
     const armedAt = this.#clock.monotonic()
     this.#cancelPulse = this.#clock.setTimer(limits.peerPulseMs, () => {
       const now = this.#clock.monotonic()
-      // time in which this process itself did not run is no silence of the other side
-      if (now - armedAt > 2 * limits.peerPulseMs) this.#heardAt = now
-      const silentMs = now - this.#heardAt
+      // A stall of this process does not count as the peer's silence.
+      if (now - armedAt > 2 * limits.peerPulseMs) this.#receivedAt = now
+      const silentMs = now - this.#receivedAt
       if (silentMs > limits.peerSilenceMs) {
         this.close(new KeeperError('E_CONNECTION', 'silent for too long'))
         return
       }
-      // a pulse behind a full queue says nothing that the queue does not say
+      // A full send queue needs no keepalive, because its data shows liveness.
       if (this.#socket.writableLength < limits.peerPulseBehindBytes) this.send(pulse)
       this.#armPulse()
     })
   }
 
-  #closed(): void {
-    if (this.#over) return
-    this.#over = true
+  #handleClose(): void {
+    if (this.#isClosed) return
+    this.#isClosed = true
     this.#cancelPulse()
     this.#handler.onClosed(this.#reason())
   }

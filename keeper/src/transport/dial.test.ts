@@ -3,7 +3,7 @@ import { createServer } from 'node:net'
 import { expect, test } from 'vitest'
 import { limits } from '../base/limits.js'
 import { ManualClock } from '../session/testing/manual-clock.js'
-import { askAddress, connectTimeoutMs, dialTimeoutMs, unlessConnected } from './dial.js'
+import { armConnectTimeout, askAddress, connectTimeoutMs, dialTimeoutMs } from './dial.js'
 import { portOf } from './testing/wires.js'
 
 /** A socket that is on its way to an address, and whether it was given up. */
@@ -11,7 +11,7 @@ function onTheWay(address: string, waits = connectTimeoutMs()) {
   const clock = new ManualClock()
   const socket = Object.assign(new EventEmitter(), { connecting: true })
   let givenUp = false
-  unlessConnected(socket as never, { address, clock, connectTimeoutMs: waits }, () => {
+  armConnectTimeout(socket as never, { address, clock, connectTimeoutMs: waits }, () => {
     givenUp = true
   })
   const pass = (ms: number) => {
@@ -66,7 +66,7 @@ test('who asks an address once waits for its answer, however long the connection
   const clock = new ManualClock()
   const socket = Object.assign(new EventEmitter(), { connecting: true })
   let givenUp = false
-  unlessConnected(socket as never, { address: '10.0.0.7:7401', clock }, () => {
+  armConnectTimeout(socket as never, { address: '10.0.0.7:7401', clock }, () => {
     givenUp = true
   })
   clock.advance(10 * limits.peerConnectTimeoutMs)

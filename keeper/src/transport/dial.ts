@@ -22,55 +22,57 @@ import {
 export interface DialOptions {
   readonly address: string
   readonly clock: Clock
-  /** Longest wait for the bare connection, within that for the dial as a whole. Absent: as long as that. */
+  /** Timeout for the TCP connection alone. If absent, only `timeoutMs` applies. */
   readonly connectTimeoutMs?: number | undefined
-  /** Longest wait for a welcome or an answer; absent: `limits.peerDialTimeoutMs`. */
+  /** Timeout until the welcome or reply arrives. Default: `limits.peerDialTimeoutMs`. */
   readonly timeoutMs?: number | undefined
   /** Between keepers both sides show a certificate that `ca` signed. */
   readonly tls?: Certificates | undefined
   readonly signal?: AbortSignal | undefined
 }
 
-/** How long a member waits for a bare connection. Distant members need a long election timeout, and it stretches this wait. */
+/** The TCP connect timeout. It grows with the election timeout, which is longer for distant members. */
 export const connectTimeoutMs = (electionTimeoutMs = 0): number =>
   Math.max(limits.peerConnectTimeoutMs, electionTimeoutMs / 2)
 
-/** How long a member waits for a welcome: with TLS that takes four round trips, of which one may be half the timeout. */
+/** The handshake timeout. With TLS a handshake takes four round trips, each up to half an election timeout. */
 export const dialTimeoutMs = (electionTimeoutMs = 0): number =>
   Math.min(limits.peerDialTimeoutMaxMs, Math.max(limits.peerDialTimeoutMs, 2 * electionTimeoutMs))
 
 /**
- * Calls `late` when nobody accepts the connection. TCP by itself asks again only after a second, then after two, four, …:
- * that would find a healed network late. The time to look up a name does not count,
- * nor does that in which this process itself did not run. Nothing without a `connectTimeoutMs`.
+ * Calls `onTimeout` if the TCP connection is not established within `connectTimeoutMs`, if that is set. TCP's own
+ * retries (1 s, 2 s, 4 s, …) would find a healed network late. DNS lookups and stalls of this process do not count.
  */
-export function unlessConnected(
+export function armConnectTimeout(
   socket: Pick<Socket, 'connecting' | 'once'>,
   { address, clock, connectTimeoutMs }: Pick<DialOptions, 'address' | 'clock' | 'connectTimeoutMs'>,
-  late: () => void,
+  onTimeout: () => void,
 ): void {
   if (connectTimeoutMs === undefined) return
-  const look = () => {
-    if (socket.connecting) late()
+  const check = () => {
+    if (socket.connecting) onTimeout()
   }
-  const wait = () => void clock.setTimer(connectTimeoutMs, () => clock.setTimer(0, look))
+  const wait = () => void clock.setTimer(connectTimeoutMs, () => clock.setTimer(0, check))
   if (isIP(parseHostPort(address).host)) wait()
   else socket.once('lookup', wait)
 }
 
-/** A port that wants TLS ends a connection that speaks none without a word: it is looked into. */
-async function explained({ address, tls }: DialOptions, error: KeeperError): Promise<KeeperError> {
+/**
+ * A TLS port silently closes a plaintext connection, so this probes the port and returns E_TLS if that was the
+ * cause.
+ */
+async function diagnoseTls({ address, tls }: DialOptions, error: KeeperError): Promise<KeeperError> {
   if (tls || error.code !== 'E_CONNECTION' || error.cause !== undefined) return error
   const trouble = await tlsTrouble(address, undefined, limits.peerDialTimeoutMs)
   return trouble === undefined ? error : new KeeperError('E_TLS', trouble)
 }
 
-/** Connects, answers the challenge with what `first` makes of it, and resolves with the first frame that comes back. */
+/** Connects, answers the challenge with `first(challenge)`, and resolves with the next frame. */
 function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Promise<[Connection, Frame]> {
   const { address, clock, signal, tls, timeoutMs = limits.peerDialTimeoutMs } = options
   return new Promise((resolve, reject) => {
     let challenged = false
-    const over = () => {
+    const cleanUp = () => {
       cancel()
       signal?.removeEventListener('abort', onAbort)
     }
@@ -78,8 +80,8 @@ function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Pr
     const connection = new Connection(socket, clock, {
       onFrame: (found) => {
         if (challenged) {
-          over()
-          // more may stand in the same bytes, before anyone was told of this
+          cleanUp()
+          // The same chunk may contain more frames, which must wait for the caller's handler.
           connection.hold()
           return resolve([connection, found])
         }
@@ -88,21 +90,24 @@ function open(options: DialOptions, first: (challenge: Challenge) => Buffer): Pr
         connection.send(first(readChallenge(found.body)))
       },
       onClosed: (error) => {
-        over()
+        cleanUp()
         if (challenged) reject(error)
-        else void explained(options, error).then(reject)
+        else void diagnoseTls(options, error).then(reject)
       },
     })
     const onAbort = () => connection.close(new KeeperError('E_STOPPED', 'no longer wanted'))
-    const late = (why: string) => connection.close(new KeeperError('E_TIMEOUT', `${address} ${why}`))
-    const cancel = clock.setTimer(timeoutMs, () => late('does not answer as a keeper does'))
-    unlessConnected(socket, options, () => late('does not answer'))
+    const onTimeout = (why: string) => connection.close(new KeeperError('E_TIMEOUT', `${address} ${why}`))
+    const cancel = clock.setTimer(timeoutMs, () => onTimeout('does not answer as a keeper does'))
+    armConnectTimeout(socket, options, () => onTimeout('does not answer'))
     if (signal?.aborted) onAbort()
     else signal?.addEventListener('abort', onAbort, { once: true })
   })
 }
 
-/** A welcomed connection, to be handed over in the same turn. Rejects E_CONNECTION, E_TIMEOUT, and what the peer refuses with. */
+/**
+ * Connects and handshakes. Call `handOver` on the result at once. Rejects with E_CONNECTION, E_TIMEOUT or the
+ * peer's error.
+ */
 export async function dial(
   options: DialOptions,
   hello: (challenge: Challenge) => Hello,
@@ -114,7 +119,7 @@ export async function dial(
   throw wrong
 }
 
-/** Puts one question to the process at an address, member or not. Rejects as `dial`. */
+/** Sends one request to the process at an address, which need not be a member. Rejects like `dial`. */
 export async function askAddress(options: DialOptions, topic: string, body: object): Promise<Record<string, unknown>> {
   const question = frame('question', encodeText(JSON.stringify({ protocol: peerProtocol, topic, body })))
   const [connection, found] = await open(options, () => question)

@@ -5,15 +5,15 @@ import type { MemberId } from '../raft/types.js'
 import type { Hello } from './greeting.js'
 
 /**
- * The processes that spoke as each member. One that another took over from and that speaks again lives beside it: a
- * copied data folder, or a machine that was restored, and the first hung when the second came. Two such may each vote in
- * one term, so the older is not heard.
+ * Remembers the processes (incarnations) that have connected as each member. If a superseded one connects again,
+ * two run at once, for example from a copied data folder or a restored machine. Together they could vote twice in
+ * one term, so the older one is refused.
  */
-export class Lives {
-  /** Of each member, the newest last. */
+export class Incarnations {
+  /** Incarnations per member, newest last. */
   readonly #seen = new Map<MemberId, string[]>()
 
-  /** Throws E_MEMBER_DUPLICATE. */
+  /** Records the incarnation. Throws E_MEMBER_DUPLICATE if it was superseded. */
   see({ from, incarnation, name, address }: Hello): void {
     const seen = this.#seen.get(from) ?? []
     if (seen.at(-1) === incarnation) return
@@ -29,8 +29,8 @@ export class Lives {
 const rememberedMax = 64
 
 /**
- * Tells when a process has to give way: the others say for long enough, and without a pause, that another one speaks as
- * the same member. Once is nothing: a process that was started again may come before the end of its predecessor is known.
+ * Detects that this process must exit: peers have continuously refused it as a duplicate for `displacedAfterMs`.
+ * One refusal is not enough, because a restarted process may connect before its predecessor's exit is noticed.
  */
 export class Displacement {
   readonly #clock: Clock
@@ -41,7 +41,7 @@ export class Displacement {
     this.#clock = clock
   }
 
-  /** A member refused this process; true when that settles it. */
+  /** Records a refusal. Returns true if this process is displaced. */
   refusedWith({ code }: KeeperError): boolean {
     if (code !== 'E_MEMBER_DUPLICATE') return false
     const now = this.#clock.monotonic()

@@ -8,7 +8,7 @@ import type { MemberId } from '../raft/types.js'
 import { askAddress } from './dial.js'
 import type { PeerListener } from './peer-listener.js'
 
-/** A member of the cluster that is to begin. */
+/** A founding member of a new cluster. */
 export interface Founder {
   readonly id: MemberId
   readonly name: string
@@ -24,10 +24,11 @@ export interface Formed {
   readonly clusterId: string
   readonly storeEpoch: number
   readonly founders: readonly KnownFounder[]
-  /** The cluster knows another folder under this name: what this member once acknowledged is gone. */
+  /** The cluster knows this member with another data folder, so its acknowledged data is lost. */
   readonly lostDisk: boolean
 }
 
+/** Options of `findCluster`. */
 export interface FormationOptions {
   readonly own: KnownFounder
   /** All members, this one among them. */
@@ -36,20 +37,20 @@ export interface FormationOptions {
   readonly clock: Clock
   readonly logger: Logger
   readonly tls?: Certificates | undefined
-  /** Of one question. */
+  /** Timeout of one request. */
   readonly timeoutMs?: number | undefined
   /** Called after each round with the names of members that did not answer. */
   readonly onWaiting?: ((names: readonly string[]) => void) | undefined
   readonly signal?: AbortSignal | undefined
 }
 
-/** The answer of a member whose cluster has begun. Throws E_MEMBER_UNKNOWN. */
+/** The response of a member whose cluster already exists. */
 export interface FormedAnswer {
   readonly state: 'formed'
   readonly clusterId: string
   readonly storeEpoch: number
   readonly founders: readonly KnownFounder[]
-  /** The data folder that the cluster knows the asking member by. */
+  /** The id of the data folder that the cluster has on record for the requesting member. */
   readonly folder: string
 }
 
@@ -57,17 +58,17 @@ interface FormingAnswer {
   readonly state: 'forming'
   readonly name: string
   readonly folder: string
+  /** The member's `--initial-cluster` list. */
   readonly seats: string
 }
 
-/** Topic of the question by which members find their cluster. */
+/** Topic of the request by which members find their cluster. */
 export const formationTopic = 'form'
 
 /**
- * Finds out, before there is any data, which cluster this member is of. A new one begins once all of its members have
- * been heard: only then is it certain that nobody's disk holds an older one. Each folder's random name goes into the
- * cluster's, and is remembered: a member that comes later under a known name with another folder has lost its disk,
- * and must not vote as if it had never voted.
+ * Finds or forms the cluster of a member with an empty data folder. A new cluster forms only when all founders have
+ * answered, which proves that none holds an older one. The cluster id derives from the folders' random ids, which are
+ * recorded. A member that later returns with another folder has lost its disk, and must recover before it votes.
  *
  * Rejects E_CLUSTER_FOREIGN (another list of members, or two clusters), E_MEMBER_UNKNOWN, E_STOPPED.
  */
@@ -78,15 +79,18 @@ export async function findCluster(options: FormationOptions): Promise<Formed> {
 
 class Formation {
   readonly #options: FormationOptions
-  /** Who answered in this round, and this one. A folder that was heard of earlier may be gone by now. */
-  #heard = new Map<string, KnownFounder>()
-  /** Why nobody answers there. */
-  readonly #silent = new Map<string, string>()
-  #complainAt: number
+  /**
+   * This member and those that answered in this round. Earlier answers do not count, because a folder may be gone
+   * since.
+   */
+  #answered = new Map<string, KnownFounder>()
+  /** The last error per peer address. */
+  readonly #errors = new Map<string, string>()
+  #nextLogAt: number
 
   constructor(options: FormationOptions) {
     this.#options = options
-    this.#complainAt = options.clock.monotonic() + complainMs
+    this.#nextLogAt = options.clock.monotonic() + logIntervalMs
   }
 
   async run(): Promise<Formed> {
@@ -97,7 +101,7 @@ class Formation {
       const formed = await this.#ask()
       if (formed) return formed
       this.#options.onWaiting?.(this.#missing().map(({ name }) => name))
-      this.#complain()
+      this.#logWaiting()
       await delay(clock, formationRetryMs, signal).catch(() => {})
     }
   }
@@ -107,7 +111,7 @@ class Formation {
     return { state: 'forming', name: own.name, folder: own.folder, seats: listOf(planned) }
   }
 
-  /** Asks everybody at once; a cluster that has begun goes before one that could. */
+  /** Asks all other founders in parallel. Joining an existing cluster takes precedence over forming one. */
   async #ask(): Promise<Formed | undefined> {
     const { planned, own } = this.#options
     const others = planned.filter(({ name }) => name !== own.name)
@@ -115,12 +119,12 @@ class Formation {
     const formed = answers.filter((answer) => answer?.state === 'formed')
     const [first] = formed
     if (first) return this.#join(first, formed)
-    this.#heard = new Map([[own.name, own]])
+    this.#answered = new Map([[own.name, own]])
     answers.forEach((answer, at) => {
       const founder = others[at]
-      if (founder && answer?.state === 'forming') this.#hear(founder, answer)
+      if (founder && answer?.state === 'forming') this.#recordAnswer(founder, answer)
     })
-    return this.#heard.size === planned.length ? this.#begin() : undefined
+    return this.#answered.size === planned.length ? this.#begin() : undefined
   }
 
   async #askFounder({ peer }: Founder): Promise<FormedAnswer | FormingAnswer | undefined> {
@@ -130,9 +134,9 @@ class Formation {
       return readAnswer(answer, peer)
     } catch (thrown) {
       const error = asKeeperError(thrown)
-      // nobody there, or nobody who knows, or with certificates that do not fit: it may come
+      // The peer is down, not ready, or has the wrong certificates. Retry in the next round.
       if (error.kind.retry || error.code === 'E_TLS') {
-        this.#silent.set(peer, error.message)
+        this.#errors.set(peer, error.message)
         return undefined
       }
       throw error
@@ -153,7 +157,7 @@ class Formation {
     return { clusterId, storeEpoch, founders, lostDisk }
   }
 
-  #hear(founder: Founder, { name, folder, seats }: FormingAnswer): void {
+  #recordAnswer(founder: Founder, { name, folder, seats }: FormingAnswer): void {
     const wanted = listOf(this.#options.planned)
     if (seats !== wanted)
       throw new KeeperError(
@@ -165,26 +169,26 @@ class Formation {
         'E_CLUSTER_FOREIGN',
         `${founder.peer} is ${name}, but --initial-cluster says ${founder.name}`,
       )
-    this.#heard.set(name, { ...founder, folder })
+    this.#answered.set(name, { ...founder, folder })
   }
 
   #begin(): Formed {
-    const founders = [...this.#heard.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
+    const founders = [...this.#answered.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
     const names = founders.map(({ name, folder }) => `${name}=${folder}`).join(',')
     const clusterId = createHash('sha256').update(names).digest('hex').slice(0, 16)
     return { clusterId, storeEpoch: 1, founders, lostDisk: false }
   }
 
   #missing(): readonly Founder[] {
-    return this.#options.planned.filter(({ name }) => !this.#heard.has(name))
+    return this.#options.planned.filter(({ name }) => !this.#answered.has(name))
   }
 
-  #complain(): void {
+  #logWaiting(): void {
     const { clock, logger } = this.#options
-    if (clock.monotonic() < this.#complainAt) return
-    this.#complainAt = clock.monotonic() + complainMs
+    if (clock.monotonic() < this.#nextLogAt) return
+    this.#nextLogAt = clock.monotonic() + logIntervalMs
     const missing = this.#missing().map(
-      ({ name, peer }) => `${name} (${peer}${this.#silent.has(peer) ? `: ${this.#silent.get(peer)}` : ''})`,
+      ({ name, peer }) => `${name} (${peer}${this.#errors.has(peer) ? `: ${this.#errors.get(peer)}` : ''})`,
     )
     logger.info({}, `waits for ${missing.join(', ')}: a new cluster begins once all of its members were heard`)
   }
@@ -205,7 +209,7 @@ const isFounders = (founders: unknown): boolean =>
   founders.every((one) => Number.isSafeInteger(one?.id) && isText(one.name, one.peer, one.folder))
 
 const formationRetryMs = limits.peerRedialMinMs * 5
-const complainMs = 5_000
+const logIntervalMs = 5_000
 
 const listOf = (founders: readonly Founder[]): string =>
   founders

@@ -1,13 +1,13 @@
 /**
- * Frames between keepers: `length u32 · crc32 u32 · kind u8 · body`, integers little-endian; `length` counts kind and
- * body, the checksum is theirs. TCP's own sum is 16 bits wide, and what passes here goes into logs that believe it.
+ * Frames between keepers: `length u32 · crc32 u32 · kind u8 · body`, little-endian. Length and CRC cover kind and
+ * body. TCP's 16-bit checksum is too weak for data that goes into the Raft log.
  */
 
 import { crc32 } from '../base/checksum.js'
 import { KeeperError } from '../base/errors.js'
 import { limits } from '../base/limits.js'
 
-/** Order is the wire: append only. */
+/** The array positions are the wire codes: append only. */
 export const frameKinds = [
   'challenge',
   'hello',
@@ -34,7 +34,7 @@ export function frame(kind: FrameKind, body: Uint8Array): Buffer {
   return sealFrame(bytes, kind)
 }
 
-/** Fills in the header of a frame whose body stands at `frameHeaderBytes` already. */
+/** Fills in the header of a frame whose body is already at offset `frameHeaderBytes`. */
 export function sealFrame(bytes: Buffer, kind: FrameKind): Buffer {
   bytes[8] = numbers.get(kind) as number
   bytes.writeUInt32LE(bytes.length - 8, 0)
@@ -51,18 +51,18 @@ export interface Frame {
 
 /** Cuts a stream of bytes into frames. Bodies are views of memory that is never written again. */
 export class FrameReader {
-  /** Of a frame's kind and body. */
+  /** Size limit of a frame's kind and body. */
   bytesMax: number
   #chunks: Buffer[] = []
   #held = 0
-  /** Of the frame that is coming; 0 while its header is. */
-  #wanted = 0
+  /** Total size of the next frame; 0 until its length has arrived. */
+  #frameBytes = 0
 
   constructor(bytesMax: number = limits.peerFrameBytesMax) {
     this.bytesMax = bytesMax
   }
 
-  /** The frames that are whole now. Throws E_FRAME_GARBAGE, E_TOO_LARGE: the stream is of no use any more. */
+  /** Yields the frames that are now complete. After E_FRAME_GARBAGE or E_TOO_LARGE the stream is unusable. */
   *push(chunk: Buffer): Generator<Frame> {
     this.#chunks.push(chunk)
     this.#held += chunk.length
@@ -70,20 +70,20 @@ export class FrameReader {
   }
 
   #next(): Frame | undefined {
-    if (this.#wanted === 0) {
+    if (this.#frameBytes === 0) {
       if (this.#held < 4) return undefined
-      this.#wanted = 8 + this.#join(4).readUInt32LE(0)
-      if (this.#wanted < HEADER) throw new KeeperError('E_FRAME_GARBAGE', 'a frame without a kind')
-      if (this.#wanted - 8 > this.bytesMax)
-        throw new KeeperError('E_TOO_LARGE', `a frame of ${this.#wanted - 8} bytes; ${this.bytesMax} at most`)
+      this.#frameBytes = 8 + this.#join(4).readUInt32LE(0)
+      if (this.#frameBytes < HEADER) throw new KeeperError('E_FRAME_GARBAGE', 'a frame without a kind')
+      if (this.#frameBytes - 8 > this.bytesMax)
+        throw new KeeperError('E_TOO_LARGE', `a frame of ${this.#frameBytes - 8} bytes; ${this.bytesMax} at most`)
     }
-    if (this.#held < this.#wanted) return undefined
-    const bytes = this.#take(this.#wanted)
-    this.#wanted = 0
+    if (this.#held < this.#frameBytes) return undefined
+    const bytes = this.#take(this.#frameBytes)
+    this.#frameBytes = 0
     return unsealed(bytes)
   }
 
-  /** The first buffer, made to hold `count` bytes at least. */
+  /** Returns the first buffer, concatenating all if it has fewer than `count` bytes. */
   #join(count: number): Buffer {
     const [first] = this.#chunks
     if (first && first.length >= count) return first

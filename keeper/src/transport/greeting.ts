@@ -1,7 +1,7 @@
 /**
- * How a connection between keepers begins. Who was dialled speaks first: a challenge that the dialler has to repeat,
- * so that no hello of a process that is gone can be taken for one of its successor. Greetings are JSON: they are rare,
- * and a newer keeper may say more than an older one understands.
+ * The handshake between keepers: challenge, hello, welcome. The listener sends a nonce that the dialler must echo,
+ * so a delayed hello of a dead process cannot pass for its successor's. The frames are JSON, because they are rare
+ * and newer keepers may add fields.
  */
 
 import { decodeText, encodeText } from '../base/codec.js'
@@ -9,7 +9,7 @@ import { asKeeperError, isErrorCode, KeeperError } from '../base/errors.js'
 import type { MemberId } from '../raft/types.js'
 import { frame } from './frames.js'
 
-/** Of frames and greetings; a keeper speaks the lower one of two. */
+/** The version of frames and handshake. Two keepers use the lower of their versions. */
 export const peerProtocol = 1
 
 export interface Challenge {
@@ -19,30 +19,30 @@ export interface Challenge {
 
 export interface Hello {
   readonly protocol: number
-  /** What the challenge said. */
+  /** The challenge's nonce. */
   readonly nonce: string
   readonly clusterId: string
   readonly from: MemberId
   readonly to: MemberId
   readonly name: string
-  /** Of the dialler's data folder. */
+  /** The id of the dialler's data folder. */
   readonly folder: string
-  /** Of the dialler's process: another one each time it starts. */
+  /** A random id of the dialler's process, new at each start. */
   readonly incarnation: string
   /** Where the dialler listens for its peers. */
   readonly address: string
-  /** Bits of what the dialler knows beyond its protocol. */
+  /** Bit flags for optional features that the dialler supports. */
   readonly features: number
-  /** One stream carries the members' messages, others a snapshot each. */
+  /** One stream carries the member's messages. Each snapshot gets its own. */
   readonly purpose: 'messages' | 'snapshot'
-  /** Names the snapshot that is sent, so that it can go on after a break. */
+  /** Identifies the snapshot transfer, so that it can resume after a broken connection. */
   readonly transfer?: string
 }
 
 export interface Welcome {
   readonly protocol: number
   readonly features: number
-  /** Number of the snapshot's chunk that is wanted next. */
+  /** The number of the snapshot chunk that the receiver needs next. */
   readonly next?: number
 }
 
@@ -58,65 +58,65 @@ export function refusalFrame(thrown: unknown): Buffer {
 
 export function readChallenge(body: Uint8Array): Challenge {
   const { protocol, nonce } = fields(body)
-  return { protocol: whole(protocol, 'protocol'), nonce: word(nonce, 'nonce') }
+  return { protocol: readNatural(protocol, 'protocol'), nonce: readText(nonce, 'nonce') }
 }
 
 /** Throws E_FRAME_GARBAGE. */
 export function readHello(body: Uint8Array): Hello {
-  const said = fields(body)
-  const { purpose, transfer } = said
+  const parsed = fields(body)
+  const { purpose, transfer } = parsed
   if (purpose !== 'messages' && purpose !== 'snapshot') throw garbage('purpose')
   return {
-    protocol: whole(said.protocol, 'protocol'),
-    nonce: word(said.nonce, 'nonce'),
-    clusterId: word(said.clusterId, 'clusterId'),
-    from: whole(said.from, 'from'),
-    to: whole(said.to, 'to'),
-    name: word(said.name, 'name'),
-    folder: word(said.folder, 'folder'),
-    incarnation: word(said.incarnation, 'incarnation'),
-    address: word(said.address, 'address'),
-    features: whole(said.features, 'features'),
+    protocol: readNatural(parsed.protocol, 'protocol'),
+    nonce: readText(parsed.nonce, 'nonce'),
+    clusterId: readText(parsed.clusterId, 'clusterId'),
+    from: readNatural(parsed.from, 'from'),
+    to: readNatural(parsed.to, 'to'),
+    name: readText(parsed.name, 'name'),
+    folder: readText(parsed.folder, 'folder'),
+    incarnation: readText(parsed.incarnation, 'incarnation'),
+    address: readText(parsed.address, 'address'),
+    features: readNatural(parsed.features, 'features'),
     purpose,
-    ...(transfer === undefined ? {} : { transfer: word(transfer, 'transfer') }),
+    ...(transfer === undefined ? {} : { transfer: readText(transfer, 'transfer') }),
   }
 }
 
 export function readWelcome(body: Uint8Array): Welcome {
   const { protocol, features, next } = fields(body)
-  const welcome = { protocol: whole(protocol, 'protocol'), features: whole(features, 'features') }
-  return next === undefined ? welcome : { ...welcome, next: whole(next, 'next') }
+  const welcome = { protocol: readNatural(protocol, 'protocol'), features: readNatural(features, 'features') }
+  return next === undefined ? welcome : { ...welcome, next: readNatural(next, 'next') }
 }
 
 /** The error that the other side refused with. */
 export function readRefusal(body: Uint8Array): KeeperError {
   const { code, message } = fields(body)
   const known = typeof code === 'string' && isErrorCode(code) ? code : 'E_UNAVAILABLE'
-  return new KeeperError(known, word(message, 'message'))
+  return new KeeperError(known, readText(message, 'message'))
 }
 
 const json = (value: object): Uint8Array => encodeText(JSON.stringify(value))
 
-/** The object that a body of JSON holds. Throws E_FRAME_GARBAGE. */
+/** Parses a JSON object. Throws E_FRAME_GARBAGE. */
 export function fields(body: Uint8Array): Record<string, unknown> {
   try {
     const value: unknown = JSON.parse(decodeText(body))
     if (typeof value === 'object' && value !== null) return value as Record<string, unknown>
   } catch {
-    // said below
+    // Reported below.
   }
   throw garbage('body')
 }
 
-function whole(value: unknown, name: string): number {
+function readNatural(value: unknown, name: string): number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0) throw garbage(name)
   return value
 }
 
-const wordCharsMax = 4_096
+const textCharsMax = 4_096
 
-function word(value: unknown, name: string): string {
-  if (typeof value !== 'string' || value.length > wordCharsMax) throw garbage(name)
+function readText(value: unknown, name: string): string {
+  if (typeof value !== 'string' || value.length > textCharsMax) throw garbage(name)
   return value
 }
 

@@ -16,7 +16,7 @@ export interface InboundParts {
   closed(): void
 }
 
-/** The stream of one other member's messages. A batch that is not sane as a whole ends it. */
+/** The incoming message stream from one member. An invalid message discards its batch and closes the stream. */
 export class Inbound {
   readonly #parts: InboundParts
   #connection: Connection | undefined
@@ -25,17 +25,17 @@ export class Inbound {
     this.#parts = parts
   }
 
-  /** Of the data folder that it speaks from. */
+  /** The id of the sender's data folder. */
   get folder(): string {
     return this.#parts.hello.folder
   }
 
-  /** Of the process that speaks. */
+  /** The id of the sender's process. */
   get incarnation(): string {
     return this.#parts.hello.incarnation
   }
 
-  /** It was heard just now. */
+  /** The stream had traffic within `peerAliveMs`. */
   get alive(): boolean {
     return this.#connection !== undefined && this.#connection.silentMs < limits.peerAliveMs
   }
@@ -62,7 +62,7 @@ export class Inbound {
 
   #checkRaft(message: Message): void {
     const { hello, own, check } = this.#parts
-    // a request that was passed on (a read, a transfer) keeps the id of the member that asked
+    // A forwarded MsgTransferLeader carries the transfer target in `from`, not the sender.
     if (message.to !== own) throw new KeeperError('E_FRAME_GARBAGE', `${message.type} for member ${message.to}`)
     if (message.from !== hello.from && message.type !== 'MsgTransferLeader')
       throw new KeeperError('E_FRAME_GARBAGE', `${message.type} in the name of member ${message.from}`)

@@ -1,11 +1,11 @@
-/** Raft's messages and the protocols upon them, as bytes. Numbers of kinds and types are the wire: append only. */
+/** Binary encoding of the messages between members. Array positions are the wire codes: append only. */
 
 import type { ByteReader, ByteWriter } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
 import type { ConfState, Entry, EntryType, Message, MessageType, Snapshot } from '../raft/types.js'
 import type { PeerMessage } from './types.js'
 
-/** Only what one member may say to another; what is local to a member has no number. */
+/** The Raft message types that cross the wire. Local types have no code. */
 const messageTypes: readonly MessageType[] = [
   'MsgApp',
   'MsgAppResp',
@@ -57,7 +57,7 @@ function writeSnapshot(writer: ByteWriter, { index, term, confState }: Snapshot)
   writeConfState(writer, confState)
 }
 
-/** A snapshot's state comes apart from its message, record by record. */
+/** `data` is empty, because a snapshot's records are streamed separately. */
 const readSnapshot = (reader: ByteReader): Snapshot => ({
   index: reader.uint(),
   term: reader.uint(),
@@ -65,7 +65,7 @@ const readSnapshot = (reader: ByteReader): Snapshot => ({
   data: new Uint8Array(),
 })
 
-/** Appends one of Raft's messages. Throws E_INTERNAL for a type that is no other member's business. */
+/** Appends a Raft message. Throws E_INTERNAL for a local message type. */
 export function writeRaftMessage(writer: ByteWriter, message: Message): void {
   const type = numberOfType.get(message.type)
   if (type === undefined) throw new KeeperError('E_INTERNAL', `${message.type} is not for other members`)
@@ -174,7 +174,7 @@ const codecs: { readonly [K in Kind]: Codec<K> } = {
   removed: { write: () => {}, read: () => ({ kind: 'removed' }) },
 }
 
-/** Order is the wire: append only. */
+/** The array positions are the wire codes: append only. */
 const kinds: readonly Kind[] = [
   'raft',
   'propose',
@@ -189,7 +189,7 @@ const kinds: readonly Kind[] = [
   'removed',
 ]
 
-/** Appends one message behind its kind. */
+/** Appends a message's kind and body. */
 export function writePeerMessage<K extends Kind>(writer: ByteWriter, message: Of<K>): void {
   writer.byte(kinds.indexOf(message.kind))
   const codec: Codec<K> = codecs[message.kind as K]
@@ -207,7 +207,7 @@ export function readPeerMessages(reader: ByteReader): PeerMessage[] {
   return messages
 }
 
-/** As many as a count says; a count that the bytes cannot hold is refused before anything is made. */
+/** Reads a counted list. Rejects a count that the remaining bytes cannot hold, before anything is allocated. */
 function repeat<T>(reader: ByteReader, bytesEach: number, read: () => T): T[] {
   const count = reader.uint()
   if (count * bytesEach > reader.remaining) throw garbage(`${count} items announced, ${reader.remaining} bytes left`)

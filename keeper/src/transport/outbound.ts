@@ -11,9 +11,9 @@ import type { PeerMessage } from './types.js'
 export interface OutboundParts {
   readonly clock: Clock
   readonly random: Random
-  /** Resolves with a welcomed connection; undefined when the peer's address is not known. */
+  /** Connects and handshakes. Returns undefined if the peer's address is not known. */
   dial(signal: AbortSignal): Promise<Connection> | undefined
-  /** A connection that stood is gone. */
+  /** An established connection broke. */
   lost(): void
   /** Messages were dropped. */
   unreachable(): void
@@ -21,8 +21,8 @@ export interface OutboundParts {
 }
 
 /**
- * The stream of this member's messages to one other. Messages wait for a connection only as long as it is being made,
- * and only so many: Raft allows for loss, and late messages are of little use.
+ * The outgoing message stream to one member. Messages are queued only while dialling, and only up to a limit.
+ * Otherwise they are dropped, because Raft tolerates loss and late messages are of little use.
  */
 export class Outbound {
   readonly #parts: OutboundParts
@@ -32,11 +32,11 @@ export class Outbound {
   #state: 'idle' | 'dialling' | 'pausing' = 'idle'
   #waiting: Buffer[] = []
   #waitingBytes = 0
-  /** The pause follows an attempt that failed, not a connection that broke. */
-  #unreached = false
-  /** The peer reached this member since the attempt under way began. */
-  #heard = false
-  /** Attempts in a row that led to nothing that lasted. */
+  /** The backoff follows a failed dial, not a broken connection. */
+  #dialFailed = false
+  /** The peer has connected to this member since the current dial began. */
+  #peerDialledIn = false
+  /** Consecutive dials that failed or whose connection closed quickly. */
   #failures = 0
   #openedAt = 0
   #cancelRetry: CancelTimer = () => {}
@@ -50,12 +50,12 @@ export class Outbound {
   }
 
   send(messages: readonly PeerMessage[], atOnce = false): void {
-    if (this.#tooLate()) this.#parts.unreachable()
+    if (this.#mustDrop()) this.#parts.unreachable()
     else if (this.#connection) this.#connection.send(encode(messages), atOnce)
     else this.#wait(encode(messages))
   }
 
-  /** Begins to dial, unless that is under way or was tried just now. */
+  /** Starts dialling, unless it is connected, dialling or backing off. */
   connect(): void {
     if (this.#connection || this.#state !== 'idle' || this.#abort.signal.aborted) return
     const dialled = this.#parts.dial(this.#abort.signal)
@@ -66,17 +66,19 @@ export class Outbound {
       return
     }
     this.#state = 'dialling'
-    this.#heard = false
+    this.#peerDialledIn = false
     dialled.then(
       (connection) => this.#opened(connection),
       (error: KeeperError) => this.#failed(error),
     )
   }
 
-  /** The peer reached this member: it can be reached as well, perhaps since just now, as when a network is whole again. */
-  heard(): void {
-    this.#heard = true
-    if (this.#state === 'pausing' && this.#unreached) this.#endPause()
+  /**
+   * The peer has connected to this member, so it is probably reachable again. Dials without waiting for the backoff.
+   */
+  peerConnected(): void {
+    this.#peerDialledIn = true
+    if (this.#state === 'pausing' && this.#dialFailed) this.#endPause()
     else this.connect()
   }
 
@@ -88,8 +90,8 @@ export class Outbound {
     this.#drop()
   }
 
-  /** The peer takes nothing now, or too little. */
-  #tooLate(): boolean {
+  /** True while backing off, or while the send queue is full. */
+  #mustDrop(): boolean {
     if (this.#connection) return this.#connection.queuedBytes > limits.peerQueueBytesMax
     return this.#state === 'pausing' || this.#waitingBytes > limits.peerWaitingBytesMax
   }
@@ -105,7 +107,7 @@ export class Outbound {
     this.#openedAt = this.#parts.clock.monotonic()
     this.#connection = connection
     connection.handOver({
-      // the other side has nothing to say on this stream but that it lives
+      // The peer sends only keepalives on this stream.
       onFrame: () => {},
       onClosed: () => this.#broke(connection),
     })
@@ -121,7 +123,7 @@ export class Outbound {
     this.#parts.lost()
     const lasted = this.#parts.clock.monotonic() - this.#openedAt >= limits.peerRedialMaxMs
     if (lasted) this.#failures = 0
-    // one that was welcomed and sent away, again and again, must not go round without a pause
+    // Back off when connections close soon after the handshake.
     if (lasted) this.connect()
     else this.#pause(false)
   }
@@ -131,14 +133,14 @@ export class Outbound {
     this.#drop()
     this.#parts.refused(error)
     this.#parts.unreachable()
-    if (this.#heard) this.#endPause()
+    if (this.#peerDialledIn) this.#endPause()
     else this.#pause(true)
   }
 
-  #pause(unreached: boolean): void {
+  #pause(dialFailed: boolean): void {
     this.#failures++
     this.#state = 'pausing'
-    this.#unreached = unreached
+    this.#dialFailed = dialFailed
     this.#cancelRetry = this.#parts.clock.setTimer(this.#pauseMs(), () => this.#endPause())
   }
 
@@ -159,7 +161,7 @@ export class Outbound {
   }
 }
 
-/** One frame with all of them. */
+/** Encodes the messages as one frame. */
 function encode(messages: readonly PeerMessage[]): Buffer {
   const writer = new ByteWriter(sizeOf(messages))
   writer.raw(emptyHeader)
@@ -171,7 +173,7 @@ const emptyHeader = new Uint8Array(frameHeaderBytes)
 const messageBytes = 96
 const entryBytes = 32
 
-/** Room that is enough for nearly all, so that the writer need not grow. */
+/** Estimates the frame's size generously, so that the writer rarely grows. */
 function sizeOf(messages: readonly PeerMessage[]): number {
   let bytes = frameHeaderBytes
   for (const message of messages) {

@@ -6,15 +6,15 @@ export interface PeerEntry {
   readonly name: string
   /** Where it listens for its peers. */
   readonly peer: string
-  /** Its data folder's name, where it is known. */
+  /** The id of its data folder, if known. */
   readonly folder?: string
 }
 
-/** Who the members are and where they listen, from whatever said so last. */
+/** The address book of the members. The latest update wins. */
 export class PeerBook {
   readonly #entries = new Map<MemberId, PeerEntry>()
 
-  /** Newer words about members, known or not. */
+  /** Adds or updates entries. */
   learn(entries: readonly PeerEntry[]): void {
     for (const entry of entries) this.#entries.set(entry.id, { ...this.#entries.get(entry.id), ...entry })
   }
@@ -35,7 +35,7 @@ export class PeerBook {
     return this.#entries.get(id)?.name
   }
 
-  /** Throws E_MEMBER_UNKNOWN for one that is not a member, by id or by name. */
+  /** Throws E_MEMBER_UNKNOWN for an unknown id, and E_MEMBER_DUPLICATE if the id belongs to another name. */
   admit({ from, name, address }: { from: MemberId; name: string; address: string }): void {
     const entry = this.#entries.get(from)
     if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `${name} at ${address} (${from}) is none of this cluster`)
@@ -43,7 +43,7 @@ export class PeerBook {
       throw new KeeperError('E_MEMBER_DUPLICATE', `member ${from} is ${entry.name}, not ${name} at ${address}`)
   }
 
-  /** The data folder by which the cluster knows a member that looks for it. Throws E_MEMBER_UNKNOWN. */
+  /** The recorded folder id of a member that is looking for its cluster. Throws E_MEMBER_UNKNOWN. */
   folderOf({ id, name }: Record<string, unknown>): string {
     const entry = [...this.#entries.values()].find((one) => one.id === id && one.name === name)
     if (!entry) throw new KeeperError('E_MEMBER_UNKNOWN', `${String(name)} is none of this cluster`)

@@ -13,7 +13,7 @@ import { challengeFrame, fields, type Hello, peerProtocol, readHello } from './g
 
 export interface PeerListenerOptions {
   readonly host: string
-  /** 0 takes a free one. */
+  /** 0 picks a free port. */
   readonly port: number
   readonly tls?: Certificates | undefined
   readonly clock: Clock
@@ -21,19 +21,19 @@ export interface PeerListenerOptions {
   readonly logger: Logger
 }
 
-/** Takes up the connection of a peer. Throws the error with which to refuse it. */
+/** Takes over a peer's connection, or throws the error with which to refuse it. */
 export type Acceptor = (hello: Hello, connection: Connection) => void
-/** Answers questions of processes that are no peers yet. What it throws is told to them. */
+/** Handles a request from a process that is not a peer yet. An error that it throws is sent to that process. */
 export type QuestionHandler = (body: Record<string, unknown>) => object | Promise<object>
 
 /**
- * The peer port. It is open before this member knows its cluster: members that are about to form one find each other
- * by questions; a hello is refused until there is somebody to take it.
+ * The peer port. It opens before this member knows its cluster, because founders find each other through `question`
+ * frames. A hello is refused until an acceptor is set.
  */
 export class PeerListener {
   readonly #options: PeerListenerOptions
   readonly #server: Server
-  /** Connections without a hello: the peer has said nothing, or has only asked a question. */
+  /** Connections that have not sent a hello. */
   readonly #greeting = new Set<Connection>()
   readonly #questions = new Map<string, QuestionHandler>()
   #acceptor: Acceptor | undefined
@@ -62,12 +62,12 @@ export class PeerListener {
     return typeof address === 'object' && address !== null ? address.port : 0
   }
 
-  /** From now on peers are taken by `acceptor`; undefined: by nobody. */
+  /** Sets the acceptor of new peers. Undefined refuses them. */
   accept(acceptor: Acceptor | undefined): void {
     this.#acceptor = acceptor
   }
 
-  /** Questions of one topic go to `handler`; undefined: nobody answers them any more. */
+  /** Sets the handler of a topic. Undefined removes it. */
   onQuestion(topic: string, handler: QuestionHandler | undefined): void {
     if (handler) this.#questions.set(topic, handler)
     else this.#questions.delete(topic)
@@ -84,19 +84,19 @@ export class PeerListener {
   #greet(socket: Socket): void {
     const { clock, random } = this.#options
     const nonce = Buffer.from(random.bytes(16)).toString('hex')
-    const over = () => {
+    const cleanUp = () => {
       cancel()
       this.#greeting.delete(connection)
     }
     const onFrame = (found: Frame) => {
       if (found.kind === 'question') {
-        void this.#answer(connection, found.body, over)
+        void this.#answer(connection, found.body, cleanUp)
         return
       }
-      over()
+      cleanUp()
       this.#hello(connection, found, nonce)
     }
-    const connection = new Connection(socket, clock, { onFrame, onClosed: over }, limits.peerGreetingBytesMax)
+    const connection = new Connection(socket, clock, { onFrame, onClosed: cleanUp }, limits.peerGreetingBytesMax)
     const cancel = clock.setTimer(limits.peerGreetingTimeoutMs, () =>
       connection.refuse(new KeeperError('E_TIMEOUT', 'no hello came')),
     )
@@ -131,8 +131,8 @@ export class PeerListener {
   }
 
   /** A connection that has asked its question is closed soon, as a silent one is. */
-  async #answer(connection: Connection, question: Uint8Array, over: () => void): Promise<void> {
-    connection.handOver({ onFrame: () => {}, onClosed: over })
+  async #answer(connection: Connection, question: Uint8Array, cleanUp: () => void): Promise<void> {
+    connection.handOver({ onFrame: () => {}, onClosed: cleanUp })
     try {
       const { topic, body } = fields(question)
       const handler = typeof topic === 'string' ? this.#questions.get(topic) : undefined
@@ -150,7 +150,7 @@ function secureServer(tls: Certificates, onSocket: (socket: Socket) => void): Tl
   const handshakeTimeout = limits.peerGreetingTimeoutMs
   const server = createTlsServer({ ...serverTls(tls), requestCert: true, handshakeTimeout }, onSocket)
   const stop = tls.onRenewed(() => server.setSecureContext(serverTls(tls)))
-  // a peer that breaks off its handshake is its own affair
+  // Ignore failed TLS handshakes. The dialling peer reports them.
   return server.on('close', stop).on('tlsClientError', () => {})
 }
 

@@ -1,7 +1,6 @@
 /**
- * A snapshot on the wire: chunk 0 is its MsgSnap, the others are records in key order, and an end says how many chunks
- * and records there were and what they sum to. Each is numbered, so that after a break the sender goes on where the
- * receiver stood.
+ * The wire format of a snapshot. Chunk 0 is its MsgSnap, further chunks hold records in key order, and an end frame
+ * has the counts and a checksum. Chunks are numbered, so that a transfer can resume after a broken connection.
  */
 
 import { crc32 } from '../base/checksum.js'
@@ -20,7 +19,7 @@ export interface End {
   readonly sum: number
 }
 
-/** Frames of a snapshot's parts; counts and sums up what passes. */
+/** Encodes a snapshot's frames, and keeps the counts and the checksum for the end frame. */
 export class ChunkWriter {
   #chunks = 0
   #records = 0
@@ -55,7 +54,7 @@ export class ChunkWriter {
   }
 }
 
-/** Adds a chunk to the sum over all. */
+/** Folds a chunk into the overall checksum. */
 export function addSum(sum: number, body: Uint8Array): number {
   const own = Buffer.allocUnsafe(4)
   own.writeUInt32LE(crc32(body))
@@ -86,7 +85,7 @@ export function readEnd(body: Buffer): End {
   return { chunks: reader.uint(), records: reader.uint(), sum: reader.uint32() }
 }
 
-/** The receiver has all chunks below `next` on its disk; `whole`: it has taken the snapshot. */
+/** Acknowledges that all chunks below `next` went to the disk. `whole`: the snapshot is complete. */
 export const takenFrame = (next: number, whole: boolean): Buffer =>
   frame('snapshotTaken', new ByteWriter(16).uint(next).boolean(whole).finish())
 

@@ -8,26 +8,27 @@ import { addSum, readBegin, readChunk, readEnd, takenFrame } from './snapshot-co
 import type { PeerReceiver, StateRecord } from './types.js'
 
 /**
- * One snapshot that comes in, over one connection or several. A chunk is acknowledged when the writer to the disk
- * asks for more, so the sender is never further ahead than its window.
+ * Receives one snapshot, over one or more connections. A chunk is acknowledged when the disk writer asks for more,
+ * so the sender is never further ahead than its window.
  */
 export class SnapshotReceiver {
   readonly #from: MemberId
   readonly #receiver: PeerReceiver
   readonly #clock: Clock
   readonly #check: (message: Message) => void
-  readonly #over: () => void
+  readonly #onDone: () => void
   #connection: Connection | undefined
-  /** Chunks that are here but not taken by the disk. */
+  /** Chunks that have arrived and wait for the disk writer. */
   #arrived: (readonly StateRecord[])[] = []
-  /** Number of the chunk that has to come next, and of the last one that the disk took, plus one. */
+  /** The number of the next chunk to arrive. */
   #next = 0
+  /** The number of the next chunk for the disk writer. */
   #taken = 1
   #records = 0
   #sum = 0
   #ended = false
   #error: KeeperError | undefined
-  #whole = false
+  #isComplete = false
   #wake: () => void = () => {}
   #cancelWait: CancelTimer = () => {}
 
@@ -36,21 +37,21 @@ export class SnapshotReceiver {
     receiver: PeerReceiver
     clock: Clock
     check: (message: Message) => void
-    over: () => void
+    onDone: () => void
   }) {
     this.#from = parts.from
     this.#receiver = parts.receiver
     this.#clock = parts.clock
     this.#check = parts.check
-    this.#over = parts.over
+    this.#onDone = parts.onDone
   }
 
-  /** The chunk that the sender has to go on with. */
+  /** The chunk with which the sender must resume. */
   get next(): number {
     return this.#next
   }
 
-  /** Goes on over this connection. */
+  /** Starts or resumes the transfer on this connection. */
   attach(connection: Connection): void {
     this.#cancelWait()
     this.#connection?.close(new KeeperError('E_CONNECTION', 'the snapshot goes on over another connection'))
@@ -61,16 +62,16 @@ export class SnapshotReceiver {
         if (this.#connection === connection) this.#wait()
       },
     })
-    if (this.#next > 0) connection.send(takenFrame(this.#taken, this.#whole))
+    if (this.#next > 0) connection.send(takenFrame(this.#taken, this.#isComplete))
   }
 
-  /** Gives it up; the sender is told so, and does not come again. */
+  /** Aborts the transfer with an error that the sender does not retry. */
   abort(error: KeeperError): void {
     this.#cancelWait()
     this.#error ??= error
     this.#connection?.refuse(new KeeperError('E_FENCED', error.message))
     this.#wake()
-    this.#over()
+    this.#onDone()
   }
 
   #wait(): void {
@@ -95,15 +96,15 @@ export class SnapshotReceiver {
     this.#sum = addSum(0, body)
     this.#receiver.receiveSnapshot(this.#from, message, this.#read()).then(
       () => {
-        this.#whole = true
+        this.#isComplete = true
         this.#connection?.send(takenFrame(this.#taken, true))
-        // the sender may ask again, if it does not get to hear this
-        this.#clock.setTimer(limits.snapshotResumeMs, () => this.#over())
+        // Keep the transfer for a while, in case the sender misses this acknowledgement and reconnects.
+        this.#clock.setTimer(limits.snapshotResumeMs, () => this.#onDone())
       },
       (thrown) => {
         this.#error ??= asKeeperError(thrown)
         this.#connection?.refuse(thrown)
-        this.#over()
+        this.#onDone()
       },
     )
   }

@@ -9,13 +9,13 @@ import type { StateRecord } from './types.js'
 export interface SnapshotSenderParts {
   readonly clock: Clock
   readonly signal: AbortSignal
-  /** A welcomed connection for this snapshot, and the chunk that is wanted next. */
+  /** Opens a connection for this snapshot. `next` is the chunk that the receiver needs. */
   dial(): Promise<{ connection: Connection; next: number }>
 }
 
 /**
- * Sends one snapshot. What the receiver has not written to its disk is kept, a window's worth, so that a connection that
- * breaks costs no more than that.
+ * Sends one snapshot with a sliding window. Unacknowledged chunks are kept, so a broken connection resends at most
+ * one window.
  */
 export class SnapshotSender {
   readonly #parts: SnapshotSenderParts
@@ -25,19 +25,22 @@ export class SnapshotSender {
   #first = 0
   #end: Buffer | undefined
   #connection: Connection | undefined
-  #whole = false
-  /** When the receiver last took something, or began to. */
-  #takenAt: MonotonicMs
-  /** What the receiver refused with. */
+  #isComplete = false
+  /** The time of the last acknowledgement, or of the start. */
+  #ackedAt: MonotonicMs
+  /** The receiver's error, if it refused the snapshot. */
   #refusal: KeeperError | undefined
   #wake: () => void = () => {}
 
   constructor(parts: SnapshotSenderParts) {
     this.#parts = parts
-    this.#takenAt = parts.clock.monotonic()
+    this.#ackedAt = parts.clock.monotonic()
   }
 
-  /** Resolves when the receiver has taken the snapshot. Rejects with what it refuses with, E_CONNECTION, E_TIMEOUT, E_STOPPED, and what `records` throws. */
+  /**
+   * Resolves when the receiver has the snapshot. Rejects with its error, E_CONNECTION, E_TIMEOUT, E_STOPPED, or the
+   * error of `records`.
+   */
   async send(message: Message, records: AsyncIterable<StateRecord>): Promise<void> {
     const { signal } = this.#parts
     const onAbort = () => this.#wake()
@@ -45,13 +48,13 @@ export class SnapshotSender {
     try {
       await this.#put(this.#writer.begin(message))
       for await (const chunk of chunksOf(records)) {
-        // it may have no need of the rest
-        if (this.#whole) return
+        // The receiver may finish early, without needing the rest.
+        if (this.#isComplete) return
         await this.#put(this.#writer.chunk(chunk))
       }
       this.#end = this.#writer.end()
       this.#connection?.send(this.#end)
-      while (!this.#whole) await this.#progress()
+      while (!this.#isComplete) await this.#progress()
     } finally {
       signal.removeEventListener('abort', onAbort)
       this.#connection?.close(new KeeperError('E_STOPPED', 'the snapshot is over'))
@@ -59,30 +62,30 @@ export class SnapshotSender {
   }
 
   async #put(bytes: Buffer): Promise<void> {
-    while (!this.#whole && (this.#window.length >= limits.snapshotWindowChunks || !this.#connection))
+    while (!this.#isComplete && (this.#window.length >= limits.snapshotWindowChunks || !this.#connection))
       await this.#progress()
     this.#window.push(bytes)
     this.#connection?.send(bytes)
   }
 
-  /** Waits for an acknowledgement, or connects anew. */
+  /** Waits for an acknowledgement, or reconnects. */
   async #progress(): Promise<void> {
     if (this.#refusal) throw this.#refusal
     if (this.#parts.signal.aborted) throw new KeeperError('E_STOPPED', 'this keeper stops')
     if (!this.#connection) return await this.#connect()
-    await this.#woken()
+    await this.#waitForAck()
   }
 
-  /** A receiver that lives, but takes nothing for too long, is given up: its disk hangs, or it does. */
-  async #woken(): Promise<void> {
+  /** Waits for the next event. Throws E_TIMEOUT if a connected receiver acknowledges nothing for `snapshotStallMs`. */
+  async #waitForAck(): Promise<void> {
     const { clock } = this.#parts
-    const patienceMs = this.#takenAt + limits.snapshotStallMs - clock.monotonic()
-    if (patienceMs <= 0)
+    const remainingMs = this.#ackedAt + limits.snapshotStallMs - clock.monotonic()
+    if (remainingMs <= 0)
       throw new KeeperError('E_TIMEOUT', `nothing of a snapshot taken for ${limits.snapshotStallMs} ms`)
     let cancel = () => {}
     await new Promise<void>((resolve) => {
       this.#wake = resolve
-      cancel = clock.setTimer(patienceMs, resolve)
+      cancel = clock.setTimer(remainingMs, resolve)
     })
     cancel()
   }
@@ -94,7 +97,7 @@ export class SnapshotSender {
       if (signal.aborted) throw new KeeperError('E_STOPPED', 'this keeper stops')
       const error = await this.#attempt()
       if (!error) return
-      if (!mayPass(error)) throw error
+      if (!isTransient(error)) throw error
       if (clock.monotonic() > deadline) throw error
       await delay(clock, limits.peerRedialMaxMs, signal).catch(() => {})
     }
@@ -131,21 +134,21 @@ export class SnapshotSender {
       throw new KeeperError('E_FRAME_GARBAGE', `chunk ${next} of a snapshot was acknowledged, but not sent`)
     this.#window.splice(0, count)
     this.#first = next
-    this.#whole = whole
-    this.#takenAt = this.#parts.clock.monotonic()
+    this.#isComplete = whole
+    this.#ackedAt = this.#parts.clock.monotonic()
     this.#wake()
   }
 
   #lost(connection: Connection, error: KeeperError): void {
     if (this.#connection !== connection) return
     this.#connection = undefined
-    if (!mayPass(error)) this.#refusal = error
+    if (!isTransient(error)) this.#refusal = error
     this.#wake()
   }
 }
 
-/** What the receiver says of its own accord stands; what the network does may pass. */
-const mayPass = ({ code }: KeeperError): boolean => code === 'E_CONNECTION' || code === 'E_TIMEOUT'
+/** Network errors are retried. A refusal by the receiver is final. */
+const isTransient = ({ code }: KeeperError): boolean => code === 'E_CONNECTION' || code === 'E_TIMEOUT'
 
 /** Records in groups of about `snapshotChunkBytes`. */
 async function* chunksOf(records: AsyncIterable<StateRecord>): AsyncGenerator<readonly StateRecord[]> {

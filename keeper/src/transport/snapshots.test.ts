@@ -5,8 +5,8 @@ import { limits } from '../base/limits.js'
 import { frame } from './frames.js'
 import { readWelcome } from './greeting.js'
 import { ChunkWriter, readTaken } from './snapshot-codec.js'
-import { Spoken, Stranger, snapshotMessage, spokenMembers } from './testing/members.js'
-import { hurriedClock, soon, Wire } from './testing/wires.js'
+import { Stranger, snapshotMessage, startPeers, TestPeer } from './testing/members.js'
+import { fastClock, soon, Wire } from './testing/wires.js'
 import type { StateRecord } from './types.js'
 
 /** A state of so many chunks. */
@@ -42,17 +42,17 @@ class Disk {
 
 const rowsOf = (chunks: number) => [...records(chunks)].map(({ key, value }) => `${key} ${value[0]}`)
 
-let one: Spoken
-let two: Spoken
+let one: TestPeer
+let two: TestPeer
 let wire: Wire
 let disk: Disk
 
 beforeEach(async () => {
-  ;[one, two] = (await spokenMembers(2)) as [Spoken, Spoken]
+  ;[one, two] = (await startPeers(2)) as [TestPeer, TestPeer]
   wire = await Wire.to(two.address)
   one.meet({ id: 2, peer: wire.address })
   disk = new Disk()
-  two.ear.takeSnapshot = disk.take
+  two.receiver.takeSnapshot = disk.take
 })
 afterEach(async () => {
   Stranger.endAll()
@@ -64,7 +64,7 @@ afterEach(async () => {
 /** The sender's patience runs out soon. */
 async function hurry(): Promise<void> {
   await one.end()
-  one = await Spoken.start(1, { clock: hurriedClock, seed: 99 })
+  one = await TestPeer.start(1, { clock: fastClock, seed: 99 })
   one.meet({ id: 2, peer: wire.address })
 }
 
@@ -148,7 +148,7 @@ describe('a snapshot', () => {
   })
 
   test('that its receiver does not want ends with what it says, and is read no further', async () => {
-    two.ear.takeSnapshot = async (arriving) => {
+    two.receiver.takeSnapshot = async (arriving) => {
       for await (const _ of arriving) throw new KeeperError('E_NO_SPACE', 'the disk is full')
     }
     let drawn = 0
@@ -157,7 +157,7 @@ describe('a snapshot', () => {
   })
 
   test('of which its receiver has no need is over, and is read no further', async () => {
-    two.ear.takeSnapshot = async () => {}
+    two.receiver.takeSnapshot = async () => {}
     let drawn = 0
     await send(1_000, () => drawn++)
     expect(drawn).toBeLessThan(400)
@@ -169,7 +169,7 @@ describe('a snapshot', () => {
       throw new KeeperError('E_CORRUPT', 'a page is damaged')
     }
     const outcome = new Promise((resolve) => {
-      two.ear.takeSnapshot = (arriving) => {
+      two.receiver.takeSnapshot = (arriving) => {
         const taken = disk.take(arriving)
         taken.then(resolve, resolve)
         return taken
@@ -194,7 +194,7 @@ describe('a snapshot', () => {
     const first = send(50)
     const refused = expect(first).rejects.toBeInstanceOf(KeeperError)
     await soon(() => taking > 0)
-    two.ear.takeSnapshot = async (arriving) => {
+    two.receiver.takeSnapshot = async (arriving) => {
       let count = 0
       for await (const _ of arriving) count++
       disk.rows.splice(0, disk.rows.length, String(count))
@@ -218,7 +218,7 @@ describe('a snapshot', () => {
       setTimer: (delayMs, fire) => systemClock.setTimer(Math.min(delayMs, 1_000), fire),
     }
     await one.end()
-    one = await Spoken.start(1, { clock, seed: 99 })
+    one = await TestPeer.start(1, { clock, seed: 99 })
     one.meet({ id: 2, peer: wire.address })
     const sent = send(100)
     const given = expect(sent).rejects.toMatchObject({ code: 'E_TIMEOUT' })
@@ -267,7 +267,7 @@ describe('a snapshot that is not as it should be', () => {
 
   const outcome = () =>
     new Promise<string>((resolve) => {
-      two.ear.takeSnapshot = async (arriving) => {
+      two.receiver.takeSnapshot = async (arriving) => {
         await disk.take(arriving).then(
           () => resolve('taken'),
           (error: KeeperError) => resolve(error.code),

@@ -6,7 +6,7 @@ import type { Message } from '../raft/types.js'
 import { ManualClock } from '../session/testing/manual-clock.js'
 import { frame } from './frames.js'
 import { writePeerMessage } from './message-codec.js'
-import { heartbeat, Spoken, Stranger, spokenMembers } from './testing/members.js'
+import { heartbeat, Stranger, startPeers, TestPeer } from './testing/members.js'
 import { soon, Wire } from './testing/wires.js'
 
 const ends: (() => unknown)[] = []
@@ -15,23 +15,23 @@ afterEach(async () => {
   for (const end of ends.splice(0).reverse()) await end()
 })
 
-async function members(count: number): Promise<Spoken[]> {
-  const all = await spokenMembers(count)
+async function members(count: number): Promise<TestPeer[]> {
+  const all = await startPeers(count)
   for (const member of all) ends.push(() => member.end())
   return all
 }
 
-const pair = async (): Promise<[Spoken, Spoken]> => (await members(2)) as [Spoken, Spoken]
+const pair = async (): Promise<[TestPeer, TestPeer]> => (await members(2)) as [TestPeer, TestPeer]
 
 /** One member that knows of another, which is away. */
-async function alone(): Promise<Spoken> {
-  const [one] = (await members(1)) as [Spoken]
+async function alone(): Promise<TestPeer> {
+  const [one] = (await members(1)) as [TestPeer]
   one.meet({ id: 2, peer: '127.0.0.1:1' })
   return one
 }
 
 /** Two members with a wire between the first and the second one's port. */
-async function wired(): Promise<[Spoken, Spoken, Wire]> {
+async function wired(): Promise<[TestPeer, TestPeer, Wire]> {
   const [one, two] = await pair()
   const wire = await Wire.to(two.address)
   ends.push(() => wire.close())
@@ -58,48 +58,48 @@ describe('members', () => {
     const [one, two] = await pair()
     for (let commit = 0; commit < 1_000; commit++) one.say(2, commit)
     two.say(1, 7)
-    await soon(() => two.ear.heard.length === 1_000)
-    expect(two.ear.commits).toEqual(Array.from({ length: 1_000 }, (_, at) => at))
-    await soon(() => one.ear.commits.includes(7))
+    await soon(() => two.receiver.heard.length === 1_000)
+    expect(two.receiver.commits).toEqual(Array.from({ length: 1_000 }, (_, at) => at))
+    await soon(() => one.receiver.commits.includes(7))
   })
 
   test('answer who found them, whether they knew its address or not', async () => {
     const [one] = await pair()
-    const two = await Spoken.start(3)
+    const two = await TestPeer.start(3)
     ends.push(() => two.end())
     one.book.learn([{ id: 3, name: 'n3', peer: two.address }])
     two.book.learn([{ id: 1, name: 'n1', peer: one.address }])
     one.say(3, 1)
-    await soon(() => two.ear.heard.length && two.transport.connected(1))
+    await soon(() => two.receiver.heard.length && two.transport.connected(1))
   })
 
   test('find each other again after the connection broke, and are told that it did', async () => {
     const [one, two, wire] = await wired()
     one.say(2, 1)
-    await soon(() => two.ear.heard.length)
+    await soon(() => two.receiver.heard.length)
     wire.cut()
-    await soon(() => one.ear.lost.includes(2) && two.ear.lost.includes(1))
+    await soon(() => one.receiver.lost.includes(2) && two.receiver.lost.includes(1))
     await soon(() => one.transport.connected(2))
     one.say(2, 2)
-    await soon(() => two.ear.commits.includes(2))
+    await soon(() => two.receiver.commits.includes(2))
   })
 
   test('try again and again while nobody is there, and learn that their words are lost', async () => {
     const [one, two, wire] = await wired()
     wire.down = true
     one.say(2, 1)
-    await soon(() => one.ear.unreachables.includes(2))
+    await soon(() => one.receiver.unreachables.includes(2))
     expect(one.transport.connected(2)).toBe(false)
     wire.down = false
     await soon(() => one.transport.connected(2))
     one.say(2, 2)
-    await soon(() => two.ear.commits.includes(2))
-    expect(two.ear.commits).toEqual([2])
+    await soon(() => two.receiver.commits.includes(2))
+    expect(two.receiver.commits).toEqual([2])
   })
 
   test('try again at once when the one that was not there comes by itself', async () => {
     // on which no pause ever ends
-    const [one, two] = (await spokenMembers(2, new ManualClock())) as [Spoken, Spoken]
+    const [one, two] = (await startPeers(2, new ManualClock())) as [TestPeer, TestPeer]
     const wire = await Wire.to(two.address)
     ends.push(
       () => one.end(),
@@ -109,7 +109,7 @@ describe('members', () => {
     one.meet({ id: 2, peer: wire.address })
     wire.down = true
     one.say(2, 1)
-    await soon(() => one.ear.unreachables.includes(2))
+    await soon(() => one.receiver.unreachables.includes(2))
     wire.down = false
     two.say(1, 7)
     await soon(() => one.transport.connected(2))
@@ -118,20 +118,20 @@ describe('members', () => {
   test('learn at once that words to one without an address are lost', async () => {
     const [one] = await pair()
     one.say(9, 1)
-    expect(one.ear.unreachables).toEqual([9])
+    expect(one.receiver.unreachables).toEqual([9])
   })
 
   test('keep no more than a bounded queue for one that reads nothing', async () => {
     const [one, two] = await pair()
     one.say(2, 1)
-    await soon(() => two.ear.heard.length)
+    await soon(() => two.receiver.heard.length)
     two.end()
     await soon(() => !one.transport.connected(2))
-    const before = one.ear.unreachables.length
+    const before = one.receiver.unreachables.length
     const entry = { term: 1, index: 1, type: 'normal' as const, data: Buffer.alloc(300_000) }
     for (let count = 0; count < 20; count++)
       one.transport.send(2, [{ kind: 'raft', message: { ...newMessage('MsgApp', 2, 1, 1), entries: [entry] } }])
-    expect(one.ear.unreachables.length - before).toBeGreaterThan(14)
+    expect(one.receiver.unreachables.length - before).toBeGreaterThan(14)
   })
 
   test('hear the newest stream of a member; an older one is told that it is fenced', async () => {
@@ -142,8 +142,8 @@ describe('members', () => {
     await second.next('welcome')
     expect(await first.refusal()).toBe('E_FENCED')
     second.write(messages(heartbeat(2, 1, 5)))
-    await soon(() => one.ear.commits.includes(5))
-    expect(one.ear.lost).toEqual([])
+    await soon(() => one.receiver.commits.includes(5))
+    expect(one.receiver.lost).toEqual([])
   })
 
   test('do not hear a process any more once another one spoke for the same member', async () => {
@@ -152,34 +152,34 @@ describe('members', () => {
     await older.next('welcome')
     expect(await (await Stranger.hello(one.address, { incarnation: 'b' })).refusal()).toBe('E_MEMBER_DUPLICATE')
     older.end()
-    await soon(() => one.ear.lost.includes(2))
+    await soon(() => one.receiver.lost.includes(2))
     const newer = await Stranger.hello(one.address, { incarnation: 'b' })
     await newer.next('welcome')
     expect(await (await Stranger.hello(one.address, { incarnation: 'a' })).refusal()).toBe('E_MEMBER_DUPLICATE')
     const snapshot = { incarnation: 'a', purpose: 'snapshot', transfer: 't' }
     expect(await (await Stranger.hello(one.address, snapshot)).refusal()).toBe('E_MEMBER_DUPLICATE')
     newer.write(messages(heartbeat(2, 1, 6)))
-    await soon(() => one.ear.commits.includes(6))
+    await soon(() => one.receiver.commits.includes(6))
   })
 
   test('of two processes on copies of one folder hear the one that lives, and the other learns that it is too much', async () => {
     const [one, two] = await pair()
     two.say(1, 1)
-    await soon(() => one.ear.commits.includes(1))
-    const copy = await Spoken.start(2, { seed: 77 })
+    await soon(() => one.receiver.commits.includes(1))
+    const copy = await TestPeer.start(2, { seed: 77 })
     ends.push(() => copy.end())
     copy.meet({ id: 1, peer: one.address })
     copy.say(1, 2)
     await soon(() => copy.refusals.includes('E_MEMBER_DUPLICATE'))
     two.say(1, 3)
-    await soon(() => one.ear.commits.includes(3))
-    expect(one.ear.commits).not.toContain(2)
+    await soon(() => one.receiver.commits.includes(3))
+    expect(one.receiver.commits).not.toContain(2)
   })
 
   test('that were removed are heard no more and not dialled', async () => {
     const [one, two] = await pair()
     two.say(1, 1)
-    await soon(() => one.ear.heard.length && one.transport.connected(2))
+    await soon(() => one.receiver.heard.length && one.transport.connected(2))
     one.book.forget(2)
     one.transport.forget(2)
     await soon(() => two.refusals.includes('E_MEMBER_UNKNOWN'))
@@ -190,11 +190,11 @@ describe('members', () => {
     const [one, two] = await pair()
     two.say(1, 1)
     one.say(2, 1)
-    await soon(() => one.ear.heard.length && two.ear.heard.length)
+    await soon(() => one.receiver.heard.length && two.receiver.heard.length)
     await two.end()
-    await soon(() => one.ear.lost.includes(2))
+    await soon(() => one.receiver.lost.includes(2))
     two.say(1, 2)
-    expect(one.ear.commits).not.toContain(2)
+    expect(one.receiver.commits).not.toContain(2)
   })
 })
 
@@ -209,16 +209,16 @@ describe('the peer port of a member refuses', () => {
     const [one, two] = await pair()
     expect(await (await Stranger.hello(one.address, but)).refusal()).toBe(code)
     two.say(1, 4)
-    await soon(() => one.ear.commits.includes(4))
+    await soon(() => one.receiver.commits.includes(4))
   })
 
   test('a second folder under the name of a member that speaks', async () => {
     const [one, two] = await pair()
     two.say(1, 1)
-    await soon(() => one.ear.heard.length)
+    await soon(() => one.receiver.heard.length)
     expect(await (await Stranger.hello(one.address, { folder: 'other' })).refusal()).toBe('E_MEMBER_DUPLICATE')
     two.say(1, 2)
-    await soon(() => one.ear.commits.includes(2))
+    await soon(() => one.receiver.commits.includes(2))
   })
 
   test.each<[string, Buffer, string]>([
@@ -235,15 +235,15 @@ describe('the peer port of a member refuses', () => {
     ['bytes that are no frame', Buffer.from('hello, is anybody there?'), 'E_TOO_LARGE'],
   ])('%s, all of the batch with it, and lives', async (_what, bytes, code) => {
     const all = await members(3)
-    const [one, two, three] = all as [Spoken, Spoken, Spoken]
+    const [one, two, three] = all as [TestPeer, TestPeer, TestPeer]
     await two.end()
     const stranger = await Stranger.hello(one.address)
     await stranger.next('welcome')
     stranger.write(bytes)
     expect(await stranger.refusal()).toBe(code)
-    expect(one.ear.heard).toEqual([])
+    expect(one.receiver.heard).toEqual([])
     three.say(1, 4)
-    await soon(() => one.ear.commits.includes(4))
+    await soon(() => one.receiver.commits.includes(4))
   })
 })
 

@@ -6,7 +6,7 @@ import type { Certificates } from '../base/tls.js'
 import type { MemberId, Message } from '../raft/types.js'
 import type { Connection } from './connection.js'
 import { connectTimeoutMs, dial, dialTimeoutMs } from './dial.js'
-import { Displacement, Lives } from './duplicate-members.js'
+import { Displacement, Incarnations } from './duplicate-members.js'
 import { type Challenge, type Hello, peerProtocol, welcomeFrame } from './greeting.js'
 import { Inbound } from './inbound.js'
 import { Outbound } from './outbound.js'
@@ -15,8 +15,8 @@ import { SnapshotReceiver } from './snapshot-receiver.js'
 import { SnapshotSender } from './snapshot-sender.js'
 import type { PeerMessage, PeerReceiver, StateRecord, Transport } from './types.js'
 
-/** Who this member is to the others. */
-export interface OwnName {
+/** The identity that this member presents to its peers. */
+export interface OwnIdentity {
   readonly clusterId: string
   readonly id: MemberId
   readonly name: string
@@ -26,39 +26,39 @@ export interface OwnName {
 }
 
 export interface TcpTransportOptions {
-  readonly own: OwnName
+  readonly own: OwnIdentity
   readonly listener: PeerListener
   readonly clock: Clock
   readonly random: Random
   readonly logger: Logger
   readonly tls?: Certificates | undefined
   readonly features?: number
-  /** What a connection waits for follows from it. */
+  /** The connect and handshake timeouts derive from it. */
   readonly electionTimeoutMs?: number | undefined
-  /** Where a member listens; undefined while nobody knows. */
+  /** A member's peer address; undefined if unknown. */
   readonly addressOf: (id: MemberId) => string | undefined
-  /** For messages. */
+  /** A member's name, for log messages. */
   readonly nameOf?: (id: MemberId) => string | undefined
-  /** May this one speak here? Throws what it is refused with. */
+  /** Throws the error with which to refuse a peer that may not connect. */
   readonly admit: (hello: Hello) => void
-  /** Throws E_FRAME_GARBAGE for a message of Raft that no sane member sends. */
+  /** Throws E_FRAME_GARBAGE for an invalid Raft message. */
   readonly check: (message: Message) => void
   /** A member refused this one. */
   readonly onRefused?: (by: MemberId, error: KeeperError) => void
 }
 
-/** The members over TCP: to each other one a stream of messages, from each one another; snapshots have their own. */
+/** `Transport` over TCP: one message stream in each direction per peer, and a separate connection per snapshot. */
 export class TcpTransport implements Transport {
   readonly #options: TcpTransportOptions
   readonly #outbound = new Map<MemberId, Outbound>()
   readonly #inbound = new Map<MemberId, Inbound>()
   /** Snapshots that come in, by sender and transfer. */
   readonly #snapshots = new Map<string, SnapshotReceiver>()
-  /** The last transfer of each sender that it gave up for another: it must not come back and take its place. */
-  readonly #overtaken = new Map<MemberId, string>()
-  /** Where members said that they listen. */
-  readonly #heardOf = new Map<MemberId, string>()
-  readonly #lives = new Lives()
+  /** Each sender's last superseded transfer. It must not resume and displace the newer one. */
+  readonly #superseded = new Map<MemberId, string>()
+  /** The addresses that members announced in their hellos. */
+  readonly #announcedAddresses = new Map<MemberId, string>()
+  readonly #incarnations = new Incarnations()
   readonly #displacement: Displacement
   readonly #incarnation: string
   readonly #stop = new AbortController()
@@ -79,7 +79,7 @@ export class TcpTransport implements Transport {
     if (!this.#stop.signal.aborted) this.#outboundTo(to).send(messages, atOnce)
   }
 
-  /** Connects to members before there is anything to say. */
+  /** Dials the members ahead of the first message. */
   connect(ids: readonly MemberId[]): void {
     for (const id of ids) if (id !== this.#options.own.id) this.#outboundTo(id).connect()
   }
@@ -102,10 +102,10 @@ export class TcpTransport implements Transport {
     return this.#outbound.get(id)?.connected ?? false
   }
 
-  /** The member is none of this cluster any more. */
+  /** Closes the streams of a member that left the cluster. */
   forget(id: MemberId): void {
     const reason = new KeeperError('E_MEMBER_UNKNOWN', `member ${id} is none of this cluster`)
-    this.#heardOf.delete(id)
+    this.#announcedAddresses.delete(id)
     this.#outbound.get(id)?.close(reason)
     this.#outbound.delete(id)
     this.#inbound.get(id)?.close(reason)
@@ -125,14 +125,14 @@ export class TcpTransport implements Transport {
     const existing = this.#outbound.get(to)
     if (existing) return existing
     const { clock, random, logger, onRefused, nameOf } = this.#options
-    let told = ''
+    let loggedCode = ''
     const outbound = new Outbound({
       clock,
       random,
       dial: (signal) => {
         const dialled = this.#dial(to, { purpose: 'messages' }, signal)
         return dialled?.then(({ connection }) => {
-          told = ''
+          loggedCode = ''
           return connection
         })
       },
@@ -142,11 +142,11 @@ export class TcpTransport implements Transport {
         onRefused?.(to, error)
         if (this.#displacement.refusedWith(error)) this.#receiver?.displaced?.(error)
         const address = this.#addressOf(to)
-        // One that starts or stops is reached soon.
+        // A retryable error means that the peer is starting or stopping.
         const level = error.kind.retry ? 'info' : 'warn'
-        if (told !== error.code)
+        if (loggedCode !== error.code)
           logger[level]({ to, address, error }, `${nameOf?.(to) ?? 'a member'} refuses this one at ${address}`)
-        told = error.code
+        loggedCode = error.code
       },
     })
     this.#outbound.set(to, outbound)
@@ -154,7 +154,7 @@ export class TcpTransport implements Transport {
   }
 
   #addressOf(id: MemberId): string | undefined {
-    return this.#options.addressOf(id) ?? this.#heardOf.get(id)
+    return this.#options.addressOf(id) ?? this.#announcedAddresses.get(id)
   }
 
   #dial(to: MemberId, purpose: Pick<Hello, 'purpose' | 'transfer'>, signal: AbortSignal) {
@@ -179,7 +179,7 @@ export class TcpTransport implements Transport {
     return dial({ address, clock, ...waits, tls, signal }, hello)
   }
 
-  /** Throws what the dialler is to be refused with. */
+  /** Validates a hello and takes over the connection. Throws the error with which to refuse it. */
   #accept(hello: Hello, connection: Connection): void {
     const { own, admit, features = 0 } = this.#options
     if (hello.clusterId !== own.clusterId)
@@ -187,7 +187,7 @@ export class TcpTransport implements Transport {
         'E_CLUSTER_FOREIGN',
         `${own.name} is of cluster ${own.clusterId}, ${hello.name} of ${hello.clusterId}`,
       )
-    // A wrong DNS answer can lead a member to itself. As a duplicate it would end.
+    // A wrong DNS answer can make a member dial itself. E_MEMBER_DUPLICATE would make it exit.
     if (hello.from === own.id && hello.incarnation === this.#incarnation)
       throw new KeeperError(
         'E_MEMBER_UNKNOWN',
@@ -212,18 +212,18 @@ export class TcpTransport implements Transport {
         'E_MEMBER_DUPLICATE',
         `${hello.name} speaks from ${before.address} already; the one at ${hello.address} is another process`,
       )
-    this.#lives.see(hello)
-    if (hello.address !== '') this.#heardOf.set(hello.from, hello.address)
+    this.#incarnations.see(hello)
+    if (hello.address !== '') this.#announcedAddresses.set(hello.from, hello.address)
     if (hello.purpose === 'snapshot') this.#acceptSnapshot(hello, connection, features)
     else {
       this.#acceptMessages(hello, connection)
       connection.send(welcomeFrame({ protocol: peerProtocol, features }))
       // a peer that reaches this member can probably be reached
-      this.#outboundTo(hello.from).heard()
+      this.#outboundTo(hello.from).peerConnected()
     }
   }
 
-  /** The newest stream of a member counts; one of an earlier incarnation is never heard again. */
+  /** A member's newest stream replaces its previous one. */
   #acceptMessages(hello: Hello, connection: Connection): void {
     const { from } = hello
     const before = this.#inbound.get(from)
@@ -249,7 +249,7 @@ export class TcpTransport implements Transport {
     if (!receiver) throw new KeeperError('E_UNAVAILABLE', 'this keeper is starting or stopping')
     const { own, clock, check } = this.#options
     const key = `${from}/${transfer}`
-    if (this.#overtaken.get(from) === transfer) throw new KeeperError('E_FENCED', 'the sender began a newer snapshot')
+    if (this.#superseded.get(from) === transfer) throw new KeeperError('E_FENCED', 'the sender began a newer snapshot')
     const snapshot: SnapshotReceiver =
       this.#snapshots.get(key) ??
       new SnapshotReceiver({
@@ -261,15 +261,15 @@ export class TcpTransport implements Transport {
             throw new KeeperError('E_FRAME_GARBAGE', 'a snapshot of another member')
           check(message)
         },
-        over: () => {
+        onDone: () => {
           if (this.#snapshots.get(key) === snapshot) this.#snapshots.delete(key)
         },
       })
     if (!this.#snapshots.has(key)) {
-      // a member sends one at a time: what it began before it has given up
+      // A member sends one snapshot at a time, so it has abandoned any earlier one.
       for (const [other, old] of this.#snapshots) {
         if (!other.startsWith(`${from}/`)) continue
-        this.#overtaken.set(from, other.slice(`${from}/`.length))
+        this.#superseded.set(from, other.slice(`${from}/`.length))
         old.abort(new KeeperError('E_CONNECTION', 'the sender began anew'))
       }
       this.#snapshots.set(key, snapshot)

@@ -1,19 +1,19 @@
 /**
- * Keeper to keeper, as `node/` sees it. Best effort and unordered: a message may be lost, repeated or overtaken;
- * Raft and the protocols upon it allow for that.
+ * The transport interface that `node/` uses. Delivery is best effort: a message may be lost, duplicated or reordered.
+ * Raft and the protocols on top of it tolerate that.
  */
 
 import type { KeeperError } from '../base/errors.js'
 import type { MemberId, Message } from '../raft/types.js'
 
-/** What members say to each other. */
+/** A message between members. */
 export type PeerMessage =
   | { readonly kind: 'raft'; readonly message: Message }
-  /** Commands for the leader of `term`: an encoded CommandBatch, whose stamps the leader replaces by its own. */
+  /** Commands for the leader of `term`: an encoded CommandBatch. The leader sets its timestamp and seed. */
   | { readonly kind: 'propose'; readonly id: string; readonly term: number; readonly batch: Uint8Array }
-  /** Where they went: command i of the batch is command `offset + i` of entry (index, term). */
+  /** The log position of a proposal: command i of the batch is command `offset + i` of entry (index, term). */
   | { readonly kind: 'proposed'; readonly id: string; readonly place: EntryPlace }
-  /** They were not taken and never will be. */
+  /** The proposal was not appended and never will be. */
   | { readonly kind: 'refused'; readonly id: string; readonly code: string; readonly message: string }
   | {
       readonly kind: 'renew'
@@ -22,18 +22,18 @@ export type PeerMessage =
       readonly leases: readonly bigint[]
     }
   | { readonly kind: 'renewed'; readonly id: string; readonly unknown: readonly bigint[] }
-  /** A member that lost what it may have acknowledged: forget what you know of my log, and tell me where a quorum without me stands. */
+  /** From a member that lost data: the leader discards its acknowledgements, and answers with `recoverIndex`. */
   | { readonly kind: 'recover'; readonly id: string; readonly lastIndex: number }
   | { readonly kind: 'recoverIndex'; readonly id: string; readonly index: number; readonly term: number }
 
-  /** A question of another kind than Raft's, answered by the listener to `topic`. */
+  /** A request outside Raft, for the handler of `topic`. */
   | { readonly kind: 'ask'; readonly id: string; readonly topic: string; readonly body: Uint8Array }
-  /** `code` is empty when all is well; otherwise of the registry, and `body` is the message as UTF-8. */
+  /** The response. `code` is empty on success. Otherwise it is an error code, and `body` is the message as UTF-8. */
   | { readonly kind: 'answer'; readonly id: string; readonly code: string; readonly body: Uint8Array }
-  /** The one spoken to was removed from the cluster. */
+  /** The recipient was removed from the cluster. */
   | { readonly kind: 'removed' }
 
-/** Where a run of commands begins: inside which entry, and how many commands stand before it there. */
+/** The position of a proposal's first command: its entry, and its offset among the entry's commands. */
 export interface EntryPlace {
   readonly index: number
   readonly term: number
@@ -49,27 +49,29 @@ export interface StateRecord {
 export interface PeerReceiver {
   receive(from: MemberId, messages: readonly PeerMessage[]): void
   /**
-   * A snapshot comes: its MsgSnap, and the state's records as they arrive. Resolves when all of them are on disk here;
-   * rejects when `records` does, or when they cannot be taken: the sender learns that it did not arrive.
+   * Receives a snapshot: its MsgSnap, and its records as they arrive. Resolves when all are on disk. A rejection is
+   * reported to the sender as a failed transfer.
    */
   receiveSnapshot(from: MemberId, message: Message, records: AsyncIterable<StateRecord>): Promise<void>
   /** The connection to a member broke; it may be up again already. */
   connectionLost(to: MemberId): void
-  /** Messages to a member were not sent: it takes them too slowly, or cannot be reached. */
+  /** Messages to a member were dropped, because it is unreachable or reads too slowly. */
   unreachable(to: MemberId): void
-  /** The others hear another process under this member's identity, and not this one. */
+  /** Peers refuse this process, because another one is connected under this member's identity. */
   displaced?(error: KeeperError): void
 }
 
 /**
- * The way to the other members. Once a message of a later incarnation of a member was delivered, none of an earlier
- * one is: what a member said before it lost its memory must not speak for it.
+ * Sends messages to the other members. Once a message of a member's newer process has been delivered, none of an
+ * older process is, because the member may have lost the state that those messages describe.
  */
 export interface Transport {
   start(receiver: PeerReceiver): void
-  /** Never blocks, never throws; one call, one batch. `atOnce`: others wait for it, it leaves before the turn is over. */
+  /**
+   * Sends one batch. Never blocks or throws. `atOnce` writes it immediately, instead of batching until the next tick.
+   */
   send(to: MemberId, messages: readonly PeerMessage[], atOnce?: boolean): void
-  /** Resolves when the peer has all of it; rejects when it is known that it has not. */
+  /** Resolves when the peer has the whole snapshot. Rejects if the transfer fails. */
   sendSnapshot(to: MemberId, message: Message, records: AsyncIterable<StateRecord>): Promise<void>
   close(): Promise<void>
 }

@@ -2,7 +2,9 @@ import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 
-/** Above the ranges that tests give to agents, and below the ports that the kernel gives to connections and to port 0. */
+/**
+ * Above the ranges that tests give to agents, and below the ports that the kernel gives to connections and to port 0.
+ */
 const PORT_FIRST = 23_000
 const PORTS = 9_000
 

@@ -2,7 +2,7 @@ import { KeeperError } from '../../base/errors.js'
 import type { MemberId, Message } from '../../raft/types.js'
 import type { PeerMessage, PeerReceiver, StateRecord, Transport } from '../types.js'
 
-/** A batch on its way. */
+/** A batch of messages in flight. */
 export interface Parcel {
   readonly from: MemberId
   readonly to: MemberId
@@ -11,8 +11,8 @@ export interface Parcel {
 }
 
 /**
- * What happens to a parcel: call `deliver` now, later, twice or never, but never from within the call (the sender is
- * at work). `lost` may be called instead when the sender is to learn of it.
+ * Decides a parcel's fate. Call `deliver` once, twice or never, but not synchronously, because the sender is still
+ * running. Call `lost` instead to report the loss to the sender.
  */
 export type Carrier = (parcel: Parcel, deliver: () => void, lost: () => void) => void
 
@@ -21,21 +21,21 @@ interface Attachment {
   readonly receiver: PeerReceiver
 }
 
-/** Members of one process, joined without sockets: for the simulator and tests. The carrier decides what the network does. */
+/** An in-process network without sockets, for the simulator and tests. The carrier injects delays and losses. */
 export class LocalNetwork {
   readonly #carrier: Carrier
   readonly #attached = new Map<MemberId, Attachment>()
-  /** `from>to` → newest incarnation of the sender that was heard. */
+  /** `from>to` → the newest incarnation of the sender whose message was delivered. */
   readonly #heard = new Map<string, number>()
-  /** Snapshots on their way: their receiver, and how their sender learns that the connection broke. */
-  readonly #underWay = new Set<{ readonly to: MemberId; readonly lost: () => void }>()
+  /** Snapshots in flight: the receiver, and the callback that fails the sender. */
+  readonly #snapshotsInFlight = new Set<{ readonly to: MemberId; readonly lost: () => void }>()
   #incarnations = 0
 
   constructor(carrier: Carrier) {
     this.#carrier = carrier
   }
 
-  /** A transport for member `id`; an earlier one of the same id hears nothing any more. */
+  /** A transport for member `id`. Once started, it replaces any earlier one of that id. */
   connect(id: MemberId): Transport {
     const incarnation = ++this.#incarnations
     const post = (parcel: Parcel, arrive: (receiver: PeerReceiver) => void, lost: () => void) =>
@@ -57,11 +57,11 @@ export class LocalNetwork {
     }
   }
 
-  /** Takes a member off the network without its doing, as a crash does: the others' connections to it break. */
+  /** Takes a member off the network as a crash does: the others' connections to it break. */
   disconnect(id: MemberId): void {
     this.#attached.delete(id)
     for (const { receiver } of this.#attached.values()) receiver.connectionLost(id)
-    for (const sending of [...this.#underWay]) if (sending.to === id) sending.lost()
+    for (const sending of [...this.#snapshotsInFlight]) if (sending.to === id) sending.lost()
   }
 
   /** The connection between two members breaks, at both ends. */
@@ -81,14 +81,14 @@ export class LocalNetwork {
     for await (const record of records) whole.push(record)
     await new Promise<void>((resolve, reject) => {
       const lost = () => {
-        this.#underWay.delete(sending)
+        this.#snapshotsInFlight.delete(sending)
         reject(new KeeperError('E_CONNECTION', `snapshot for member ${to} did not arrive`))
       }
       const sending = { to, lost }
-      this.#underWay.add(sending)
+      this.#snapshotsInFlight.add(sending)
       const arrive = (receiver: PeerReceiver) => {
         const received = receiver.receiveSnapshot(from, message, eachOf(whole))
-        received.then(resolve, reject).finally(() => this.#underWay.delete(sending))
+        received.then(resolve, reject).finally(() => this.#snapshotsInFlight.delete(sending))
       }
       post({ from, to, kind: 'snapshot', messages: [{ kind: 'raft', message }] }, arrive, lost)
     })

@@ -14,7 +14,7 @@ import { PeerListener } from '../peer-listener.js'
 import { TcpTransport } from '../tcp-transport.js'
 import type { PeerMessage, PeerReceiver, StateRecord } from '../types.js'
 
-/** A message of Raft that every check lets pass. */
+/** A valid Raft message. */
 export const heartbeat = (from: MemberId, to: MemberId, commit = 0): Message => ({
   ...newMessage('MsgHeartbeat', to, from, 1),
   commit,
@@ -27,8 +27,8 @@ export function snapshotMessage(from: MemberId, to: MemberId): Message {
   return message
 }
 
-/** What a member hears; takes snapshots as `takeSnapshot` says. */
-export class Ear implements PeerReceiver {
+/** Records what a member receives. `takeSnapshot` handles snapshots. */
+export class RecordingReceiver implements PeerReceiver {
   readonly heard: PeerMessage[] = []
   readonly lost: MemberId[] = []
   readonly unreachables: MemberId[] = []
@@ -60,9 +60,9 @@ export class Ear implements PeerReceiver {
   }
 }
 
-/** A member's side of the network, without a member. */
-export class Spoken {
-  readonly ear = new Ear()
+/** A transport and its listener, without a member behind them. */
+export class TestPeer {
+  readonly receiver = new RecordingReceiver()
   readonly refusals: string[] = []
   readonly id: MemberId
   readonly listener: PeerListener
@@ -88,24 +88,24 @@ export class Spoken {
       check: checkPeerMessage,
       onRefused: (_by, { code }) => this.refusals.push(code),
     })
-    this.transport.start(this.ear)
+    this.transport.start(this.receiver)
   }
 
   static async start(
     id: MemberId,
     options: { folder?: string; clock?: Clock; seed?: number; port?: number } = {},
-  ): Promise<Spoken> {
+  ): Promise<TestPeer> {
     const { clock = systemClock, port = 0 } = options
     const place = { host: '127.0.0.1', port }
     const listener = await PeerListener.open({ ...place, clock, random: seededRandom(id), logger: silentLogger })
-    return new Spoken(id, listener, options)
+    return new TestPeer(id, listener, options)
   }
 
   get address(): string {
     return `127.0.0.1:${this.listener.port}`
   }
 
-  /** Learns of others, by their own addresses or by those of wires to them. */
+  /** Adds peers to the address book. An address may be that of a `Wire`. */
   meet(...others: readonly { id: MemberId; peer: string }[]): void {
     this.book.learn(others.map(({ id, peer }) => ({ id, name: `n${id}`, peer })))
   }
@@ -121,14 +121,14 @@ export class Spoken {
 }
 
 /** Members 1 to `count`, each known to all. */
-export async function spokenMembers(count: number, clock?: Clock): Promise<Spoken[]> {
-  const members: Spoken[] = []
-  for (let id = 1; id <= count; id++) members.push(await Spoken.start(id, clock ? { clock } : {}))
+export async function startPeers(count: number, clock?: Clock): Promise<TestPeer[]> {
+  const members: TestPeer[] = []
+  for (let id = 1; id <= count; id++) members.push(await TestPeer.start(id, clock ? { clock } : {}))
   for (const member of members) member.meet(...members.map(({ address }, at) => ({ id: at + 1, peer: address })))
   return members
 }
 
-/** Somebody at the peer port who speaks frame by frame, and may say anything. */
+/** A raw client of the peer port that can send arbitrary frames. */
 export class Stranger {
   static readonly #all = new Set<Stranger>()
   readonly frames: Frame[] = []
@@ -148,33 +148,33 @@ export class Stranger {
   static async at(address: string): Promise<Stranger> {
     const [host, port] = address.split(':')
     const socket = connect(Number(port), host)
-    const stranger = new Stranger(socket)
-    Stranger.#all.add(stranger)
+    const client = new Stranger(socket)
+    Stranger.#all.add(client)
     await once(socket, 'connect')
-    return stranger
+    return client
   }
 
-  /** All of them go. */
+  /** Closes all raw clients. */
   static endAll(): void {
-    for (const stranger of Stranger.#all) stranger.end()
+    for (const client of Stranger.#all) client.end()
     Stranger.#all.clear()
   }
 
-  /** Greets as member 2 of cluster c1, but for what `but` says. */
-  static async hello(address: string, but: Partial<Record<keyof Hello, unknown>> = {}): Promise<Stranger> {
-    const stranger = await Stranger.at(address)
-    const { nonce } = readChallenge((await stranger.next('challenge')).body)
+  /** Sends a hello as member 2 of cluster c1, with `overrides` applied. */
+  static async hello(address: string, overrides: Partial<Record<keyof Hello, unknown>> = {}): Promise<Stranger> {
+    const client = await Stranger.at(address)
+    const { nonce } = readChallenge((await client.next('challenge')).body)
     const hello = { protocol: peerProtocol, nonce, clusterId: 'c1', from: 2, to: 1, name: 'n2', folder: 'f2' }
-    const more = { incarnation: 'a', address: '127.0.0.1:1', features: 0, purpose: 'messages', ...but }
-    stranger.write(helloFrame({ ...hello, ...more } as Hello))
-    return stranger
+    const more = { incarnation: 'a', address: '127.0.0.1:1', features: 0, purpose: 'messages', ...overrides }
+    client.write(helloFrame({ ...hello, ...more } as Hello))
+    return client
   }
 
   write(bytes: Uint8Array): void {
     this.#socket.write(bytes)
   }
 
-  /** The next frame of a kind, and those before it are gone. */
+  /** Waits for the next frame of a kind, discarding earlier frames. */
   async next(kind: Frame['kind']): Promise<Frame> {
     while (!this.frames.some((frame) => frame.kind === kind)) {
       if (this.closed) throw new KeeperError('E_CONNECTION', `closed without a ${kind}`)
@@ -184,7 +184,7 @@ export class Stranger {
     return this.frames.splice(0, at + 1)[at] as Frame
   }
 
-  /** The code with which it was sent away. */
+  /** Waits for a refusal and returns its code. */
   async refusal(): Promise<string> {
     return readRefusal((await this.next('refusal')).body).code
   }

@@ -4,11 +4,11 @@ import { vi } from 'vitest'
 import type { Clock, MonotonicMs } from '../../base/clock.js'
 import { systemClock } from '../../base/clock.js'
 
-/** Resolves with what `look` gives once that is something. */
-export const soon = <T>(look: () => T | undefined | false | 0): Promise<T> =>
+/** Polls `probe` until it returns a truthy value. */
+export const soon = <T>(probe: () => T | undefined | false | 0): Promise<T> =>
   vi.waitFor(
     () => {
-      const found = look()
+      const found = probe()
       if (!found) throw new Error('not yet')
       return found
     },
@@ -32,13 +32,13 @@ export async function socketPair(): Promise<[Socket, Socket]> {
   return [dialled, accepted]
 }
 
-/** What stands between two members: passes bytes on until it is told otherwise. */
+/** A TCP proxy between two members that can break or refuse connections. */
 export class Wire {
   readonly #server: Server
   readonly #sockets = new Set<Socket>()
-  /** Connections that were made over it. */
+  /** Number of connections made through it. */
   connections = 0
-  /** What happens to bytes on their way to where `to` listens: true breaks the connection before they arrive. */
+  /** Called for each chunk towards the target. Returning true breaks the connection before the chunk arrives. */
   breaks: (chunk: Buffer) => boolean = () => false
   /** Refuses every connection. */
   down = false
@@ -88,8 +88,8 @@ export class Wire {
   }
 }
 
-/** A clock on which fifty times as much passes as on the machine's: for what takes its time to give up. */
-export const hurriedClock: Clock = {
+/** A clock that runs fifty times as fast, for testing long timeouts. */
+export const fastClock: Clock = {
   monotonic: () => (systemClock.monotonic() * 50) as MonotonicMs,
   wall: systemClock.wall,
   setTimer: (delayMs, fire) => systemClock.setTimer(delayMs / 50, fire),
