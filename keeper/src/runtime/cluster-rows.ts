@@ -1,6 +1,6 @@
 /**
- * Rows of the whole cluster: each member knows what the processes with a stream to it reported, so all members are asked.
- * Lists that are longer than one answer between members may be come page by page, in the order of their keys.
+ * Gathers rows about processes from all members, because each member knows only the reports of its own connections.
+ * Long lists are fetched in pages, in key order.
  */
 
 import { encodeText } from '../base/codec.js'
@@ -14,31 +14,31 @@ type MemberId = number
 
 export interface Gathered<T> {
   readonly rows: readonly T[]
-  /** Members that some of the rows lie on, and that did not answer. */
+  /** Members that hold some of the rows but did not answer. */
   readonly unreachable: readonly MemberId[]
-  /** At least so many processes have no rows yet, because they wait to join. Absent: none. */
+  /** A lower bound on the processes that wait to join, and so have no rows yet. Absent if there are none. */
   readonly joining?: number
 }
 
-/** What every row says of its process. */
+/** The fields of every row: where its process is connected. */
 export interface Placed {
   /** The member with the process' newest stream. */
   readonly member: MemberId
   readonly connected: boolean
-  /** Where only the log says so: the revision at which that member got the process. */
+  /** For a row derived from the log alone: the revision at which that member got the process. */
   readonly since?: number
   /** The process reads by HTTP and has no stream. */
   readonly reader?: true
   readonly atUnixMs?: number
 }
 
-/** One list that all members have a part of. */
+/** A list of which each member holds a part. */
 export interface RowSource<T extends Placed> {
-  /** Name of the question between members. */
+  /** The topic of the requests between members. */
   readonly topic: Topic
-  /** What this member knows, of processes of other members, too. Queries and rows are JSON. */
+  /** The rows that this member knows, including those of other members' processes. Queries and rows are JSON. */
   rows(query: object): readonly T[]
-  /** Equal for rows that speak of the same thing. */
+  /** Identifies a row across members. */
   keyOf(row: T): string
   /** The processes that wait to join at this member. */
   joining?(): number
@@ -49,7 +49,7 @@ export interface ClusterRowsOptions {
   readonly limits: { readonly ledgerAskMs: number; readonly ledgerPageBytes: number }
 }
 
-/** Answers the other members' questions from `source` until closed, and asks the same of them. */
+/** Serves this member's rows from `source` until closed, and gathers the rows of the others. */
 export class ClusterRows<T extends Placed> {
   readonly #options: ClusterRowsOptions
   readonly #source: RowSource<T>
@@ -65,7 +65,7 @@ export class ClusterRows<T extends Placed> {
     this.#call.close()
   }
 
-  /** Rows of all members. A row of a member that does not answer is what the log says here. */
+  /** The rows of all members. For a member that does not answer, the rows come from the local store. */
   async gather(query: object): Promise<Gathered<T>> {
     const { member, limits } = this.#options
     const { answers: all } = await this.#call.others(async (id) => {
@@ -74,7 +74,7 @@ export class ClusterRows<T extends Placed> {
     })
     const answers = new Map(all)
     const newest = Math.max(0, ...[...answers.values()].map(({ revision }) => revision))
-    // A process that moved between two members while they were asked must not fall between them.
+    // Catch up first, or a process that moved between two members during the requests could be missed.
     if (newest > member.store.revision('system')) await member.linearizableRead().catch(() => {})
     const joining = all.reduce((sum, [, answer]) => sum + answer.joining, this.#joining)
     return {
@@ -91,7 +91,7 @@ export class ClusterRows<T extends Placed> {
     return this.#options.member.status().identity.memberId
   }
 
-  /** Processes of this member alone: of the others it knows no more than the log says. */
+  /** Returns only the rows of this member's own processes. */
   #answer({ after = '', ...query }: { readonly after?: string }): Uint8Array {
     const { member, limits } = this.#options
     const rows = this.#source.rows(query).filter((row) => row.member === this.#ownId)
@@ -101,12 +101,12 @@ export class ClusterRows<T extends Placed> {
 }
 
 interface Page<T> {
-  /** What the member had applied. */
+  /** The system revision that the member had applied. */
   readonly revision: number
   /** Absent in the answer of a member before 0.9.0. */
   readonly joining?: number
   readonly items: readonly T[]
-  /** Key of the last item, when there are more behind it. */
+  /** Key of the last item, if more pages follow. */
   readonly next?: string
 }
 
@@ -132,14 +132,14 @@ function encodePage<T>(
   return encodeText(`{"revision":${revision},"joining":${joining},"items":[${parts.join(',')}]${next}}`)
 }
 
-/** All that a member answered, as of one revision or later. */
+/** All pages from one member, as of `revision` or later. */
 interface Answer<T> {
   readonly revision: number
   readonly joining: number
   readonly items: readonly T[]
 }
 
-/** All items, asked for page by page. Rejects as `ask`, and E_FRAME_GARBAGE for what is no page. */
+/** Fetches all pages. Rejects like `ask`, or with E_FRAME_GARBAGE for a malformed page. */
 async function readPages<T>(ask: (after: string) => Promise<unknown>): Promise<Answer<T>> {
   const all: T[] = []
   let revision = Number.MAX_SAFE_INTEGER
@@ -165,9 +165,9 @@ const isLaterReport = (row: Placed, known: Placed): boolean =>
   row.reader === true && known.reader === true && (row.atUnixMs ?? 0) > (known.atUnixMs ?? 0)
 
 /**
- * The rows known here. Where the member that has the process answered for a time after it got the process, its answer
- * counts instead, also when it has no row. While a process moves between two members both may have a row: the row with
- * an open stream is the newer one.
+ * Merges the members' answers into the local rows. A member's answer replaces the local rows of its processes, even
+ * with no row, if it is at least as new as their `since`. If a moving process has rows at two members, the
+ * connected one wins.
  */
 function merged<T extends Placed>(
   ownId: MemberId,

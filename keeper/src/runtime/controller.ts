@@ -1,4 +1,6 @@
-/** Background work of features. An author writes `reconcile`; this file owns leadership, batching, backoff and shutdown. */
+/**
+ * Background work of features. An author writes `reconcile`; this file owns leadership, batching, backoff and shutdown.
+ */
 
 import { Changes } from '../base/change-flag.js'
 import { delay } from '../base/clock.js'
@@ -14,7 +16,7 @@ import { watchRecords } from './record-watch.js'
 import type { Actor, Tx } from './transact.js'
 import { bySystem, transact } from './transact.js'
 
-/** Ends when the term does, when a snapshot replaces the store, and when the keeper stops. */
+/** One run of a controller. It ends with the term, when a snapshot replaces the store, or when the keeper stops. */
 export interface Scope {
   readonly signal: AbortSignal
   /** Undefined for a controller that runs on every member. */
@@ -44,13 +46,13 @@ export interface Controller {
   readonly runsOn: 'leader' | 'every-member'
   /** Kinds of records of the default namespace. */
   readonly watches?: readonly RecordKind[]
-  /** A round waits so long for further changes. */
+  /** Time for which a round waits for further changes. */
   readonly batchMs?: number
   /** Called for each scope. State that is made here cannot outlive a term or a snapshot. */
   open(scope: Scope): Reconciler
 }
 
-/** A controller on the leader whose reconciler others ask, too. */
+/** A controller on the leader that exposes its current reconciler to other code. */
 export class Leading<Current extends Reconciler> implements Controller {
   readonly name: string
   readonly runsOn = 'leader'
@@ -110,24 +112,24 @@ export class Controllers {
     this.#call = new MemberCall(options.member, 'controllers.failing', () => this.failingHere())
   }
 
-  /** Runs a controller until the result is called, which resolves when the round in flight has ended. */
+  /** Starts a controller. Returns a function that stops it and resolves when the round in flight has ended. */
   run(controller: Controller): () => Promise<void> {
     const { member } = this.#options
-    const isLeaders = controller.runsOn === 'leader'
+    const runsOnLeader = controller.runsOn === 'leader'
     let current = new AbortController()
     let running: Promise<unknown> = Promise.resolve()
     const reopen = (isOpen: boolean, term: number): void => {
       current.abort(new KeeperError('E_STOPPED', `the scope of ${controller.name} is over`))
       current = new AbortController()
       if (!isOpen) return
-      const loop = this.#loop(controller, isLeaders ? term : undefined, current.signal)
+      const loop = this.#loop(controller, runsOnLeader ? term : undefined, current.signal)
       running = Promise.all([running, loop]).then(() => {})
     }
     const open = (): void => {
       const { role, term } = member.status()
-      reopen(!isLeaders || role === 'leader', term)
+      reopen(!runsOnLeader || role === 'leader', term)
     }
-    const stops = [member.onReplaced(open), ...(isLeaders ? [member.onLeadership(reopen)] : [])]
+    const stops = [member.onReplaced(open), ...(runsOnLeader ? [member.onLeadership(reopen)] : [])]
     this.failures.set(controller.name, this.failures.get(controller.name) ?? 0)
     open()
     return async () => {
@@ -183,7 +185,7 @@ export class Controllers {
     this.#failing.delete(name)
   }
 
-  /** The coming round covers the changes of this wait, too. */
+  /** Waits `batchMs`, then clears the change flag, because the next round covers those changes too. */
   async #gather(changes: Changes, batchMs: number, signal: AbortSignal): Promise<void> {
     await delay(this.#options.clock, batchMs, signal)
     changes.note()
@@ -197,7 +199,7 @@ export class Controllers {
       try {
         if (needsRound() !== false) scope.wake()
       } catch (thrown) {
-        // Apply goes on, whatever one controller does.
+        // A failing controller must not interrupt the apply.
         this.#failed(controller.name, thrown, 1)
         scope.wake()
       }
@@ -221,7 +223,7 @@ export class Controllers {
     const err = asKeeperError(thrown)
     const { leader, identity } = member.status()
     this.failures.set(name, (this.failures.get(name) ?? 0) + 1)
-    // A missing leader is reported by itself.
+    // A missing leader is reported elsewhere, and is not the controller's fault.
     const isShown = !err.kind.retry || (leader !== 0 && inRow >= limits.controllerFailuresShown)
     const line = `the controller "${name}" of ${identity.memberName} keeps failing with ${err.code}: see that keeper’s log`
     const level = isShown && this.#failing.get(name) !== line ? 'warn' : 'debug'

@@ -1,4 +1,7 @@
-/** Reads the history of the system keyspace once, whichever leader dies: the position is written with the results. */
+/**
+ * Processes the system keyspace's history exactly once across leader changes. The position is committed with the
+ * results.
+ */
 
 import { decodeText, encodeText } from '../base/codec.js'
 import { asKeeperError } from '../base/errors.js'
@@ -22,9 +25,9 @@ export interface HistoryBatch<Item> {
 
 interface Position {
   readonly revision: number
-  /** In which it was written. */
+  /** The term in which the position was written. */
   readonly term: number | undefined
-  /** 0: there is none. */
+  /** 0 if no position is stored. */
   readonly modRevision: number
 }
 
@@ -46,7 +49,9 @@ export class HistoryCursor {
     this.#savedAt = actor.clock.monotonic()
   }
 
-  /** What `find` makes of the revisions after the position and after `after`. It stops at about `itemsMax` items. */
+  /**
+   * Maps the revisions after the stored position and after `after` to items with `find`. Stops at about `itemsMax`.
+   */
   async read<Item>(
     find: (events: readonly Event[]) => readonly Item[],
     { after = 0, itemsMax = Number.POSITIVE_INFINITY } = {},
@@ -75,13 +80,13 @@ export class HistoryCursor {
     return { items, upTo: newest, hasMore: false, gaps, position }
   }
 
-  /** Commits what `plan` makes of a batch, together with the new position. */
+  /** Commits the writes of `plan` together with the new position. */
   async commit({ upTo, position, hasMore }: HistoryBatch<unknown>, plan: (tx: Tx) => void): Promise<void> {
     const now = this.#actor.clock.monotonic()
-    // Its own last write is no reason to write again.
+    // The cursor's own write advances the revision by one, and must not cause another write.
     const isDue = now - this.#savedAt >= limits.eventCursorMs && upTo > position.revision + 1
     const outcome = await this.#scope.transact((tx) => {
-      // An earlier write whose outcome was unknown has arrived, with a part of this batch.
+      // An earlier write with an uncertain outcome has committed, and covers part of this batch.
       if (this.#position().modRevision !== position.modRevision) return 'stale'
       plan(tx)
       if (tx.isEmpty && !isDue) return 'empty'

@@ -1,4 +1,4 @@
-/** Questions between members about what is not in the log. */
+/** Typed RPC between members, for state that is not in the log. */
 
 import { decodeText, encodeText } from '../base/codec.js'
 import { KeeperError } from '../base/errors.js'
@@ -12,7 +12,7 @@ export type Asking = Pick<Member, 'ask' | 'onAsk' | 'memberList' | 'status' | 's
 
 export interface AllAnswers<Answer> {
   readonly answers: Answer[]
-  /** The names of the members that gave none in time. */
+  /** The names of the members that did not answer in time. */
   readonly unreachable: string[]
 }
 
@@ -25,7 +25,7 @@ export function otherMembers(member: Pick<Member, 'memberList' | 'status'>): { i
     .map(({ id, active }) => ({ id, active: active || role !== 'leader' }))
 }
 
-/** Undefined is no bytes. Bytes stay as they are: they are JSON already. */
+/** Undefined encodes as no bytes. Bytes pass unchanged, because they are JSON already. */
 const encode = (value: unknown): Uint8Array =>
   value instanceof Uint8Array ? value : encodeText(JSON.stringify(value) ?? '')
 
@@ -33,22 +33,22 @@ const decode = <Value>(bytes: Uint8Array): Value =>
   (bytes.length === 0 ? undefined : JSON.parse(decodeText(bytes))) as Value
 
 /**
- * One question that every member answers. Questions and answers travel as JSON; a question to this member is a plain call.
- * `node/member/topics.ts` says which cluster version a topic needs.
+ * An RPC that every member serves. Requests and responses travel as JSON; a request to this member is a plain call.
+ * `node/member/topics.ts` lists the cluster version that a topic needs.
  */
-export class MemberCall<Question, Answer> {
+export class MemberCall<Request, Answer> {
   /** Stops answering other members. */
   readonly close: () => void
   readonly #member: Asking
   readonly #topic: Topic
-  readonly #answer: (question: Question) => Answer | Promise<Answer>
+  readonly #answer: (request: Request) => Answer | Promise<Answer>
   readonly #isText: boolean
 
-  /** With `isText` the question is a string, and travels without quotes. */
+  /** With `isText` the request is a string, and travels without JSON quotes. */
   constructor(
     member: Asking,
     topic: Topic,
-    answer: (question: Question) => Answer | Promise<Answer>,
+    answer: (request: Request) => Answer | Promise<Answer>,
     { isText = false } = {},
   ) {
     this.#member = member
@@ -56,34 +56,34 @@ export class MemberCall<Question, Answer> {
     this.#answer = answer
     this.#isText = isText
     this.close = member.onAsk(topic, async (body) =>
-      encode(await answer(isText ? (decodeText(body) as Question) : decode(body))),
+      encode(await answer(isText ? (decodeText(body) as Request) : decode(body))),
     )
   }
 
   /** Asks one member. Rejects E_TIMEOUT, E_CONNECTION, E_UNSUPPORTED, and with the member's own error. */
-  async at(id: number, question: Question, timeoutMs: number = limits.peerAskTimeoutMs): Promise<Answer> {
-    if (id === this.#ownId) return await this.#answer(question)
-    const body = this.#isText ? encodeText(String(question)) : encode(question)
+  async at(id: number, request: Request, timeoutMs: number = limits.peerAskTimeoutMs): Promise<Answer> {
+    if (id === this.#ownId) return await this.#answer(request)
+    const body = this.#isText ? encodeText(String(request)) : encode(request)
     return decode(await this.#member.ask(id, this.#topic, body, { timeoutMs }))
   }
 
   /** Rejects E_UNAVAILABLE while there is no leader, and as `at`. */
-  async leader(question: Question, timeoutMs?: number): Promise<Answer> {
+  async leader(request: Request, timeoutMs?: number): Promise<Answer> {
     const { leader } = this.#member.status()
     if (leader === 0) throw new KeeperError('E_UNAVAILABLE', 'there is no leader')
-    return await this.at(leader, question, timeoutMs)
+    return await this.at(leader, request, timeoutMs)
   }
 
   /** Asks the member that has the stream of the process `cluster/role/instance`; this one if it has no session. */
-  memberOf(path: string, question: Question, timeoutMs?: number): Promise<Answer> {
-    return this.at(readSession(this.#member.store, path)?.record.member ?? this.#ownId, question, timeoutMs)
+  memberOf(path: string, request: Request, timeoutMs?: number): Promise<Answer> {
+    return this.at(readSession(this.#member.store, path)?.record.member ?? this.#ownId, request, timeoutMs)
   }
 
   /** Asks every member. This member's answer comes last, and its error rejects the call. */
-  async all(question: Question, timeoutMs: number = limits.ledgerAskMs): Promise<AllAnswers<Answer>> {
+  async all(request: Request, timeoutMs: number = limits.ledgerAskMs): Promise<AllAnswers<Answer>> {
     const [own, { answers, unreachable }] = await Promise.all([
-      this.#answer(question),
-      this.others((id) => this.at(id, question, timeoutMs)),
+      this.#answer(request),
+      this.others((id) => this.at(id, request, timeoutMs)),
     ])
     return { answers: [...answers, own], unreachable }
   }

@@ -17,15 +17,15 @@ export interface RecordChange {
   readonly prevKv?: KeyValue | undefined
 }
 
-interface Placed {
+interface NamespacedChange {
   readonly namespace: string
   readonly change: RecordChange
 }
 
 /** Dozens of watches see each entry, so its keys are parsed once. */
-const parsed = new WeakMap<readonly Event[], readonly Placed[]>()
+const parsed = new WeakMap<readonly Event[], readonly NamespacedChange[]>()
 
-function changesOf(events: readonly Event[]): readonly Placed[] {
+function changesOf(events: readonly Event[]): readonly NamespacedChange[] {
   const changes =
     parsed.get(events) ??
     events.flatMap(({ keyspace, type, kv, prevKv }) => {
@@ -37,7 +37,9 @@ function changesOf(events: readonly Event[]): readonly Placed[] {
   return changes
 }
 
-/** Tells each change of some kinds of records of a namespace, inside apply. Returns how to stop it. */
+/**
+ * Calls `listener` during apply for each change of these kinds of records. Returns the function that unsubscribes.
+ */
 export function watchRecords(
   member: Pick<Member, 'onApplied' | 'onReplaced'>,
   namespace: string,
@@ -56,7 +58,7 @@ export function watchRecords(
   }
 }
 
-/** What a request waits for. */
+/** The changes that a request waits for. */
 export interface Awaited {
   readonly kinds: readonly RecordKind[]
   readonly concerns: (change: RecordChange) => boolean
@@ -64,8 +66,8 @@ export interface Awaited {
 }
 
 /**
- * Yields at once, and again after changes that concern the caller and after a snapshot. The value sets a timer for one
- * more time. Rejects with the signal's reason.
+ * Yields at once, then after each relevant change or snapshot. Call the yielded function to be woken after a
+ * timeout as well. Rejects with the signal's reason.
  */
 export async function* onEachChange(
   { member, clock }: Actor,

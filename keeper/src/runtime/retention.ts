@@ -31,7 +31,7 @@ interface Unused {
   readonly sinceMs: number
 }
 
-/** A kind is swept soon after a write took it over its number, and all kinds now and then. */
+/** Sweeps a kind soon after a write pushes it over `keptMax`, and all kinds periodically. */
 export const retention = (actor: Actor, rules: readonly Rule[] = readRules()): Controller => ({
   name: 'retention',
   runsOn: 'leader',
@@ -64,7 +64,7 @@ export const retention = (actor: Actor, rules: readonly Rule[] = readRules()): C
   },
 })
 
-/** The result sweeps once, and tells whether a surplus is left for the next sweep. */
+/** Returns a function that sweeps once, and resolves with whether surplus records remain for the next sweep. */
 function sweeperOf({ member: { store }, clock }: Actor, { transact }: Scope, rule: Rule): () => Promise<boolean> {
   const { kind, keptMax = Number.POSITIVE_INFINITY, keptMs = Number.POSITIVE_INFINITY } = rule
   const unusedNow = (): ((record: never, path: string) => boolean) => rule.unused?.(store, clock.wall()) ?? (() => true)
@@ -73,11 +73,11 @@ function sweeperOf({ member: { store }, clock }: Actor, { transact }: Scope, rul
   const remove = (namespace: string, batch: readonly Unused[]): Promise<void> =>
     transact((tx) => {
       const isUnused = unusedNow()
-      const going = batch.filter(
+      const toDelete = batch.filter(
         ({ path, kv, record }) => store.get('system', kv.key)?.modRevision === kv.modRevision && isUnused(record, path),
       )
-      for (const { path } of going) tx.set(kind, path, undefined)
-      if (going.length > 0) rule.also?.(store, tx, going)
+      for (const { path } of toDelete) tx.set(kind, path, undefined)
+      if (toDelete.length > 0) rule.also?.(store, tx, toDelete)
     }, namespace)
 
   return async () => {
@@ -99,9 +99,9 @@ function sweeperOf({ member: { store }, clock }: Actor, { transact }: Scope, rul
         .sort((a, b) => b.kv.modRevision - a.kv.modRevision)
         .filter(({ sinceMs }, at) => at >= keptMax || nowMs - sinceMs >= keptMs)
       // A reader that waits for a record, such as the caller of a command, gets the time between two sweeps.
-      const going = surplus.filter(({ sinceMs }) => sinceMs < nowMs)
-      isLeft ||= going.length < surplus.length
-      for (const batch of batchesOf(going, limits.sweptPerTxnMax)) await remove(namespace, batch)
+      const toDelete = surplus.filter(({ sinceMs }) => sinceMs < nowMs)
+      isLeft ||= toDelete.length < surplus.length
+      for (const batch of batchesOf(toDelete, limits.sweptPerTxnMax)) await remove(namespace, batch)
     }
     return isLeft
   }

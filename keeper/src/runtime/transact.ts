@@ -14,13 +14,13 @@ import { proposeBody } from '../node/writes/propose.js'
 import type { TreeEdit } from '../store/tree/types.js'
 import type { CommandBody, Operation, StoreReader } from '../store/types.js'
 
-/** What it takes to read and write records. */
+/** The dependencies for reading and writing records. */
 export interface Actor {
   readonly member: Member
   readonly clock: Clock
 }
 
-/** For whom a transaction runs. A gRPC `Caller` is one. */
+/** The principal and options of a transaction. A gRPC `Caller` fits this type. */
 export interface By {
   readonly principal: string
   /** Default: the default namespace. */
@@ -39,7 +39,7 @@ export const bySystem: By = { principal: 'system' }
 export class Tx extends Writes {
   readonly store: StoreReader
   readonly namespace: string
-  /** The time for its records. */
+  /** The timestamp for the records that it writes. */
   readonly wallMs: number
   readonly grants: Operation[] = []
   readonly revokes: Operation[] = []
@@ -91,9 +91,9 @@ export class Tx extends Writes {
 }
 
 /**
- * Plans a transaction from the newest state and commits it. After a conflict it plans again, so `plan` must have no other
- * effect. Rejects with what `plan` throws, with every refusal of the log, E_NOT_LEADER when `by.term` is over, and E_CONFLICT
- * after `limits.transactionAttemptsMax` conflicts.
+ * Plans a transaction from the newest state and commits it. After a conflict it plans again, so `plan` must have no
+ * other effect. Rejects with what `plan` throws, with every refusal of the log, E_NOT_LEADER when `by.term` is over,
+ * and E_CONFLICT after `limits.transactionAttemptsMax` conflicts.
  */
 export async function commit<Result>(
   { member, clock }: Actor,
