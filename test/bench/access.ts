@@ -3,9 +3,9 @@ import { clientFrame } from '@keeper/proto'
 import { type Authority, Client } from '../../keeper/src/features/access/client.js'
 import { Grants } from '../../keeper/src/features/access/policy.js'
 import type { AccessLine } from '../../keeper/src/model/records/access.js'
-import { median, positive } from './report.js'
+import { commonOptions, give, median, positive } from './report.js'
 
-const help = `npm run bench -- access [--lines 1000]
+const help = `npm run bench -- access [--lines 1000] [--output json]
 
 CPU for the permission check of one put on the session stream. All lines of the access file are for the client that asks.`
 
@@ -13,7 +13,11 @@ const CHECKS = 200_000
 
 /** The bench of permission checks. */
 export async function accessBench(argv: readonly string[]): Promise<void> {
-  const options = { lines: { type: 'string', default: '1000' }, help: { type: 'boolean', short: 'h' } } as const
+  const options = {
+    lines: { type: 'string', default: '1000' },
+    output: commonOptions.output,
+    help: commonOptions.help,
+  } as const
   const { values } = parseArgs({ args: [...argv], options })
   if (values.help) return console.log(help)
   const prefixes = Array.from({ length: positive('lines', values.lines) }, (_, at) => `teams/${at}/`)
@@ -27,5 +31,8 @@ export async function accessBench(argv: readonly string[]): Promise<void> {
     const { user, system } = process.cpuUsage(before)
     return (user + system) / CHECKS
   })
-  console.log(`${median(rounds).toFixed(2)} µs of CPU for each check, with ${lines.length} lines`)
+  const cpuMicroseconds = median(rounds)
+  await give(values, `${cpuMicroseconds.toFixed(2)} µs of CPU for each check, with ${lines.length} lines`, {
+    cpuMicroseconds,
+  })
 }

@@ -52,8 +52,8 @@ export async function againstBench(argv: readonly string[]): Promise<void> {
     execFileSync('npm', ['ci', '--no-audit', '--no-fund'], { cwd: folder })
     for (let at = 0; at < count; at++) {
       progress(`pair ${at + 1} of ${count}`)
-      const first = await run(at % 2 === 0 ? folder : root, bench)
-      const second = await run(at % 2 === 0 ? root : folder, bench)
+      const first = await runBench(at % 2 === 0 ? folder : root, bench)
+      const second = await runBench(at % 2 === 0 ? root : folder, bench)
       pairs.push(at % 2 === 0 ? { before: first, after: second } : { before: second, after: first })
     }
   })
@@ -68,17 +68,20 @@ export async function againstBench(argv: readonly string[]): Promise<void> {
   await give(values, table(['WHAT', commit, 'THIS TREE', 'RATIO', 'RANGE'], rows), { commit, bench, figures })
 }
 
-async function run(tree: string, bench: readonly string[]): Promise<Figures> {
+/** Runs a bench of `tree` in a process of its own, and gives the numbers of the JSON in its last line. */
+export async function runBench(tree: string, bench: readonly string[]): Promise<Figures> {
   const argv = ['--import', 'tsx', 'test/bench/main.ts', ...bench]
   const child = spawn(process.execPath, argv, { cwd: tree, stdio: ['ignore', 'pipe', 'inherit'] })
   adopt(child)
   const last = (await text(child.stdout)).trim().split('\n').at(-1) ?? ''
-  if (!last.startsWith('{')) throw new UsageError(`${bench.join(' ')} printed no JSON in ${tree}`)
+  if (!/^[{[]/.test(last)) throw new UsageError(`${bench.join(' ')} printed no JSON in ${tree}`)
   return new Map(figuresOf(JSON.parse(last)))
 }
 
 /** Fields of a report that hold no figure of their own. */
 const skipped = new Set(['machine', 'options', 'rounds', 'ratios', 'wanted'])
+
+const nameFields = ['name', 'kind', 'operation', 'fault', 'load', 'subject', 'of', 'during', 'who']
 
 /** Every number of a bench's JSON, by its path. An item of a list has the name that it gives itself. */
 export function figuresOf(value: unknown, path = ''): [string, number][] {
@@ -86,7 +89,12 @@ export function figuresOf(value: unknown, path = ''): [string, number][] {
   if (typeof value !== 'object' || value === null) return []
   return Object.entries(value).flatMap(([key, one]) => {
     if (skipped.has(key)) return []
-    const ownName = [one?.what, one?.name, one?.kind, one?.operation].filter(Boolean).join(' ')
+    const ownName =
+      one?.what ??
+      nameFields
+        .map((field) => one?.[field])
+        .filter(Boolean)
+        .join(' ')
     return figuresOf(one, `${path} ${(Array.isArray(value) && ownName) || key}`.trim())
   })
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { compare, figuresOf } from './against.js'
-import { openClient } from './clients/client.js'
+import { openClient } from './clients/open.js'
 import { Crew } from './load/crew.js'
 import { quantileMs } from './load/histogram.js'
 import { isUsageError, UsageError } from './report.js'

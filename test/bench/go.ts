@@ -5,9 +5,10 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { go } from '../harness/go.js'
 import { KeeperProcess, residentBytes, withFolder } from '../harness/keeper-process.js'
-import { pause, positive, progress } from './report.js'
+import { commonOptions, give, pause, positive, progress } from './report.js'
+import { table } from './table.js'
 
-const help = `npm run bench -- go [--seconds 180]
+const help = `npm run bench -- go [--seconds 180] [--output json]
 
 CPU and memory of a Go service at rest, beside an empty Go program. The service has a config and a list of peers, reports its load,
 and is active. Go collects garbage every two minutes, so a shorter time shows too little.`
@@ -38,7 +39,11 @@ async function measure(
 
 /** The bench of the Go SDK at rest. */
 export async function goBench(argv: readonly string[]): Promise<void> {
-  const options = { seconds: { type: 'string', default: '180' }, help: { type: 'boolean', short: 'h' } } as const
+  const options = {
+    seconds: { type: 'string', default: '180' },
+    output: commonOptions.output,
+    help: commonOptions.help,
+  } as const
   const { values } = parseArgs({ args: [...argv], options })
   if (values.help) return console.log(help)
   const seconds = positive('seconds', values.seconds)
@@ -62,13 +67,18 @@ export async function goBench(argv: readonly string[]): Promise<void> {
     try {
       progress(`three programs rest for ${seconds} s`)
       const [empty, ...services] = await Promise.all(children.map((child) => measure(child, seconds)))
-      for (const [at, { share, bytes, ownBytes }] of services.entries()) {
-        const above = (own: number, other = 0): string => `${((own - other) / 1e6).toFixed(1)} MB`
-        console.log(
-          `${at === 0 ? 'go build' : 'CGO_ENABLED=0 go build -tags grpcnotrace'}: ${(100 * share).toFixed(3)} % of a core; above an ` +
-            `empty program ${above(bytes, empty?.bytes)} resident, of which ${above(ownBytes, empty?.ownBytes)} are its own`,
-        )
-      }
+      const builds = services.map(({ share, bytes, ownBytes }, at) => ({
+        name: at === 0 ? 'default' : 'small',
+        share,
+        bytes: bytes - (empty?.bytes ?? 0),
+        ownBytes: ownBytes - (empty?.ownBytes ?? 0),
+      }))
+      const rows = builds.map(({ name, share, bytes, ownBytes }) => [
+        name === 'default' ? 'go build' : 'CGO_ENABLED=0 go build -tags grpcnotrace',
+        (100 * share).toFixed(3),
+        ...[bytes, ownBytes].map((size) => (size / 1e6).toFixed(1)),
+      ])
+      await give(values, table(['BUILD', '% OF A CORE', 'MB ABOVE AN EMPTY PROGRAM', 'NOT SHARED'], rows), { builds })
     } finally {
       for (const child of children) child.kill('SIGKILL')
       await keeper.kill('SIGTERM')

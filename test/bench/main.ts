@@ -2,6 +2,7 @@ import { plainly, wrongUsage } from '../harness/tool-options.js'
 import { accessBench } from './access.js'
 import { againstBench } from './against.js'
 import { agentBench } from './agent.js'
+import { allBench } from './all/bench.js'
 import { compileBench } from './compile.js'
 import { consoleBench } from './console.js'
 import { controlBench } from './control.js'
@@ -25,6 +26,7 @@ import { readsBench, writesBench } from './writes.js'
 import { zooKeeperBench } from './zookeeper.js'
 
 const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
+  all: allBench,
   push: pushBench,
   access: accessBench,
   agent: agentBench,
@@ -53,6 +55,7 @@ const benches: Record<string, (argv: readonly string[]) => Promise<void>> = {
 
 const help = `npm run bench -- NAME [OPTIONS]
 
+  all        every figure of docs/performance.md, in one sitting
   writes     writes a second of three members, beside etcd and ZooKeeper
   reads      reads a second, linearizable and not, beside the same
   zookeeper  create, set, get and 1,000 watchers by ZooKeeper's protocol, beside ZooKeeper

@@ -55,7 +55,8 @@ export async function planBench(argv: readonly string[]): Promise<void> {
     ['commit to 100 % applied', ...row((round) => round.waitMs)],
   ] as const
   const rows = figures.map(([what, middle, worst]) => [what, (middle ?? 0).toFixed(0), (worst ?? 0).toFixed(0)])
-  await give(values, table(['', 'MEDIAN ms', 'WORST ms'], rows), { options, rounds })
+  const confirmedMs = median(rounds.map(({ applyMs, waitMs }) => applyMs + waitMs))
+  await give(values, table(['', 'MEDIAN ms', 'WORST ms'], rows), { options, rounds, confirmedMs })
 }
 
 interface Options {
@@ -85,6 +86,8 @@ async function measure(folder: string, options: Options): Promise<Round[]> {
     }
     const rounds: Round[] = []
     for (let seq = 1; seq <= options.rounds; seq++) rounds.push(await round(context, treeOf(options.configs, seq)))
+    const short = rounds.find(({ applied }) => applied !== options.sessions)
+    if (short) throw new Error(`only ${short.applied} of ${options.sessions} processes confirmed a change`)
     return rounds
   } finally {
     for (const fleet of fleets) fleet.end()

@@ -52,7 +52,7 @@ export async function rolloutBench(argv: readonly string[]): Promise<void> {
     [`the leader with ${processes} processes at rest`, `${(restCores * 100).toFixed(1)} % of a core`],
     ['the same during ten steps', `${(rolloutCores * 100).toFixed(1)} % of a core`],
   ]
-  await give(values, table(['WHAT', 'FIGURE'], rows), figures)
+  await give(values, table(['WHAT', 'FIGURE'], rows), { ...figures, medianBackMs: median(backMs) })
 }
 
 /** The role NAME/room with its processes, spread evenly over the keepers. */

@@ -1,4 +1,5 @@
-import { type ClientKind, type Operation, openClient } from './clients/client.js'
+import type { ClientKind, Operation } from './clients/client.js'
+import { openClient } from './clients/open.js'
 import { Crew } from './load/crew.js'
 import { quantileMs } from './load/histogram.js'
 import { median, pause, progress } from './report.js'

@@ -14,6 +14,7 @@ const loadHelp = `  --loops N         closed loops, all processes together (256)
   --warmup SECONDS  under the same load, before it counts: Node and Java compile meanwhile, Node for a good half minute (45)
   --seconds N       that count (10)
 ${commonHelp}
+  --linearizable    of reads, only the linearizable ones
   --profile DIR     CPU profiles of keepers and load processes: then \`npm run bench -- profile DIR/*\`
 
 Clients: the keeper's SDK; for etcd and ZooKeeper ones written here, one pipelined connection for each process, that
@@ -61,13 +62,14 @@ async function throughputBench(argv: readonly string[], help: string, operations
       warmup: { type: 'string', default: '45' },
       seconds: { type: 'string', default: '10' },
       profile: { type: 'string' },
+      linearizable: { type: 'boolean' },
     },
   })
   if (values.help) return console.log(help)
   const number = (name: 'loops' | 'processes' | 'keys' | 'bytes' | 'warmup' | 'seconds' | 'rounds' | 'members') =>
     positive(name, values[name])
   const options: ThroughputOptions = {
-    operations,
+    operations: operations.filter((operation) => !values.linearizable || operation !== 'getLocal'),
     processes: number('processes'),
     loops: number('loops'),
     keysPerLoop: number('keys'),

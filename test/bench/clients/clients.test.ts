@@ -3,9 +3,10 @@ import { Cluster } from '../subjects/cluster.js'
 import { etcdBlueprint, etcdVersion } from '../subjects/etcd.js'
 import { withScratch } from '../subjects/scratch.js'
 import { zooKeeperBlueprint, zooKeeperVersion } from '../subjects/zookeeper.js'
-import { type BenchClient, openClient } from './client.js'
+import type { BenchClient } from './client.js'
 import { HeaderWriter } from './header-writer.js'
 import { HpackDecoder } from './http2/hpack.js'
+import { openClient } from './open.js'
 import { ZooKeeperClient, ZooKeeperError } from './zookeeper.js'
 
 const many = Array.from({ length: 300 }, (_, at) => `k${at}`)

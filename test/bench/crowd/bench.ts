@@ -110,8 +110,11 @@ export async function crowdBench(argv: readonly string[]): Promise<void> {
       `${plan.sessions} sessions, ${tls ? 'TLS' : 'no TLS'}, rounds: ${plan.rounds}`,
       ...all.map(({ name, client }) => `${name}: ${client}`),
     ]
+    const troubled = measured
+      .flatMap(({ rounds }) => rounds)
+      .reduce((sum, { failed, lost, away }) => sum + (failed || 0) + (lost || 0) + (away || 0), 0)
     const text = `${head.join('; ')}\n\n${render(measured)}`
-    await give(values, text, { options: { ...plan, tls: values.tls, clients }, measured })
+    await give(values, text, { options: { ...plan, tls: values.tls, clients }, measured, troubled })
   })
 }
 

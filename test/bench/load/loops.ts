@@ -1,5 +1,6 @@
 // One process full of loops over one connection: the load of the writes, reads and failover benches.
-import { type BenchClient, type Operation, openClient } from '../clients/client.js'
+import type { BenchClient, Operation } from '../clients/client.js'
+import { openClient } from '../clients/open.js'
 import { Histogram } from './histogram.js'
 import { machineMs } from './machine-clock.js'
 import type { FromLoad, LoadReport, LoadSpec, ToLoad } from './messages.js'

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
@@ -9,11 +9,15 @@ import type { Blueprint, ServerTls } from './cluster.js'
 /** Where Debian's package puts it; the jar's manifest names the rest. */
 const jar = '/usr/share/java/zookeeper.jar'
 /** The manifest lacks what Netty's TLS needs. */
-const classPath = [jar, '/usr/share/java/netty-codec.jar', '/usr/share/java/netty-resolver.jar'].join(':')
+const debianClassPath = [jar, '/usr/share/java/netty-codec.jar', '/usr/share/java/netty-resolver.jar'].join(':')
+/** An unpacked release to use in place of Debian's. Its `conf` has the settings of the log. */
+const home = process.env.ZOOKEEPER_HOME
+const classPath = home ? `${home}/conf:${home}/lib/*` : debianClassPath
 const java = '/usr/bin/java'
 
-/** ZooKeeper's version, when Debian's package and a Java are here. */
+/** ZooKeeper's version, when it and a Java are here. */
 export function zooKeeperVersion(): string | undefined {
+  if (home) return /^zookeeper-([\d.]+)\.jar$/m.exec(readdirSync(join(home, 'lib')).join('\n'))?.[1]
   if (!existsSync(jar) || !existsSync(java)) return undefined
   try {
     const shown = execFileSync('dpkg-query', ['--status', 'libzookeeper-java'], { encoding: 'utf8' })

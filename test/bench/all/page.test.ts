@@ -1,0 +1,26 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { figureOf, headlines, section } from './page.js'
+import { tables } from './tables.js'
+
+const titles = { keeper: 'Keeper 1', etcd: 'etcd 2', zookeeper: 'ZooKeeper 3' }
+const runOf = (keeper, etcd) => ({ 'reports keeper lastMs': keeper, 'reports etcd lastMs': etcd })
+const sitting = { machine: '', titles, runs: { push: [runOf(9_000, 1), runOf(12_345, 3), runOf(20_000, 2)] } }
+const row = { label: 'last', run: 'push', path: '$ lastMs', unit: 'ms', headline: 'The last' }
+const table = { title: 'Push', intro: 'About it.', subjects: ['keeper', 'etcd'], rows: [row] }
+
+test('a cell has the median of its runs, and stays empty for a system that was not measured', () => {
+  expect(section(table, sitting)).toContain('| last | 12,300 ms | 2 ms | `push` |')
+  expect(headlines([table], sitting)).toContain('| The last | 12,300 ms | 2 ms |  |')
+})
+
+test('a figure that is missing or ambiguous is an error', () => {
+  expect(() => figureOf(row, 'zookeeper', sitting)).toThrow('expected one figure')
+  expect(() => figureOf({ ...row, path: 'lastMs' }, 'keeper', sitting)).toThrow('expected one figure')
+})
+
+test('docs/performance.md has every row and command of the tables', () => {
+  const page = readFileSync(new URL('../../../docs/performance.md', import.meta.url), 'utf8')
+  const texts = tables.flatMap(({ rows }) => rows.flatMap(({ label, run }) => [`| ${label} |`, `\`${run}\``]))
+  expect(texts.filter((text) => !page.includes(text))).toEqual([])
+})
