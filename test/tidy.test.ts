@@ -222,6 +222,32 @@ test('only the platform module of a package asks for the operating system, or sy
   expect(breaches, 'use or extend platform.ts').toEqual([])
 })
 
+test('no source file imports itself by way of others, not even for a type', () => {
+  const files = ['keeper', 'sdk', 'proto', 'agent', 'examples']
+    .flatMap((folder) => filesBelow(join(root, folder)))
+    .filter((file) => !file.endsWith('.test.ts'))
+  const withoutExtension = (file: string) => file.replace(/\.(?:js|tsx?)$/, '')
+  const imports = new Map(
+    files.map((file) => [
+      withoutExtension(file),
+      importsOf(readFileSync(file, 'utf8'))
+        .filter((specifier) => specifier.startsWith('.'))
+        .map((specifier) => withoutExtension(join(dirname(file), specifier))),
+    ]),
+  )
+  const cycles: string[] = []
+  const visited = new Set<string>()
+  const visit = (file: string, path: string[]) => {
+    if (path.includes(file))
+      cycles.push([...path.slice(path.indexOf(file)), file].map((one) => relative(root, one)).join(' → '))
+    if (visited.has(file)) return
+    visited.add(file)
+    for (const next of imports.get(file) ?? []) visit(next, [...path, file])
+  }
+  for (const file of imports.keys()) visit(file, [])
+  expect(cycles, 'move the shared type to the file that owns it, or declare a narrow interface').toEqual([])
+})
+
 test('no file is longer than a reader can hold', () => {
   const all = ['keeper', 'sdk', 'proto', 'agent', 'test', 'examples'].flatMap((folder) =>
     filesBelow(join(root, folder)),
