@@ -1,5 +1,5 @@
 /**
- * Runs the commands of docs/production.md, of the units and of the pods, with loopback addresses and a folder for each host.
+ * Runs the commands of docs/operating/production.md, of the units and of the pods, with loopback addresses and a folder for each host.
  * Scripts stand in for SSH, npm, the hosts' users and systemd.
  */
 
@@ -23,7 +23,7 @@ const lacks = (program: string) => spawnSync(program, ['--version']).error !== u
 const cannotRun = process.platform !== 'linux' || lacks('curl')
 
 const [install = '', access = '', role = '', deploy = '', add = '', renew = '', backupToken = '', restore = ''] =
-  blocksFor('docs/production.md', import.meta.filename)
+  blocksFor('docs/operating/production.md', import.meta.filename)
 const manifests = (file: string) => parseAllDocuments(read(`kubernetes/${file}`)).map((one) => one.toJS())
 const [service, budget, statefulSet] = manifests('keeper.yaml')
 const [pod] = statefulSet.spec.template.spec.containers

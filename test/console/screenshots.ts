@@ -1,4 +1,4 @@
-/** `npm run screenshots`: plays a bad night with real keepers and writes the pictures of docs/console.md. */
+/** `npm run screenshots`: plays a bad night with real keepers and writes the pictures of docs/operating/console.md. */
 
 import { hostname } from 'node:os'
 import { join } from 'node:path'

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { createProgram } from '../../keeper/src/cli/program.js'
 import { cliPath, cliReference } from './write-cli.js'
 
-test('docs/cli.md is what the command line says of itself', async () => {
+test('docs/reference/cli.md is what the command line says of itself', async () => {
   const page = readFileSync(cliPath, 'utf8')
   expect(page === (await cliReference()), 'stale: npm run docs').toBe(true)
 })

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { withSlashes } from '../../keeper/src/base/platform.js'
 import { hasGo } from '../harness/go.js'
 import { isCommand, readBlocks, type Step, stepsOf, testedBy } from './blocks.js'
 import { contains, matches } from './compare.js'
@@ -8,19 +9,40 @@ import { Follower } from './follower.js'
 import { untestedWords } from './tested-blocks.js'
 
 const root = join(import.meta.dirname, '../..')
-const pages = ['README.md', ...readdirSync(join(root, 'docs')).map((name) => `docs/${name}`)].filter(
-  (name) => name.endsWith('.md') && !['docs/errors.md', 'docs/cli.md', 'docs/limits.md'].includes(name),
-)
+const nginx = '/usr/sbin/nginx'
 const textOf = (page: string) => readFileSync(join(root, page), 'utf8')
+const markdownIn = (folder: string) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+    .map((path) => `${folder}/${withSlashes(path)}`)
+    .filter((path) => path.endsWith('.md') && !/node_modules|\/dist\//.test(path))
+
+const isGenerated = (page: string) =>
+  /^docs\/(?:reference\/(?:cli|errors|limits|role-file)|performance)\.md$/.test(page)
+const manual = markdownIn('docs').filter((page) => !isGenerated(page))
+/** Pages whose commands are run. */
+const pages = ['README.md', 'CONTRIBUTING.md', 'test/README.md', 'sdk/DETAILS.md', ...manual]
 
 /** Pages for developers: they name files by their path from the root, from `keeper/src`, or from their own folder. */
-const inside = ['keeper/src', 'sdk'].flatMap((folder) =>
-  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-    .filter((path) => path.endsWith('README.md') && !path.includes('node_modules'))
-    .map((path) => join(folder, path)),
-)
+const inside = ['keeper/src', 'sdk', 'agent', 'proto'].flatMap(markdownIn)
+const others = ['ARCHITECTURE.md', 'CHANGELOG.md', 'SECURITY.md', ...markdownIn('docs'), ...markdownIn('examples')]
 
-describe.each([...pages, 'ARCHITECTURE.md', ...inside])('%s', (page) => {
+const withoutBlocks = (text: string) => text.replace(/^```.*?^```/gms, '')
+const anchorsOf = (page: string) =>
+  [...withoutBlocks(textOf(page)).matchAll(/^#+ (.*)$/gm)].map(([, title = '']) =>
+    title
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  )
+
+test('the manual has at most 25,000 words, and its index lists every page', () => {
+  expect(manual.flatMap((page) => textOf(page).split(/\s+/)).length).toBeLessThanOrEqual(25_000)
+  const index = textOf('docs/README.md')
+  const unlisted = markdownIn('docs').filter((page) => !index.includes(`(${page.slice('docs/'.length)})`))
+  expect(unlisted).toEqual(['docs/README.md'])
+})
+
+describe.each([...new Set([...pages, ...inside, ...others])])('%s', (page) => {
   const text = textOf(page)
   const folder = dirname(page)
 
@@ -34,10 +56,15 @@ describe.each([...pages, 'ARCHITECTURE.md', ...inside])('%s', (page) => {
     expect(files.filter((path) => !isThere(path))).toEqual([])
   })
 
-  test('links to existing files only', () => {
-    const prose = text.replace(/^```.*?^```/gms, '').replace(/`[^`\n]*`/g, '')
-    const links = [...prose.matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, link = '']) => link)
-    expect(links.filter((link) => !/^https?:/.test(link) && !existsSync(join(root, folder, link)))).toEqual([])
+  test('links to existing files and headings only', () => {
+    const prose = withoutBlocks(text).replace(/`[^`\n]*`/g, '')
+    const links = [...prose.matchAll(/\]\((?!https?:)([^)\s]+)\)/g)].map(([, link = '']) => link)
+    const isBroken = (link: string) => {
+      const [path, anchor] = link.split('#')
+      const target = path ? join(folder, path) : page
+      return !existsSync(join(root, target)) || (anchor !== undefined && !anchorsOf(target).includes(anchor))
+    }
+    expect(links.filter(isBroken)).toEqual([])
   })
 })
 
@@ -61,14 +88,19 @@ describe.each(pages)('%s', (page) => {
 
   if (steps.length === 0) return
   const needsGo = steps.some((step) => step.kind === 'file' && step.path.endsWith('.go'))
-  test.skipIf(needsGo && !hasGo)('does what it says', { timeout: 120_000 }, async () => {
-    const follower = await Follower.begin()
-    try {
-      for (const step of steps) await follower.follow(step)
-    } finally {
-      await follower.close()
-    }
-  })
+  const needsNginx = steps.some((step) => step.kind === 'file' && step.text.includes(nginx))
+  test.skipIf((needsGo && !hasGo) || (needsNginx && !existsSync(nginx)))(
+    'does what it says',
+    { timeout: 120_000 },
+    async () => {
+      const follower = await Follower.begin()
+      try {
+        for (const step of steps) await follower.follow(step)
+      } finally {
+        await follower.close()
+      }
+    },
+  )
 })
 
 test('a block is untested if its test has a subcommand or an option only in a comment', () => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { limitsPage, limitsPath, valueText } from './write-limits.js'
 
-test('docs/limits.md has every limit that the source describes to users', () => {
+test('docs/reference/limits.md has every limit that the source describes to users', () => {
   expect(readFileSync(limitsPath, 'utf8'), 'run `npm run docs`').toBe(limitsPage())
 })
 

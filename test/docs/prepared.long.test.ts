@@ -19,7 +19,8 @@ test.each([
 ])('an export of %s becomes a config directory', (system, entry) =>
   withFolder(async (folder) => {
     await writeFile(join(folder, `${system}_config_export.zip`), zipOf({ [entry]: 'limit: 7\n' }))
-    const command = blocksFor('docs/coming-from.md', import.meta.filename).find((text) => text.includes(system)) ?? ''
+    const command =
+      blocksFor('docs/moving-in/import.md', import.meta.filename).find((text) => text.includes(system)) ?? ''
     await node(folder, join(root, 'keeper/bin/keeper.js'), ...command.split(' ').slice(1))
     expect(await readFile(join(folder, 'config/push/room.yaml'), 'utf8')).toBe('limit: 7\n')
   }),
@@ -30,7 +31,7 @@ test.runIf(process.platform === 'linux')(
   { timeout: 120_000 },
   () =>
     withFolder(async (folder) => {
-      const [record = '', list = ''] = blocksFor('docs/development.md', import.meta.filename)
+      const [record = '', list = ''] = blocksFor('test/README.md', import.meta.filename)
         .join('\n')
         .split('\n')
       // `npm run bench` would build again while other tests run.

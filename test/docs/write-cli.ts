@@ -1,10 +1,10 @@
-/** Writes docs/cli.md from the help of every command. */
+/** Writes docs/reference/cli.md from the help of every command. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Command } from 'commander'
 import { createProgram } from '../../keeper/src/cli/program.js'
 
-export const cliPath = join(import.meta.dirname, '../../docs/cli.md')
+export const cliPath = join(import.meta.dirname, '../../docs/reference/cli.md')
 
 const intro = `# Commands
 

@@ -1,10 +1,10 @@
-/** Writes docs/limits.md from keeper/src/base/limits.ts: the limits that have a comment behind them. */
+/** Writes docs/reference/limits.md from keeper/src/base/limits.ts: the limits that have a comment behind them. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { limits } from '../../keeper/src/base/limits.js'
 
 const root = join(import.meta.dirname, '../..')
-export const limitsPath = join(root, 'docs/limits.md')
+export const limitsPath = join(root, 'docs/reference/limits.md')
 
 const head = `# Limits
 

@@ -108,7 +108,7 @@ describe.runIf(hasGoTools && !spawnSync('protoc', ['--version']).error)('gRPC to
     const endpoint = await serve(folder)
     await published('-plaintext', endpoint)
     await cp(join(proto, 'keeper'), join(folder, 'node_modules/keeper/proto/keeper'), { recursive: true })
-    const script = blocksFor('docs/without-sdk.md', import.meta.filename).join('\n')
+    const script = blocksFor('docs/services/without-sdk.md', import.meta.filename).join('\n')
     const { stdout } = await start('sh', ['-ec', script.replaceAll('127.0.0.1:7400', endpoint)], folder)
     expect(stdout).toContain(':2000}')
     for (const name of ['go.mod', 'go.sum']) await cp(join(goModule, name), join(folder, name))

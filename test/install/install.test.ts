@@ -225,9 +225,9 @@ test('the SDK alone takes under 2 MB, with complete types and no dependency, nat
 })
 
 test(
-  'with the resolutions of docs/install.md, Yarn 1 installs from its lockfile without the unpacked files in its cache',
+  'with the resolutions of docs/start/install.md, Yarn 1 installs from its lockfile without the unpacked files in its cache',
   async () => {
-    const page = await readFile(join(clone, 'docs/install.md'), 'utf8')
+    const page = await readFile(join(clone, 'docs/start/install.md'), 'utf8')
     const project = await emptyProject('resolutions', JSON.parse(/```json\n([^`]+)/.exec(page)?.[1] ?? ''))
     await run(project, ...yarn1, 'add', '--ignore-scripts', keeperFile, sdkFile)
     await rm(join(project, 'node_modules'), { recursive: true })

@@ -24,7 +24,7 @@ test.runIf(spawnSync(python, ['-c', 'import kazoo']).status === 0)(
     const folder = await newFolder()
     const cluster = await KeeperCluster.begin(folder, 3, listenFlags)
     onTestFinished(() => cluster.end())
-    const [lines = ''] = blocksFor('docs/zookeeper-bridge.md', import.meta.filename)
+    const [lines = ''] = blocksFor('docs/moving-in/bridge.md', import.meta.filename)
     const publish = async (users: number) => {
       const files = { '_keeper/zookeeper.yaml': lines, 'push/room.yaml': `users: ${users}` }
       const args = ['apply', await writeTree(join(folder, 'config'), files), '--wait', '100%']

@@ -10,7 +10,7 @@ import { newClient, newFolder, newKeeper, portOf } from './servers.js'
 
 const zkCli = '/usr/share/zookeeper/bin/zkCli.sh'
 
-const [serve = '', connect = ''] = blocksFor('docs/zookeeper.md', import.meta.filename)
+const [serve = '', connect = ''] = blocksFor('docs/moving-in/zookeeper.md', import.meta.filename)
   .join('\n')
   .split('\n')
 

@@ -70,7 +70,7 @@ test.runIf(zooKeeperVersion())(
   'a move and the way back give no lock twice, lose no write and lower no counter',
   { timeout: 180_000 },
   async () => {
-    const [rehearsal, move, back, install] = blocksFor('docs/zookeeper-move.md', import.meta.filename)
+    const [rehearsal, move, back, install] = blocksFor('docs/moving-in/move.md', import.meta.filename)
     const folder = await newFolder()
     const blueprint = await zooKeeperBlueprint(folder, 2)
     for (const id of [1, 2]) appendFileSync(join(folder, `zookeeper-${id}.cfg`), 'extendedTypesEnabled=true\n')

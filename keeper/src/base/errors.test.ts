@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { asKeeperError, errorKinds, KeeperError } from './errors.js'
 
-const page = readFileSync(join(import.meta.dirname, '../../../docs/errors.md'), 'utf8')
+const page = readFileSync(join(import.meta.dirname, '../../../docs/reference/errors.md'), 'utf8')
 
-test('docs/errors.md lists every code with its status, exit code and remedy, and no other', () => {
+test('docs/reference/errors.md lists every code with its status, exit code and remedy, and no other', () => {
   const rows = Object.entries(errorKinds).map(
     ([code, kind]) => `| \`${code}\` | ${kind.grpc} | ${kind.exit} | ${kind.retry ? 'yes' : 'no'} | ${kind.fix} |`,
   )

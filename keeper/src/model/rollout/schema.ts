@@ -7,7 +7,9 @@ const label = '[^=,\\s]+=[^=,\\s]+'
 export const rolloutSchema = {
   type: 'object',
   additionalProperties: false,
-  description: 'A change reaches some processes first, and goes back by itself when it hurts.',
+  description:
+    'Sends each change to some processes first, and takes it back if they fail. Without this key, ' +
+    'configs reach all processes at once, and a new program goes by the defaults.',
   properties: {
     steps: {
       type: 'array',
@@ -18,14 +20,16 @@ export const rolloutSchema = {
         pattern: `^(?:[1-9][0-9]*|${share}|${label}(?:, ?${label})*)$`,
         description: 'a number (3), a share (10%) or labels (zone=bj)',
       },
-      description: 'The processes that have the change after each step; then all get it. Default: [1].',
+      description:
+        'Who has the change after each step: a number, a share or labels, as `[1, 10%, zone=bj]`. Quote ' +
+        'several labels. A last step for all follows. Default: [1].',
     },
     watch: {
       type: 'integer',
       unit: 'ms',
       minimum: 0,
       maximum: limits.rolloutWatchMaxMs,
-      description: 'How long each step must be good. Default: 10m.',
+      description: 'How long each step must stay healthy. Default: 10m.',
     },
   },
 }

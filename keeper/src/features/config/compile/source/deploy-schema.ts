@@ -37,19 +37,43 @@ export const deployProperties = {
     type: ['integer', 'string'],
     minimum: 1,
     pattern: '^(?:[1-9][0-9]?|100)%$',
-    description: 'How many processes may be missing before a healthy one is taken away. Default: 10%, at least 1.',
+    description:
+      'The restart budget, as a number or a share. Keeper restarts or moves no healthy process while so' +
+      ' many are missing. Stopped processes count as missing. Default: 10%, at least 1.',
   },
   deploy: object(
-    'How agents run the role.',
+    'How agents run the role. A change of `command`, `artefact`, `env`, `ports`, `user`, `data`, ' +
+      '`limits` or `stacks` restarts the processes by a rollout. Other keys need no restart. If you ' +
+      'remove `deploy`, the change waits for approval; the processes then run on, and are not started ' +
+      'again.',
     {
-      count: { type: 'integer', minimum: 0, maximum: limits.deployCountMax, description: 'Default: 1.' },
-      command: { type: 'array', items: argument, minItems: 1, maxItems: 1_000, description: 'No shell reads it.' },
+      count: {
+        type: 'integer',
+        minimum: 0,
+        maximum: limits.deployCountMax,
+        description:
+          'The number of instances: `room-0`, `room-1` and so on. A smaller count waits for approval, and ' +
+          'then stops the highest. Default: 1.',
+      },
+      command: {
+        type: 'array',
+        items: argument,
+        minItems: 1,
+        maxItems: 1_000,
+        description:
+          'The program and its arguments; no shell reads them. The agent fills in `{instance}`, ' +
+          '`{ports.NAME}` and `{data}`, also in `env`, `render` and `check`.',
+      },
       artefact: object(
-        'The files of the program. Without it the command runs in the first --allow-dir.',
+        'The files of the program. The command runs in a copy of them, or else in the agent’s first ' +
+          '`--allow-dir`.',
         {
-          from: text('A file, folder or archive below an --allow-dir, or an https URL.', '^(?:https://.|(?!\\w+://).)'),
-          sha256: text('Required for a URL.', '^[0-9a-fA-F]{64}$'),
-          login: text('For a URL: USER:PASSWORD or a token, from a secret.'),
+          from: text(
+            'A file, folder or archive below an `--allow-dir`, or an https URL.',
+            '^(?:https://.|(?!\\w+://).)',
+          ),
+          sha256: text('The SHA-256 sum of the file. A URL needs it.', '^[0-9a-fA-F]{64}$'),
+          login: text('For a URL: `USER:PASSWORD` or a bearer token. It must name a secret.'),
         },
         {
           required: ['from'],
@@ -57,85 +81,140 @@ export const deployProperties = {
           else: { required: ['sha256'] },
         },
       ),
-      user: text('Default: the only --allow-user of the agent.'),
-      data: { type: 'boolean', description: 'Each process gets {data}, a lasting folder, and stays on its host.' },
+      user: text(
+        'The Unix user, with only its primary group. The agent must allow it. Default: the agent’s only ' +
+          '`--allow-user`.',
+      ),
+      data: {
+        type: 'boolean',
+        description: 'Each instance gets a lasting folder, `{data}`, and stays on its host. Default: false.',
+      },
       place: object('Where the processes run.', {
-        hosts: map('Labels that a host must have.', '.', { type: ['string', 'number', 'boolean'] }, limits.labelsMax),
-        apart: { type: 'array', items: { type: 'string' }, maxItems: 8, description: 'Default: [zone, host].' },
+        hosts: map(
+          'Labels that a host must have. The label `host` is its name. Default: any host.',
+          '.',
+          { type: ['string', 'number', 'boolean'] },
+          limits.labelsMax,
+        ),
+        apart: {
+          type: 'array',
+          items: { type: 'string' },
+          maxItems: 8,
+          description: 'Labels to spread the instances over, in this order. Default: [zone, host].',
+        },
         hostLost: {
           type: 'integer',
           unit: 'ms',
           minimum: 1_000,
-          description: 'Silence before a host is given up. Default: 10m.',
+          description: 'How long a host may be silent before its processes are replaced. Default: 10m.',
         },
       }),
       env: map(
-        'Variables. LD_*, NODE_OPTIONS and secrets are refused.',
+        'Environment variables. `LD_*`, `NODE_OPTIONS` and secrets are refused.',
         '^(?!LD_|NODE_OPTIONS$)[A-Za-z_]\\w*$',
         argument,
         500,
       ),
       ports: map(
-        'Name → a port, or a range as 9000-9099.',
+        'Named ports, as `{ http: 9000-9099 }`. Each process gets a free port of the range, also in ' +
+          '`KEEPER_PORT_HTTP`. A restart waits up to 65 s for its old port.',
         '^[a-z]\\w{0,31}$',
         { type: ['integer', 'string'], minimum: 1, maximum: 65_535, pattern: '^[1-9]\\d{0,4}(?:-[1-9]\\d{0,4})?$' },
         16,
       ),
       up: text(
-        'Without the SDK: a port that takes connections, or PORT/path that answers with 2xx.',
+        'The health check, every 5 s on 127.0.0.1. `http/healthz` must answer with 2xx on the port named ' +
+          '`http`; `http` alone must accept a connection. A program with the SDK may have it only in a role' +
+          ' without slots.',
         '^[a-z]\\w*(?:/[!-~]*)?$',
       ),
-      render: map('Without the SDK: config → the file to keep.', '/', text('Its extension is the format.'), 100),
-      signal: text('Sent when a rendered file has changed.', '^(?:SIG)?(?:HUP|USR1|USR2|INT|TERM|QUIT|WINCH)$'),
+      render: map(
+        'For a program without the SDK: configs to keep as files, as `{ push/gate: gate.json }`. ' +
+          '`NAME#/pointer` writes a part of a config.',
+        '/',
+        text('The file. Its extension chooses the format.'),
+        100,
+      ),
+      signal: text(
+        'The signal after a rendered file has changed, usually HUP, USR1 or USR2. TERM, INT and QUIT ' +
+          'ignore the restart budget, so use `onChange: restart` instead.',
+        '^(?:SIG)?(?:HUP|USR1|USR2|INT|TERM|QUIT|WINCH)$',
+      ),
       stopSignal: text(
-        'Asks the main process to end. Default: TERM.',
+        'The signal that stops the program: TERM, INT, QUIT, HUP, USR1, USR2 or WINCH. Default: TERM.',
         '^(?:SIG)?(?:TERM|INT|QUIT|HUP|USR1|USR2|WINCH)$',
       ),
       onChange: {
         type: 'string',
         enum: ['restart', 'signal', 'reread'],
-        description: 'How the program takes a changed file. Default: `signal` if there is one.',
+        description:
+          'How the program takes a changed file. `reread` says that it watches the file itself. Default: ' +
+          '`signal`, if that key is set.',
       },
       check: {
         type: 'array',
         items: argument,
         minItems: 1,
         maxItems: 1_000,
-        description: 'A command that refuses a new file, which it gets as {file}. No shell reads it.',
+        description: 'A command that must accept each new file, which it gets as `{file}`. No shell reads it.',
       },
-      pprof: text('Where a Go program serves net/http/pprof: the name of a port, or a URL on loopback.'),
-      version: { type: ['string', 'number'], maxLength: 100, description: 'Default: the file name of the artefact.' },
+      pprof: text(
+        'Where a Go program without the SDK serves net/http/pprof: the name of a port, or a URL on ' + 'loopback.',
+      ),
+      version: {
+        type: ['string', 'number'],
+        maxLength: 100,
+        description:
+          'The version that `keeper ps` and `history` show. A process takes it at its next start. Default: ' +
+          'the artefact’s file name.',
+      },
       restartAfter: {
         type: 'integer',
         unit: 'ms',
         minimum: 1_000,
-        description: 'An agent restarts a process that has been unhealthy so long. Default: never.',
+        description: 'How long a process may be unhealthy before it is restarted. Default: never.',
       },
       stacks: {
         type: 'boolean',
-        description: 'A Node process that hangs gives its stack. This costs a thread. Default: false.',
+        description: 'Lets `keeper profile --stack` read a hung Node process. This costs a thread. Default: false.',
       },
-      limits: object('For each process.', {
-        memory: { type: 'integer', unit: 'bytes', minimum: 1_000_000 },
-        openFiles: { type: 'integer', minimum: 16 },
+      limits: object('Limits for each process.', {
+        memory: {
+          type: 'integer',
+          unit: 'bytes',
+          minimum: 1_000_000,
+          description: 'The agent kills a process that has more resident memory, with its descendants.',
+        },
+        openFiles: {
+          type: 'integer',
+          minimum: 16,
+          description: 'It needs `prlimit`, and cannot exceed the agent’s own limit. Default: the agent’s.',
+        },
       }),
-      logs: object('Default: 64MiB, and 5 older files.', {
-        size: { type: 'integer', unit: 'bytes', minimum: 1_000 },
-        keep: { type: 'integer', minimum: 1, maximum: 100 },
+      logs: object('The rotation of each process’s log.', {
+        size: {
+          type: 'integer',
+          unit: 'bytes',
+          minimum: 1_000,
+          description: 'The size at which the log rotates. Default: 64MiB.',
+        },
+        keep: { type: 'integer', minimum: 1, maximum: 100, description: 'How many older files stay. Default: 5.' },
       }),
-      at: text('Makes the role a job: a cron expression of five fields.', '^\\S+(?: +\\S+){4}$'),
-      timeZone: text('Of `at`. Default: UTC.'),
+      at: text('A cron expression of five fields, which makes the role a job.', '^\\S+(?: +\\S+){4}$'),
+      timeZone: text('The time zone of `at`. A time that a clock change repeats or skips fires once. Default: UTC.'),
       timeout: {
         type: 'integer',
         unit: 'ms',
         minimum: 1_000,
-        description: 'An attempt of a job that runs longer is stopped, and has failed. Default: none.',
+        description: 'How long an attempt of a job may run. It is then stopped, and has failed. Default: none.',
       },
       retries: {
         type: 'integer',
         minimum: 0,
         maximum: limits.jobRetriesMax,
-        description: 'How many more attempts a job gets after a failed one. Default: until the next firing.',
+        description:
+          'How many attempts may follow a failed one, with a backoff of 0.5 to 60 s. Default: until the ' +
+          'next firing.',
       },
     },
     { required: ['command'] },

@@ -21,7 +21,8 @@ const timeLimit = (description: string) => ({
   description,
 })
 
-const schema = {
+/** `npm run docs` writes the reference of the role file from this schema and its descriptions. */
+export const roleSchema = {
   type: 'object',
   additionalProperties: false,
   properties: {
@@ -29,22 +30,29 @@ const schema = {
       type: 'integer',
       minimum: 1,
       maximum: limits.slotsMax,
-      description: 'How many instances hold a slot; the others stand by. Without it every instance is active.',
+      description:
+        'How many instances are active; the others stand by. A change restarts all holders. Default: all ' +
+        'are active.',
     },
     ...deployProperties,
     rollout: rolloutSchema,
     whenCutOff: {
       enum: ['stop', 'keep'],
-      description: 'What the holder of a slot does that reaches no keeper. Default: stop.',
+      description:
+        'What a slot’s holder does when it reaches no keeper. With `keep` there may be two holders. ' +
+        'Default: stop.',
     },
     profile: {
       type: 'string',
       pattern: '^(?:off|[1-9][0-9]?%|100%)$',
-      description: 'Share of the processes that are profiled every 5 minutes, as 5%; off: none. Default: one process.',
+      description:
+        'The share of processes that keepers profile every 5 minutes, as `5%`, or `off`. Default: one ' + 'process.',
     },
-    start: timeLimit('Time for `start`, begun anew by each step of progress.'),
-    drain: timeLimit('Time for `drain`, begun anew by each step of progress.'),
-    stop: timeLimit('Time for `stop`, begun anew by each step of progress.'),
+    start: timeLimit('The time limit for `start`, or for a program to be up. Progress restarts it. Default: 60s.'),
+    drain: timeLimit('The time limit for `drain`. Progress restarts it. Default: 30s.'),
+    stop: timeLimit(
+      'The time limit for `stop`, or from the stop signal to SIGKILL. Progress restarts it. Default: ' + '15s.',
+    ),
   },
 }
 
@@ -52,7 +60,7 @@ const schemaFile = (path: string, content: object): GroupFile => ({
   file: { path, bytes: encodeText(JSON.stringify(content)) },
   format: 'json',
 })
-const ofRoles = schemaFile(`${rolesFolder}role.schema.json`, schema)
+const ofRoles = schemaFile(`${rolesFolder}role.schema.json`, roleSchema)
 const ofCluster: ReadonlyMap<string, GroupFile> = new Map([
   [ACCESS_CONFIG, schemaFile(`${ACCESS_CONFIG}.schema.json`, accessSchema)],
   [BRIDGE_CONFIG, schemaFile(`${BRIDGE_CONFIG}.schema.json`, bridgeSchema)],
@@ -64,7 +72,7 @@ export const builtInSchema = (name: string): GroupFile | undefined =>
 
 /** The word, and the word without each of its letters. Two words with one typing error between them share a form. */
 const formsOf = (word: string): string[] => [word, ...[...word].map((_, at) => word.slice(0, at) + word.slice(at + 1))]
-const roleKeys = [...Object.keys(schema.properties), 'command'].map((key) => key.toLowerCase())
+const roleKeys = [...Object.keys(roleSchema.properties), 'command'].map((key) => key.toLowerCase())
 
 const isLikeRoleKey = (key: string): boolean =>
   roleKeys.some((known) => key.length <= known.length + 1 && formsOf(key).some((form) => formsOf(known).includes(form)))
