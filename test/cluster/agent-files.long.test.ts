@@ -306,7 +306,7 @@ describe.concurrent('a rendered config', { timeout }, () => {
     const into = ['--data-dir', cluster.dataDirOf('n1'), '--name', 'n1', '--initial-cluster', cluster.founders]
     expect(await site.keeper('snapshot', 'restore', srv('backup'), ...into)).toMatchObject({ code: 0 })
     await cluster.start('n1')
-    await eventually(async () => (await site.keeper('status')).stdout).toContain('keeper control resume')
+    await eventually(async () => (await site.keeper('status')).stdout).toContain('keeper control lift-brakes')
     await crash()
     await eventually(() => [...log().matchAll(starts)].map(([, text]) => text)).toEqual(['two', 'two'])
   })

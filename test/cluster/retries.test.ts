@@ -140,7 +140,7 @@ test('a selector picks whom to wait for, and the output says that everyone gets 
   const waited = await apply(30, '--selector', 'instance=room-2', '--wait', '100%')
   expect(waited.stdout).toContain('2 processes get it · waiting for 1 of them\n1/1 applied\n')
   const alone = await apply(31, '--selector', 'instance=room-2')
-  expect(alone.stderr).toContain('--selector says whom --wait waits for')
+  expect(alone.stderr).toContain('--selector has no effect without --wait')
 })
 
 test('commands that follow go on at another keeper, without a gap or a repeat', async () => {

@@ -137,22 +137,26 @@ test('no wait succeeds for a program that no process runs', async () => {
   await expect(waited).rejects.toThrow('still on its way')
 }, 120_000)
 
-test('`keeper control resume` lifts the brake of a role without agents', async () => {
-  const roleFile = 'rollout: { watch: 1h }'
-  await apply('brake', files('brake', 1, roleFile))
-  const program = `import { Keeper } from '@keeper/sdk'
-    for (const at of [2, 3, 4]) await Keeper.join({ ...${JSON.stringify(who('brake'))}, instance: 'brake-' + at, ttlMs: 30000 })
+test.each(['resume', 'lift-brakes'])(
+  '`keeper control %s` lifts the brake of a role without agents',
+  async (name) => {
+    const roleFile = 'rollout: { watch: 1h }'
+    await apply(name, files(name, 1, roleFile))
+    const program = `import { Keeper } from '@keeper/sdk'
+    for (const at of [2, 3, 4]) await Keeper.join({ ...${JSON.stringify(who(name))}, instance: '${name}-' + at, ttlMs: 30000 })
     console.log('joined')
     process.stdin.resume()`
-  const others = spawn(process.execPath, ['--input-type=module', '-e', program], { cwd: import.meta.dirname })
-  onTestFinished(() => void others.kill('SIGKILL'))
-  await new Promise((resolve) => others.stdout.once('data', resolve))
-  const first = await room('brake', 0)
-  others.kill('SIGKILL')
-  await new Promise((resolve) => others.once('close', resolve))
-  await apply('brake', files('brake', 2, roleFile))
-  await soon(() => keeper('rollout')).toMatch(/brake: 3 of 4 processes are silent/)
-  expect(await keeper('control', 'resume')).toMatch(/^0 /)
-  await soon(first.n).toBe(2)
-  await soon(() => keeper('rollout')).not.toContain('brake:')
-}, 120_000)
+    const others = spawn(process.execPath, ['--input-type=module', '-e', program], { cwd: import.meta.dirname })
+    onTestFinished(() => void others.kill('SIGKILL'))
+    await new Promise((resolve) => others.stdout.once('data', resolve))
+    const first = await room(name, 0)
+    others.kill('SIGKILL')
+    await new Promise((resolve) => others.once('close', resolve))
+    await apply(name, files(name, 2, roleFile))
+    await soon(() => keeper('rollout', `${name}/room`)).toMatch(/brake: 3 of 4 processes are silent/)
+    expect(await keeper('control', name)).toMatch(/^0 /)
+    await soon(first.n).toBe(2)
+    await soon(() => keeper('rollout', `${name}/room`)).not.toContain('brake:')
+  },
+  120_000,
+)

@@ -9,7 +9,7 @@ test('docs/reference/cli.md is what the command line says of itself', async () =
 })
 
 test('every command has a description and examples, its own or those of the command that it stands below', async () => {
-  const sections = (await cliReference()).split('\n## ').slice(1, -1)
+  const sections = (await cliReference()).split('\n### ').slice(1)
   const nameOf = (section: string) => section.split('\n', 1)[0] ?? ''
   const shown = sections.filter((section) => /^Examples?:/m.test(section)).map(nameOf)
   const commands = sections.filter((section) => !section.includes('\nCommands:\n')).map(nameOf)

@@ -1,7 +1,6 @@
 /**
- * The one registry of coded errors. Everything that can go wrong for a user has a code here, what it
- * means, and what to do; the tables to gRPC status and to exit codes stand beside it so that they cannot
- * drift. Nothing in the project matches on a message.
+ * The registry of error codes. Each code has a gRPC status, an exit code and a remedy. Code that handles an error
+ * matches on its code, never on its message.
  */
 
 /** gRPC status numbers, as in google.rpc.Code. */
@@ -38,9 +37,9 @@ export const ExitCode = {
 interface ErrorKind {
   readonly grpc: number
   readonly exit: number
-  /** May the very same request succeed later without a change by its sender? */
+  /** True if the same request may succeed later. */
   readonly retry: boolean
-  /** What to do about it, in one sentence, for the person who sees it. */
+  /** The remedy, shown to the user below the message. */
   readonly fix: string
 }
 
@@ -55,11 +54,11 @@ export const errorKinds = {
   E_INVALID_ARGUMENT: kind('invalidArgument', 'Correct the argument named in the message.', { exit: 'usage' }),
   E_NOT_FOUND: kind(
     'notFound',
-    'Check the name: `keeper status` lists configs, `keeper instances` processes, `keeper history --changesets` and `keeper pending` change sets.',
+    'Check the name: `keeper status` lists configs, `keeper ps` lists processes, and `keeper history --changesets` and `keeper pending` list change sets.',
   ),
   E_CONFLICT: kind(
     'aborted',
-    'Do what the message says. If someone else changed it meanwhile, read it again and repeat.',
+    'Follow the message. If someone else made a change meanwhile, read the current state and retry.',
     {
       exit: 'conflict',
       retry: true,
@@ -67,59 +66,59 @@ export const errorKinds = {
   ),
   E_HELD: kind(
     'failedPrecondition',
-    'A rollback, undo or edit holds the name: `keeper release NAME`, or `keeper apply --release NAME`, lets its source change it again.',
+    'A rollback, undo or edit holds the config: `keeper release NAME`, or `keeper apply --release NAME`, lets its source change it again.',
     { exit: 'conflict' },
   ),
   E_ROLLING_OUT: kind(
     'failedPrecondition',
-    'A rollout is under way: `keeper rollout` shows it. Wait for its end, or take it back with `keeper undo`.',
+    'A rollout is in progress: `keeper rollout` shows it. Wait until it ends, or revert it with `keeper undo`.',
     { exit: 'conflict' },
   ),
   E_MOVED: kind(
     'failedPrecondition',
-    'Live has moved since you looked at it: plan, edit or undo again, on what is live now.',
+    'The live configs have changed since you read them: run the plan, edit or undo again.',
     { exit: 'conflict' },
   ),
   E_EDITOR: kind(
     'failedPrecondition',
-    'Set $VISUAL or $EDITOR to an editor that ends when the text is closed, e.g. EDITOR="code --wait".',
+    'Set $VISUAL or $EDITOR to an editor that exits when the file is closed, such as EDITOR="code --wait".',
   ),
   E_TYPE_CHANGED: kind(
     'failedPrecondition',
-    'A value would get another type and no schema says which is right: say --accept-types, or write a schema (`keeper schema init`).',
+    'A value without a schema would change its type: pass --accept-types, or write a schema (`keeper schema init`).',
     { exit: 'conflict' },
   ),
   E_NOT_OWNER: kind(
     'failedPrecondition',
-    'Another source has the prefix: give its name as `--source`, or take the prefix over with `--takeover`.',
+    'Another source owns the prefix: give its name as `--source`, or take the prefix over with `--takeover`.',
     { exit: 'conflict' },
   ),
   E_TAKEN_OVER: kind(
     'aborted',
-    'Another source took it over at the same time: `keeper status` names it. Agree before you take it over again.',
+    'Another source took the prefix over at the same time: `keeper status` names it. Agree with its owner before you take it over again.',
     { exit: 'conflict' },
   ),
   E_STALE_SOURCE: kind(
     'failedPrecondition',
-    'The folder is older than what its source last published: bring it up to date, or insist with `keeper apply --takeover`.',
+    'The folder is older than what its source last published: update it, or override the check with `keeper apply --takeover`.',
     { exit: 'conflict' },
   ),
   E_PARKED: kind(
     'failedPrecondition',
-    'A guard parked the change set: `keeper pending ID` shows it, `keeper approve ID` lets it through, `keeper reject ID` drops it.',
+    'A guard parked the change set for approval: `keeper pending ID` shows it, `keeper approve ID` publishes it, `keeper reject ID` discards it.',
     { exit: 'conflict' },
   ),
   E_PENDING_STALE: kind(
     'failedPrecondition',
-    'What was parked does not fit what is live any more: apply the folder again and look at it anew.',
+    'The live configs have changed since the change set was parked: apply the folder again and review the new change set.',
     { exit: 'conflict' },
   ),
   E_DECLINED: kind(
     'failedPrecondition',
-    'Somebody rejected this very change set: change the files, or apply them by hand.',
+    'This exact change set was rejected: change the files, or publish them with `keeper apply`.',
     { exit: 'conflict' },
   ),
-  E_SWITCHED_OFF: kind('failedPrecondition', 'The message says who switched it off, and how to switch it on.', {
+  E_SWITCHED_OFF: kind('failedPrecondition', 'The message says who disabled the feature, and how to enable it.', {
     exit: 'conflict',
   }),
   E_PERMISSION: kind(
@@ -128,118 +127,127 @@ export const errorKinds = {
   ),
   E_UNAUTHENTICATED: kind(
     'unauthenticated',
-    'Show a valid token (KEEPER_TOKEN, --token-file) or certificate. A session needs the secret that it was given.',
+    'Provide a valid token (KEEPER_TOKEN, --token-file) or certificate. Resuming a session needs the secret that it was given.',
   ),
-  E_ACCESS_FILE: kind('failedPrecondition', 'Do as the message says; nothing was changed. See docs/access.md.', {
+  E_ACCESS_FILE: kind('failedPrecondition', 'Follow the message; nothing was changed. See docs/access.md.', {
     exit: 'invalidConfig',
   }),
   E_NOT_IN_AUDIENCE: kind(
     'permissionDenied',
-    'The config is not meant for this process: check its cluster, role and labels.',
+    'The process is outside the audience of the config: check its cluster, role and labels.',
   ),
-  E_INVALID_CONFIG: kind('invalidArgument', 'Correct the files as the diagnostics say; nothing was changed.', {
+  E_INVALID_CONFIG: kind('invalidArgument', 'Correct the errors reported for the files; nothing was changed.', {
     exit: 'invalidConfig',
   }),
   E_STALE: kind('failedPrecondition', 'Run the command again without --check, and commit the file that it writes.'),
   E_COMPILE_TIMEOUT: kind(
     'deadlineExceeded',
-    'A schema or file takes too long to compile: look for a catastrophic pattern.',
+    'A schema or file takes too long to compile: look for a regular expression with catastrophic backtracking.',
     { exit: 'invalidConfig' },
   ),
-  E_REJECTED: kind('failedPrecondition', 'A process refused the value: `keeper ledger NAME` says why.', {
+  E_REJECTED: kind('failedPrecondition', 'A process rejected the value: `keeper ledger NAME` shows the reason.', {
     exit: 'rejected',
   }),
   E_STRATEGY: kind(
     'failedPrecondition',
-    'Correct the strategy: it returns some of the instances that it is given, at once.',
+    'Correct the strategy: it must synchronously return a subset of the instances that it is given.',
   ),
-  E_TIMEOUT: kind('deadlineExceeded', 'It took longer than allowed; it may still happen. Look before you repeat.', {
-    exit: 'timedOut',
+  E_TIMEOUT: kind(
+    'deadlineExceeded',
+    'The operation timed out, but may still complete. Check its result before you retry.',
+    {
+      exit: 'timedOut',
+      retry: true,
+    },
+  ),
+  E_TOO_LARGE: kind('resourceExhausted', 'Reduce the size below the limit named in the message.', { exit: 'usage' }),
+  E_TOO_MANY: kind('resourceExhausted', 'A limit on count or concurrency was reached: wait and retry.', {
     retry: true,
   }),
-  E_TOO_LARGE: kind('resourceExhausted', 'Make it smaller than the limit named in the message.', { exit: 'usage' }),
-  E_TOO_MANY: kind('resourceExhausted', 'Too many at once: wait and repeat.', { retry: true }),
   E_STORE_EPOCH: kind(
     'failedPrecondition',
-    'The cluster was restored from a snapshot since: read everything again, then watch from there.',
+    'The cluster was restored from a snapshot: read everything again, then watch from the new revision.',
   ),
-  E_COMPACTED: kind('outOfRange', 'The revision was compacted: start from the newest.'),
+  E_COMPACTED: kind('outOfRange', 'The revision was compacted: start from the newest revision.'),
   E_FUTURE_REVISION: kind('outOfRange', 'The revision does not exist yet: check the number.'),
-  E_LEASE_NOT_FOUND: kind('notFound', 'The lease expired or never was: grant a new one.'),
+  E_LEASE_NOT_FOUND: kind('notFound', 'The lease expired or never existed: grant a new one.'),
   E_LEASE_EXISTS: kind('alreadyExists', 'Choose another lease id, or let the keeper choose.'),
   E_SLOT_LOST: kind(
     'failedPrecondition',
-    'Another process holds the slot, or may: stop the work, and let `start` begin it anew.',
+    'Another process may hold the slot: stop the work, and let `start` begin it again.',
     { exit: 'conflict' },
   ),
   E_LOCK_LOST: kind(
     'failedPrecondition',
-    'Another process holds the lock, or may: stop the work, and take the lock again.',
+    'Another process may hold the lock: stop the work, and acquire the lock again.',
     { exit: 'conflict' },
   ),
-  E_DUPLICATE_KEY: kind('invalidArgument', 'A transaction may write a key once.', { exit: 'usage' }),
+  E_DUPLICATE_KEY: kind('invalidArgument', 'Write each key at most once in a transaction.', { exit: 'usage' }),
   E_NO_SPACE: kind(
     'resourceExhausted',
-    'The store or the disk is full: delete keys and compact, or make room on the disk.',
+    'The disk or the store is full. Free disk space, or remove keys with `keeper kv remove`: the hourly compaction then frees their space.',
     { retry: true },
   ),
   E_REQUEST_FORGOTTEN: kind(
     'failedPrecondition',
-    'The request is older than its session remembers and was not executed again: read what is there, then send a new one.',
+    'The request is too old to deduplicate and was not executed again: read the current state, then send a new request.',
   ),
   E_UNSUPPORTED: kind('unimplemented', 'Upgrade the keeper, unless the message names another step.'),
   // secrets
   E_SECRET_KEY: kind(
     'failedPrecondition',
-    'Start every keeper with the same --secret-key-file FILE (mode 600), or KEEPER_SECRET_KEY; `keeper secret keygen FILE` makes one.',
+    'Start every keeper with the same --secret-key-file FILE (mode 600) or KEEPER_SECRET_KEY; `keeper secret keygen FILE` creates a key.',
   ),
   E_SETTINGS_DIFFER: kind(
     'failedPrecondition',
-    'Start every keeper with the same options: `keeper status` lists them. Until then publish through a keeper with the options of most.',
+    'Start every keeper with the same options: `keeper status` lists them. Until then, publish through a keeper that has the options of the majority.',
     { exit: 'conflict' },
   ),
   E_SECRET_UNKNOWN: kind(
     'failedPrecondition',
-    'Check its name, or put it first: `keeper secret put NAME`; `keeper secret list` shows those there are.',
+    'Check the name with `keeper secret list`, or create the secret with `keeper secret put NAME`.',
     { retry: true },
   ),
   E_SECRET_IN_USE: kind(
     'failedPrecondition',
-    'Take ${secret:NAME} out of the configs named in the message first, then remove the secret.',
+    'Remove ${secret:NAME} from the configs named in the message, then remove the secret.',
     { exit: 'conflict' },
   ),
   // wire
-  E_FRAME_GARBAGE: kind('invalidArgument', 'The bytes are no frame of this protocol: check client and version.'),
-  E_FRAME_ORDER: kind('failedPrecondition', 'Send hello first, and once.'),
-  E_SESSION_UNKNOWN: kind('notFound', 'The session ended: say hello without it and get a new one.'),
-  E_FENCED: kind('aborted', 'A newer stream of the same session took over: close this one.'),
+  E_FRAME_GARBAGE: kind(
+    'invalidArgument',
+    'The bytes are not a valid frame of this protocol: check the client and its version.',
+  ),
+  E_FRAME_ORDER: kind('failedPrecondition', 'Send hello as the first frame, and only once.'),
+  E_SESSION_UNKNOWN: kind('notFound', 'The session has ended: send hello without a session id to get a new session.'),
+  E_FENCED: kind('aborted', 'A newer stream of the same session took over: close this stream.'),
   E_BAD_NAME: kind(
     'invalidArgument',
-    'Names are path segments of printable characters without control characters; clusters and roles have no slash.',
+    'Use path segments of printable characters. The name of a cluster or role must not contain a slash.',
     { exit: 'usage' },
   ),
   // cluster
   E_UNAVAILABLE: kind(
     'unavailable',
-    'The keeper is starting, stopping or has no leader: repeat in a moment. Should it stay so, start the keepers that do not run: most of them must.',
+    'The keeper is starting, stopping or has no leader: retry in a moment. If this persists, start the keepers that are down: a majority must run.',
     { retry: true },
   ),
-  E_NOT_LEADER: kind('unavailable', 'Another member leads: it is named in the message.', { retry: true }),
-  E_PROPOSAL_DROPPED: kind('unavailable', 'Leadership changed before the entry was accepted: repeat.', { retry: true }),
+  E_NOT_LEADER: kind('unavailable', 'Another member is the leader: the message names it.', { retry: true }),
+  E_PROPOSAL_DROPPED: kind('unavailable', 'Leadership changed before the entry was accepted: retry.', { retry: true }),
   E_UNCERTAIN: kind(
     'unavailable',
-    'The outcome is not known: look before you repeat it, or repeat it with the same request id.',
+    'The outcome is unknown: check the result before you retry, or retry with the same request id.',
     { retry: true },
   ),
   E_INTERRUPTED: kind('cancelled', 'A signal stopped the command: run it again to finish its work.'),
-  E_STOPPED: kind('unavailable', 'This keeper stops: use another endpoint.', { retry: true }),
+  E_STOPPED: kind('unavailable', 'This keeper is shutting down: use another endpoint.', { retry: true }),
   E_MEMBER_UNKNOWN: kind(
     'failedPrecondition',
-    'The member is none of this cluster: add it first with `keeper member add NAME=HOST:PORT`, or check --join and --initial-cluster.',
+    'The keeper is not a member of this cluster: add it with `keeper member add NAME=HOST:PORT`, or check --join and --initial-cluster.',
   ),
   E_MEMBER_DUPLICATE: kind(
     'failedPrecondition',
-    'Two processes speak as the same member: give one of them another --name, or stop it.',
+    'Two processes claim to be the same member: give one of them another --name, or stop it.',
   ),
   E_CLUSTER_FOREIGN: kind(
     'failedPrecondition',
@@ -247,7 +255,7 @@ export const errorKinds = {
   ),
   E_MEMBER_REMOVED: kind(
     'failedPrecondition',
-    'This keeper was removed: its data folder is of no use any more. To come back, add it again and start it with an empty folder and --join.',
+    'This keeper was removed, and its data folder cannot be reused. To rejoin, add it again and start it with an empty folder and --join.',
   ),
   E_MEMBER_EXISTS: kind(
     'alreadyExists',
@@ -256,18 +264,18 @@ export const errorKinds = {
   ),
   E_MEMBER_LAGS: kind(
     'failedPrecondition',
-    'The learner has not caught up: wait, `keeper member list` says how far it is.',
+    'The learner has not caught up: wait. `keeper member list` shows its lag.',
     { retry: true },
   ),
   E_QUORUM_AT_RISK: kind(
     'failedPrecondition',
-    'The change could leave the cluster without a quorum: bring the members back that are away, or remove them first.',
+    'The change could leave the cluster without a quorum: first restart or remove the members that are down.',
     { retry: true },
   ),
   // disk
   E_DISK: kind(
     'internal',
-    'The disk failed; the member stopped before it acknowledged more. Check the disk, then start it again.',
+    'The disk failed, and the member stopped before it acknowledged more writes. Check the disk, then restart the member.',
   ),
   E_CORRUPT: kind(
     'dataLoss',
@@ -275,7 +283,7 @@ export const errorKinds = {
   ),
   E_LOST_TAIL: kind(
     'dataLoss',
-    'The end of the log is missing: this member must recover from a quorum; with one voter put back what is missing, or restore a copy of the folder.',
+    'The end of the log is missing: this member must recover from a quorum. If it is the only voter, put the missing files back, or restore a copy of the folder.',
   ),
   E_DATA_VERSION: kind('failedPrecondition', 'The data folder was written by a newer keeper: run that version.'),
   E_DATA_FOREIGN: kind(
@@ -284,11 +292,11 @@ export const errorKinds = {
   ),
   E_DATA_EXISTS: kind(
     'failedPrecondition',
-    'Something is there already and is not overwritten: choose a new name, or move it away.',
+    'The file or folder exists and is not overwritten: choose another name, or move it away.',
   ),
   E_TREE_EXISTS: kind(
     'failedPrecondition',
-    'An import overwrites no ZooKeeper nodes: stop the clients that use them in Keeper. Give `--replace` to move, or `--force` to rehearse again.',
+    'An import does not overwrite ZooKeeper nodes: stop the clients that use them in Keeper. Give `--replace` to migrate, or `--force` to rehearse again.',
     { exit: 'conflict' },
   ),
   E_TREE_WRITTEN: kind(
@@ -298,22 +306,22 @@ export const errorKinds = {
   ),
   E_TREE_MOVED: kind(
     'failedPrecondition',
-    'These ZooKeeper nodes have moved, so Keeper has the live data: check the path. `--replace --force` discards all writes since the move.',
+    'These ZooKeeper nodes were migrated, so Keeper has the live data: check the path. `--replace --force` discards all writes since the migration.',
     { exit: 'conflict' },
   ),
   E_TREE_IN_USE: kind(
     'failedPrecondition',
-    'Clients still use the ZooKeeper nodes that are to move: stop them or cut them off, and run the command again.',
+    'Clients still use the ZooKeeper nodes to migrate: stop or disconnect them, and run the command again.',
     { exit: 'conflict' },
   ),
   E_TREE_CLOSED: kind(
     'failedPrecondition',
-    'These ZooKeeper nodes are closed for a move: `keeper status` says how to finish or abort it.',
+    'These ZooKeeper nodes are closed for a migration: `keeper status` shows how to finish or abort it.',
     { exit: 'conflict' },
   ),
-  E_BAD_SNAPSHOT: kind('dataLoss', 'The snapshot file is damaged or none: fetch it again, or take an older one.'),
+  E_BAD_SNAPSHOT: kind('dataLoss', 'The file is damaged or is not a snapshot: fetch it again, or use an older one.'),
   E_DATA_LOCKED: kind('failedPrecondition', 'Another process uses the data folder: stop it first.'),
-  E_HALTED: kind('internal', 'The member met a command it cannot apply and stopped: upgrade it.'),
+  E_HALTED: kind('internal', 'The member stopped at a log entry that it cannot apply: upgrade it.'),
   // listen
   E_INSECURE_LISTEN: kind('failedPrecondition', 'A listen address that is not loopback needs TLS, or --insecure.', {
     exit: 'usage',
@@ -321,21 +329,21 @@ export const errorKinds = {
   E_ADDRESS_IN_USE: kind('failedPrecondition', 'The port is taken: stop the other process or choose another port.'),
   E_TLS: kind(
     'unauthenticated',
-    'Both sides speak TLS or neither, each with a certificate that the other one’s CA file knows: check --cacert, --cert, --key here and the certificate and CA files over there.',
+    'Both sides must use TLS, or neither, and each must trust the other’s CA: check --cacert, --cert and --key here, and the certificate and CA files on the other side.',
   ),
   // programs without the SDK
   E_RENDER_TARGET: kind(
     'failedPrecondition',
-    'Make the folder of the --render file, let this user write to it, or render elsewhere.',
+    'Create the folder of the --render file and make it writable for this user, or render to another path.',
   ),
   E_HOST_SILENT: kind('failedPrecondition', 'See `keeper host list`, and start the agent of that host.'),
   E_CHILD: kind('failedPrecondition', 'Check the command after `--`: its path and its permissions.'),
   E_CONNECTION: kind(
     'unavailable',
-    'Nobody answers there: check the address (of keepers: --endpoints) and that it runs.',
+    'Nothing answers at that address: check the address (--endpoints for keepers), and that the server is running.',
     { retry: true },
   ),
-  E_INTERNAL: kind('internal', 'A defect in the keeper: please report it with the log.'),
+  E_INTERNAL: kind('internal', 'This is a bug in Keeper: please report it with the log.'),
 } as const satisfies Record<string, ErrorKind>
 
 export type ErrorCode = keyof typeof errorKinds
@@ -357,14 +365,14 @@ export class KeeperError extends Error {
   }
 }
 
-/** Any thrown thing as a KeeperError: itself, or wrapped as E_INTERNAL with the cause kept. */
+/** Returns a KeeperError unchanged, and wraps anything else as E_INTERNAL with its cause. */
 export function asKeeperError(thrown: unknown): KeeperError {
   if (thrown instanceof KeeperError) return thrown
   const message = thrown instanceof Error ? thrown.message : String(thrown)
   return new KeeperError('E_INTERNAL', message, {}, { cause: thrown })
 }
 
-/** Is `code` one of the registry? For codes that come over the wire. */
+/** Checks a code that came over the wire against the registry. */
 export function isErrorCode(code: string): code is ErrorCode {
   return Object.hasOwn(errorKinds, code)
 }

@@ -1,81 +1,247 @@
 import type { Command } from 'commander'
 
-/** Names of commands, and how to load their module. A command loads only its own dependencies. */
-interface Entry {
-  readonly names: readonly string[]
-  readonly load: () => Promise<readonly Command[]>
+/** A command's name, its line in `keeper --help`, and its loader. A command loads only its own dependencies. */
+type Entry = readonly [name: string, summary: string, load: () => Promise<Command>]
+
+/** The commands by help group, in the order of `keeper --help`. */
+const groups: Readonly<Record<string, readonly Entry[]>> = {
+  'Write and check configs': [
+    [
+      'check',
+      'Validate a config directory and run its tests, without a keeper',
+      async () => (await import('./commands/check.js')).checkCommand(),
+    ],
+    ['dev', 'Run a command against a temporary keeper', async () => (await import('./commands/dev.js')).devCommand()],
+    [
+      'types',
+      'Generate TypeScript or Go types for a config directory',
+      async () => (await import('./commands/types.js')).typesCommand(),
+    ],
+    [
+      'schema',
+      'Generate JSON schemas from values, or for editors',
+      async () => (await import('./commands/schema.js')).schemaCommand(),
+    ],
+  ],
+  'Publish configs': [
+    [
+      'plan',
+      'Show what applying a directory would change, and where',
+      async () => (await import('./commands/plan.js')).planCommand(),
+    ],
+    [
+      'apply',
+      'Publish a config directory as one change set',
+      async () => (await import('./commands/apply.js')).applyCommand(),
+    ],
+    ['edit', 'Edit a live config in your editor', async () => (await import('./commands/edit.js')).editCommand()],
+    [
+      'pending',
+      'List the change sets that wait for approval',
+      async () => (await import('./commands/pending.js')).pendingCommand(),
+    ],
+    [
+      'approve',
+      'Publish a change set that waits for approval',
+      async () => (await import('./commands/pending.js')).approveCommand(),
+    ],
+    [
+      'reject',
+      'Discard a change set that waits for approval',
+      async () => (await import('./commands/pending.js')).rejectCommand(),
+    ],
+    [
+      'rollout',
+      'Show, pause, resume or promote rollouts',
+      async () => (await import('./commands/rollout.js')).rolloutCommand(),
+    ],
+    ['undo', 'Revert a whole change set', async () => (await import('./commands/undo.js')).undoCommand()],
+    [
+      'rollback',
+      'Revert one config to an earlier revision',
+      async () => (await import('./commands/history.js')).rollbackCommand(),
+    ],
+    [
+      'release',
+      'End the hold that an edit, undo or rollback put on a config',
+      async () => (await import('./commands/history.js')).releaseCommand(),
+    ],
+    [
+      'secret',
+      'Manage the secrets that configs refer to',
+      async () => (await import('./commands/secret.js')).secretCommand(),
+    ],
+  ],
+  'Read configs': [
+    ['get', 'Print the value of a config', async () => (await import('./commands/get.js')).getCommand()],
+    ['watch', 'Print each update of a config', async () => (await import('./commands/watch.js')).watchCommand()],
+    [
+      'explain',
+      'Show the file and line that a value came from',
+      async () => (await import('./commands/explain.js')).explainCommand(),
+    ],
+    [
+      'history',
+      'List the revisions of a config, or all change sets',
+      async () => (await import('./commands/history.js')).historyCommand(),
+    ],
+    [
+      'diff',
+      'Compare two revisions, or the live config with a directory',
+      async () => (await import('./commands/diff.js')).diffCommand(),
+    ],
+    [
+      'ledger',
+      'Show which process runs which revision of a config',
+      async () => (await import('./commands/ledger.js')).ledgerCommand(),
+    ],
+    ['pull', 'Write live configs back to files', async () => (await import('./commands/pull.js')).pullCommand()],
+  ],
+  'Inspect processes and the cluster': [
+    [
+      'status',
+      'Show problems, members and configs',
+      async () => (await import('./commands/status.js')).statusCommand(),
+    ],
+    [
+      'ps',
+      'List processes with their state, health and resource usage',
+      async () => (await import('./commands/ps.js')).psCommand(),
+    ],
+    ['events', 'Show the timeline of the cluster', async () => (await import('./commands/events.js')).eventsCommand()],
+    [
+      'logs',
+      'Print the output of a process that an agent runs',
+      async () => (await import('./commands/logs.js')).logsCommand(),
+    ],
+    ['runs', 'List the runs of scheduled jobs', async () => (await import('./commands/runs.js')).runsCommand()],
+    [
+      'profile',
+      'Take CPU or heap profiles of running processes',
+      async () => (await import('./commands/profile.js')).profileCommand(),
+    ],
+    [
+      'discover',
+      'List the instances of a role that a client would pick',
+      async () => (await import('./commands/processes.js')).discoverCommand(),
+    ],
+  ],
+  'Run and control processes': [
+    [
+      'agent',
+      'Run the agent that starts processes on this host',
+      async () => (await import('./commands/agent.js')).agentCommand(),
+    ],
+    [
+      'exec',
+      'Run a program without the SDK, and keep its config files current',
+      async () => (await import('./commands/exec.js')).execCommand(),
+    ],
+    [
+      'scale',
+      'Set the number of processes of a role',
+      async () => (await import('./commands/scale.js')).scaleCommand(),
+    ],
+    [
+      'stop',
+      'Drain processes and keep them stopped',
+      async () => (await import('./commands/processes.js')).stopCommand(),
+    ],
+    ['start', 'Let stopped processes run again', async () => (await import('./commands/processes.js')).startCommand()],
+    ['restart', 'Drain and restart processes', async () => (await import('./commands/processes.js')).restartCommand()],
+    ['cmd', 'Run a custom command in processes', async () => (await import('./commands/cmd.js')).cmdCommand()],
+    ['host', 'List, drain, resume or remove hosts', async () => (await import('./commands/host.js')).hostCommand()],
+    [
+      'data',
+      'List, move or remove the data folders of processes',
+      async () => (await import('./commands/data.js')).dataCommand(),
+    ],
+    [
+      'control',
+      'Pause or resume automation, or lift the safety brakes',
+      async () => (await import('./commands/control.js')).controlCommand(),
+    ],
+  ],
+  'Operate the keepers': [
+    [
+      'init',
+      'Generate certificates and systemd units for a cluster',
+      async () => (await import('./commands/init.js')).initCommand(),
+    ],
+    ['serve', 'Run a keeper', async () => (await import('./commands/serve.js')).serveCommand()],
+    [
+      'member',
+      'List, add, promote or remove keepers',
+      async () => (await import('./commands/member.js')).memberCommand(),
+    ],
+    [
+      'leader',
+      'Transfer leadership to another keeper',
+      async () => (await import('./commands/leader.js')).leaderCommand(),
+    ],
+    [
+      'snapshot',
+      'Save, inspect or restore a backup',
+      async () => (await import('./commands/snapshot.js')).snapshotCommand(),
+    ],
+    [
+      'access',
+      'Create the first token, or check a permission',
+      async () => (await import('./commands/access.js')).accessCommand(),
+    ],
+    ['token', 'Create, list or revoke tokens', async () => (await import('./commands/token.js')).tokenCommand()],
+  ],
+  'Other commands': [
+    [
+      'kv',
+      'Read, write and watch keys in the key-value store',
+      async () => (await import('./commands/kv.js')).kvCommand(),
+    ],
+    [
+      'import',
+      'Import from ZooKeeper, etcd, Consul, Apollo or Nacos',
+      async () => (await import('./commands/import.js')).importCommand(),
+    ],
+    [
+      'export',
+      'Export the ZooKeeper tree as a ZooKeeper snapshot',
+      async () => (await import('./commands/export.js')).exportCommand(),
+    ],
+    [
+      'completion',
+      'Print a shell completion script',
+      async () => (await import('./commands/completion.js')).completionCommand(),
+    ],
+    [
+      'help',
+      'Show the help of a command, or the global options',
+      async () => (await import('./commands/help.js')).helpCommand(),
+    ],
+  ],
 }
 
-const one = (name: string, load: () => Promise<Command>): Entry => ({
-  names: [name],
-  load: async () => [await load()],
-})
-
-/** All commands, in the order of `keeper --help`. */
-const entries: readonly Entry[] = [
-  one('init', async () => (await import('./commands/init.js')).initCommand()),
-  one('serve', async () => (await import('./commands/serve.js')).serveCommand()),
-  one('plan', async () => (await import('./commands/plan.js')).planCommand()),
-  one('apply', async () => (await import('./commands/apply.js')).applyCommand()),
-  one('check', async () => (await import('./commands/check.js')).checkCommand()),
-  one('get', async () => (await import('./commands/get.js')).getCommand()),
-  one('watch', async () => (await import('./commands/watch.js')).watchCommand()),
-  {
-    names: ['history', 'rollback', 'release'],
-    load: async () => (await import('./commands/history.js')).historyCommands(),
-  },
-  one('diff', async () => (await import('./commands/diff.js')).diffCommand()),
-  one('explain', async () => (await import('./commands/explain.js')).explainCommand()),
-  one('undo', async () => (await import('./commands/undo.js')).undoCommand()),
-  one('edit', async () => (await import('./commands/edit.js')).editCommand()),
-  one('pull', async () => (await import('./commands/pull.js')).pullCommand()),
-  {
-    names: ['pending', 'approve', 'reject'],
-    load: async () => (await import('./commands/pending.js')).pendingCommands(),
-  },
-  one('rollout', async () => (await import('./commands/rollout.js')).rolloutCommand()),
-  one('events', async () => (await import('./commands/events.js')).eventsCommand()),
-  one('status', async () => (await import('./commands/status.js')).statusCommand()),
-  one('instances', async () => (await import('./commands/instances.js')).instancesCommand()),
-  {
-    names: ['ps', 'stop', 'start', 'restart', 'discover'],
-    load: async () => (await import('./commands/processes.js')).processCommands(),
-  },
-  one('scale', async () => (await import('./commands/scale.js')).scaleCommand()),
-  one('logs', async () => (await import('./commands/logs.js')).logsCommand()),
-  one('runs', async () => (await import('./commands/runs.js')).runsCommand()),
-  one('host', async () => (await import('./commands/host.js')).hostCommand()),
-  one('data', async () => (await import('./commands/data.js')).dataCommand()),
-  one('agent', async () => (await import('./commands/agent.js')).agentCommand()),
-  one('profile', async () => (await import('./commands/profile.js')).profileCommand()),
-  one('control', async () => (await import('./commands/control.js')).controlCommand()),
-  one('cmd', async () => (await import('./commands/cmd.js')).cmdCommand()),
-  one('ledger', async () => (await import('./commands/ledger.js')).ledgerCommand()),
-  one('types', async () => (await import('./commands/types.js')).typesCommand()),
-  one('schema', async () => (await import('./commands/schema.js')).schemaCommand()),
-  one('exec', async () => (await import('./commands/exec.js')).execCommand()),
-  one('dev', async () => (await import('./commands/dev.js')).devCommand()),
-  one('secret', async () => (await import('./commands/secret.js')).secretCommand()),
-  one('access', async () => (await import('./commands/access.js')).accessCommand()),
-  one('token', async () => (await import('./commands/token.js')).tokenCommand()),
-  one('import', async () => (await import('./commands/import.js')).importCommand()),
-  one('export', async () => (await import('./commands/export.js')).exportCommand()),
-  one('kv', async () => (await import('./commands/kv.js')).kvCommand()),
-  one('member', async () => (await import('./commands/member.js')).memberCommand()),
-  one('leader', async () => (await import('./commands/leader.js')).leaderCommand()),
-  one('snapshot', async () => (await import('./commands/snapshot.js')).snapshotCommand()),
-  one('completion', async () => (await import('./commands/completion.js')).completionCommand()),
+/** Released commands that still work, but are absent from help, completion and the manual. */
+const hidden: readonly Entry[] = [
+  ['instances', '', async () => (await import('./commands/instances.js')).instancesCommand()],
 ]
 
+const entries = [...Object.entries(groups), ['', hidden] as const].flatMap(([group, members]) =>
+  members.map(([name, summary, load]) => ({ name, summary, load, group })),
+)
+
 /** Every name, in order. */
-export const commandNames: readonly string[] = entries.flatMap(({ names }) => names)
+export const commandNames: readonly string[] = entries.map(({ name }) => name)
 
-/** This command needs all others to be loaded. */
-const needsAll = 'completion'
+export const isHiddenCommand = (name: string): boolean => hidden.some(([hiddenName]) => hiddenName === name)
 
-/** The commands of the module that holds `name`; all commands when `name` is unknown or needs them. */
-export async function loadCommands(name?: string): Promise<Command[]> {
-  const found = entries.find(({ names }) => name !== undefined && names.includes(name))
-  const wanted = found && name !== needsAll ? [found] : entries
-  return (await Promise.all(wanted.map(({ load }) => load()))).flat()
+/** These commands describe the others, so they need all of them. */
+const needAll: readonly string[] = ['completion', 'help']
+
+/** Loads the command `name`; all commands when `name` is unknown or needs them. */
+export function loadCommands(name?: string): Promise<Command[]> {
+  const found = entries.find((entry) => entry.name === name)
+  const wanted = found && !needAll.includes(found.name) ? [found] : entries
+  return Promise.all(
+    wanted.map(async ({ summary, group, load }) => (await load()).summary(summary).helpGroup(`${group}:`)),
+  )
 }

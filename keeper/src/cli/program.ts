@@ -1,22 +1,11 @@
 import { Command, CommanderError, Option } from 'commander'
 import { asKeeperError, ExitCode, KeeperError } from '../base/errors.js'
 import { version } from '../base/version.js'
-import { loadCommands } from './commands.js'
+import { isHiddenCommand, loadCommands } from './commands.js'
 import { tuneHeap } from './heap.js'
+import { withOverview } from './help.js'
 import { exitCodeOf } from './output/exit-codes.js'
 import { createOutput } from './output/output.js'
-
-const examples = `
-Examples:
-  keeper serve --data-dir /var/lib/keeper --config-dir ./config
-  keeper check ./config
-  keeper plan ./config
-  keeper apply ./config --wait 100% --reason "more connections"
-  keeper get push/room --as room-7
-  keeper undo --reason "rooms refuse it"
-  keeper rollback push/room --to ~1
-
-Exit codes: 0 done, 1 failed, 2 wrong usage, 3 invalid config, 4 conflict or held, 5 rejected by a process, 6 timed out.`
 
 /** The program with all its commands. `env` gives defaults of options. */
 export const createProgram = async (env: NodeJS.ProcessEnv = process.env): Promise<Command> =>
@@ -25,17 +14,17 @@ export const createProgram = async (env: NodeJS.ProcessEnv = process.env): Promi
 /** The program without its commands. */
 function bareProgram(env: NodeJS.ProcessEnv): Command {
   const fromEnv = (name: string): string | undefined => env[name] || undefined
-  return new Command('keeper')
-    .description('Typed configuration for clusters of processes: checked, pushed, applied, and undone.')
+  return withOverview(new Command('keeper'))
+    .description('Configure, discover and deploy the processes of a cluster.')
     .version(version, '-V, --version')
     .option(
       '--endpoints <host:port,…>',
-      'keepers to talk to (env KEEPER_ENDPOINTS)',
+      'the keepers to connect to (env KEEPER_ENDPOINTS)',
       fromEnv('KEEPER_ENDPOINTS') ?? '127.0.0.1:7400',
     )
     .option(
       '--token-file <file>',
-      'a file with the token to show (env KEEPER_TOKEN_FILE), or set KEEPER_TOKEN',
+      'a file with the access token (env KEEPER_TOKEN_FILE); or set KEEPER_TOKEN',
       fromEnv('KEEPER_TOKEN_FILE'),
     )
     .option(
@@ -43,28 +32,22 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
       'TLS: the CA that signed the keepers’ certificates, PEM (env KEEPER_CACERT)',
       fromEnv('KEEPER_CACERT'),
     )
-    .option(
-      '--cert <file>',
-      'TLS: what to show where keepers ask for it, PEM (env KEEPER_CERT)',
-      fromEnv('KEEPER_CERT'),
-    )
+    .option('--cert <file>', 'TLS: the client certificate, PEM (env KEEPER_CERT)', fromEnv('KEEPER_CERT'))
     .option('--key <file>', 'TLS: the key of --cert, PEM (env KEEPER_KEY)', fromEnv('KEEPER_KEY'))
     .option(
       '--tls-server-name <name>',
-      'TLS: the name in the keepers’ certificates, as behind a port forward (env KEEPER_TLS_SERVER_NAME)',
+      'TLS: the name to expect in the keepers’ certificates, for example behind a port forward (env KEEPER_TLS_SERVER_NAME)',
       fromEnv('KEEPER_TLS_SERVER_NAME'),
     )
-    .option('--tls', 'TLS with the CAs that Node trusts (env KEEPER_TLS=on)', env.KEEPER_TLS === 'on' || undefined)
-    .option('--namespace <name>', 'namespace of configs and processes', 'default')
+    .option('--tls', 'use TLS with the CAs that Node trusts (env KEEPER_TLS=on)', env.KEEPER_TLS === 'on' || undefined)
+    .option('--namespace <name>', 'the namespace of configs and processes', 'default')
     .addOption(
-      new Option('--output <format>', 'text, or json: one JSON value per line')
+      new Option('--output <format>', 'the output format; json prints one JSON value per line')
         .choices(['text', 'json'])
         .default('text'),
     )
-    .addHelpText('after', examples)
-    .configureHelp({ showGlobalOptions: true })
     .showSuggestionAfterError()
-    .showHelpAfterError('(--help says more)')
+    .showHelpAfterError('(add --help for usage)')
     .configureOutput({
       outputError: (text) => createOutput(false).error(hanging(text.replace(/-----BEGIN[^']*/g, '-----BEGIN…'))),
     })
@@ -76,7 +59,8 @@ function bareProgram(env: NodeJS.ProcessEnv): Command {
 }
 
 function withCommands(program: Command, commands: readonly Command[]): Command {
-  for (const command of commands) program.addCommand(inherit(command, program))
+  for (const command of commands)
+    program.addCommand(inherit(command, program), { hidden: isHiddenCommand(command.name()) })
   return program
 }
 
@@ -139,7 +123,7 @@ function report(error: KeeperError, json: boolean): number {
 }
 
 /** Options and commands that take an empty text: the whole value, every key, a value of no bytes. */
-const mayBeNothing = new Set(['get --path', 'kv put', 'kv get', 'kv del', 'kv watch'])
+const mayBeNothing = new Set(['get --path', 'kv put', 'kv get', 'kv remove', 'kv del', 'kv watch'])
 
 /**
  * Refuses empty and blank options and arguments, because they come from unset variables of scripts. They mean neither the
@@ -170,7 +154,7 @@ const isNothing = (given: unknown): boolean => typeof given === 'string' && give
  */
 async function refuseContents(command: Command): Promise<void> {
   const { fileNameTrouble } = await import('@keeper/proto/wire')
-  const namesFile = /<(file|dir|path)>/
+  const namesFile = /[<[](file|dir|path)[>\]]/
   const given: [string, unknown][] = command.registeredArguments.map((argument, at) => [
     `<${argument.name()}>`,
     command.args[at],
@@ -180,7 +164,7 @@ async function refuseContents(command: Command): Promise<void> {
       given.push([option.flags.replace(/^-\w, /, ''), of.getOptionValue(option.attributeName())])
   for (const [name, value] of given) {
     const trouble =
-      namesFile.test(name) && typeof value === 'string' && fileNameTrouble(name.replace(/ <.*/, ''), value)
+      namesFile.test(name) && typeof value === 'string' && fileNameTrouble(name.replace(/ [<[].*/, ''), value)
     if (trouble) throw new KeeperError('E_INVALID_ARGUMENT', trouble)
   }
 }

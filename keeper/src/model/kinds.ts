@@ -143,7 +143,7 @@ export const kinds: { readonly [Kind in RecordKind]: KindPolicy<RecordTypes[Kind
   trial: { whenFull: 'allow', retention: 'The scheduler deletes it when no name waits for it.' },
   pin: {
     whenFull: 'allow',
-    retention: 'One for each name that a role with `data` has had; `keeper data delete` deletes it.',
+    retention: 'One for each name that a role with `data` has had; `keeper data remove` deletes it.',
   },
   placement: { whenFull: 'allow', retention: 'The scheduler deletes it when its role no longer has the name.' },
   run: { whenFull: 'allow', retention: 'It goes with its placement.' },

@@ -1,7 +1,7 @@
 /** Waits until processes are settled after a change, shows the progress, and lists the processes that are not. */
 
 import type { FollowView__Output, UnsettledProcess__Output } from '@keeper/proto'
-import type { Command } from 'commander'
+import { type Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { pathOf } from '../../model/process.js'
@@ -15,7 +15,10 @@ import type { Context } from './context.js'
 import { following } from './repeating.js'
 
 export interface WaitOptions {
-  wait?: string
+  /** False after `--no-wait`. */
+  wait?: string | false
+  waitFor?: string
+  /** The released spelling of `waitFor`. */
   selector?: string
   timeout?: string
   spread?: string
@@ -25,24 +28,43 @@ export interface WaitOptions {
 export const waitOptions = (command: Command): Command =>
   waitingOptions(command).option(
     '--spread <duration>',
-    'processes take it up within this time, evenly, each at a moment of its own',
+    'spread the change evenly over this time, so that processes apply it at different moments',
   )
 
 /** Adds the options for waiting, without `--spread`. */
 export const waitingOptions = (command: Command): Command =>
-  command
-    .option(
-      '--wait <share|n>',
-      'wait until this share (100%), or so many (20), of the processes concerned have applied it and are healthy',
+  allowBareWait(command)
+    .addOption(
+      new Option(
+        '--wait [share|n]',
+        'wait until this share (90%) or number (20) of the affected processes have applied the change and are healthy',
+      ).preset(ALL),
     )
+    .option('--no-wait', 'return as soon as the change is stored (default)')
     .option(
-      '--selector <labels>',
-      'wait only for processes with these labels (zone=bj,role=room); the change is for all',
+      '--wait-for <labels>',
+      'with --wait: count only processes with these labels (zone=bj,role=room); all processes still get the change',
     )
+    .addOption(new Option('--selector <labels>').hideHelp().conflicts('waitFor'))
     .option(
       '--timeout <duration>',
-      'how long to wait (default: 30s, and the spread; for a rollout or a deployment, to its end)',
+      'how long to wait (default: 30s plus --spread; no limit for a rollout or a deployment)',
     )
+
+const ALL = '100%'
+
+/** A number, a percentage, or the blank of an unset shell variable. `parseWait` checks the range. */
+const waitValue = /^(?:-?\.?\d[\d.,]*%?|\s*)$/
+
+/** Commander gives `--wait` whatever follows it. This leaves `./config` in `apply --wait ./config` as an argument. */
+function allowBareWait(command: Command): Command {
+  const parseOptions = command.parseOptions.bind(command)
+  command.parseOptions = (args) =>
+    parseOptions(
+      args.map((arg, at) => (arg === '--wait' && !waitValue.test(args[at + 1] ?? '') ? `--wait=${ALL}` : arg)),
+    )
+  return command
+}
 
 /** What to wait for; undefined: nothing. Throws E_INVALID_ARGUMENT. */
 export interface Wait {
@@ -57,10 +79,11 @@ export interface Wait {
 export function parseWait(options: WaitOptions, output: Pick<Output, 'error'>): Wait | undefined {
   const spreadMs = parseSpread(options)
   const timeoutMs = options.timeout === undefined ? spreadMs + 30_000 : parseDuration('--timeout', options.timeout)
-  const selector = options.selector === undefined ? {} : parseLabelOption('--selector', options.selector)
-  if (options.wait === undefined) {
-    if (options.selector !== undefined)
-      output.error('note · --selector says whom --wait waits for: without --wait it does nothing, and everyone gets it')
+  const [flag, labels] =
+    options.selector === undefined ? ['--wait-for', options.waitFor] : ['--selector', options.selector]
+  const selector = labels === undefined ? {} : parseLabelOption(flag, labels)
+  if (options.wait === undefined || options.wait === false) {
+    if (labels !== undefined) output.error(`note · ${flag} has no effect without --wait: all processes get the change`)
     return undefined
   }
   return { ...parseHowMany(options.wait), selector, timeoutMs, isPatient: options.timeout === undefined }

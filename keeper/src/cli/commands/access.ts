@@ -15,13 +15,15 @@ const checkExamples =
 export function accessCommand(): Command {
   const init = new Command('init')
     .description(
-      'on a keeper’s own host: print a token that may do all for a day, for the first start or when locked out',
+      'Print an admin token that is valid for a day. Run it on a keeper’s host, at first start or when locked out',
     )
     .requiredOption('--data-dir <dir>', 'the data folder of the keeper')
     .addHelpText('after', `\nExamples:\n${initExample}`)
     .action(withContext<{ dataDir: string }, []>((context, _args, { dataDir }) => initToken(context, dataDir)))
   const check = new Command('check')
-    .description('may a principal do this, and by which line of the access file? Exit code 1 for no')
+    .description(
+      'Check whether a principal has a permission, and show the line of the access file that decides. Exits with 1 if not',
+    )
     .argument(
       '<who>',
       'token:NAME, cert:NAME or role:CLUSTER/ROLE; for zk: names also digest:USER:HASH, sasl:USER, ip:ADDRESS or anonymous',
@@ -38,7 +40,7 @@ export function accessCommand(): Command {
       }),
     )
   return new Command('access')
-    .description('who may do what, as _keeper/access.yaml says')
+    .description('Set up and check the access control that _keeper/access.yaml defines')
     .addHelpText('after', `\nExamples:\n${initExample}\n${checkExamples}`)
     .addCommand(init)
     .addCommand(check)

@@ -25,31 +25,33 @@ interface Options extends GlobalOptions {
   dataDir?: string
 }
 
+const localTargetHelp = 'one instance on this host (room-7 or push/room/room-7)'
+
 const collect = (value: string, before: string[] = []): string[] => [...before, value]
 
 /** `keeper agent`, and what an operator asks it on its own host. */
 export const agentCommand = (): Command =>
   new Command('agent')
-    .description('run the processes that the keepers place on this host')
+    .description('Run the processes that the keepers place on this host')
     .option('--name <host>', 'the name of this host, as in its certificate or token; default: its host name', agentName)
-    .option('--label <labels>', 'of the host and its processes: zone=bj,disk=ssd', collect)
+    .option('--label <labels>', 'labels of the host and its processes: zone=bj,disk=ssd', collect)
     .option(
       '--allow-user <user[=roles]>',
-      'a user that programs may run as, or only those of some roles: billing=billing/; may be given again; default: its own, unless that is root',
+      'a user that programs may run as, optionally only for some roles: billing=billing/; repeatable; default: the agent’s user, unless that is root',
       collect,
     )
     .option(
       '--allow-dir <dir[=roles]>',
-      'a folder with artefacts, for all roles or some; commands without an artefact run in the first of their role; may be given again',
+      'a folder with artefacts, for all roles or some; a command without an artefact runs in the first folder of its role; repeatable',
       collect,
     )
     .option(
       '--address <host>',
-      'where other hosts reach its processes; default: its host name, or 127.0.0.1 with keepers on loopback',
+      'the address at which other hosts reach its processes; default: the host name, or 127.0.0.1 if the keepers are on loopback',
     )
     .option(
       '--data-dir <dir>',
-      'state, artefacts and logs; default: /var/lib/keeper-agent/NAME for root, else ~/.local/state/keeper-agent/NAME',
+      'the folder for state, artefacts and logs; default: /var/lib/keeper-agent/NAME for root, else ~/.local/state/keeper-agent/NAME',
     )
     .addHelpText(
       'after',
@@ -58,24 +60,24 @@ export const agentCommand = (): Command =>
     .action(withContext<Options, []>(run, { outlivesReader: true }))
     .addCommand(
       new Command('ps')
-        .description('the processes of this host, without a keeper')
+        .description('List the processes of this host; needs no keeper')
         .addHelpText('after', '\nExamples:\n  keeper agent ps')
         .action(withContext<Options, []>(ps)),
     )
     .addCommand(
-      bareLogsCommand()
-        .description('the log of a process of this host, without a keeper')
+      bareLogsCommand(localTargetHelp)
+        .description('Print the log of a process of this host; needs no keeper')
         .addHelpText('after', '\nExamples:\n  keeper agent logs room-7 -f\n  keeper agent logs room-7 --exits')
         .action(withContext<Options & LogOptions, [string]>(logs)),
     )
-    .addCommand(switchCommand('stop', 'stop a process of this host until `keeper agent start`, without a keeper'))
-    .addCommand(switchCommand('start', 'let a process run again that was stopped on this host'))
+    .addCommand(switchCommand('stop', 'Stop a process of this host until `keeper agent start`; needs no keeper'))
+    .addCommand(switchCommand('start', 'Start a process that `keeper agent stop` stopped'))
     .addCommand(
       new Command('shutdown')
-        .description('drain and stop all processes of this host, until the agent starts again')
+        .description('Drain and stop all processes of this host, until the agent starts again')
         .addHelpText(
           'after',
-          '\nExamples:\n  keeper agent shutdown\n\nUnder systemd the agent does this by itself when the host shuts down.',
+          '\nExamples:\n  keeper agent shutdown\n\nUnder systemd the agent does this automatically when the host shuts down.',
         )
         .action(withContext<Options, []>(shutdown)),
     )
@@ -190,7 +192,7 @@ async function logs(context: Context, [path]: [string], options: Options & LogOp
 const switchCommand = (kind: 'stop' | 'start', description: string): Command =>
   new Command(kind)
     .description(description)
-    .argument('<process>', 'its name (room-7), or cluster/role/name')
+    .argument('<target>', localTargetHelp)
     .addHelpText('after', `\nExamples:\n  keeper agent ${kind} room-7`)
     .action(
       withContext<Options, [string]>(async ({ output }, [name], options) => {

@@ -29,27 +29,27 @@ interface Options extends WaitOptions, GuardOptions {
 /** `keeper apply`: publishes a directory as one change set, or does what a plan says. */
 export function applyCommand(): Command {
   const command = new Command('apply')
-    .description('publish a directory of config files as one change set: all of it, or nothing')
-    .argument('<dir>', 'the config directory, or the file of a plan')
+    .description('Publish a config directory as one atomic change set')
+    .argument('<dir>', 'the config directory, or a saved plan')
   waitOptions(command)
-    .option('--reason <text>', 'why, for the history', '')
-    .option('--source <name>', 'name of the publishing source (default: the directory, as an absolute path)')
-    .option('--dry-run', 'compile and compare, change nothing; `keeper plan` says more')
+    .option('--reason <text>', 'the reason, shown in `keeper history`', '')
+    .option('--source <name>', 'the name of the publishing source (default: the absolute path of the directory)')
+    .option('--dry-run', 'compile and compare, but change nothing; `keeper plan` shows more detail')
     .option(
       '--takeover',
-      'publish below prefixes that another source owns, or from a folder that is older than the last',
+      'publish even if another source owns the prefixes, or the directory is older than the last one published',
     )
   return guardOption(command)
-    .option('--accept-types', 'also where a value without a schema gets another type')
+    .option('--accept-types', 'allow a value without a schema to change its type')
     .option(
       '--release <name>',
-      'end the hold on a name with this change set; may be repeated',
+      'end the hold on a config with this change set; repeatable',
       (name: string, all: string[]) => [...all, name],
       [],
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait 100% --timeout 10s\n  keeper apply ./config --spread 60s --wait 20 --selector zone=bj\n  keeper apply plan.keeper --wait 100%      what `keeper plan ./config --out plan.keeper` showed',
+      '\nExamples:\n  keeper apply ./config --reason "raise limits"\n  keeper apply ./config --wait --timeout 10s\n  keeper apply ./config --spread 60s --wait 20 --wait-for zone=bj\n  keeper apply plan.keeper --wait    # a plan that `keeper plan ./config --out plan.keeper` saved',
     )
     .action(
       withContext<Options, [string]>(async (context, [path], options) => {

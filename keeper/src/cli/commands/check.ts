@@ -14,27 +14,24 @@ import { type Output, paint } from '../output/output.js'
 /** `keeper check`: compiles a directory here, without a keeper, and runs its tests. */
 export function checkCommand(): Command {
   return new Command('check')
-    .description('compile a directory of config files without publishing it, and run its tests; needs no keeper')
+    .description('Compile a config directory and run its tests, without publishing it; needs no keeper')
     .argument('<dir>', 'the config directory')
-    .option(
-      '--label <labels>',
-      'as a keeper with these labels would compile it: env=prod; without it for every environment',
-    )
+    .option('--label <labels>', 'compile as a keeper with these labels would: env=prod (default: every environment)')
     .addHelpText(
       'after',
       `
 Examples:
   keeper check ./config
   keeper check ./config --label env=prod
-  keeper check ./config --output json    one diagnostic per line, for CI
+  keeper check ./config --output json    # one diagnostic per line, for CI
 
-Tests stand in _keeper/tests/*.yaml, a list of:
+Each file _keeper/tests/*.yaml is a list of tests:
   - config: push/room
     as: {cluster: push, role: room, zone: bj}
     expect: {/maxConnections: 3000}        # by pointer, or the whole value
   - config: push/room
     as: {cluster: push, role: room}
-    set: {maxConnections: lots}            # laid over the value
+    set: {maxConnections: lots}            # overrides the value
     expectError: schema/type               # a rule or a code; or {rule: …, pointer: …}`,
     )
     .action(

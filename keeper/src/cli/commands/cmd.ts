@@ -11,13 +11,13 @@ import { safeJson } from '../../base/safe-text.js'
 import { type Context, withContext } from '../client/context.js'
 import { exact } from '../client/exact.js'
 import { following } from '../client/repeating.js'
-import { parseDuration } from '../input/arguments.js'
+import { parseDuration, targetHelp } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { ago, paint, table } from '../output/output.js'
-import { targetHelp } from './ps.js'
 
 interface Options {
   atOnce?: string
+  wait?: boolean
   timeout: string
   id?: string
 }
@@ -25,16 +25,18 @@ interface Options {
 /** `keeper cmd`: a command for processes, and the answer of each. */
 export function cmdCommand(): Command {
   return new Command('cmd')
-    .description('run a command in processes that serve it by `onCommand`, and show what each answers')
+    .description('Run a command in the processes that handle it with `onCommand`, and print each response')
     .argument('<target>', targetHelp)
-    .argument('<name>', 'of the command; `keeper cmd list` names them')
-    .argument('[json]', 'its arguments')
-    .option('--at-once <number>', 'how many processes run it at a time; default: all')
-    .option('--timeout <duration>', 'for each process, without progress', '30s')
-    .option('--id <id>', 'sent again with the same id, it asks only those that have not answered `done`')
+    .argument('<name>', 'the name of the command; `keeper cmd list` lists them')
+    .argument('[json]', 'the arguments of the command')
+    .option('--at-once <number>', 'how many processes run it concurrently; default: all')
+    .option('--wait', 'wait for all responses (default)')
+    .option('--no-wait', 'print the id and return at once; the command continues')
+    .option('--timeout <duration>', 'how long each process may take without reporting progress', '30s')
+    .option('--id <id>', 'an idempotency key: a retry with the same id skips the processes that answered `done`')
     .addHelpText(
       'after',
-      '\nThe keepers go on with it when this program ends.\n\nExamples:\n  keeper cmd push/room reflush \'{"slot": 1}\' --at-once 20\n  keeper cmd room-7 dump-heap --timeout 5m\n  keeper cmd list\n  keeper cmd cancel 3f9a',
+      '\nThe command continues if this program exits.\n\nExamples:\n  keeper cmd push/room reflush \'{"slot": 1}\' --at-once 20\n  keeper cmd room-7 dump-heap --timeout 5m\n  keeper cmd list\n  keeper cmd cancel 3f9a',
     )
     .action(withContext<Options, [string, string, string | undefined]>(run))
     .addCommand(listCommand())
@@ -61,6 +63,7 @@ async function run(
   let last: CommandView__Output | undefined
   for await (const { command, answers } of updates(context, exact<RunCommandRequest>()(request))) {
     last = command ?? last
+    if (options.wait === false && last && last.targets > 0) return printStarted(context, last)
     for (const answer of answers) if (answer.state !== 'running') print(context, answer)
     if (last && last.endedMs === '0') output.progress(progressText(last, answers))
   }
@@ -98,6 +101,12 @@ function print({ output }: Context, answer: CommandAnswer__Output): void {
     )
 }
 
+function printStarted({ output }: Context, { id, targets }: CommandView__Output): number {
+  if (output.json) output.value({ id, targets })
+  else output.line(`${id} started · ${targets} ${targets === 1 ? 'process' : 'processes'} · keeper cmd list`)
+  return ExitCode.done
+}
+
 function progressText(view: CommandView__Output, answers: readonly CommandAnswer__Output[]): string {
   const running = answers.filter(({ state }) => state === 'running')
   const [first] = running
@@ -125,7 +134,7 @@ function summary({ output }: Context, view: CommandView__Output): number {
 
 function listCommand(): Command {
   return new Command('list')
-    .description('commands that processes serve, and those that were run')
+    .description('List the commands that processes handle, and recent runs')
     .argument('[target]', targetHelp)
     .addHelpText('after', '\nExamples:\n  keeper cmd list\n  keeper cmd list push/room')
     .action(
@@ -158,8 +167,8 @@ function listCommand(): Command {
 
 function cancelCommand(): Command {
   return new Command('cancel')
-    .description('ask no further processes, and tell those that run it to end')
-    .argument('<id>', 'of the command, or how it begins')
+    .description('Cancel a command: send it to no more processes, and abort it where it runs')
+    .argument('<id>', 'the id of the command, or a prefix of it')
     .addHelpText('after', '\nExamples:\n  keeper cmd cancel 3f9a')
     .action(
       withContext<object, [string]>(async ({ client, output, namespace }, [id]) => {

@@ -6,8 +6,8 @@ import { completionScript, type Shell, shells } from '../input/completion.js'
 export function completionCommand(): Command {
   const command = new Command('completion')
   return command
-    .description('print a script that completes commands, options and files in your shell')
-    .addArgument(new Argument('<shell>', 'which').choices(shells))
+    .description('Print a script that completes commands, options and files in your shell')
+    .addArgument(new Argument('<shell>', 'your shell').choices(shells))
     .addHelpText(
       'after',
       `

@@ -1,5 +1,6 @@
 import { Command } from 'commander'
-import { withContext } from '../client/context.js'
+import { KeeperError } from '../../base/errors.js'
+import { type Context, withContext } from '../client/context.js'
 import { authorOf } from '../input/author.js'
 import { plain } from '../output/plain.js'
 
@@ -7,23 +8,64 @@ interface Options {
   reason: string
 }
 
-/** `keeper control pause` and `resume`: all automation at once. */
+const brakesHelp = `
+Keeper brakes by itself in three cases:
+- Many hosts fall silent at once. Lifting the brake lets Keeper replace their processes.
+- Many processes of a role are silent during a rollout. The rollout then continues without them.
+- A restored snapshot differs from what the agents run. Keeper then brings the processes to their role files.
+
+Examples:
+  keeper control lift-brakes --reason "rack 7 is gone"`
+
+/** `keeper control`: pauses and resumes all automation, and lifts the safety brakes. */
 export const controlCommand = (): Command =>
   new Command('control')
-    .description('pause and resume automation: slots, events and schedules')
-    .addHelpText('after', '\nExamples:\n  keeper control pause --reason "network works"\n  keeper control resume')
-    .addCommand(
-      switchCommand('pause', 'give no slots, events and firings to processes until `keeper control resume`', [
-        'control is paused: holders keep their slots; events wait',
-        'it stays so until `keeper control resume`',
-      ]),
+    .description('Pause or resume automation (slots, events and schedules), or lift the safety brakes')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper control pause --reason "network works"\n  keeper control resume\n  keeper control lift-brakes',
     )
-    .addCommand(switchCommand('resume', 'go on with slots, events and schedules', ['control goes on']))
+    .addCommand(
+      switchCommand(
+        'pause',
+        'Stop assigning slots, delivering events and firing schedules until `keeper control resume`',
+        ['control is paused: holders keep their slots; events wait', 'it stays so until `keeper control resume`'],
+      ),
+    )
+    .addCommand(
+      switchCommand('resume', 'Resume slots, events and schedules; also lifts the safety brakes', ['control goes on']),
+    )
+    .addCommand(
+      new Command('lift-brakes')
+        .description('Lift the safety brakes; fails while control is paused')
+        .option('--reason <text>', 'the reason, shown in `keeper events`', '')
+        .addHelpText('after', brakesHelp)
+        .action(withContext<Options, []>(liftBrakes)),
+    )
+
+/** Keepers lift the brakes and end a pause in the same request, so this refuses while control is paused. */
+async function liftBrakes({ client, namespace, output }: Context, _args: [], { reason }: Options): Promise<number> {
+  const { pausedBy } = await client.call('operations', 'Automation', { namespace })
+  if (pausedBy !== '')
+    throw new KeeperError(
+      'E_CONFLICT',
+      `${pausedBy} paused control, so no brake was lifted: \`keeper control resume\` ends the pause and lifts the brakes`,
+    )
+  const view = await client.call('operations', 'SetPaused', {
+    namespace,
+    paused: false,
+    author: await authorOf(),
+    reason,
+  })
+  if (output.json) output.value(plain(view))
+  else output.line('the brakes are lifted')
+  return 0
+}
 
 const switchCommand = (name: 'pause' | 'resume', description: string, told: readonly string[]): Command =>
   new Command(name)
     .description(description)
-    .option('--reason <text>', 'why, for others', '')
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .addHelpText('after', `\nExamples:\n  keeper control ${name} --reason "network works"`)
     .action(
       withContext<Options, []>(async ({ client, namespace, output }, _args, { reason }) => {

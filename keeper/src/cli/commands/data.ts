@@ -15,47 +15,50 @@ interface Options {
 }
 
 const moveHelp = `
-Keeper copies no files, and the old folder stays until \`keeper data delete\`.
+Keeper copies no files, and the old folder stays until \`keeper data remove\`.
 
 Examples:
   keeper stop db-0                # then copy <data-dir>/data/shop,db,db-0 to h2
   keeper data move db-0 --to h2
   keeper start db-0
 
-  keeper data move db-0 --empty   # its host is gone for good, or it fills itself from others`
+  keeper data move db-0 --empty   # its host is permanently lost, or it resyncs from its peers`
 
 /** `keeper data`. */
 export const dataCommand = (): Command =>
   new Command('data')
-    .description('the data folders of roles with `deploy.data`: list, move, delete')
-    .addHelpText('after', '\nExamples:\n  keeper data list\n  keeper data move db-0 --to h2\n  keeper data delete db-3')
+    .description('List, move or remove the data folders of roles with `deploy.data`')
+    .addHelpText('after', '\nExamples:\n  keeper data list\n  keeper data move db-0 --to h2\n  keeper data remove db-3')
     .addCommand(
       new Command('list')
-        .description('each folder with its host, and whether a process uses it')
+        .description('List each data folder with its host, and whether a process uses it')
         .addHelpText('after', '\nExamples:\n  keeper data list')
         .action(withContext<object, []>(list)),
     )
     .addCommand(
-      changeCommand('move', 'pin a name to another host: to a folder that you have copied there, or to an empty one')
-        .option('--to <host>', 'default with --empty: the best host that has no folder of this name')
+      changeCommand('move', 'Pin an instance to another host, with a folder that you copied there or with an empty one')
+        .option('--to <host>', 'the new host; default with --empty: the best host that has no folder of this name')
         .option('--empty', 'start without the data')
         .addHelpText('after', moveHelp),
     )
-    .addCommand(
-      changeCommand('delete', 'delete a folder that no process uses, for good')
-        .option('--host <host>', 'which one, if several hosts have a folder of this name')
-        .addHelpText(
-          'after',
-          '\nExamples:\n  keeper data delete db-3                   # after a smaller count\n  keeper data delete db-0 --host h1 --yes   # after a move',
-        ),
+    .addCommand(removeCommand())
+    .addCommand(removeCommand().name('delete'), { hidden: true })
+
+const removeCommand = (): Command =>
+  changeCommand('delete', 'Permanently delete a data folder that no process uses')
+    .name('remove')
+    .option('--host <host>', 'the host of the folder, if several hosts have one of this name')
+    .addHelpText(
+      'after',
+      '\nExamples:\n  keeper data remove db-3                   # after scaling down\n  keeper data remove db-0 --host h1 --yes   # after a move',
     )
 
 const changeCommand = (action: 'move' | 'delete', description: string): Command =>
   new Command(action)
     .description(description)
-    .argument('<name>', 'an instance, or cluster/role/instance')
-    .option('--reason <text>', 'why, for others', '')
-    .option('--yes', 'do not ask')
+    .argument('<target>', 'one instance (db-0 or shop/db/db-0)')
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
+    .option('--yes', 'skip the confirmation')
     .action(withContext<Options, [string]>((context, [name], options) => change(context, action, name, options)))
 
 async function change(
@@ -77,7 +80,7 @@ async function change(
     to: target,
   } = await client.call('deploy', 'ChangeData', { ...request, name: planned.path, host: planned.to || planned.from })
   const left =
-    from && from !== target ? `; its folder on ${from} stays until keeper data delete ${name} --host ${from}` : ''
+    from && from !== target ? `; its folder on ${from} stays until keeper data remove ${name} --host ${from}` : ''
   if (output.json) output.value({ path, action, from, to: target })
   else if (action === 'delete') output.line(`the data of ${path} on ${from} is deleted`)
   else output.line(`${path} is pinned to ${target}${left}`)
@@ -85,8 +88,8 @@ async function change(
 }
 
 const notes: Readonly<Record<string, (folder: DataFolderView__Output) => string>> = {
-  unused: ({ name }) => `no role uses it · keeper data delete ${name}`,
-  left: ({ name, host }) => `its process has moved · keeper data delete ${name} --host ${host}`,
+  unused: ({ name }) => `no role uses it · keeper data remove ${name}`,
+  left: ({ name, host }) => `its process has moved · keeper data remove ${name} --host ${host}`,
   missing: ({ name }) => `put it back, or keeper data move ${name} --help`,
 }
 

@@ -30,23 +30,23 @@ interface Options {
 /** `keeper dev`: runs a keeper as long as one command runs. */
 export function devCommand(): Command {
   return new Command('dev')
-    .description('run a command beside a keeper of its own that watches a directory, and leave nothing behind')
+    .description('Run a command against a temporary keeper that watches a config directory')
     .usage('[options] <dir> -- <command> [args…]')
     .argument('<dir>', 'the config directory')
-    .argument('<command...>', 'the command and its arguments; no shell reads them')
+    .argument('<command...>', 'the command and its arguments, run without a shell')
     .option('--as <who>', 'the command’s identity: cluster=push,role=room[,instance=room-1][,zone=bj]')
     .option(
       '--secret <name=file>',
-      'a secret that the configs name by ${secret:NAME}; may be given again',
+      'a secret that the configs refer to as ${secret:NAME}; repeatable',
       (value: string, before: string[]) => [...before, value],
       [] as string[],
     )
     .addOption(keepNewlineOption())
     .addOption(configPollOption())
-    .option('--kill-after <duration>', 'from SIGTERM to SIGKILL', `${limits.childKillAfterMs / 1_000}s`)
+    .option('--kill-after <duration>', 'the delay between SIGTERM and SIGKILL', `${limits.childKillAfterMs / 1_000}s`)
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper dev ./config -- node server.js\n  keeper dev ./config --as cluster=push,role=room,zone=bj -- npm test\n  keeper dev ./config --secret redis/password=pw.txt -- node server.js\n\nThe command finds its keeper by KEEPER_ENDPOINTS, and itself by KEEPER_CLUSTER, KEEPER_ROLE, KEEPER_INSTANCE and KEEPER_LABELS:\nwhat --as says, or what the directory leaves no doubt about. Its exit code is the exit code.',
+      '\nExamples:\n  keeper dev ./config -- node server.js\n  keeper dev ./config --as cluster=push,role=room,zone=bj -- npm test\n  keeper dev ./config --secret redis/password=pw.txt -- node server.js\n\nThe command gets the keeper’s address in KEEPER_ENDPOINTS, and its identity in KEEPER_CLUSTER, KEEPER_ROLE, KEEPER_INSTANCE\nand KEEPER_LABELS. The identity comes from --as, or from the directory if it has only one cluster and role.\n`keeper dev` exits with the command’s exit code.',
     )
     .action(
       withContext<Options, [string, string[]]>(

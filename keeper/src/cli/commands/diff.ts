@@ -19,12 +19,15 @@ interface Options {
 /** `keeper diff`: what differs between revisions, or between live and a directory, path by path. */
 export function diffCommand(): Command {
   return new Command('diff')
-    .description('what differs between two revisions of a config, path by path; or between live and a directory')
-    .argument('<name>', 'config, e.g. push/room')
-    .argument('[from]', 'a revision (7) or steps back (~1); without it ~1')
-    .argument('[to]', 'a revision or steps back; without it what is live')
-    .option('--live <dir>', 'from what is live to what this directory would make of it')
-    .option('--as <who>', 'only the value of an instance (room-7) or of labels (cluster=push,role=room,zone=bj)')
+    .description('Compare two revisions of a config, or the live config with a directory, path by path')
+    .argument('<name>', 'a config, such as push/room')
+    .argument('[from]', 'a revision (7) or steps back (~1); default: ~1')
+    .argument('[to]', 'a revision or steps back; default: the live revision')
+    .option('--live <dir>', 'compare the live config with this directory')
+    .option(
+      '--as <who>',
+      'compare only the value for an instance (room-7) or for labels (cluster=push,role=room,zone=bj)',
+    )
     .addHelpText(
       'after',
       '\nExamples:\n  keeper diff push/room\n  keeper diff push/room 8 12\n  keeper diff push/room ~3 --as room-7\n  keeper diff push/room --live ./config',

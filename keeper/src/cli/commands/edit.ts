@@ -22,14 +22,16 @@ interface Options extends WaitOptions, GuardOptions {
 /** `keeper edit`: the live text of a config in an editor, checked when saved, published and held. */
 export function editCommand(): Command {
   const command = new Command('edit')
-    .description('change the live text of a config in $VISUAL or $EDITOR; checked on save, and its name is held')
-    .argument('<name>', 'config, e.g. push/room')
-    .requiredOption('--reason <text>', 'why, for the history')
-    .option('--file <path>', 'another of its files, e.g. push/room@zone=bj.yaml (default: the base)')
+    .description(
+      'Edit a live config in $VISUAL or $EDITOR. Saving validates and publishes it, and holds it against its source',
+    )
+    .argument('<name>', 'a config, such as push/room')
+    .requiredOption('--reason <text>', 'the reason, shown in `keeper history`')
+    .option('--file <path>', 'the file to edit, such as push/room@zone=bj.yaml (default: the base file)')
   return guardOption(waitOptions(command))
     .addHelpText(
       'after',
-      '\nIt is compiled with the settings and _shared/ of its own source.\n\nExamples:\n  keeper edit _shared/redis --reason "new address"     also changes the configs that refer to it\n  keeper edit push/room --reason "fewer connections until the disk is replaced"\n  EDITOR="code --wait" keeper edit push/room --file push/room@zone=bj.yaml --reason "only in bj" --wait 100%\n  keeper pull push/room -o config/push/room.yaml && keeper release push/room     take it into the source, then let go',
+      '\nThe config is compiled with the settings and _shared/ of its own source.\n\nExamples:\n  keeper edit _shared/redis --reason "new address"    # also changes the configs that refer to it\n  keeper edit push/room --reason "fewer connections until the disk is replaced"\n  EDITOR="code --wait" keeper edit push/room --file push/room@zone=bj.yaml --reason "only in bj" --wait\n  keeper pull push/room --out config/push/room.yaml && keeper release push/room    # copy it to the source, then end the hold',
     )
     .action(
       withContext<Options, [string]>(async (context, [given], options) => {

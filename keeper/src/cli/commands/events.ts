@@ -1,11 +1,15 @@
 import type { EventView__Output } from '@keeper/proto'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
+import { pathOf } from '../../model/process.js'
 import { principalOf } from '../../model/records/access.js'
 import { timelineKinds } from '../../model/records.js'
+import { roleFileName } from '../../model/role.js'
 import { processRequest, timelineFilter } from '../../model/timeline/filter.js'
 import { type Context, withContext } from '../client/context.js'
+import { listProcesses } from '../client/processes.js'
 import { following } from '../client/repeating.js'
+import { targetHelp } from '../input/arguments.js'
 import { markOld } from '../output/old.js'
 import { TimelineView } from '../output/timeline-view.js'
 
@@ -17,6 +21,8 @@ interface Options {
   by?: string
   since?: string
   until?: string
+  target?: string
+  /** The released spelling of `target`. */
   process?: string
   search?: string
   fold: boolean
@@ -25,20 +31,24 @@ interface Options {
 /** `keeper events`: the cluster's timeline. */
 export function eventsCommand(): Command {
   return new Command('events')
-    .description('what happened, as one timeline: publishes, refusals, holds, approvals, processes, slots, keepers')
-    .option('-f, --follow', 'go on until Ctrl-C, also when keepers come and go')
-    .option('--last <n>', 'begin with the last so many that pass the filters, or all (default: 50; all with --since)')
-    .option('--after <revision>', 'only what came after this revision')
-    .option('--kind <kinds>', `only of these kinds, and the last of these: ${timelineKinds.join(', ')}`)
-    .option('--by <name>', 'only what this principal (token:ci, or ci) or author did')
-    .option('--since <time>', 'only from this time on: 15m (ago), 14:05 (local), 14:05Z, 2026-03-01T14:05:00Z')
-    .option('--until <time>', 'only up to this time; --follow ends there')
-    .option('--process <name>', 'only of room-7, push/room/room-7 or push/room, with the changes of its configs')
-    .option('--search <words>', 'only lines with all these words')
-    .option('--no-fold', 'every line of a crash loop, as --output json has them')
+    .description('Show the timeline of changes, rejections, holds, approvals, processes, slots and keepers')
+    .option('-f, --follow', 'keep printing new events until Ctrl-C, across keeper restarts')
+    .option('--last <n>', 'start with the last n matching events, or all (default: 50; all with --since)')
+    .option('--after <revision>', 'only events after this revision')
+    .option('--kind <kinds>', `only events of these kinds: ${timelineKinds.join(', ')}`)
+    .option('--by <name>', 'only events caused by this principal (token:ci, or ci) or author')
+    .option('--since <time>', 'only events from this time on: 15m (ago), 14:05 (local), 14:05Z, 2026-03-01T14:05:00Z')
+    .option('--until <time>', 'only events up to this time; --follow stops there')
+    .option(
+      '--target <target>',
+      `only events of these processes and their configs: ${targetHelp}; labels match only processes that exist now`,
+    )
+    .addOption(new Option('--process <target>').hideHelp().conflicts('target'))
+    .option('--search <words>', 'only events that contain all these words')
+    .option('--no-fold', 'print every event of a crash loop, as --output json does')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper events\n  keeper events --follow\n  keeper events --process room-7 --since 1h\n  keeper events --since 14:00 --until 14:30 --no-fold\n  keeper events --last all --kind published,held,released --output json\n  keeper events --follow --last 0          what happens from now on',
+      '\nExamples:\n  keeper events\n  keeper events --follow\n  keeper events --target room-7 --since 1h\n  keeper events --since 14:00 --until 14:30 --no-fold\n  keeper events --last all --kind published,held,released --output json\n  keeper events --follow --last 0    # only new events',
     )
     .action(withContext<Options, []>(run))
 }
@@ -50,15 +60,23 @@ const TIMER_MS_MAX = 2 ** 31 - 1
 async function run(context: Context, _args: [], options: Options): Promise<number> {
   const { output, namespace } = context
   const { passes, sinceMs, untilMs } = timelineFilter(options, Date.now(), '--')
+  const target = options.target ?? options.process
   const [limit, folds] = [limitOf(options), options.fold && !output.json]
   const view = new TimelineView(output, { last: limit, folds })
   let after = options.after === undefined ? 0 : count('--after', options.after)
   // The last lines that pass are known only when all were seen.
-  const needsAll = folds || limit === Infinity || options.kind || options.by || options.until || options.search
+  const needsAll =
+    folds ||
+    target?.includes('=') ||
+    limit === Infinity ||
+    options.kind ||
+    options.by ||
+    options.until ||
+    options.search
   const last = needsAll ? 0 : Math.max(1, limit)
   const follow = options.follow === true && untilMs > Date.now()
   const signal = follow ? abortedAt(untilMs + LATE_LINES_MS, context.signal) : context.signal
-  const whose = await processOf(context, options.process)
+  const { isAboutTarget, ...whose } = await targetFilter(context, target)
   const request = () => ({ namespace, after, last: after === 0 ? last : 0, follow, orOld: true, ...whose })
   let found = 0
   try {
@@ -66,10 +84,10 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
       if (whose.process && !batch.byProcess)
         throw new KeeperError(
           'E_UNSUPPORTED',
-          '--process needs a keeper of 0.11.0 or later; --search works with this one',
+          '--target needs a keeper of 0.11.0 or later; --search works with this one',
         )
       const lines = batch.events
-        .filter((event) => isBy(event, options.by))
+        .filter((event) => isBy(event, options.by) && isAboutTarget(event))
         .map((event) => ({ ...event, revision: Number(event.revision), wallMs: Number(event.wallMs) }))
         .filter(passes)
       view.take(lines)
@@ -83,11 +101,11 @@ async function run(context: Context, _args: [], options: Options): Promise<numbe
   } finally {
     view.end()
   }
-  if (found === 0 && !output.json && (whose.process || options.since || options.until)) {
+  if (found === 0 && !output.json && (target || options.since || options.until)) {
     const bound = (word: string, ms: number): string | false =>
       ms > 0 && ms < Infinity && `${word} ${new Date(ms).toISOString()}`
-    const parts = [whose.process && `of ${whose.process}`, bound('since', sinceMs), bound('until', untilMs)]
-    const advice = whose.process ? ': `keeper ps` lists processes' : ''
+    const parts = [target && `of ${target}`, bound('since', sinceMs), bound('until', untilMs)]
+    const advice = target ? ': `keeper ps` lists processes' : ''
     output.error(`no line ${parts.filter(Boolean).join(' ')} passes the filters${advice}`)
   }
   return 0
@@ -105,15 +123,24 @@ function abortedAt(wallMs: number, signal: AbortSignal): AbortSignal {
   return ended.signal
 }
 
-async function processOf(
-  { client, namespace, output }: Context,
-  process: string | undefined,
-): Promise<ReturnType<typeof processRequest>> {
-  if (process === undefined) return { process: '', configs: [] }
+/** The keeper filters by `process` and `configs`. It cannot filter by labels, so `isAboutTarget` does that here. */
+interface TargetFilter extends ReturnType<typeof processRequest> {
+  readonly isAboutTarget: (event: EventView__Output) => boolean
+}
+
+async function targetFilter(context: Context, target: string | undefined): Promise<TargetFilter> {
+  const { client, namespace, output } = context
+  const unfiltered = { process: '', configs: [], isAboutTarget: () => true }
+  if (target === undefined) return unfiltered
   const { rows, unreachableMembers } = await client.call('configs', 'Ledger', { namespace, orOld: true })
   for (const member of unreachableMembers)
     output.error(`${member} did not answer: changes of its processes' configs may be missing`)
-  return processRequest(process, rows)
+  if (!target.includes('=')) return { ...unfiltered, ...processRequest(target, rows) }
+  const { processes } = await listProcesses(context, { target, orOld: true })
+  const paths = new Set(processes.map(({ role, name }) => `${role}/${name}`))
+  const configs = rows.filter((row) => paths.has(pathOf(row))).map(({ name }) => name)
+  const wanted = new Set([...configs, ...processes.flatMap(({ role, name }) => [name, roleFileName(role)])])
+  return { ...unfiltered, isAboutTarget: ({ names }) => names.some((name) => wanted.has(name)) }
 }
 
 function isBy({ author }: EventView__Output, name: string | undefined): boolean {

@@ -36,44 +36,44 @@ const collect = (value: string, before: string[] = []): string[] => [...before, 
 /** `keeper exec`: runs a program that reads files, with the files kept current. */
 export function execCommand(): Command {
   return new Command('exec')
-    .description('run a command that reads config files: they are kept current, and what it runs with is known')
+    .description('Run a program that reads config files, keep the files current, and report which revisions it runs')
     .usage('[--render NAME=FILE] [options] -- <command> [args…]')
-    .argument('<command...>', 'the command and its arguments; no shell reads them')
+    .argument('<command...>', 'the command and its arguments, run without a shell')
     .option(
       '--render <name=file>',
-      'a config, or a part of it (NAME#/pointer=FILE), and the file to keep; the file’s extension is the format: json, yaml, toml, properties, env; may be given again',
+      'write a config, or a part of it (NAME#/pointer=FILE), to a file; the extension selects the format: json, yaml, toml, properties, env; repeatable',
       collect,
       [],
     )
     .option(
       '--as <who>',
-      'the command’s identity: cluster=push,role=room[,instance=room-7][,zone=bj]; else KEEPER_* variables',
+      'the command’s identity: cluster=push,role=room[,instance=room-7][,zone=bj]; default: the KEEPER_* variables',
     )
-    .option('--signal <name>', 'what to send when a file has changed: HUP, USR1, USR2, or none', 'none')
+    .option('--signal <name>', 'the signal to send when a file changes: HUP, USR1, USR2, or none', 'none')
     .option(
       '--on-change <how>',
-      'how the command takes a changed file: signal (the default with --signal), or reread if it does so by itself',
+      'how the command picks up a changed file: signal (the default with --signal), or reread if it reloads by itself',
     )
     .option(
       '--check <command>',
-      'must accept each new file, which it gets as {file}; split at blanks outside of quotes, and read by no shell',
+      'a command that validates each new file, passed as {file}; split at unquoted spaces and run without a shell',
     )
     .option(
       '--up <port[/path]>',
-      'the command is up while this port on loopback takes connections, or the path answers with 2xx; asked every 5 s',
+      'a health check, run every 5 s: this loopback port accepts connections, or the path answers with 2xx',
     )
-    .option('--mode <octal>', 'mode of files that are not there yet; 600 where they hold secrets', '644')
+    .option('--mode <octal>', 'the mode of new files; 600 if they hold secrets', '644')
     .option(
       '--settle <duration>',
-      'a command that fails so soon after a change has failed of it: the ledger says so',
+      'if the command fails within this time after a change, the ledger blames the change',
       `${limits.childSettleMs}ms`,
     )
-    .option('--kill-after <duration>', 'from SIGTERM to SIGKILL', seconds(limits.childKillAfterMs))
+    .option('--kill-after <duration>', 'the delay between SIGTERM and SIGKILL', seconds(limits.childKillAfterMs))
     .option('--pprof <url>', 'where a Go program serves net/http/pprof, for `keeper profile`: http://127.0.0.1:6060')
-    .option('--timeout <duration>', 'how long to wait for the configs before giving up', '30s')
+    .option('--timeout <duration>', 'how long to wait for the configs at startup', '30s')
     .addHelpText(
       'after',
-      "\nExamples:\n  keeper exec --as cluster=push,role=gate --up 8080/healthz --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/edge#/conf=/run/nginx.conf --check 'nginx -t -c {file}' --signal HUP --up 8080/healthz -- nginx -c /run/nginx.conf\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are there. Its exit code is the exit code, 128 + n after signal n; signals reach it once.\nWith every keeper down it starts from the last good values, unless its role has slots. The instance is the machine’s name if nothing else says it, with a number where several run there.\nOthers find it while the command runs. `keeper stop` ends the command, and `keeper exec` with it.",
+      "\nExamples:\n  keeper exec --as cluster=push,role=gate --up 8080/healthz --pprof http://127.0.0.1:6060 -- ./gate\n  keeper exec --as cluster=push,role=room --render push/room=/run/room.json --signal HUP -- /usr/sbin/room --config /run/room.json\n  keeper exec --render push/edge#/conf=/run/nginx.conf --check 'nginx -t -c {file}' --signal HUP --up 8080/healthz -- nginx -c /run/nginx.conf\n  keeper exec --render push/room#/redis=/run/redis.env --render push/common=/run/common.yaml -- ./start.sh\n\nThe command starts once all files are written. `keeper exec` exits with its exit code, or 128 + n after signal n.\nEach signal reaches the command once. If every keeper is down, it starts from the last good values, unless its role has slots.\nThe instance name defaults to the host name, with a number if several run there.\nThe instance is discoverable while the command runs. `keeper stop` ends both the command and `keeper exec`.",
     )
     .action(
       withContext<Options, [string[]]>((context, [command], options) => exec(context, command, options), {

@@ -12,10 +12,13 @@ import { cut } from '../output/published.js'
 export function explainCommand(): Command {
   return new Command('explain')
     .description(
-      'where a live value came from: file and line, overlay, reference or default, and what it was laid over',
+      'Show where a live value came from (file and line, overlay, reference or default), and what it overrides',
     )
-    .argument('<name#/pointer>', 'a value of a config, e.g. push/room#/redis/addr; without a pointer all of them')
-    .option('--as <who>', 'whose value: an instance (room-7) or labels (cluster=push,role=room,zone=bj)')
+    .argument(
+      '<name#/pointer>',
+      'a value of a config, such as push/room#/redis/addr; without a pointer, all its values',
+    )
+    .option('--as <who>', 'resolve the value for an instance (room-7) or for labels (cluster=push,role=room,zone=bj)')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper explain push/room#/redis/addr --as room-7\n  keeper explain push/room --as cluster=push,role=room,zone=bj',

@@ -9,6 +9,7 @@ interface Flags {
   close?: boolean
   abort?: boolean
   snapshot?: string
+  wait?: boolean
   timeout: string
 }
 
@@ -23,16 +24,18 @@ Examples:
 /** `keeper export`: the way back to another system. */
 export const exportCommand = (): Command =>
   new Command('export')
-    .description('write data for another system to start from')
+    .description('Export data that another system can start from')
     .addHelpText('after', examples)
     .addCommand(zooKeeperCommand())
 
 const zooKeeperCommand = (): Command =>
   new Command('zookeeper')
-    .description('the znodes as a snapshot that ZooKeeper starts from, with counters, versions, ACLs and zxids')
+    .description('Write the znodes as a ZooKeeper snapshot, with counters, versions, ACLs and zxids')
     .argument('[path]', 'the subtree to export', '/')
-    .option('--out <dir>', 'gets the folder version-2, as in ZooKeeper’s dataDir')
-    .option('--close', 'go back: first stop serving the path, and wait until its sessions have ended')
+    .option('-o, --out <dir>', 'the directory that gets the folder version-2, like ZooKeeper’s dataDir')
+    .option('--close', 'migrate back: first stop serving the path, and wait until its sessions have ended')
+    .option('--wait', 'with --close: wait for the sessions to end (default)')
+    .option('--no-wait', 'with --close: fail at once if a session holds an ephemeral node')
     .option('--timeout <duration>', 'with --close: how long to wait for the sessions', '60s')
     .addOption(
       new Option('--snapshot <file>', 'read a file of `keeper snapshot save`; no keeper needs to run').conflicts(
@@ -44,13 +47,18 @@ const zooKeeperCommand = (): Command =>
     )
     .addHelpText('after', examples)
     .action(
-      withContext<Flags, [string]>(async (context, [path], { out, timeout, ...flags }) => {
+      withContext<Flags, [string]>(async (context, [path], { out, wait, timeout, ...flags }) => {
         const root = path.replace(/(?<=.)\/$/, '')
         if (!isValidPath(root))
           throw new KeeperError('E_INVALID_ARGUMENT', `expected a path such as /billing, got ${path}`)
         if (flags.abort) return (await import('../zookeeper/target.js')).abortMove(context, root)
         if (out === undefined) throw new KeeperError('E_INVALID_ARGUMENT', 'give --out DIR for the snapshot')
         const { exportTree } = await import('../zookeeper/export.js')
-        return exportTree(context, { ...flags, root, out, timeoutMs: parseDuration('--timeout', timeout) })
+        return exportTree(context, {
+          ...flags,
+          root,
+          out,
+          timeoutMs: wait === false ? 0 : parseDuration('--timeout', timeout),
+        })
       }),
     )

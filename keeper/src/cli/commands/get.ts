@@ -19,15 +19,15 @@ const oldSince = ({ oldSinceMs }: ConfigView__Output) => (oldSinceMs === '0' ? {
 /** `keeper get`: the effective value of a config, as JSON. */
 export function getCommand(): Command {
   return new Command('get')
-    .description('print the effective value of a config as JSON')
-    .argument('<name#/pointer>', 'config, e.g. push/room, or a value of it, e.g. push/room#/redis/addr')
+    .description('Print the effective value of a config as JSON')
+    .argument('<name#/pointer>', 'a config (push/room), or one value of it (push/room#/redis/addr)')
     .option(
       '--as <who>',
-      'whose value: an instance (room-7) or labels (cluster=push,role=room,zone=bj); without it the base',
+      'resolve the value for an instance (room-7) or for labels (cluster=push,role=room,zone=bj); default: the base value',
     )
-    .option('--revision <rev>', 'as it was: a revision (7) or steps back (~1)')
+    .option('--revision <rev>', 'read an earlier revision: a number (7) or steps back (~1)')
     .option('--path <pointer>', 'only the value at a JSON pointer, e.g. /redis/addr; the same as NAME#/redis/addr')
-    .option('--raw', 'a string without quotes')
+    .option('--raw', 'print a string without quotes')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper get push/room\n  keeper get push/room --as room-7 --path /redis/addr --raw\n  keeper get push/room#/redis/addr\n  keeper get push/room --revision ~1',

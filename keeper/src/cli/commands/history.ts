@@ -15,22 +15,19 @@ import { plain } from '../output/plain.js'
 import { pathChange, printPublished } from '../output/published.js'
 import { RevisionUsage } from '../profile/revision-usage.js'
 
-/** `keeper history`, `rollback` and `release`. */
-export const historyCommands = (): Command[] => [historyCommand(), rollbackCommand(), releaseCommand()]
-
 interface HistoryOptions {
   limit: string
   diff?: boolean
   changesets?: boolean
 }
 
-function historyCommand(): Command {
+export function historyCommand(): Command {
   return new Command('history')
-    .description('list the revisions of a config, or the change sets of all, newest first')
-    .argument('[name]', 'config, e.g. push/room')
-    .option('--limit <n>', 'at most so many', '20')
-    .option('--diff', 'with what each of them changed')
-    .option('--changesets', 'the change sets of all configs')
+    .description('List the revisions of a config, or all change sets, newest first')
+    .argument('[name]', 'a config, such as push/room')
+    .option('--limit <n>', 'the maximum number of rows', '20')
+    .option('--diff', 'show what each one changed')
+    .option('--changesets', 'list the change sets of all configs')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper history push/room\n  keeper history push/room --limit 3 --diff\n  keeper history --changesets --output json',
@@ -132,19 +129,19 @@ interface RollbackOptions extends WaitOptions, GuardOptions {
   dryRun?: boolean
 }
 
-function rollbackCommand(): Command {
+export function rollbackCommand(): Command {
   const command = new Command('rollback')
     .description(
-      'make an earlier revision of a config live again, and hold the name so that its source does not undo it',
+      'Make an earlier revision of a config live again, and hold the config so that its source cannot overwrite it',
     )
-    .argument('<name>', 'config, e.g. push/room')
+    .argument('<name>', 'a config, such as push/room')
     .requiredOption('--to <rev>', 'a revision (7) or steps back (~1)')
   return guardOption(waitOptions(command))
-    .option('--reason <text>', 'why, for the history', '')
-    .option('--dry-run', 'what it would change, and whether a guard would park it; nothing moves')
+    .option('--reason <text>', 'the reason, shown in `keeper history`', '')
+    .option('--dry-run', 'show what would change, and whether it would need approval; change nothing')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper rollback push/room --to 4 --reason "too many connections"\n  keeper rollback push/room --to ~1 --wait 100%\n  keeper release push/room          let the source change it again',
+      '\nExamples:\n  keeper rollback push/room --to 4 --reason "too many connections"\n  keeper rollback push/room --to ~1 --wait\n  keeper release push/room    # let the source change it again',
     )
     .action(
       withContext<RollbackOptions, [string]>(async (context, [name], options) => {
@@ -182,10 +179,10 @@ async function revisionMeant(
   return found ? { toRevision: found.revision } : { stepsBack }
 }
 
-function releaseCommand(): Command {
+export function releaseCommand(): Command {
   return new Command('release')
-    .description('end the hold that a rollback, an undo or an edit put on a config')
-    .argument('<name>', 'config, e.g. push/room')
+    .description('End the hold that a rollback, an undo or an edit put on a config')
+    .argument('<name>', 'a config, such as push/room')
     .addHelpText('after', '\nExamples:\n  keeper release push/room')
     .action(
       withContext<object, [string]>(async (context, [given]) => {

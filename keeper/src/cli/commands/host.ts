@@ -16,53 +16,53 @@ interface Options {
   timeout?: string
 }
 
+const removeDescription = 'Remove a host whose agent is gone, and replace its processes at once, except those with data'
+
 /** `keeper host`. */
 export const hostCommand = (): Command =>
   new Command('host')
-    .description('the hosts that have an agent: list, drain, resume, forget')
+    .description('List, drain, resume or remove the hosts that have an agent')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper host list\n  keeper host drain h7 --reason "new kernel"\n  keeper host resume h7',
     )
     .addCommand(
       new Command('list')
-        .description('each host with its state, labels and processes')
+        .description('List each host with its state, labels and processes')
         .addHelpText('after', '\nExamples:\n  keeper host list')
         .action(withContext<object, []>(list)),
     )
     .addCommand(
       changeCommand(
         'drain',
-        'move its processes to other hosts within `away`; ends when it is empty, or fails when only processes with data run there',
+        'Move a host’s processes to other hosts, within each role’s `away` budget. Fails if processes with data still run there',
         'takes no processes until `keeper host resume`',
       )
-        .option('--no-wait', 'end at once; the keepers go on')
-        .option('--timeout <duration>', 'give up waiting after this time, with exit code 6'),
+        .option('--wait', 'wait until the host is empty (default)')
+        .option('--no-wait', 'return at once; the keepers continue')
+        .option('--timeout <duration>', 'stop waiting after this time, with exit code 6'),
     )
-    .addCommand(changeCommand('resume', 'let a drained host take processes again', 'takes processes again'))
-    .addCommand(
-      changeCommand(
-        'forget',
-        'take a host without an agent off the list, and replace its processes at once, except those with data',
-        'is forgotten',
-      ),
-    )
+    .addCommand(changeCommand('resume', 'Let a drained host run processes again', 'takes processes again'))
+    .addCommand(changeCommand('remove', removeDescription, 'is removed'))
+    .addCommand(changeCommand('forget', removeDescription, 'is forgotten'), { hidden: true })
 
-const changeCommand = (action: string, description: string, result: string): Command =>
-  new Command(action)
+const changeCommand = (verb: string, description: string, result: string): Command =>
+  new Command(verb)
     .description(description)
     .argument('<host>', 'the --name of its agent')
-    .option('--reason <text>', 'why, for others', '')
-    .addHelpText('after', `\nExamples:\n  keeper host ${action} h7 --reason "new disks"`)
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
+    .addHelpText('after', `\nExamples:\n  keeper host ${verb} h7 --reason "new disks"`)
     .action(
       withContext<Options, [string]>(async (context, [name], { reason, wait, timeout }) => {
         const { client, namespace, output } = context
         const timeoutMs = timeout === undefined ? undefined : parseDuration('--timeout', timeout)
+        // The API and the JSON output call a removal `forget`.
+        const action = verb === 'remove' ? 'forget' : verb
         const request = { namespace, name, action, reason, author: await authorOf() }
         const { processes } = await client.call('deploy', 'ChangeHost', request)
         if (output.json) output.value({ host: name, action, processes })
         else output.line(`${name} ${result}`)
-        return wait ? awaitDrain(context, name, timeoutMs) : ExitCode.done
+        return verb === 'drain' && wait !== false ? awaitDrain(context, name, timeoutMs) : ExitCode.done
       }),
     )
 
@@ -98,7 +98,7 @@ const drainedText = (host: HostView__Output): string =>
   )
 
 const brakeText = ({ brake, brakeMs }: HostsResponse__Output): string =>
-  `the brake went on ${ago(Number(brakeMs), Date.now())}: ${brake}, so nothing is replaced · keeper control resume`
+  `the brake went on ${ago(Number(brakeMs), Date.now())}: ${brake}, so nothing is replaced · keeper control lift-brakes`
 
 async function list({ client, namespace, output }: Context): Promise<number> {
   const answer = await client.call('deploy', 'Hosts', { namespace, orOld: true })

@@ -55,7 +55,7 @@ const kinds: readonly Kind[] = [
   {
     name: 'zookeeper',
     from: '<host[:port][,host…][/path]>',
-    what: 'the znodes below a path; ephemeral ones are left out',
+    what: 'Import the znodes below a path, except ephemeral ones',
     example: [
       'zk1:2181,zk2:2181/push --out ./config',
       'zk1:2181,zk2:2181 --tree --endpoints k1:7400',
@@ -67,7 +67,7 @@ const kinds: readonly Kind[] = [
   {
     name: 'etcd',
     from: '<host[:port][,host…][/prefix]>',
-    what: 'the keys with a prefix, as they are at one revision; keys with a lease are left out',
+    what: 'Import the keys with a prefix at one revision, except keys with a lease',
     example: 'http://etcd1:2379/config/ --out ./config',
     open: (from, options) =>
       openEtcd(
@@ -79,21 +79,21 @@ const kinds: readonly Kind[] = [
   {
     name: 'apollo',
     from: '<file>',
-    what: 'the archive that Apollo’s portal exports: namespaces are configs, clusters overlays for idc=CLUSTER',
+    what: 'Import an archive from Apollo’s portal: namespaces become configs, clusters become overlays for idc=CLUSTER',
     example: 'apollo_config_export.zip --env PRO --out ./config',
     open: (from, { env }) => openApollo(from, env),
   },
   {
     name: 'nacos',
     from: '<file>',
-    what: 'the archive that Nacos’ console exports: groups are folders, data ids configs',
+    what: 'Import an archive from Nacos’ console: groups become folders, data ids become configs',
     example: 'nacos_config_export.zip --out ./config',
     open: (from) => openNacos(from),
   },
   {
     name: 'consul',
     from: '<host[:port][/prefix] | file>',
-    what: 'keys of a running Consul, or the file of `consul kv export`',
+    what: 'Import the keys of a running Consul, or a file from `consul kv export`',
     example: 'consul-export.json --out ./config',
     open: (from, options) =>
       openConsul(from, loginOf(options, { user: process.env.CONSUL_HTTP_AUTH, token: process.env.CONSUL_HTTP_TOKEN })),
@@ -101,14 +101,14 @@ const kinds: readonly Kind[] = [
 ]
 
 const rules = `
-What holds JSON, YAML, TOML or properties becomes a file; plain values of a folder become one file of the folder's name.
-As with rsync, /push is the folder push, and /push/ is what lies in it. The first folder is the cluster, the second the role.
-What can be no config is left out and listed in OUT/${skippedFile} with the reason.`
+A value in JSON, YAML, TOML or properties format becomes a file. The plain values of a folder become one file, named after it.
+As with rsync, /push is the folder push, and /push/ is its contents. The first folder is the cluster, the second the role.
+Values that cannot be configs are skipped, and listed with the reason in OUT/${skippedFile}.`
 
 /** `keeper import`: another system's configuration as a config directory. */
 export function importCommand(): Command {
   const command = new Command('import')
-    .description('write what another system holds as a config directory, to look at, check and apply')
+    .description('Convert another system’s data to a config directory that you can review, check and apply')
     .addHelpText(
       'after',
       `\nExamples:\n${kinds.map(({ name, example }) => `  keeper import ${name} ${example}`).join('\n')}\n${rules}`,
@@ -119,23 +119,25 @@ export function importCommand(): Command {
 
 function addTreeOptions(command: Command): void {
   const options = [
-    new Option('--tree', 'rehearse a move: copy the znodes into the keepers’ tree, for ZooKeeper’s clients'),
+    new Option('--tree', 'rehearse a migration: copy the znodes into Keeper’s tree for ZooKeeper clients'),
     new Option(
       '--replace',
-      'with --tree: move. Waits until the source is unused, and replaces the copy of a rehearsal',
+      'with --tree: migrate. Waits until the source is unused, and replaces the rehearsal’s copy',
     ),
     new Option('--dry-run', 'with --tree: list what would be lost or would not work, and change nothing'),
     new Option('--force', 'with --tree: also replace nodes that clients wrote on Keeper'),
-    new Option('--exclude <path>', 'with --tree: leave this subtree as it is on both sides; may be repeated').argParser(
+    new Option('--exclude <path>', 'with --tree: leave this subtree unchanged on both sides; repeatable').argParser(
       (path, before: string[] = []) => [...before, path],
     ),
+    new Option('--wait', 'with --replace: wait for the source’s sessions to end (default)'),
+    new Option('--no-wait', 'with --replace: fail at once if a session holds an ephemeral node'),
     new Option(
       '--timeout <duration>',
       'with --replace: how long to wait for the source’s sessions to end (default: 60s)',
     ),
     new Option(
       '--abort',
-      'with --tree: open the path of an unfinished import, and delete the part that it wrote',
+      'with --tree: reopen the path of an unfinished import, and delete what the import wrote',
     ).conflicts('dryRun'),
   ]
   for (const option of options) command.addOption(option.conflicts('out'))
@@ -146,19 +148,20 @@ function kindCommand({ name, from, what, example, open }: Kind): Command {
     .description(what)
     .argument(from)
     .addOption(
-      new Option('--out <dir>', 'the directory to write, empty or not there yet').makeOptionMandatory(
+      new Option('-o, --out <dir>', 'the directory to write; must be empty or not exist').makeOptionMandatory(
         name !== 'zookeeper',
       ),
     )
-    .option('--cluster <name>', 'folder for what lies in none', 'imported')
-  if (name === 'zookeeper') addTreeOptions(command.option('--auth <user:password>', 'for znodes with a digest ACL'))
+    .option('--cluster <name>', 'the folder for top-level values', 'imported')
+  if (name === 'zookeeper')
+    addTreeOptions(command.option('--auth <user:password>', 'credentials for znodes with a digest ACL'))
   if (name === 'zookeeper' || name === 'etcd' || name === 'consul')
     command
       .option('--user <name[:password]>', `the user to log in as${name === 'etcd' ? ' (env ETCDCTL_USER)' : ''}`)
-      .option('--password <password>', `of that user${name === 'etcd' ? ' (env ETCDCTL_PASSWORD)' : ''}`)
-  if (name === 'etcd') command.option('--token <token>', 'a token of etcd, in place of a user')
+      .option('--password <password>', `the password of that user${name === 'etcd' ? ' (env ETCDCTL_PASSWORD)' : ''}`)
+  if (name === 'etcd') command.option('--token <token>', 'an etcd token, instead of a user')
   if (name === 'consul') command.option('--token <token>', 'an ACL token (env CONSUL_HTTP_TOKEN)')
-  if (name === 'apollo') command.option('--env <name>', 'the environment to take where the archive has several')
+  if (name === 'apollo') command.option('--env <name>', 'the environment to import, if the archive has several')
   return command.addHelpText('after', `\nExamples:\n  keeper import ${name} ${example}\n${rules}`).action(
     withContext<Options, [string]>(async (context, [place], options) => {
       if (options.tree) {

@@ -24,29 +24,35 @@ const renewExamples = '  keeper init renew cluster\n  keeper init renew cluster 
 /** `keeper init`, with `add` and `renew`. Commander gives all options to `init`, wherever they stand. */
 export function initCommand(): Command {
   const add = new Command('add')
-    .description('add hosts or clients to the folder, with the options of `keeper init`')
-    .argument('[folder]', 'that `keeper init` wrote', FOLDER)
+    .description('Add hosts or clients to the folder; takes the options of `keeper init`')
+    .argument('[folder]', 'the folder that `keeper init` wrote', FOLDER)
     .addHelpText('after', `\nExamples:\n${addExamples}`)
     .action(withContext<Options, [string]>(addHosts))
   const renew = new Command('renew')
-    .description('replace keys and certificates in the folder, for --days; options and units stay')
-    .argument('[folder]', 'that `keeper init` wrote', FOLDER)
+    .description('Replace the keys and certificates in the folder, valid for --days; options and units are kept')
+    .argument('[folder]', 'the folder that `keeper init` wrote', FOLDER)
     .argument('[names...]', 'hosts, clients or admin; default: all')
-    .option('--ca', 'also extend both CAs to ten years from today; their keys stay')
+    .option('--ca', 'also extend both CAs to ten years from today, with the same keys')
     .addHelpText('after', `\nExamples:\n${renewExamples}`)
     .action(withContext<Options, [string, string[]]>(renewHosts))
   return new Command('init')
-    .description('write certificates, options and systemd units for each host of a closed cluster with TLS')
-    .argument('[folder]', 'gets a folder for each host, and admin/ with the CAs and the access file', FOLDER)
+    .description(
+      'Generate certificates, options and systemd units for each host of a cluster with TLS and access control',
+    )
+    .argument(
+      '[folder]',
+      'the folder to write: a subfolder for each host, and admin/ with the CAs and the access file',
+      FOLDER,
+    )
     .option('--keepers <hosts>', '[NAME=]ADDRESS[:PORT],…; the name defaults to the address', collect)
-    .option('--alias <names>', 'further DNS names or addresses in the certificates of these keepers', collect)
+    .option('--alias <names>', 'additional DNS names or addresses in the certificates of these keepers', collect)
     .option('--agents <hosts>', '[NAME=]ADDRESS,…; a host may also be a keeper', collect)
     .option('--clients <names>', 'certificates for people, services or CI: NAME,… is cert:NAME', collect)
     .option('--team <names>', 'these agents run only the roles below these names: push/', collect)
-    .option('--label <labels>', 'of these agents: zone=bj,disk=ssd', collect)
+    .option('--label <labels>', 'labels of these agents: zone=bj,disk=ssd', collect)
     .option('--allow-user <user>', 'a user that their programs may run as; default: keeper-run', collect)
     .option('--allow-dir <dir>', 'a folder with their artefacts; default: /srv/keeper', collect)
-    .option('--days <number>', 'for which the certificates are valid', '365')
+    .option('--days <number>', 'how many days the certificates are valid', '365')
     .addHelpText(
       'after',
       `
@@ -56,8 +62,8 @@ Examples:
 ${addExamples}
 ${renewExamples}
 
-It contacts no host, and only \`renew\` overwrites keys and certificates. A keeper listens on PORT (7400), PORT + 1 for
-its peers and PORT + 80 for HTTP.`,
+It contacts no host, and only \`renew\` overwrites keys and certificates. A keeper listens on PORT (7400)
+for clients, PORT + 1 for its peers and PORT + 80 for HTTP.`,
     )
     .action(withContext<Options, [string]>(create))
     .addCommand(add)

@@ -20,9 +20,9 @@ interface InstanceOptions {
 /** `keeper instances`: the processes that are registered. */
 export function instancesCommand(): Command {
   return new Command('instances')
-    .description('the processes that are registered, and whether they run what is live for them')
-    .option('--cluster <name>', 'only of this push cluster')
-    .option('--role <name>', 'only of this role: room, or push/room')
+    .description('List the registered processes; `keeper ps` replaces this command')
+    .option('--cluster <name>', 'only processes of this cluster')
+    .option('--role <name>', 'only processes of this role: room, or push/room')
     .addHelpText('after', '\nExamples:\n  keeper instances\n  keeper instances --role room --output json')
     .action(
       withContext<InstanceOptions, []>(async (context, _args, { cluster, role }) => {

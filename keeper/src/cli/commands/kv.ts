@@ -22,8 +22,9 @@ interface WatchOptions extends RangeOptions {
 
 /** `keeper kv`: the users' own keys, etcd's model. */
 export function kvCommand(): Command {
-  const kv = new Command('kv').description('your own keys, beside the configs: etcd’s model')
-  for (const command of [putCommand(), getCommand(), deleteCommand(), watchCommand()]) kv.addCommand(command)
+  const kv = new Command('kv').description('Read, write and watch your own keys, in a store with etcd’s data model')
+  for (const command of [putCommand(), getCommand(), removeCommand('remove'), watchCommand()]) kv.addCommand(command)
+  kv.addCommand(removeCommand('del'), { hidden: true })
   return kv.addHelpText(
     'after',
     '\nExamples:\n  keeper kv put job/leader node-3\n  keeper kv get job/ --prefix\n  keeper kv watch job/ --prefix',
@@ -32,10 +33,10 @@ export function kvCommand(): Command {
 
 function putCommand(): Command {
   return new Command('put')
-    .description('set a key')
+    .description('Set a key')
     .argument('<key>')
-    .argument('[value]', 'the value; - for what is piped in')
-    .option('--from-file <file>', 'take the bytes of a file as the value; - for standard input')
+    .argument('[value]', 'the value; - reads standard input')
+    .option('--from-file <file>', 'read the value from a file; - reads standard input')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper kv put job/leader node-3\n  keeper kv put job/list --from-file list.json\n  sort hosts | keeper kv put job/hosts -',
@@ -84,12 +85,12 @@ async function readValue(file: string, signal: AbortSignal): Promise<Buffer> {
 
 function getCommand(): Command {
   return new Command('get')
-    .description('print a key’s value, or all keys with a prefix')
+    .description('Print the value of a key, or all keys with a prefix')
     .argument('<key>')
-    .option('--prefix', 'all keys that begin with it')
-    .option('--limit <n>', 'at most so many', '0')
-    .option('--keys-only', 'no values')
-    .option('--revision <n>', 'as it was at a revision', '0')
+    .option('--prefix', 'match all keys that begin with <key>')
+    .option('--limit <n>', 'the maximum number of results', '0')
+    .option('--keys-only', 'print keys without values')
+    .option('--revision <n>', 'read at this revision', '0')
     .action(
       withContext<RangeOptions, [string]>(async ({ client, output }, [key], options) => {
         const request = {
@@ -111,11 +112,11 @@ function getCommand(): Command {
 /** A delete of millions of keys takes longer than other calls may. */
 const largeDeleteMs = 3_600_000
 
-function deleteCommand(): Command {
-  return new Command('del')
-    .description('delete a key, or all keys with a prefix')
+function removeCommand(name: string): Command {
+  return new Command(name)
+    .description('Remove a key, or all keys with a prefix')
     .argument('<key>')
-    .option('--prefix', 'all keys that begin with it')
+    .option('--prefix', 'match all keys that begin with <key>')
     .action(
       withContext<RangeOptions, [string]>(async ({ client, output }, [key], options) => {
         const request = { txn: { success: [{ delete: range(key, options.prefix) }] } }
@@ -131,14 +132,18 @@ function deleteCommand(): Command {
 
 function watchCommand(): Command {
   return new Command('watch')
-    .description('print one JSON line per change, without a gap')
+    .description('Print one JSON line for each change, without gaps')
     .argument('<key>')
-    .option('--prefix', 'all keys that begin with it')
-    .option('--revision <n>', 'beginning at a revision; without it from now on', '0')
-    .option('--epoch <n>', 'of that revision: refused (E_STORE_EPOCH) when the cluster was restored since', '0')
+    .option('--prefix', 'match all keys that begin with <key>')
+    .option('--revision <n>', 'start at this revision; 0 starts now', '0')
+    .option(
+      '--epoch <n>',
+      'the epoch of that revision; fails with E_STORE_EPOCH if the cluster was restored since',
+      '0',
+    )
     .addHelpText(
       'after',
-      '\nEach line says its epoch and revision. To go on after the last one: --revision, one more than that, and --epoch.\n\nExamples:\n  keeper kv watch job/ --prefix\n  keeper kv watch job/ --prefix --revision 18 --epoch 1',
+      '\nEach line has an epoch and a revision. To resume, give the last --epoch, and the last revision plus one as --revision.\n\nExamples:\n  keeper kv watch job/ --prefix\n  keeper kv watch job/ --prefix --revision 18 --epoch 1',
     )
     .action(
       withContext<WatchOptions, [string]>(async (context, [key], options) => {

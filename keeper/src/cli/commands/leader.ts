@@ -6,7 +6,7 @@ import { say } from './member.js'
 export function leaderCommand(): Command {
   const transfer = new Command('transfer')
     .argument('[name]', 'the next leader; default: the voter that is most up to date')
-    .description('hand leadership over, without a pause that clients would notice')
+    .description('Transfer leadership, without a pause that clients would notice')
     .addHelpText('after', '\nExamples:\n  keeper leader transfer n2\n  keeper leader transfer')
     .action(
       withContext<object, [string | undefined]>(async (context, [name]) => {
@@ -17,7 +17,7 @@ export function leaderCommand(): Command {
       }),
     )
   return new Command('leader')
-    .description('which keeper leads')
+    .description('Change which keeper is the leader')
     .addHelpText('after', '\nExamples:\n  keeper leader transfer n2')
     .addCommand(transfer)
 }

@@ -17,9 +17,9 @@ import { takenAdvice } from '../output/taken.js'
 /** `keeper ledger`: which process runs which revision since when, and the reasons of refusals. */
 export function ledgerCommand(): Command {
   return new Command('ledger')
-    .description('which process runs which revision of a config, since when, and which refused it and why')
-    .argument('[name]', 'config, e.g. push/room; without it all')
-    .option('--follow', 'go on with every change')
+    .description('Show which process runs which revision of a config and since when, and why a process rejected one')
+    .argument('[name]', 'a config, such as push/room; default: all')
+    .option('--follow', 'keep printing after every change')
     .addHelpText('after', '\nExamples:\n  keeper ledger push/room\n  keeper ledger push/room --follow')
     .action(
       withContext<{ follow?: boolean }, [string | undefined]>(async (context, [given], options) => {

@@ -21,23 +21,20 @@ type ReadPage = (from: { lines: number; cursor: string }) => Promise<Omit<LogsRe
 const POLL_MS = 250
 
 /** What `keeper logs` and `keeper agent logs` have in common. */
-export const bareLogsCommand = (): Command =>
+export const bareLogsCommand = (targetHelp: string): Command =>
   new Command('logs')
-    .argument('<process>', 'its name (room-7), or cluster/role/name')
-    .option('-f, --follow', 'go on printing what it writes')
-    .option('-n, --lines <number>', 'begin so many lines before the end', '100')
-    .option('--raw', 'the exact bytes, with colours and control characters')
+    .argument('<target>', targetHelp)
+    .option('-f, --follow', 'keep printing new output')
+    .option('-n, --lines <number>', 'start this many lines before the end', '100')
+    .option('--raw', 'print the exact bytes, with colours and control characters')
     .addOption(
-      new Option('--exits', 'how its processes ended, each with its last lines and its stack').conflicts([
-        'follow',
-        'raw',
-      ]),
+      new Option('--exits', 'list recent exits, each with its last lines and its stack').conflicts(['follow', 'raw']),
     )
 
 /** `keeper logs`. */
 export const logsCommand = (): Command =>
-  bareLogsCommand()
-    .description('what a process under an agent wrote to stdout and stderr')
+  bareLogsCommand('an instance (room-7 or push/room/room-7), or a role or labels that match one process')
+    .description('Print the stdout and stderr of a process that an agent runs')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper logs room-7\n  keeper logs room-7 -f --lines 0\n  keeper logs room-7 --exits -n 20\n  keeper logs room-7 --raw > room-7.log',

@@ -3,6 +3,7 @@ import { Command } from 'commander'
 import { parseHostPort } from '../../base/address.js'
 import { KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
+import { parseDuration } from '../input/arguments.js'
 import { markOld } from '../output/old.js'
 import { type Output, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
@@ -11,7 +12,7 @@ import { recoverQuorumCommand } from './recover-quorum.js'
 /** `keeper member …`: lists and changes the keepers of the cluster. */
 export function memberCommand(): Command {
   return new Command('member')
-    .description('the keepers of the cluster: list, add, promote, remove')
+    .description('List, add, promote or remove the keepers of the cluster')
     .addHelpText('after', '\nExamples:\n  keeper member list\n  keeper member add n4=10.0.0.4:7401')
     .addCommand(listCommand())
     .addCommand(addCommand())
@@ -22,7 +23,7 @@ export function memberCommand(): Command {
 
 function listCommand(): Command {
   return new Command('list')
-    .description('all members, as the leader sees them')
+    .description('List all members, as the leader sees them')
     .addHelpText('after', '\nExamples:\n  keeper member list\n  keeper member list --output json')
     .action(
       withContext<object, []>(async (context) => {
@@ -37,33 +38,38 @@ function listCommand(): Command {
 
 function addCommand(): Command {
   return new Command('add')
-    .argument('<name=host:port>', 'the new member and where the others will reach it')
-    .description('add a member; it joins as a learner and becomes a voter once it has caught up')
-    .option('--learner', 'it stays a learner: it serves sessions and counts for no majority')
-    .option('--wait', 'until it has caught up, and votes unless it is to stay a learner')
+    .argument('<name=host:port>', 'the name and peer address of the new member')
+    .description('Add a member. It joins as a learner, and becomes a voter once it has caught up')
+    .option('--learner', 'keep it a learner: it serves sessions, but does not vote')
+    .option('--wait', 'wait until it has caught up and, without --learner, is a voter')
+    .option('--no-wait', 'return as soon as it is added (default)')
+    .option('--timeout <duration>', 'stop waiting after this time, with exit code 6')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper member add n4=10.0.0.4:7401\n  keeper serve --name n4 --data-dir /var/lib/keeper --listen-peer 10.0.0.4:7401 --join 10.0.0.1:7401\n  keeper member add n5=10.0.0.5:7401 --learner --wait',
     )
     .action(
-      withContext<{ learner?: boolean; wait?: boolean }, [string]>(async (context, [text], options) => {
-        const { name, peer } = parseMember(text)
-        const learner = options.learner ?? false
-        const answer = await context.client.call('members', 'Add', { name, peer, learner })
-        const [any] = answer.members.filter((member) => member.name !== name).map((member) => member.peer)
-        const next = `start it: keeper serve --name ${name} --listen-peer ${peer} --join ${any ?? 'HOST:PORT'}`
-        if (options.wait) context.output.error(next)
-        const members = options.wait ? await untilThere(context, name, learner) : answer.members
-        const done = options.wait ? (learner ? 'is there as a learner' : 'votes') : `added; ${next}`
-        return say(context.output, members, answer.memberId, `${name} ${done}`)
-      }),
+      withContext<{ learner?: boolean; wait?: boolean; timeout?: string }, [string]>(
+        async (context, [text], options) => {
+          const { name, peer } = parseMember(text)
+          const timeoutMs = options.timeout === undefined ? Infinity : parseDuration('--timeout', options.timeout)
+          const learner = options.learner ?? false
+          const answer = await context.client.call('members', 'Add', { name, peer, learner })
+          const [any] = answer.members.filter((member) => member.name !== name).map((member) => member.peer)
+          const next = `start it: keeper serve --name ${name} --listen-peer ${peer} --join ${any ?? 'HOST:PORT'}`
+          if (options.wait) context.output.error(next)
+          const members = options.wait ? await untilThere(context, name, learner, timeoutMs) : answer.members
+          const done = options.wait ? (learner ? 'is there as a learner' : 'votes') : `added; ${next}`
+          return say(context.output, members, answer.memberId, `${name} ${done}`)
+        },
+      ),
     )
 }
 
 function promoteCommand(): Command {
   return new Command('promote')
     .argument('<name>', 'a learner')
-    .description('make a learner a voter; refused while it lags behind')
+    .description('Make a learner a voter; fails while it lags behind')
     .addHelpText('after', '\nExamples:\n  keeper member promote n5')
     .action(
       withContext<object, [string]>(async (context, [name]) => {
@@ -76,11 +82,11 @@ function promoteCommand(): Command {
 function removeCommand(): Command {
   return new Command('remove')
     .argument('<name>', 'the member')
-    .description('take a member out of the cluster, dead or alive; one that leads hands over first')
-    .option('--force', 'although those that stay make no quorum')
+    .description('Remove a member, running or not. A leader transfers leadership first')
+    .option('--force', 'remove it even if the remaining members have no quorum')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper member remove n3\n  keeper member remove n3 && keeper member add n3=10.0.0.9:7401     replaces a dead member',
+      '\nExamples:\n  keeper member remove n3\n  keeper member remove n3 && keeper member add n3=10.0.0.9:7401    # replace a dead member',
     )
     .action(
       withContext<{ force?: boolean }, [string]>(async (context, [name], { force = false }) => {
@@ -97,7 +103,13 @@ export function say(output: Output, members: readonly MemberStatus__Output[], id
   return 0
 }
 
-async function untilThere(context: Context, name: string, learner: boolean): Promise<readonly MemberStatus__Output[]> {
+async function untilThere(
+  context: Context,
+  name: string,
+  learner: boolean,
+  timeoutMs: number,
+): Promise<readonly MemberStatus__Output[]> {
+  const deadline = performance.now() + timeoutMs
   for (;;) {
     const { members } = await context.client.call('members', 'List', {})
     const found = members.find((member) => member.name === name)
@@ -106,7 +118,8 @@ async function untilThere(context: Context, name: string, learner: boolean): Pro
       ? found.active && Number(found.lag) === 0
       : found.role === 'follower' || found.role === 'leader'
     if (there) return members
-    if (context.signal.aborted) throw new KeeperError('E_TIMEOUT', `stopped waiting: ${name} is ${stateOf(found)}`)
+    if (context.signal.aborted || performance.now() >= deadline)
+      throw new KeeperError('E_TIMEOUT', `stopped waiting: ${name} is ${stateOf(found)}`)
     context.output.progress(`${name}: ${stateOf(found)}`)
     await new Promise((resolve) => setTimeout(resolve, pollMs))
   }

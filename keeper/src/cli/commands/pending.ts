@@ -3,21 +3,19 @@ import { Command } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
-import { parseWait, type Wait, type WaitOptions, waitingOptions } from '../client/waiting.js'
-import { waitForPublished, waitForRollout } from '../client/waiting-for-rollout.js'
+import { parseWait, type WaitOptions, waitingOptions } from '../client/waiting.js'
+import { waitForPublished } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { ago, type Output, paint, table } from '../output/output.js'
 import { plain } from '../output/plain.js'
 import { pathChange, printPublished } from '../output/published.js'
-import { printRollouts } from '../output/rollout-view.js'
+import { reportPromotion } from './rollout.js'
 
-/** `keeper pending`, `approve` and `reject`: change sets that a guard parked. */
-export const pendingCommands = (): Command[] => [pendingCommand(), approveCommand(), rejectCommand()]
-
-function pendingCommand(): Command {
+/** `keeper pending`: the change sets that a guard parked. */
+export function pendingCommand(): Command {
   return new Command('pending')
-    .description('the change sets that a guard parked, or what one of them would change')
-    .argument('[id]', 'one of them, or how its id begins')
+    .description('List the change sets that a guard parked for approval, or show what one would change')
+    .argument('[id]', 'the id of a change set, or a prefix of it')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper pending\n  keeper pending 4f2a\n  keeper approve 4f2a --reason "agreed with the room team"',
@@ -74,18 +72,19 @@ function printOne(output: Output, set: PendingSet__Output): void {
   )
 }
 
-function approveCommand(): Command {
+export function approveCommand(): Command {
   const command = new Command('approve')
-    .description('publish a parked change set, just as it was parked; or send a rollout to all processes now')
-    .argument('<id>', 'its id, or how it begins; the revision (r51) of a rollout')
+    .description('Publish a parked change set, exactly as it was parked')
+    .argument('<id>', 'the id of the change set, or a prefix of it')
   return waitingOptions(command)
-    .option('--reason <text>', 'why, for the history', '')
-    .addHelpText('after', '\nExample:\n  keeper approve 4f2a --reason "agreed with the room team" --wait 100%')
+    .option('--reason <text>', 'the reason, shown in `keeper history`', '')
+    .addHelpText('after', '\nExample:\n  keeper approve 4f2a --reason "agreed with the room team" --wait')
     .action(
       withContext<WaitOptions & { reason: string }, [string]>(async (context, [id], options) => {
         const wait = parseWait(options, context.output)
         const result = await context.client.call('control', 'Approve', await verdict(context, id, options.reason))
-        if (!result.changed) return approvedRollout(context, id, wait)
+        // Given the revision of a rollout, `approve` is the released spelling of `rollout promote`.
+        if (!result.changed) return reportPromotion(context, id, 'approved', wait)
         const code = printPublished(context.output, result)
         if (!context.output.json)
           context.output.line(`approved: ${result.changeSet}; \`keeper undo ${result.changeSet}\` takes it back`)
@@ -95,22 +94,11 @@ function approveCommand(): Command {
     )
 }
 
-/** The approval of a rollout publishes nothing: it begins the last step. */
-async function approvedRollout(context: Context, target: string, wait: Wait | undefined): Promise<number> {
-  const { client, output, namespace } = context
-  const { rollouts } = await client.call('rollouts', 'List', { namespace, target })
-  const revision = rollouts[0]?.revision ?? '0'
-  if (!output.json) output.line(`approved: r${revision} goes to all now; \`keeper undo r${revision}\` takes it back`)
-  if (wait) return waitForRollout(context, { names: rollouts.flatMap(({ names }) => names), revision }, wait)
-  if (output.json) printRollouts(output, rollouts)
-  return ExitCode.done
-}
-
-function rejectCommand(): Command {
+export function rejectCommand(): Command {
   return new Command('reject')
-    .description('drop a parked change set; a watched folder does not ask for it again')
-    .argument('<id>', 'its id, or how it begins')
-    .option('--reason <text>', 'why, for the author of the change set', '')
+    .description('Discard a parked change set. A watched directory does not submit it again')
+    .argument('<id>', 'the id of the change set, or a prefix of it')
+    .option('--reason <text>', 'the reason, shown to the author of the change set', '')
     .addHelpText('after', '\nExample:\n  keeper reject 4f2a --reason "not before the weekend"')
     .action(
       withContext<{ reason: string }, [string]>(async (context, [id], { reason }) => {

@@ -27,21 +27,26 @@ interface Options {
 /** `keeper plan`: what an apply of a directory would change, and for which processes. */
 export function planCommand(): Command {
   return new Command('plan')
-    .description('show what applying a directory would change, path by path, for which live processes; changes nothing')
+    .description(
+      'Show what applying a directory would change, path by path, and for which live processes; changes nothing',
+    )
     .argument('<dir>', 'the config directory')
-    .option('--out <file>', 'keep the plan: `keeper apply FILE` does just that, or nothing when live has moved')
-    .option('--source <name>', 'name of the publishing source (default: the directory, as an absolute path)')
-    .option('--max-affected <share>', 'as for an apply that may reach no more than this share of the processes')
-    .option('--takeover', 'as if names that another source owns were taken over')
+    .option(
+      '-o, --out <file>',
+      'save the plan: `keeper apply FILE` applies exactly this, or fails if the live configs have changed',
+    )
+    .option('--source <name>', 'the name of the publishing source (default: the absolute path of the directory)')
+    .option('--max-affected <share>', 'plan an apply that needs approval above this share of the processes')
+    .option('--takeover', 'plan as if the configs of another source were taken over')
     .option(
       '--release <name>',
-      'as if the hold on a name had ended; may be repeated',
+      'plan as if the hold on a config had ended; repeatable',
       (name: string, all: string[]) => [...all, name],
       [],
     )
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait 100%\n  keeper plan ./config --output json | jq .configs[].name',
+      '\nExamples:\n  keeper plan ./config\n  keeper plan ./config --out plan.keeper && keeper apply plan.keeper --wait\n  keeper plan ./config --output json | jq .configs[].name',
     )
     .action(
       withContext<Options, [string]>(async (context, [dir], options) => {

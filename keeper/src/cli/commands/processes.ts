@@ -2,19 +2,10 @@ import { Command } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
 import { untilRestarted } from '../client/restarting.js'
-import { parseDuration, parseLabelOption } from '../input/arguments.js'
+import { parseDuration, parseLabelOption, targetHelp } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
-import { printPeers, psCommand, targetHelp } from './ps.js'
-
-/** `keeper ps`, `stop`, `start`, `restart` and `discover`: processes and what they do for their roles. */
-export const processCommands = (): Command[] => [
-  psCommand(),
-  stopCommand(),
-  startCommand(),
-  restartCommand(),
-  discoverCommand(),
-]
+import { printPeers } from './ps.js'
 
 interface StopOptions {
   reason: string
@@ -46,13 +37,13 @@ async function setStopped(context: Context, target: string, stopped: boolean, op
   return ExitCode.done
 }
 
-function stopCommand(): Command {
+export function stopCommand(): Command {
   return new Command('stop')
-    .description('drain processes, stop them, and keep them stopped until `keeper start`')
+    .description('Drain and stop processes, and keep them stopped until `keeper start`')
     .argument('<target>', targetHelp)
-    .option('--now', 'without draining')
-    .option('--reason <text>', 'why, for others', '')
-    .option('--yes', 'do not ask, also for more than one process')
+    .option('--now', 'stop without draining')
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
+    .option('--yes', 'skip the confirmation for more than one process')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper stop room-7 --reason "its disk is failing"\n  keeper stop push/saver --yes',
@@ -62,11 +53,11 @@ function stopCommand(): Command {
     )
 }
 
-function startCommand(): Command {
+export function startCommand(): Command {
   return new Command('start')
-    .description('let stopped processes run again')
+    .description('Let stopped processes run again')
     .argument('<target>', targetHelp)
-    .option('--reason <text>', 'why, for others', '')
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .addHelpText('after', '\nExamples:\n  keeper start room-7\n  keeper start push/saver')
     .action(
       withContext<StopOptions, [string]>((context, [target], options) => setStopped(context, target, false, options)),
@@ -74,18 +65,19 @@ function startCommand(): Command {
 }
 
 interface RestartOptions extends StopOptions {
-  wait: boolean
+  wait?: boolean
   timeout?: string
 }
 
-const restartCommand = (): Command =>
+export const restartCommand = (): Command =>
   new Command('restart')
-    .description('drain and restart processes that agents run, within `away`; a job runs at once')
+    .description('Drain and restart processes that agents run, within each role’s `away` budget. A job runs at once')
     .argument('<target>', targetHelp)
-    .option('--reason <text>', 'why, for others', '')
-    .option('--yes', 'do not ask, also for more than one process')
-    .option('--no-wait', 'end at once; the keepers go on')
-    .option('--timeout <duration>', 'give up waiting after this time, with exit code 6')
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
+    .option('--yes', 'skip the confirmation for more than one process')
+    .option('--wait', 'wait until the processes have restarted and are healthy (default)')
+    .option('--no-wait', 'return at once; the keepers continue')
+    .option('--timeout <duration>', 'stop waiting after this time, with exit code 6')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper restart room-7\n  keeper restart push/room --yes --reason "new libssl"',
@@ -102,7 +94,7 @@ async function restart(context: Context, [target]: [string], options: RestartOpt
   const { processes } = await ask(false)
   if (output.json) output.value({ target, processes })
   else output.line(`${target} restarts · ${processes.length} ${processes.length === 1 ? 'process' : 'processes'}`)
-  if (!options.wait) return ExitCode.done
+  if (options.wait === false) return ExitCode.done
   const code = await untilRestarted(context, target, new Set(processes), timeoutMs)
   if (code === ExitCode.done && !output.json) output.line(`${target} has restarted`)
   return code
@@ -116,15 +108,15 @@ interface DiscoverOptions {
   except?: string
 }
 
-function discoverCommand(): Command {
+export function discoverCommand(): Command {
   return new Command('discover')
-    .description('the instances of a role that a process would pick')
-    .argument('<role>', 'cluster/role, e.g. push/room')
-    .option('--key <key>', 'the same key gives the same instances')
-    .option('--count <number>', 'how many; default: all that are active, or one with --key')
-    .option('--strategy <name>', 'one of your own, in place of the built-in choice')
-    .option('--near <labels>', 'those with these labels first, e.g. zone=bj')
-    .option('--except <labels>', 'none with these labels')
+    .description('List the instances of a role that a client would pick')
+    .argument('<role>', 'a role, such as push/room')
+    .option('--key <key>', 'pick by this key: the same key gives the same instances')
+    .option('--count <number>', 'how many instances; default: all active ones, or one with --key')
+    .option('--strategy <name>', 'use this custom strategy instead of the built-in one')
+    .option('--near <labels>', 'prefer instances with these labels, such as zone=bj')
+    .option('--except <labels>', 'exclude instances with these labels')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper discover push/room\n  keeper discover push/room --key user-4711 --count 3',

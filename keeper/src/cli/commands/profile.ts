@@ -3,12 +3,11 @@ import { Command, Option } from 'commander'
 import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { type Context, withContext } from '../client/context.js'
-import { parseRevision } from '../input/arguments.js'
+import { parseRevision, targetHelp } from '../input/arguments.js'
 import { authorOf } from '../input/author.js'
 import { confirmed } from '../input/confirm.js'
 import { printProfiles } from '../profile/print-profiles.js'
 import { printStacks } from '../profile/print-stacks.js'
-import { targetHelp } from './ps.js'
 
 interface Options {
   seconds: string
@@ -25,14 +24,14 @@ interface Options {
 /** `keeper profile`: in which functions processes spend their time. */
 export function profileCommand(): Command {
   return new Command('profile')
-    .description('in which functions the three busiest processes spend their time; nothing is restarted')
+    .description('Show the functions in which the three busiest processes spend their time; restarts nothing')
     .argument('<target>', targetHelp)
-    .option('--seconds <number>', 'how long to look', '10')
+    .option('--seconds <number>', 'how long to sample', '10')
     .option('--before <rev>', 'compare with profiles that keepers took before this revision, e.g. r43')
-    .addOption(new Option('--heap', 'which functions allocate memory that stays in use').conflicts('before'))
-    .addOption(new Option('--goroutine', 'Go: where its goroutines are').conflicts(['before', 'heap']))
+    .addOption(new Option('--heap', 'show which functions allocate memory that stays in use').conflicts('before'))
+    .addOption(new Option('--goroutine', 'Go: show the stacks of the goroutines').conflicts(['before', 'heap']))
     .addOption(
-      new Option('--mutex', 'Go: which functions make others wait for a mutex').conflicts([
+      new Option('--mutex', 'Go: show which functions cause mutex contention').conflicts([
         'before',
         'heap',
         'goroutine',
@@ -41,11 +40,11 @@ export function profileCommand(): Command {
     .addOption(
       new Option(
         '--stack',
-        'where a hung process is at this moment; Node needs deploy.stacks or KEEPER_STACKS=on',
+        'show the current stack of a hung process; Node needs deploy.stacks or KEEPER_STACKS=on',
       ).conflicts(['before', 'heap', 'goroutine', 'mutex', 'out', 'seconds']),
     )
     .addOption(
-      new Option('--id <id>', 'show a kept profile, such as one that `keeper status` names').conflicts([
+      new Option('--id <id>', 'show a stored profile, such as one that `keeper status` names').conflicts([
         'heap',
         'goroutine',
         'mutex',
@@ -54,14 +53,14 @@ export function profileCommand(): Command {
       ]),
     )
     .option('--yes', 'take a heap profile even if it pauses a process for more than 100 ms')
-    .option('-o, --out <file>', 'write pprof, or a flame graph where the name ends in .html')
+    .option('-o, --out <file>', 'write a pprof file, or a flame graph if the name ends in .html')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper profile push/room\n  keeper profile push/room --before r43     what got dearer since\n  keeper profile push/room --heap           what leaks\n  keeper profile room-7 --stack             where it hangs\n  keeper profile room-7 --goroutine         what the goroutines of a Go process wait for\n  keeper profile room-7 --seconds 30 -o room.html\n  keeper profile push/room -o room.pb.gz && go tool pprof -top room.pb.gz\n  keeper profile off --reason "load test"\n  keeper profile on',
+      '\nExamples:\n  keeper profile push/room\n  keeper profile push/room --before r43     # what became more expensive since r43\n  keeper profile push/room --heap           # what leaks\n  keeper profile room-7 --stack             # where it hangs\n  keeper profile room-7 --goroutine         # what the goroutines of a Go process wait for\n  keeper profile room-7 --seconds 30 -o room.html\n  keeper profile push/room -o room.pb.gz && go tool pprof -top room.pb.gz\n  keeper profile off --reason "load test"\n  keeper profile on',
     )
     .action(withContext<Options, [string]>(run))
-    .addCommand(switchCommand('off', 'forbid profiles everywhere, until `keeper profile on`'))
-    .addCommand(switchCommand('on', 'allow profiles again'))
+    .addCommand(switchCommand('off', 'Disable profiling everywhere, until `keeper profile on`'))
+    .addCommand(switchCommand('on', 'Enable profiling again'))
 }
 
 /** Profiles the target, and asks before a long pause. Throws E_INVALID_ARGUMENT. */
@@ -132,7 +131,7 @@ async function run(context: Context, [target]: [string], options: Options): Prom
 function switchCommand(name: 'off' | 'on', description: string): Command {
   return new Command(name)
     .description(description)
-    .option('--reason <text>', 'why, for others', '')
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .addHelpText('after', `\nExamples:\n  keeper profile ${name}`)
     .action(
       withContext<{ reason: string }, []>(async ({ client, namespace, output }, _args, { reason }) => {

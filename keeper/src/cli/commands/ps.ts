@@ -1,4 +1,5 @@
 import type {
+  InstanceView__Output,
   PlacementView__Output,
   ProcessHealth__Output,
   ProcessUsage__Output,
@@ -8,12 +9,12 @@ import { Command, Option } from 'commander'
 import { ExitCode } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { AGENT_ROLE } from '../../model/records/deploy.js'
+import { labelText } from '../../model/selector.js'
 import { type Context, withContext } from '../client/context.js'
 import { listProcesses } from '../client/processes.js'
+import { targetHelp } from '../input/arguments.js'
 import { markOld } from '../output/old.js'
 import { ago, table } from '../output/output.js'
-
-export const targetHelp = 'a role (push/room), an instance (room-7) or labels (role=room,zone=bj)'
 
 /** `LIFE_STATE_ACTIVE` → `active`. */
 const stateWord = ({ state }: ProcessView__Output): string => String(state).replace('LIFE_STATE_', '').toLowerCase()
@@ -43,6 +44,8 @@ const loadOf = ({ load }: ProcessView__Output): number | undefined => (load > 0 
 interface Row {
   readonly role: string
   readonly name: string
+  /** Undefined also when the keeper that holds the session did not answer. */
+  readonly session?: InstanceView__Output | undefined
   readonly live?: ProcessView__Output | undefined
   readonly used?: ProcessUsage__Output | undefined
   readonly placed?: PlacementView__Output | undefined
@@ -79,12 +82,32 @@ export const megabytesOf = (bytes: string): string => `${Math.round(Number(bytes
 export const lagOf = (us: number): string => `${us < 10_000 ? (us / 1_000).toFixed(1) : Math.round(us / 1_000)} ms`
 
 /** A process that waits for its name is not the one that has it. */
-const hostOf = ({ live, placed }: Row): string =>
-  live && placed?.state === 'placed' ? live.host : placed?.host || live?.host || ''
+const hostOf = ({ session, live, placed }: Row): string =>
+  live && placed?.state === 'placed' ? live.host : placed?.host || live?.host || session?.identity?.host || ''
+
+const sessionJson = ({ configs, configsCurrent, connected, silentMs, member }: InstanceView__Output): object => ({
+  configs,
+  configsCurrent,
+  connected,
+  silentMs: Number(silentMs),
+  member,
+})
+
+/** Only the session of a fenced process is known. */
+const fencedJson = ({ role, name }: Row, session: InstanceView__Output): object => ({
+  instance: name,
+  role,
+  state: 'fenced',
+  host: session.identity?.host,
+  pid: session.identity?.pid,
+  startedUnixMs: Number(session.startedUnixMs),
+  labels: session.identity?.labels,
+})
 
 function rowJson(row: Row): object {
-  const { role, name, live, used, placed, health } = row
-  const own = { ...(live && jsonOf(live)), ...usageJson(used), ...healthJson(health) }
+  const { role, name, session, live, used, placed, health } = row
+  const identity = session?.fenced ? fencedJson(row, session) : live && jsonOf(live)
+  const own = { ...identity, ...usageJson(used), ...healthJson(health), ...(session && sessionJson(session)) }
   if (!placed) return own
   const { state, up, pid, restarts, version, labels, addresses, usage } = placed
   const reason = [live?.reason, placed.reason].filter(Boolean).join(' · ')
@@ -137,14 +160,14 @@ const metricsOf = ({ used }: Row): Record<string, number> => JSON.parse(used?.me
 const METRICS_SHOWN = 2
 
 /** Heading and cell of each column. */
-function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[]): [string, string][] {
-  const { name, role, live, used, placed, health } = row
+function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[], isWide = false): [string, string][] {
+  const { name, role, session, live, used, placed, health } = row
   const [load, usage] = [live && loadOf(live), spent(row)]
-  const sinceMs = placed?.pid ? placed.sinceMs : live?.startedMs
+  const sinceMs = placed?.pid ? placed.sinceMs : (live?.startedMs ?? session?.startedUnixMs)
   const cells = {
     INSTANCE: name,
     ROLE: role,
-    STATE: live ? `${stateWord(live)}${live.away ? ', away' : ''}` : placed?.state,
+    STATE: live ? `${stateWord(live)}${live.away ? ', away' : ''}` : (placed?.state ?? (session && 'fenced')),
     SLOT: live?.epoch === '0' ? undefined : live?.slot,
     HEALTH: health?.state,
     LOAD: load === undefined ? undefined : `${Math.round(load * 100)} %`,
@@ -157,6 +180,11 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[]): [str
     HOST: hostOf(row) || undefined,
     ...(hasAgents && { PID: placed?.pid || undefined, FDS: placed?.usage?.descriptors, RESTARTS: placed?.restarts }),
     UP: sinceMs && ago(Number(sinceMs), Date.now()).replace(' ago', ''),
+    CURRENT: session && `${session.configsCurrent}/${session.configs}`,
+    ...(isWide && {
+      PID: placed?.pid || live?.pid || session?.identity?.pid || undefined,
+      LABELS: labelText(live?.labels ?? placed?.labels ?? session?.identity?.labels ?? {}) || undefined,
+    }),
     'WHY NOT': remark(row),
   }
   return Object.entries(cells).map(([heading, cell]) => [heading, String(cell ?? '-')])
@@ -165,7 +193,7 @@ function cellsOf(row: Row, hasAgents: boolean, metrics: readonly string[]): [str
 const rounded = (value: number | undefined): number | undefined => value && Number(value.toPrecision(3))
 
 /** Metrics other than `errors` have columns only where all rows are of one role, because each role has its own. */
-function printProcesses({ output }: Context, rows: readonly Row[], empty: string): void {
+function printProcesses({ output }: Context, rows: readonly Row[], empty: string, isWide: boolean): void {
   if (output.json) {
     for (const row of rows) output.value(rowJson(row))
     return
@@ -176,7 +204,7 @@ function printProcesses({ output }: Context, rows: readonly Row[], empty: string
     ? named.filter((metric) => metric !== 'load' && metric !== 'errors')
     : []
   const metrics = [...named.filter((metric) => metric === 'errors'), ...own.slice(0, METRICS_SHOWN)]
-  const lines = rows.map((row) => cellsOf(row, hasAgents, metrics))
+  const lines = rows.map((row) => cellsOf(row, hasAgents, metrics, isWide))
   const head = lines[0]?.map(([heading]) => heading) ?? []
   output.line(
     table(
@@ -199,23 +227,33 @@ export function printPeers({ output }: Context, peers: readonly ProcessView__Out
   else output.line(table([...head, 'ADDRESSES'], rows, empty))
 }
 
+interface Options {
+  sort?: keyof typeof orders
+  wide?: boolean
+  all?: boolean
+}
+
 /** `keeper ps`. */
 export function psCommand(): Command {
   return new Command('ps')
-    .description('what each process does for its role, whether it is healthy, and why not')
+    .description('List processes with their state, health and resource usage, and whether they run the live configs')
     .argument('[target]', `${targetHelp}; default: all`)
-    .addOption(new Option('--sort <by>', 'the greatest first').choices(Object.keys(orders)))
+    .addOption(new Option('--sort <by>', 'sort by this column, highest first').choices(Object.keys(orders)))
+    .option('--wide', 'add the columns PID and LABELS')
+    .option('--all', 'also list fenced processes, whose name a newer process has taken')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper ps\n  keeper ps push/room --sort cpu\n  keeper ps zone=bj --output json',
+      '\nCURRENT counts the configs that a process runs at their live revision: 2/3 means that one is behind.\n\nExamples:\n  keeper ps\n  keeper ps cluster=push --wide\n  keeper ps push/room --sort cpu\n  keeper ps zone=bj --output json',
     )
     .action(
-      withContext<{ sort?: keyof typeof orders }, [string | undefined]>(async (context, [target = ''], { sort }) => {
-        const rows = await rowsOf(context, target)
-        if (sort) rows.sort((a, b) => orders[sort](b) - orders[sort](a))
-        printProcesses(context, rows, target === '' ? 'no processes' : `nobody is ${target}`)
-        return target !== '' && rows.length === 0 ? ExitCode.failed : ExitCode.done
-      }),
+      withContext<Options, [string | undefined]>(
+        async (context, [target = ''], { sort, wide = false, all = false }) => {
+          const rows = await rowsOf(context, target, all)
+          if (sort) rows.sort((a, b) => orders[sort](b) - orders[sort](a))
+          printProcesses(context, rows, target === '' ? 'no processes' : `nobody is ${target}`, wide)
+          return target !== '' && rows.length === 0 ? ExitCode.failed : ExitCode.done
+        },
+      ),
     )
 }
 
@@ -227,8 +265,8 @@ const orders: Readonly<Record<'cpu' | 'memory' | 'lag' | 'stall' | 'load', (row:
   load: ({ live }) => live?.load ?? 0,
 }
 
-async function rowsOf(context: Context, target: string): Promise<Row[]> {
-  const { processes, membersWithoutUsage, oldSinceMs } = await listProcesses(context, {
+async function rowsOf(context: Context, target: string, withFenced: boolean): Promise<Row[]> {
+  const { processes, membersWithoutUsage, unreachableMembers, oldSinceMs } = await listProcesses(context, {
     target,
     withAgentUsage: true,
     orOld: true,
@@ -236,17 +274,18 @@ async function rowsOf(context: Context, target: string): Promise<Row[]> {
   markOld(context.output, oldSinceMs)
   for (const member of membersWithoutUsage)
     context.output.error(`${member} did not answer: what its processes use is unknown`)
-  return (
-    processes
-      // `keeper host list` shows the agents.
-      .filter(({ role, life, placement }) => (life || placement) && (role !== AGENT_ROLE || target !== ''))
-      .map(({ role, name, life, usage, placement, health }) => ({
-        role,
-        name,
-        live: life ?? undefined,
-        used: usage ?? undefined,
-        placed: placement ?? undefined,
-        health: health ?? undefined,
-      }))
-  )
+  // `keeper host list` shows the agents.
+  const listed = processes.filter(({ role }) => role !== AGENT_ROLE || target !== '')
+  return listed.flatMap(({ role, name, session, fenced, life, usage, placement, health }) => {
+    const row: Row = {
+      role,
+      name,
+      session: session && !unreachableMembers.includes(session.member) ? session : undefined,
+      live: life ?? undefined,
+      used: usage ?? undefined,
+      placed: placement ?? undefined,
+      health: health ?? undefined,
+    }
+    return [...(life || placement ? [row] : []), ...(withFenced && fenced ? [{ role, name, session: fenced }] : [])]
+  })
 }

@@ -9,39 +9,40 @@ import { baseOf } from '../../features/config/editing.js'
 import { type Context, withContext } from '../client/context.js'
 import { fetchFiles, type LiveText } from '../client/live-files.js'
 import { storedName } from '../client/stored-name.js'
+import { requireOut } from '../input/arguments.js'
 import { typedError } from '../input/as-process.js'
 import { configLines } from '../output/plan-view.js'
 import { planAgainstLive } from './plan.js'
 
 interface Options {
-  o?: string
-  all?: string
+  out?: string
+  all?: string | true
   source?: string
 }
 
 /** `keeper pull`: the texts of what is live, back into files. */
 export function pullCommand(): Command {
   return new Command('pull')
-    .description('write the live text of a config, or of all, back to files: after a rollback, an undo or an edit')
-    .argument('[name]', 'config, e.g. push/room')
-    .option(
-      '-o <file>',
-      'write its base to this file, or all of its files below this folder; without it to the terminal',
+    .description(
+      'Write the live source of one config or all back to files, such as after a rollback, an undo or an edit',
     )
-    .option('--all <dir>', 'write every live file below this directory')
+    .argument('[name]', 'a config, such as push/room')
+    .option('-o, --out <path>', 'the file for the config’s base, or a folder for all its files (default: stdout)')
+    .option('--all [dir]', 'write every live file into the directory of --out, or into this one')
     .option('--source <name>', 'only the files of this source')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper pull push/room\n  keeper pull push/room -o config/push/room.yaml\n  keeper pull --all ./config && git diff\n  keeper pull --all ./billing --source billing',
+      '\nExamples:\n  keeper pull push/room\n  keeper pull push/room --out config/push/room.yaml\n  keeper pull --all --out ./config && git diff\n  keeper pull --all --out ./billing --source billing',
     )
     .action(
       withContext<Options, [string | undefined]>(async (context, [given], options) => {
         if ((given === undefined) === (options.all === undefined))
-          throw new KeeperError('E_INVALID_ARGUMENT', 'give a config, or --all DIR')
+          throw new KeeperError('E_INVALID_ARGUMENT', 'give a config, or --all --out DIR')
+        const dir = options.all === true ? requireOut(options.out, 'DIR') : options.all
         const name = given && (await storedName(context, given, options.source))
         const files = await fetchFiles(context, name === undefined ? [] : [name], options.source)
-        if (options.all !== undefined) return pullAll(context, options.all, files)
-        await pullOne(context, name ?? '', files, options.o)
+        if (dir !== undefined) return pullAll(context, dir, files)
+        await pullOne(context, name ?? '', files, options.out)
         return 0
       }),
     )

@@ -1,26 +1,31 @@
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { withContext } from '../client/context.js'
+import { requireOut } from '../input/arguments.js'
 
 interface Flags {
   dataDir: string
-  to: string
+  out?: string
+  /** The released spelling of `out`. */
+  to?: string
   yes?: boolean
 }
 
 /** `keeper member recover-quorum`: makes a new cluster from one member when most members are lost. */
 export function recoverQuorumCommand(): Command {
   return new Command('recover-quorum')
-    .description('make a cluster of one from a survivor’s data folder, when most members are lost for ever')
-    .requiredOption('--data-dir <dir>', 'the survivor’s folder; no keeper may run on it; it is left as it is')
-    .requiredOption('--to <dir>', 'the new folder; must not be there, or be empty')
-    .option('--yes', 'do it; without, it only says what may be lost')
+    .description('Create a one-member cluster from a survivor’s data folder, after most members are permanently lost')
+    .requiredOption('--data-dir <dir>', 'the survivor’s data folder; no keeper may be using it, and it is not changed')
+    .option('-o, --out <dir>', 'the new data folder; must be empty or not exist (required)')
+    .addOption(new Option('--to <dir>').hideHelp().conflicts('out'))
+    .option('--yes', 'recover; without this option, only print what may be lost')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper member recover-quorum --data-dir /var/lib/keeper --to /var/lib/keeper-new\n  keeper member recover-quorum --data-dir /var/lib/keeper --to /var/lib/keeper-new --yes\n\nTake the survivor with the highest last entry. The new cluster has a new id and a new epoch, another one at each\ncall and higher than all before; add the other members again, with empty folders. A folder of the old cluster must not be started again beside it.',
+      '\nExamples:\n  keeper member recover-quorum --data-dir /var/lib/keeper --out /var/lib/keeper-new\n  keeper member recover-quorum --data-dir /var/lib/keeper --out /var/lib/keeper-new --yes\n\nChoose the survivor with the highest last log entry. Each call gives the new cluster a new id, and an epoch above all\nearlier ones. Add the other members again with empty folders. Never start a folder of the old cluster again.',
     )
     .action(
-      withContext<Flags, []>(async ({ output }, _args, { dataDir, to, yes }) => {
+      withContext<Flags, []>(async ({ output }, _args, { dataDir, yes, ...flags }) => {
+        const out = requireOut(flags.out ?? flags.to, 'DIR')
         const { examineRemains, recoverQuorum } = await import('../../main.js')
         const remains = await examineRemains(dataDir)
         const { identity, lastIndex, lastTerm, commit, lastWallMs, writtenWallMs, condition } = remains
@@ -45,11 +50,11 @@ export function recoverQuorumCommand(): Command {
           if (output.json) output.value(remains)
           throw new KeeperError('E_INVALID_ARGUMENT', 'nothing was done: say --yes to do it')
         }
-        const made = await recoverQuorum(dataDir, to)
+        const made = await recoverQuorum(dataDir, out)
         if (output.json) output.value({ ...remains, made })
         else
           for (const line of [
-            `${to} is ${made.memberName}, alone in the new cluster ${made.clusterId}, epoch ${made.storeEpoch} · start it: keeper serve --name ${made.memberName} --data-dir ${to}`,
+            `${out} is ${made.memberName}, alone in the new cluster ${made.clusterId}, epoch ${made.storeEpoch} · start it: keeper serve --name ${made.memberName} --data-dir ${out}`,
             `keep the number: to restore a snapshot of the old cluster once this one has run, use \`keeper snapshot restore FILE --epoch ${made.storeEpoch + 1}\` or more`,
           ])
             output.line(line)

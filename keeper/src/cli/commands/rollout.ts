@@ -1,26 +1,34 @@
 import type { RolloutView__Output } from '@keeper/proto'
 import { Command } from 'commander'
-import { KeeperError } from '../../base/errors.js'
+import { ExitCode, KeeperError } from '../../base/errors.js'
 import { type Context, withContext } from '../client/context.js'
+import { parseWait, type Wait, type WaitOptions, waitingOptions } from '../client/waiting.js'
+import { waitForRollout } from '../client/waiting-for-rollout.js'
 import { authorOf } from '../input/author.js'
 import { isUnderWay, printRollouts } from '../output/rollout-view.js'
 
 const TARGET = 'a role (push/room) or the revision of a rollout (r51)'
 
-/** `keeper rollout`, `pause` and `resume`. */
+/** `keeper rollout`, with `pause`, `resume` and `promote`. */
 export const rolloutCommand = (): Command =>
   new Command('rollout')
-    .description('the change sets on their way through roles, or the last one that ended; pause and resume them')
-    .argument('[what]', TARGET)
-    .option('--all', 'also the last rollouts that ended')
+    .description('Show the rollouts in progress, or the last one that ended')
+    .argument('[role|revision]', TARGET)
+    .option('--all', 'also show the rollouts that ended recently')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper rollout\n  keeper rollout pause push/room --reason "look at room-0 first"\n  keeper approve r51      to all processes now\n  keeper undo r51         back, at any step',
+      '\nExamples:\n  keeper rollout\n  keeper rollout pause push/room --reason "look at room-0 first"\n  keeper rollout promote r51    # skip the remaining steps\n  keeper undo r51               # revert it, at any step',
     )
     .addCommand(
-      switchCommand('pause', 'begin no step and restart no process; the rollout still goes back when it hurts'),
+      switchCommand(
+        'pause',
+        'Pause a rollout: it starts no step and restarts no process, but still rolls back on failure',
+      ),
     )
-    .addCommand(switchCommand('resume', 'go on after a pause, or without the silent processes that brake a rollout'))
+    .addCommand(
+      switchCommand('resume', 'Resume a paused rollout, or continue a braked one without its silent processes'),
+    )
+    .addCommand(promoteCommand())
     .action(
       withContext<{ all?: boolean }, [string | undefined]>(
         async ({ client, output, namespace }, [target = ''], { all }) => {
@@ -40,8 +48,8 @@ export const rolloutCommand = (): Command =>
 const switchCommand = (name: 'pause' | 'resume', description: string): Command =>
   new Command(name)
     .description(description)
-    .argument('<what>', TARGET)
-    .option('--reason <text>', 'why, for others', '')
+    .argument('<role|revision>', TARGET)
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
     .addHelpText('after', `\nExample:\n  keeper rollout ${name} push/room`)
     .action(
       withContext<{ reason: string }, [string]>(async ({ client, output, namespace }, [target], { reason }) => {
@@ -54,6 +62,46 @@ const switchCommand = (name: 'pause' | 'resume', description: string): Command =
         return 0
       }),
     )
+
+const promoteCommand = (): Command =>
+  waitingOptions(new Command('promote'))
+    .description('Skip the remaining steps: send the change set to all processes of all its roles now')
+    .argument('<role|revision>', TARGET)
+    .option('--reason <text>', 'the reason, shown in `keeper history`', '')
+    .addHelpText('after', '\nExamples:\n  keeper rollout promote push/room\n  keeper rollout promote r51 --wait')
+    .action(withContext<WaitOptions & { reason: string }, [string]>(promote))
+
+async function promote(
+  context: Context,
+  [target]: [string],
+  options: WaitOptions & { reason: string },
+): Promise<number> {
+  const { client, output, namespace } = context
+  const wait = parseWait(options, output)
+  const { rollouts } = await client.call('rollouts', 'List', { namespace, target })
+  const running = rollouts.find(isUnderWay)
+  if (!running)
+    throw new KeeperError('E_NOT_FOUND', `no rollout of ${target} is in progress: see \`keeper rollout --all\``)
+  const id = `r${running.revision}`
+  await client.call('control', 'Approve', { namespace, id, reason: options.reason, author: await authorOf() })
+  return reportPromotion(context, id, 'promoted', wait)
+}
+
+/** Prints that a rollout has begun its last step, and waits for it if `wait` is given. Returns the exit code. */
+export async function reportPromotion(
+  context: Context,
+  target: string,
+  verb: 'promoted' | 'approved',
+  wait: Wait | undefined,
+): Promise<number> {
+  const { client, output, namespace } = context
+  const { rollouts } = await client.call('rollouts', 'List', { namespace, target })
+  const revision = rollouts[0]?.revision ?? '0'
+  if (!output.json) output.line(`${verb}: r${revision} goes to all now; \`keeper undo r${revision}\` takes it back`)
+  if (wait) return waitForRollout(context, { names: rollouts.flatMap(({ names }) => names), revision }, wait)
+  if (output.json) printRollouts(output, rollouts)
+  return ExitCode.done
+}
 
 /** For `keeper status`. Empty if the keeper is older, or cannot say. */
 export const rolloutsUnderWay = ({

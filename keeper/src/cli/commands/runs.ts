@@ -4,14 +4,15 @@ import { ExitCode, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { oneLine } from '../../base/one-line.js'
 import { type Context, withContext } from '../client/context.js'
+import { targetHelp } from '../input/arguments.js'
 import { table } from '../output/output.js'
 
 /** `keeper runs`. */
 export const runsCommand = (): Command =>
   new Command('runs')
-    .description('the runs of jobs, newest first: host, attempts and result, and the firings that were skipped')
-    .argument('[target]', 'a role (shop/bill), one of its names (bill-0) or labels; default: all jobs')
-    .option('-n, --limit <number>', 'so many rows at most', '20')
+    .description('List the runs of jobs, newest first, with host, attempts and result, and the skipped firings')
+    .argument('[target]', `${targetHelp}; default: all jobs`)
+    .option('-n, --limit <number>', 'the maximum number of rows', '20')
     .addHelpText('after', '\nExamples:\n  keeper runs shop/bill\n  keeper runs bill-0 --limit 1 --output json')
     .action(withContext<{ limit: string }, [string | undefined]>(list))
 

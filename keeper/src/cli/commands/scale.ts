@@ -18,14 +18,14 @@ interface Options extends WaitOptions {
 /** `keeper scale`: an edit of `deploy.count` in a live role file. */
 export function scaleCommand(): Command {
   const command = new Command('scale')
-    .description('set deploy.count of a role, also during a rollout; an `edit`, so the role file is held')
-    .argument('<role>', 'cluster/role, e.g. push/room')
-    .argument('<count>', 'how many processes; a smaller count waits for `keeper approve`')
-    .option('--reason <text>', 'why, for the history')
+    .description('Set deploy.count of a role, even during a rollout. Like `keeper edit`, it holds the role file')
+    .argument('<role>', 'a role, such as push/room')
+    .argument('<count>', 'the number of processes; a decrease waits for `keeper approve`')
+    .option('--reason <text>', 'the reason, shown in `keeper history`')
   return waitOptions(command)
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper scale push/room 40 --reason "the final starts at eight"\n  keeper release _keeper/roles/push/room     once the source has the count, too',
+      '\nExamples:\n  keeper scale push/room 40 --reason "the final starts at eight"\n  keeper release _keeper/roles/push/room    # once the source has the new count',
     )
     .action(withContext<Options, [string, string]>(scale))
 }

@@ -13,7 +13,7 @@ import { readDirectory } from '../files/read-directory.js'
 /** `keeper schema init|export`: schemas out of values, and schemas for editors. */
 export function schemaCommand(): Command {
   return new Command('schema')
-    .description('write schemas: from the present values, or for editors')
+    .description('Generate schemas from the current values, or for editors')
     .addHelpText('after', '\nExamples:\n  keeper schema init ./config push/room\n  keeper schema export ./config')
     .addCommand(initCommand())
     .addCommand(exportCommand())
@@ -22,10 +22,10 @@ export function schemaCommand(): Command {
 function initCommand(): Command {
   return new Command('init')
     .description(
-      'write NAME.schema.json from the present values of a config, to review; without NAME for all that have none',
+      'Write NAME.schema.json from the current values of a config, for review; without NAME, for every config that has none',
     )
     .argument('<dir>', 'the config directory')
-    .argument('[name]', 'config, e.g. push/room')
+    .argument('[name]', 'a config, such as push/room')
     .addHelpText('after', '\nExamples:\n  keeper schema init ./config push/room\n  keeper schema init ./config')
     .action(
       withContext<object, [string, string | undefined]>(async (context, [dir, name]) => {
@@ -64,7 +64,7 @@ interface ExportOptions {
 
 function exportCommand(): Command {
   return new Command('export')
-    .description('write schemas and .vscode/settings.json, so that editors complete and underline config files')
+    .description('Write schemas and .vscode/settings.json, so that editors complete and validate config files')
     .argument('<dir>', 'the config directory')
     .option(
       '--workspace <folder>',
@@ -77,7 +77,7 @@ Examples:
   keeper schema export ./config
   keeper schema export ./config --workspace .
 
-Other settings in .vscode/settings.json stay as they are, comments too. YAML files need the YAML extension (redhat.vscode-yaml).`,
+Other settings in .vscode/settings.json are kept, with their comments. YAML files need the YAML extension (redhat.vscode-yaml).`,
     )
     .action(
       withContext<ExportOptions, [string]>(async ({ output }, [dir], { workspace }) => {

@@ -9,12 +9,15 @@ import { plain } from '../output/plain.js'
 /** `keeper secret`: what configs name by ${secret:NAME}. */
 export function secretCommand(): Command {
   return new Command('secret')
-    .description('secrets that configs name by ${secret:NAME}; they are sealed at rest, and shown to nobody')
+    .description(
+      'Manage the secrets that configs refer to as ${secret:NAME}. They are encrypted at rest and never displayed',
+    )
     .addHelpText('after', '\nExamples:\n  keeper secret put redis/password\n  keeper secret list')
     .addCommand(putCommand())
     .addCommand(rotateCommand())
     .addCommand(listCommand())
     .addCommand(removeCommand())
+    .addCommand(removeCommand().name('rm'), { hidden: true })
     .addCommand(keygenCommand())
 }
 
@@ -26,19 +29,22 @@ interface PutOptions {
 
 const withInput = (command: Command): Command =>
   command
-    .option('--from-file <file>', 'read it from a file, or from standard input (-); one newline at its end is left out')
+    .option(
+      '--from-file <file>',
+      'read the value from a file, or from standard input (-); one trailing newline is removed',
+    )
     .addOption(keepNewlineOption())
-    .option('--reason <text>', 'why, for the list', '')
+    .option('--reason <text>', 'the reason, shown in `keeper events`', '')
 
 function putCommand(): Command {
   return withInput(new Command('put'))
-    .description('put a secret, or another value of one; processes that use it get it at once')
+    .description('Create or update a secret. Processes that use it get the value at once')
     .argument('<name>', 'letters, digits, and . _ - / between them')
     .addHelpText(
       'after',
       `
 Examples:
-  keeper secret put redis/password                       asks for it
+  keeper secret put redis/password                       # prompts for the value
   keeper secret put redis/password --from-file pw.txt
   keeper secret put deploy/key --from-file id_ed25519 --keep-newline
   vault kv get -field=pw redis | keeper secret put redis/password --from-file -`,
@@ -48,14 +54,14 @@ Examples:
 
 function rotateCommand(): Command {
   return withInput(new Command('rotate'))
-    .description('another value for a secret that there is; without NAME: seal all of them with the newest key')
+    .description('Update an existing secret; without NAME, re-encrypt all secrets with the newest key')
     .argument('[name]')
     .addHelpText(
       'after',
       `
 Examples:
   keeper secret rotate redis/password --from-file new.txt
-  keeper secret keygen /etc/keeper/secret.key && keeper secret rotate    after every keeper was started again with it`,
+  keeper secret keygen /etc/keeper/secret.key && keeper secret rotate    # restart every keeper in between`,
     )
     .action(
       withContext<PutOptions, [string | undefined]>((context, [name], options) =>
@@ -91,7 +97,7 @@ async function reseal({ client, output, namespace }: Context): Promise<number> {
 
 function listCommand(): Command {
   return new Command('list')
-    .description('the secrets there are: never their values')
+    .description('List the secrets, without their values')
     .addHelpText('after', '\nExamples:\n  keeper secret list\n  keeper secret list --output json')
     .action(
       withContext<object, []>(async ({ client, output, namespace }) => {
@@ -110,10 +116,10 @@ function listCommand(): Command {
 }
 
 function removeCommand(): Command {
-  return new Command('rm')
-    .description('remove a secret that no config names any more')
+  return new Command('remove')
+    .description('Remove a secret that no config refers to')
     .argument('<name>')
-    .addHelpText('after', '\nExample:\n  keeper secret rm redis/password')
+    .addHelpText('after', '\nExample:\n  keeper secret remove redis/password')
     .action(
       withContext<object, [string]>(async ({ client, output, namespace }, [name]) => {
         const { revision } = await client.call('secrets', 'Remove', { namespace, name })
@@ -126,8 +132,8 @@ function removeCommand(): Command {
 
 function keygenCommand(): Command {
   return new Command('keygen')
-    .description('make a key file for keepers, or put a new key in front of those in it')
-    .argument('<file>', 'readable by you alone (mode 600)')
+    .description('Create a key file for the keepers, or add a new key at the top of one')
+    .argument('<file>', 'the key file, readable only by you (mode 600)')
     .addHelpText(
       'after',
       `
@@ -135,9 +141,9 @@ Example:
   keeper secret keygen /etc/keeper/secret.key
   keeper serve --secret-key-file /etc/keeper/secret.key
 
-The first key in the file seals, all of them open. To replace a key: keygen again, start every keeper again with the
-file, \`keeper secret rotate\`, and then take the last line out. Keep a copy in a safe place: without the key nobody can open
-the secrets of a snapshot.`,
+The first key in the file encrypts, and all of them decrypt. To replace a key: run keygen again, restart every keeper
+with the file, run \`keeper secret rotate\`, then delete the last line. Keep a copy in a safe place: the secrets in a
+snapshot cannot be decrypted without the key.`,
     )
     .action(
       withContext<object, [string]>(async ({ output }, [file]) => {

@@ -96,76 +96,101 @@ const logLevels: readonly string[] = ['debug', 'info', 'warn', 'error']
 /** `keeper serve`: runs a keeper until SIGTERM or Ctrl-C. */
 export function serveCommand(): Command {
   const command = new Command('serve')
-    .description('run a keeper')
-    .option('--name <name>', 'this member’s name', 'n1')
-    .option('--data-dir <dir>', 'where its log and state live', './keeper-data')
+    .description('Run a keeper')
+    .option('--name <name>', 'the name of this member', 'n1')
+    .option('--data-dir <dir>', 'the folder for its log and state', './keeper-data')
     .option('--config-dir <dir>', 'a directory of config files to watch and publish')
     .addOption(configPollOption())
     .option(
       '--source <name>',
-      'names what the directory publishes; keepers that watch copies of one directory give the same (default: its absolute path)',
+      'the source name of the directory; keepers that watch copies of one directory must use the same (default: its absolute path)',
     )
-    .option('--takeover', 'publish although another source has the prefixes, or the directory is older than the last')
+    .option(
+      '--takeover',
+      'publish even if another source owns the prefixes, or the directory is older than the last one published',
+    )
     .option(
       '--max-affected <share>',
-      'a change of the directory that reaches more than this share of the live processes waits for `keeper approve` (default: 25%, from 10 processes on)',
+      'a change to the directory that affects more than this share of the live processes waits for `keeper approve` (default: 25%, if it affects at least 10 processes)',
     )
     .option(
       '--label <labels>',
-      'labels that every process here has, for overlays and audiences: env=prod; the same on all members',
+      'labels that every process gets, for overlays and audiences: env=prod; must be the same on all members',
     )
-    .option('--listen-client <host:port>', 'for services and the command line', '127.0.0.1:7400')
-    .option('--listen-peer <host:port>', 'for the other keepers', '127.0.0.1:7401')
-    .option('--listen-http <host:port>', 'for /v1/configs, /healthz, /readyz and /metrics', '127.0.0.1:7480')
-    .option('--listen-zookeeper <host:port>', 'for ZooKeeper’s clients, such as 127.0.0.1:2181 (default: off)')
+    .option('--listen-client <host:port>', 'the address for services and the command line', '127.0.0.1:7400')
+    .option('--listen-peer <host:port>', 'the address for the other keepers', '127.0.0.1:7401')
+    .option(
+      '--listen-http <host:port>',
+      'the address for /v1/configs, /healthz, /readyz and /metrics',
+      '127.0.0.1:7480',
+    )
+    .option(
+      '--listen-zookeeper <host:port>',
+      'the address for ZooKeeper clients, such as 127.0.0.1:2181 (default: off)',
+    )
     .option(
       '--zookeeper-tls <mode>',
-      'off, on or mutual; off is allowed beyond loopback (default: as --cert-file and --client-cert-auth say)',
+      'off, on or mutual; off is allowed beyond loopback (default: follows --cert-file and --client-cert-auth)',
     )
-    .option('--zookeeper-max-request <size>', 'their largest request, as jute.maxbuffer: 4MiB (default: below 1MiB)')
-    .option('--zookeeper-max-timeout <duration>', 'the longest session timeout that they get (default: 40s)')
-    .option('--zookeeper-super-digest <user:hash>', 'the user that passes every ACL, as ZooKeeper’s superDigest')
-    .option('--zookeeper-jaas-file <file>', 'ZooKeeper’s JAAS file: its section Server has the users of SASL')
-    .option('--zookeeper-super-user <names>', 'the users of SASL that pass every ACL, separated by commas')
+    .option(
+      '--zookeeper-max-request <size>',
+      'the largest ZooKeeper request, like jute.maxbuffer: 4MiB (default: just under 1MiB)',
+    )
+    .option('--zookeeper-max-timeout <duration>', 'the longest ZooKeeper session timeout (default: 40s)')
+    .option('--zookeeper-super-digest <user:hash>', 'the user that bypasses every ACL, like ZooKeeper’s superDigest')
+    .option('--zookeeper-jaas-file <file>', 'ZooKeeper’s JAAS file, whose Server section lists the SASL users')
+    .option('--zookeeper-super-user <names>', 'the SASL users that bypass every ACL, separated by commas')
     .option(
       '--initial-cluster <name=host:port,…>',
-      'all members of a new cluster and their peer addresses; not asked for once there is data',
+      'all members of a new cluster and their peer addresses; not needed once the data folder has data',
     )
     .option(
       '--join <host:port>',
-      'the peer address of any member, after `keeper member add NAME=HOST:PORT`; not asked for once there is data',
+      'the peer address of any member, after `keeper member add NAME=HOST:PORT`; not needed once the data folder has data',
     )
-    .option('--heartbeat-interval <duration>', 'how often a leader is heard of', '50ms')
-    .option('--election-timeout <duration>', 'silence of a leader before another is elected, at least', '600ms')
-    .option('--advertise-client <host:port>', 'where processes reach this keeper, if not where it listens')
-    .option('--advertise-peer <host:port>', 'where the other keepers reach this one, if not where it listens')
+    .option('--heartbeat-interval <duration>', 'the interval between the leader’s heartbeats', '50ms')
+    .option('--election-timeout <duration>', 'the minimum time without a heartbeat before an election', '600ms')
+    .option(
+      '--advertise-client <host:port>',
+      'the address that processes connect to, if it differs from --listen-client',
+    )
+    .option(
+      '--advertise-peer <host:port>',
+      'the address that other keepers connect to, if it differs from --listen-peer',
+    )
     .option('--cert-file <file>', 'TLS for clients and HTTP: this keeper’s certificate, PEM')
     .option('--key-file <file>', 'TLS for clients and HTTP: its key, PEM')
-    .option('--client-cert-auth', 'ask clients for a certificate that --trusted-ca-file signed')
+    .option('--client-cert-auth', 'ask clients for a certificate signed by --trusted-ca-file')
     .option('--trusted-ca-file <file>', 'the CA that signs the clients’ certificates, PEM')
     .option(
       '--client-crl-file <file>',
-      'revocation lists of the clients’ certificates, PEM or DER; read again when it changes',
+      'revocation lists for client certificates, PEM or DER; reloaded when the file changes',
     )
-    .option('--closed', 'let nobody in without _keeper/access.yaml; `keeper access init` gives the first token')
-    .option('--http-host <names>', 'further names by which browsers reach the HTTP port, separated by commas')
-    .option('--peer-cert-file <file>', 'TLS between keepers: the certificate that this one shows, PEM')
+    .option(
+      '--closed',
+      'deny all access until _keeper/access.yaml grants it; `keeper access init` prints the first token',
+    )
+    .option(
+      '--http-host <names>',
+      'additional host names under which browsers reach the HTTP port, separated by commas',
+    )
+    .option('--peer-cert-file <file>', 'TLS between keepers: this keeper’s certificate, PEM')
     .option('--peer-key-file <file>', 'TLS between keepers: its key, PEM')
     .option('--peer-trusted-ca-file <file>', 'TLS between keepers: the CA that signs their certificates, PEM')
     .option('--insecure', 'allow a listen address that is not loopback without TLS')
     .option(
       '--secret-key-file <file>',
-      'keys that seal secrets, mode 600 (`keeper secret keygen`); or env KEEPER_SECRET_KEY',
+      'the keys that encrypt secrets, mode 600 (`keeper secret keygen`); or env KEEPER_SECRET_KEY',
     )
     .option(
       '--run <file>',
-      'your own strategies: a module whose default export gets a `Keeper`; it runs as a process beside this keeper',
+      'a module with custom strategies, whose default export receives a `Keeper`; runs as a child process of this keeper',
     )
     .option('--log-level <level>', 'debug, info, warn or error', 'info')
-    .option('-f, --file <file>', 'a YAML file with these options, in camelCase; flags win')
+    .option('-f, --file <file>', 'a YAML file with these options, in camelCase; flags override it')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper serve --data-dir /var/lib/keeper --config-dir ./config\n  keeper serve --config-dir ./config --label env=prod\n  keeper serve -f keeper.yaml\n  keeper serve --name n1 --data-dir d1 --listen-peer 127.0.0.1:7411 --listen-client 127.0.0.1:7410 --listen-http 127.0.0.1:7412 \\\n    --initial-cluster n1=127.0.0.1:7411,n2=127.0.0.1:7421,n3=127.0.0.1:7431\n  keeper serve --name n4 --data-dir d4 --listen-peer 127.0.0.1:7441 --listen-client 127.0.0.1:7440 --listen-http 127.0.0.1:7442 \\\n    --join 127.0.0.1:7411\n  keeper serve --listen-client 10.0.0.1:7400 --cert-file n1.pem --key-file n1.key --trusted-ca-file ca.pem --client-cert-auth\n  keeper serve --cert-file n1.pem --key-file n1.key --closed --listen-zookeeper 10.0.0.1:2181 --zookeeper-tls off\n\nCertificates are read again when their files change. Both sides of a peer connection show one.\n\nSIGTERM and Ctrl-C end it cleanly; after a kill -9 it comes back with all it had acknowledged.',
+      '\nExamples:\n  keeper serve --data-dir /var/lib/keeper --config-dir ./config\n  keeper serve --config-dir ./config --label env=prod\n  keeper serve -f keeper.yaml\n  keeper serve --name n1 --data-dir d1 --listen-peer 127.0.0.1:7411 --listen-client 127.0.0.1:7410 --listen-http 127.0.0.1:7412 \\\n    --initial-cluster n1=127.0.0.1:7411,n2=127.0.0.1:7421,n3=127.0.0.1:7431\n  keeper serve --name n4 --data-dir d4 --listen-peer 127.0.0.1:7441 --listen-client 127.0.0.1:7440 --listen-http 127.0.0.1:7442 \\\n    --join 127.0.0.1:7411\n  keeper serve --listen-client 10.0.0.1:7400 --cert-file n1.pem --key-file n1.key --trusted-ca-file ca.pem --client-cert-auth\n  keeper serve --cert-file n1.pem --key-file n1.key --closed --listen-zookeeper 10.0.0.1:2181 --zookeeper-tls off\n\nCertificates are reloaded when their files change. Both sides of a peer connection present one.\n\nSIGTERM and Ctrl-C stop the keeper cleanly. After kill -9 it recovers every write that it acknowledged.',
     )
   return command.action(
     withContext<Options, []>(async (context, _args, given) => serve(context, checked(await withFile(given, command))), {

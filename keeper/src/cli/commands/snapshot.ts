@@ -5,16 +5,16 @@ import { Command } from 'commander'
 import { KeeperError } from '../../base/errors.js'
 import { syncFile, syncFolder } from '../../base/platform.js'
 import { type Context, withContext } from '../client/context.js'
-import { parseCluster } from '../input/arguments.js'
+import { parseCluster, requireOut } from '../input/arguments.js'
 import type { Output } from '../output/output.js'
 
 /** `keeper snapshot …`: all state as a file, and back. */
 export const snapshotCommand = (): Command =>
   new Command('snapshot')
-    .description('all state as a file: save, look at, restore')
+    .description('Save, inspect or restore a snapshot of all state')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper snapshot save keeper.snapshot\n  keeper snapshot restore keeper.snapshot --data-dir ./data',
+      '\nExamples:\n  keeper snapshot save --out keeper.snapshot\n  keeper snapshot restore keeper.snapshot --data-dir ./data',
     )
     .addCommand(saveCommand())
     .addCommand(statusCommand())
@@ -22,19 +22,27 @@ export const snapshotCommand = (): Command =>
 
 function saveCommand(): Command {
   return new Command('save')
-    .argument('<file>', 'to write; must not be there')
-    .description('write all that the cluster has acknowledged to a file, while it runs')
+    .usage('--out <file>')
+    .argument('[file]')
+    .option('-o, --out <file>', 'the file to write; must not exist')
+    .description('Write everything that the running cluster has acknowledged to a file')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper snapshot save keeper-2026-11-25.snapshot\n  keeper snapshot save /backup/now --endpoints 10.0.0.2:7400',
+      '\nExamples:\n  keeper snapshot save --out keeper-2026-11-25.snapshot\n  keeper snapshot save --out /backup/now --endpoints 10.0.0.2:7400',
     )
-    .action(withContext<object, [string]>(async (context, [file]) => save(context, file)))
+    .action(
+      withContext<{ out?: string }, [string | undefined]>(async (context, [file], { out }) => {
+        if (file !== undefined && out !== undefined)
+          throw new KeeperError('E_INVALID_ARGUMENT', 'give only one file, with --out')
+        return save(context, requireOut(out ?? file, 'FILE'))
+      }),
+    )
 }
 
 function statusCommand(): Command {
   return new Command('status')
     .argument('<file>', 'a snapshot')
-    .description('what a snapshot file holds; checks every sum in it')
+    .description('Show what a snapshot file holds, and verify its checksums')
     .addHelpText('after', '\nExamples:\n  keeper snapshot status keeper.snapshot --output json')
     .action(
       withContext<object, [string]>(async ({ output }, [file]) => {
@@ -61,14 +69,17 @@ interface RestoreFlags {
 function restoreCommand(): Command {
   return new Command('restore')
     .argument('<file>', 'a snapshot')
-    .description('make the data folder of a new cluster from a snapshot; nothing of it may run')
-    .requiredOption('--data-dir <dir>', 'to make; must not be there, or be empty')
-    .option('--name <name>', 'this member’s name', 'n1')
+    .description('Create a data folder for a new cluster from a snapshot; no member of that cluster may be running')
+    .requiredOption('--data-dir <dir>', 'the folder to create; must be empty or not exist')
+    .option('--name <name>', 'the name of this member', 'n1')
     .option('--initial-cluster <name=host:port,…>', 'all members of the new cluster; give the same to each restore')
-    .option('--epoch <n>', 'of the new cluster, the same on each; needed when the file was restored before')
+    .option(
+      '--epoch <n>',
+      'the epoch of the new cluster, the same for each member; needed if the file was restored before',
+    )
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n1\n  keeper snapshot restore keeper.snapshot --data-dir ./data --epoch 3\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n2 --initial-cluster n1=10.0.0.1:7401,n2=10.0.0.2:7401,n3=10.0.0.3:7401\n\nThe cluster gets a new id and the next epoch: clients take its values as new, whatever they saw before.\nIf a cluster of this file, or of a survivor (recover-quorum), has run already, give an --epoch above that one’s\n(keeper status shows it).',
+      '\nExamples:\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n1\n  keeper snapshot restore keeper.snapshot --data-dir ./data --epoch 3\n  keeper snapshot restore keeper.snapshot --data-dir ./data --name n2 --initial-cluster n1=10.0.0.1:7401,n2=10.0.0.2:7401,n3=10.0.0.3:7401\n\nThe cluster gets a new id and the next epoch, so clients accept its values whatever revisions they saw before.\nIf a cluster has already run from this file, or from recover-quorum, give an --epoch above that cluster’s epoch.\n`keeper status` shows the epoch.',
     )
     .action(
       withContext<RestoreFlags, [string]>(async ({ output }, [file], { dataDir, name, initialCluster, epoch }) => {

@@ -24,8 +24,8 @@ interface StatusOptions {
 /** `keeper status`: what is wrong, what a keeper is and holds, and how far its processes are. */
 export function statusCommand(): Command {
   return new Command('status')
-    .description('what is wrong, what this keeper is and holds, and how far its processes are')
-    .option('--all', 'list every config and every problem, also of many')
+    .description('Show the current problems, the state of this keeper, its configs, and how many processes run them')
+    .option('--all', 'list every config and every problem, however many there are')
     .option('--check', 'exit with 1 if there is a problem')
     .addHelpText(
       'after',

@@ -14,26 +14,26 @@ const examples = (...lines: string[]): string =>
 /** `keeper token create`, `list` and `revoke`. */
 export function tokenCommand(): Command {
   return new Command('token')
-    .description('tokens by which people and programs prove who they are')
+    .description('Manage the tokens that people and programs authenticate with')
     .addHelpText('after', examples('create oncall-li', 'list', 'revoke oncall-li'))
     .addCommand(
       new Command('create')
-        .description('print a new token, once; the access file names it token:NAME')
-        .argument('<name>', 'of the person or program')
+        .description('Create a token and print it once. The access file refers to it as token:NAME')
+        .argument('<name>', 'the name of the person or program')
         .option('--ttl <duration>', 'how long it is valid', '90d')
         .addHelpText('after', examples('create oncall-li --ttl 12h', 'create ci > ci.token'))
         .action(withContext(create)),
     )
     .addCommand(
       new Command('list')
-        .description('the names of the tokens, and when they end')
+        .description('List the tokens and when they expire')
         .addHelpText('after', examples('list'))
         .action(withContext(list)),
     )
     .addCommand(
       new Command('revoke')
-        .description('end a token at once, with all streams that it has open')
-        .argument('<name>', 'as `keeper token list` shows it')
+        .description('Revoke a token at once, and close its open streams')
+        .argument('<name>', 'the name that `keeper token list` shows')
         .addHelpText('after', examples('revoke oncall-li'))
         .action(withContext(revoke)),
     )

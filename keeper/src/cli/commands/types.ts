@@ -29,29 +29,29 @@ const languages = {
 /** `keeper types`: the module that types `keeper.config(name)` in the SDK, or structs and handles for Go. */
 export function typesCommand(): Command {
   return new Command('types')
-    .description('write a module that types keeper.config(…) for a config directory, or structs for Go')
+    .description('Generate TypeScript types for keeper.config(…), or Go structs, from a config directory')
     .argument('<dir>', 'the config directory')
-    .requiredOption('--out <file>', 'the module to write, e.g. src/keeper-configs.d.ts')
+    .requiredOption('-o, --out <file>', 'the module to write, e.g. src/keeper-configs.d.ts')
     .addOption(new Option('--lang <language>', 'ts, or go').choices(Object.keys(languages)).default('ts'))
-    .option('--package <name>', 'of the Go file (default: the name of its folder)')
+    .option('--package <name>', 'the package of the Go file (default: the name of its folder)')
     .option('--sdk', 'with --lang go: also write a typed handle of the Go SDK for each config')
     .addOption(
       new Option('--sdk-module <path>', 'the module path of the Go SDK; implies --sdk')
         .default(goSdkModule)
         .implies({ sdk: true }),
     )
-    .option('--check', 'write nothing; exit 1 and say what is stale')
+    .option('--check', 'write nothing; exit with 1 and list the differences if the file is stale')
     .addHelpText(
       'after',
       `
 Examples:
   keeper types ./config --out src/keeper-configs.d.ts
-  keeper types ./config --out src/keeper-configs.d.ts --check    in CI
-  keeper types ./config --out configs/configs.go --lang go          structs for encoding/json
-  keeper types ./config --out configs/configs.go --lang go --sdk    and handles for the Go SDK
+  keeper types ./config --out src/keeper-configs.d.ts --check    # in CI
+  keeper types ./config --out configs/configs.go --lang go          # structs for encoding/json
+  keeper types ./config --out configs/configs.go --lang go --sdk    # and handles for the Go SDK
 
 The handle of push/room is: var Room = keeper.Config[PushRoom]("push/room")
-If a type or another config would have that name, too, the handle is PushRoomConfig.
+If a type or another config has the same name, the handle is PushRoomConfig.
 Missing folders of --out are created.`,
     )
     .action(

@@ -20,18 +20,18 @@ interface Options extends WaitOptions, GuardOptions {
 /** `keeper undo`: reverts a whole change set. */
 export function undoCommand(): Command {
   const command = new Command('undo')
-    .description('make live again what was before a change set, and hold its names so that no source redoes it')
+    .description('Revert a change set, and hold its configs so that no source publishes the change again')
     .argument(
       '[what]',
-      'id or revision (r12) of a change set, or the name of a config or role: the newest change of it; default: the newest of all',
+      'the id or revision (r12) of a change set, or a config or role for its newest change; default: the newest change set',
     )
   return guardOption(waitOptions(command))
-    .option('--reason <text>', 'why, for the history', '')
-    .option('--dry-run', 'what it would change, and whether a guard would park it; nothing moves')
-    .option('--yes', 'do not ask, also where the newest change is an undo already')
+    .option('--reason <text>', 'the reason, shown in `keeper history`', '')
+    .option('--dry-run', 'show what would change, and whether it would need approval; change nothing')
+    .option('--yes', 'skip the confirmation when the newest change is itself an undo')
     .addHelpText(
       'after',
-      '\nExamples:\n  keeper undo push/room --reason "rooms refuse it" --wait 100%\n  keeper undo                       the newest change of all\n  keeper undo r12 --dry-run --max-affected 10%\n  keeper history push/room          shows the change sets of a config\n  keeper release push/room          let its source change it again',
+      '\nExamples:\n  keeper undo push/room --reason "rooms refuse it" --wait\n  keeper undo                       # the newest change set\n  keeper undo r12 --dry-run --max-affected 10%\n  keeper history push/room          # lists the change sets of a config\n  keeper release push/room          # let its source change it again',
     )
     .action(
       withContext<Options, [string | undefined]>(async (context, [what = ''], options) => {

@@ -9,9 +9,9 @@ import { parseAs } from '../input/arguments.js'
 /** `keeper watch`: one JSON line per update, beginning with the value as it is. */
 export function watchCommand(): Command {
   return new Command('watch')
-    .description('print one JSON line per update of a config: {"name","revision","value"}')
-    .argument('<name>', 'config, e.g. push/room')
-    .option('--as <who>', 'whose value: an instance (room-7) or labels (cluster=push,role=room,zone=bj)')
+    .description('Print one JSON line for each update of a config: {"name","revision","value"}')
+    .argument('<name>', 'a config, such as push/room')
+    .option('--as <who>', 'resolve the value for an instance (room-7) or for labels (cluster=push,role=room,zone=bj)')
     .addHelpText(
       'after',
       '\nExamples:\n  keeper watch push/room\n  keeper watch push/room --as cluster=push,role=room,zone=bj | jq .value',

@@ -3,6 +3,9 @@ import { KeeperError } from '../../base/errors.js'
 import { durationOf } from '../../base/times.js'
 import { parseLabels } from '../../model/selector.js'
 
+/** The grammar of `<target>`, which `parseSelector` reads. */
+export const targetHelp = 'a role (push/room), an instance (room-7 or push/room/room-7) or labels (role=room,zone=bj)'
+
 /** `127.0.0.1:7400,host:7400` → list; refuses what is no host:port. */
 export function parseEndpoints(text: string): string[] {
   const endpoints = text
@@ -61,6 +64,12 @@ export function parseLabelOption(option: string, text: string): Record<string, s
   const labels = parseLabels(option, text)
   if (!Object.values(labels).includes('')) return labels
   throw new KeeperError('E_INVALID_ARGUMENT', `${option}: expected label=value,…, got "${text}"`)
+}
+
+/** Requires `--out` where commander cannot, because an older spelling may replace it. Throws E_INVALID_ARGUMENT. */
+export function requireOut(out: string | undefined, kind: 'FILE' | 'DIR'): string {
+  if (out === undefined) throw new KeeperError('E_INVALID_ARGUMENT', `give --out ${kind}`)
+  return out
 }
 
 /** `7` or `~1`. */

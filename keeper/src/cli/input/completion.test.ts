@@ -31,8 +31,8 @@ const drivers: Record<Shell, readonly string[]> = {
 
 const cases: Record<string, readonly string[]> = {
   'keeper sec': ['secret'],
-  'keeper secret r': ['rm', 'rotate'],
-  'keeper --output json secret r': ['rm', 'rotate'],
+  'keeper secret r': ['remove', 'rotate'],
+  'keeper --output json secret r': ['remove', 'rotate'],
   'keeper secret put name --from': ['--from-file'],
   'keeper types config --lang ': ['go', 'ts'],
   'keeper get push/room --output ': ['json', 'text'],

@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { visibleCommands } from '../help.js'
 
 /** What a shell needs to know about one command. */
 interface Node {
@@ -23,7 +24,7 @@ export function completionScript(program: Command, shell: Shell): string {
 }
 
 function nodesOf(command: Command, path: readonly string[]): Node[] {
-  const subcommands = command.commands.map((sub) => sub.name())
+  const subcommands = visibleCommands(command).map((sub) => sub.name())
   const options = [...command.options, ...inherited(command)].filter((option) => !option.hidden)
   const long = options.flatMap((option) => (option.long ? [option.long] : []))
   const choices = new Map(
@@ -34,7 +35,7 @@ function nodesOf(command: Command, path: readonly string[]): Node[] {
   const words = [...subcommands, ...long, '--help'].filter(isPlain)
   return [
     { path: path.join(' '), words, choices },
-    ...command.commands.flatMap((sub) => nodesOf(sub, [...path, sub.name()])),
+    ...visibleCommands(command).flatMap((sub) => nodesOf(sub, [...path, sub.name()])),
   ]
 }
 

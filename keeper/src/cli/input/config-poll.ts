@@ -7,7 +7,7 @@ import { parseDuration } from './arguments.js'
 export const configPollOption = (): Option =>
   new Option(
     '--config-poll <duration>',
-    'scan the config directory so often, such as 1s, on a mount that sends no file events: NFS, SMB, a VM’s shared folder',
+    'poll the config directory at this interval, such as 1s, on mounts without file events: NFS, SMB, a VM’s shared folder',
   )
 
 /** The option's value in milliseconds; undefined without the option. Throws E_INVALID_ARGUMENT. */

@@ -9,7 +9,7 @@ export interface GuardOptions {
 export const guardOption = (command: Command): Command =>
   command.option(
     '--max-affected <share>',
-    'park it when more than this share of the live processes is reached (default: 100%)',
+    'require approval if the change affects more than this share of the live processes (default: 100%)',
   )
 
 /** A share of 1; undefined: not given. Throws E_INVALID_ARGUMENT. */

@@ -31,6 +31,7 @@ export interface TreeImportOptions {
   readonly dryRun?: boolean
   readonly abort?: boolean
   readonly exclude?: readonly string[]
+  readonly wait?: boolean
   readonly timeout?: string
 }
 
@@ -82,7 +83,7 @@ async function setUp(
   reader: ZooKeeperReader,
 ): Promise<Setup> {
   const { context, options } = given
-  const timeoutMs = parseDuration('--timeout', options.timeout ?? '60s')
+  const timeoutMs = options.wait === false ? 0 : parseDuration('--timeout', options.timeout ?? '60s')
   const excluded = options.exclude?.map((path) => excludedPath(path, root)) ?? []
   // This opens the session. The reading reports an error code of the source.
   await reader.ask(Op.sync, '/').catch((thrown: unknown) => {

@@ -128,7 +128,7 @@ function folderToDelete(fleet: Fleet, folders: readonly [Folder, ...Folder[]], {
   if ((fleet.hosts.get(folder.host)?.state ?? 'up') !== 'up')
     throw new KeeperError(
       'E_HOST_SILENT',
-      `the agent of ${folder.host} does not answer: start it, or keeper host forget ${folder.host}`,
+      `the agent of ${folder.host} does not answer: start it, or keeper host remove ${folder.host}`,
     )
   return folder
 }
@@ -146,7 +146,7 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
   if (isBarred(fleet, host, roleOf(path))) throw conflict(`the access file keeps ${roleOf(path)} off ${host}`)
   if (empty && having.includes(host))
     throw conflict(
-      `${host} has a data folder of ${instance}: use it without --empty, or keeper data delete ${instance} --host ${host}`,
+      `${host} has a data folder of ${instance}: use it without --empty, or keeper data remove ${instance} --host ${host}`,
     )
   if (!empty && !having.includes(host))
     throw conflict(
@@ -170,7 +170,7 @@ function move(tx: Tx, fleet: Fleet, path: string, request: Request): ChangeDataR
 /** The host that the scheduler would choose among those without a folder of the name. */
 function emptyHostFor(fleet: Fleet, path: string, having: readonly string[]): string {
   const [role, name] = [fleet.roles.get(roleOf(path)), nameAt(fleet, path)]
-  if (!role || !name) throw conflict(`no role has the name ${instanceOf(path)}: keeper data delete ${instanceOf(path)}`)
+  if (!role || !name) throw conflict(`no role has the name ${instanceOf(path)}: keeper data remove ${instanceOf(path)}`)
   const checks = new HostChecks(fleet)
   const release = role.meantFor(instanceOf(path))
   const among = (host: string): boolean => !having.includes(host)

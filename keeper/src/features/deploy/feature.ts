@@ -82,7 +82,7 @@ export function deployFeature(base: Platform, options: DeployOptions): DeployFea
           const [agent, hosts] = [agentOf(session), readHosts(member.store)]
           const { host } = agent
           if (!hosts.has(host) && hosts.size >= limits.hostsMax)
-            throw new KeeperError('E_TOO_MANY', `there are ${limits.hostsMax} hosts already: keeper host forget`)
+            throw new KeeperError('E_TOO_MANY', `there are ${limits.hostsMax} hosts already: keeper host remove`)
           questions.attach(host, stream)
           return sendOrders(platform, agent, following, stream)
         },

@@ -47,6 +47,6 @@ export function findFolder(fleet: Fleet, path: string, listeningMs: number): { h
   )
   if (unheard.length === 0) return {}
   return {
-    why: `${few(unheard)} may have its data, and has not answered since the restore: start the agent, or keeper host forget ${unheard[0]}`,
+    why: `${few(unheard)} may have its data, and has not answered since the restore: start the agent, or keeper host remove ${unheard[0]}`,
   }
 }

@@ -159,7 +159,11 @@ class RolePlanner {
     const isKnown = !isFromBeforeRestore(name.placement, storeEpoch)
     const isHeld = !isKnown || (restore !== undefined && isKept(name.placement) && !hasEnded(name))
     if (isHeld)
-      this.#wait(name, isKnown ? `${what} keeper control resume` : 'waits for its agent after the restore', isKnown)
+      this.#wait(
+        name,
+        isKnown ? `${what} keeper control lift-brakes` : 'waits for its agent after the restore',
+        isKnown,
+      )
     return isHeld
   }
 
@@ -308,7 +312,7 @@ class RolePlanner {
     )
       this.#plan.steps.set(path, { ...placement, claimedWallMs: undefined, isRestartHeld: true })
     else if (restartFor && placement.isRestartHeld && this.#fleet.restore && placement.restart === undefined)
-      this.#wait(name, `${restartFor}: it keeps the files that the restore found: keeper control resume`, true)
+      this.#wait(name, `${restartFor}: it keeps the files that the restore found: keeper control lift-brakes`, true)
     else {
       const why = placement.restart ?? (isRolloutPaused ? undefined : restartFor) ?? this.#reasonToCure(name)
       if (why !== undefined) this.#replace(name, this.#next(name, why))

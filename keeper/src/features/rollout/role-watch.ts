@@ -89,7 +89,7 @@ export class RoleWatch {
     const hindrance: Hindrance | undefined =
       brake === undefined
         ? (awaited ?? (isWorse ? { why: worse } : unproven))
-        : { why: `${brake}; \`keeper control resume\` goes on without them`, isBlocked: true }
+        : { why: `${brake}; \`keeper control lift-brakes\` goes on without them`, isBlocked: true }
     this.#blockedSinceMs = hindrance?.isBlocked ? (this.#blockedSinceMs ?? nowMs) : undefined
     return {
       fault:

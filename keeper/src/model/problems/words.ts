@@ -58,6 +58,7 @@ const afterGoodRun: Sentence = [
   { name: 'keeper restart' },
 ]
 const resume = ['keeper', 'control', 'resume']
+const liftBrakes = ['keeper', 'control', 'lift-brakes']
 
 const isOfRoleFile = ({ subject }: Problem): boolean => subject.startsWith('_keeper/')
 
@@ -110,13 +111,13 @@ const wordings: Readonly<Record<ProblemKind, (problem: Problem) => Wording>> = {
     title: ['Many hosts fell silent at once'],
     detail: [['Keeper replaces no process and begins no rollout step.'], verbatim(reason)],
     advice: [['Check the network first. If the hosts are really gone, let Keeper replace their processes:']],
-    command: resume,
+    command: liftBrakes,
   }),
   restored: ({ reason }) => ({
     title: ['Deployments wait after a restore'],
     detail: [verbatim(reason)],
     advice: [['Publish what the snapshot lacks. Then let Keeper bring the processes to their role files:']],
-    command: resume,
+    command: liftBrakes,
   }),
   paused: ({ reason }) => ({
     title: ['Control is paused'],

@@ -254,7 +254,7 @@ describe('a restore', () => {
       await fleet.pass(10_000)
     }
     expect(state()).toBe('v2:2 v2:2 v2:2')
-    expect((await listOf(fleet))[0].placement.reason).toContain('keeper control resume')
+    expect((await listOf(fleet))[0].placement.reason).toContain('keeper control lift-brakes')
     expect(fleet.records('problem').flatMap(({ record }) => (record.endedMs ? [] : record.kind))).toEqual(['restored'])
     await resume(fleet)
     await reach('v1:1 v2:2 v2:2')
