@@ -61,14 +61,14 @@ export function methodNotAllowed(allow: string): Answer {
   return { ...answer, status: 405, headers: { ...answer.headers, allow } }
 }
 
-/** The tags of `If-None-Match`, without the mark of weak ones. */
+/** The ETags in `If-None-Match`, without the `W/` prefix of weak ones. */
 export const knownTags = ({ headers }: IncomingMessage): string[] =>
   (headers['if-none-match'] ?? '')
     .split(',')
     .map((tag) => tag.trim().replace(/^W\//, ''))
     .filter((tag) => tag !== '')
 
-/** Sends an answer. A client that reads nothing of it for `stallMs` is cut off, because it holds it in the keeper's memory. */
+/** Sends a response. A client that reads nothing for `stallMs` is disconnected, because the body stays in memory. */
 export function sendAnswer(
   request: IncomingMessage,
   response: ServerResponse,

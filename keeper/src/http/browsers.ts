@@ -1,4 +1,4 @@
-/** Keeps the pages of other sites from using a keeper through their visitors' browsers. */
+/** Protects the HTTP port against cross-site requests (CSRF) and DNS rebinding. */
 
 import { X509Certificate } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
@@ -6,20 +6,20 @@ import { isIP } from 'node:net'
 import { hostname } from 'node:os'
 import { isLoopback } from '@keeper/proto/wire'
 
-/** The names by which this port may be asked. */
+/** The host names that this port accepts in the `Host` header. */
 export interface KnownHosts {
   /** The address that it listens on. */
   readonly listens: string
-  /** Of `--http-host`. */
+  /** The values of `--http-host`. */
   readonly names: readonly string[]
   /** This keeper's certificate, PEM. */
   readonly cert: string | undefined
 }
 
-/** Programs reach these by DNS names that a keeper does not know. */
+/** Paths that accept any `Host`, because programs reach them by DNS names that a keeper does not know. */
 const forPrograms = /^\/(?:v1\/(?:configs\/|discover\/|acks$)|(?:sd|healthz|readyz|metrics)$)/
 
-/** Status and reason for a request that a foreign page may have sent; undefined for all others. */
+/** The refusal for a request that another site's page may have sent; undefined for all other requests. */
 export function foreignRequest(
   { headers, method }: IncomingMessage,
   path: string,
@@ -32,9 +32,10 @@ export function foreignRequest(
     return { status: 421, body: 'this keeper does not know itself by that Host: start it with --http-host NAME\n' }
   if (method === 'GET' || method === 'HEAD') return undefined
   const isOwn = origin === undefined || origin.toLowerCase().replace(/^https?:\/\//, '') === host?.toLowerCase()
-  // A proxy may have changed Host, so the browser's own verdict comes first.
+  // A proxy may have changed Host, so Sec-Fetch-Site takes precedence.
   if (site === 'same-origin' || (site === 'none' && isOwn)) return undefined
-  // Browsers give no verdict over plain HTTP. Another site's page may set a header only after a preflight, which no keeper grants.
+  // Browsers send no Sec-Fetch-Site over plain HTTP. Another site's page can set a custom header only after a CORS
+  // preflight, which a keeper never grants.
   if (site === undefined && (isOwn || headers['x-keeper-console'] !== undefined)) return undefined
   return { status: 403, body: 'a page of another site may not write here (E_PERMISSION)\n' }
 }

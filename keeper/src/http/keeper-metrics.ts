@@ -3,7 +3,7 @@ import type { Member } from '../node/types.js'
 import type { SessionHub } from '../session/hub/hub.js'
 import type { HistogramReading, LabelledReading, Reading } from './metrics.js'
 
-/** When the first certificate that this keeper shows or trusts ends; nothing without TLS. */
+/** A gauge of the earliest expiry among the certificates that this keeper presents or trusts; none without TLS. */
 export function certificateReadings(certificates: readonly { readonly endsMs: number }[]): readonly Reading[] {
   if (certificates.length === 0) return []
   const read = () => Math.min(...certificates.map(({ endsMs }) => endsMs)) / 1000
@@ -11,7 +11,7 @@ export function certificateReadings(certificates: readonly { readonly endsMs: nu
   return [{ name: 'keeper_certificate_end_seconds', help, type: 'gauge', read }]
 }
 
-/** What `/metrics` tells of a keeper beside the process' own figures. */
+/** The keeper's metrics in `/metrics`, besides the default metrics of the Node process. */
 export function readings(member: Member, hub: SessionHub): readonly Reading[] {
   const { store } = member
   const status = () => member.status()

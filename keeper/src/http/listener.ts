@@ -10,13 +10,13 @@ import { ANONYMOUS, askWhileOpen, bearerToken, type Gate, openGate, type Rights 
 import { challenge, errorAnswer, sendAnswer } from './answer.js'
 import { foreignRequest } from './browsers.js'
 
-/** What the HTTP side answers from. */
+/** The providers of the HTTP port's responses. */
 export interface HttpSources {
   /** Undefined when ready; otherwise why not, in one line. */
   notReady(): string | undefined
   /** Prometheus' text format and its content type. */
   metrics(): Promise<{ contentType: string; text: string }>
-  /** Undefined while the keeper starts: other paths are answered with why it is not ready. */
+  /** Undefined while the keeper starts. Requests for routes then get 503 with the reason from `notReady`. */
   readonly routes?: readonly Route[]
   /** Default: open to all. */
   readonly access?: Gate
@@ -25,23 +25,23 @@ export interface HttpSources {
 }
 
 export interface Route {
-  /** As clients and the table of permissions know them. A last part in capitals stands for any rest: `/v1/configs/NAME`. */
+  /** As in the table of permissions. A last segment in capitals matches any rest: `/v1/configs/NAME`. */
   readonly paths: readonly string[]
-  /** Takes the request if it is one of its own, and answers it: with `refusal` where there is one. Never throws. */
+  /** Answers the request, with `refusal` if that is set. Returns false for another route's request. Never throws. */
   handle(request: IncomingMessage, response: ServerResponse, refusal: KeeperError | undefined, rights: Rights): boolean
-  /** The port closes: answers requests that wait. */
+  /** Answers pending requests, because the port is closing. */
   close(): void
 }
 
 export interface HttpListener {
   readonly port: number
-  /** Calling it again waits for the same. */
+  /** Idempotent. */
   close(): Promise<void>
 }
 
 type Answer = { status: number; contentType?: string; body: string }
 
-/** Health checks have no certificate. */
+/** These paths need no authentication, because health checkers have no client certificate. */
 const openPaths: ReadonlySet<string> = new Set(['/healthz', '/readyz'])
 
 /**
@@ -58,21 +58,21 @@ export async function listenHttp(
     const path = pathOf(request)
     const foreign = foreignRequest(request, path, { listens: listen.host, names: sources.hosts ?? [], cert: tls?.cert })
     if (foreign) return sendText(request, response, foreign)
-    if (openPaths.has(path)) return sendText(request, response, unreadable(request) ?? health(path, sources))
-    if (crowd.isExcess(request.socket)) response.shouldKeepAlive = false
-    serve({ request, response, path, crowd, mutual: tls?.mutual ?? false }, sources).catch((thrown) =>
+    if (openPaths.has(path)) return sendText(request, response, refuseUnlessGet(request) ?? health(path, sources))
+    if (limiter.isExcess(request.socket)) response.shouldKeepAlive = false
+    serve({ request, response, path, limiter, mutual: tls?.mutual ?? false }, sources).catch((thrown) =>
       refuse(request, response, asKeeperError(thrown)),
     )
   })
-  const crowd = new Crowd(server, tls ? 'secureConnection' : 'connection', connectionsMax)
+  const limiter = new ConnectionLimiter(server, tls ? 'secureConnection' : 'connection', connectionsMax)
   server.headersTimeout = limits.httpHeadersTimeoutMs
-  await opened(server, listen)
+  await startListening(server, listen)
   let closed: Promise<void> | undefined
   const close = () =>
     new Promise<void>((resolve) => {
       for (const route of sources.routes ?? []) route.close()
       server.close(() => resolve())
-      // What was just answered gets out first.
+      // Lets the responses that were just written go out first.
       setImmediate(() => server.closeAllConnections())
     })
   return {
@@ -99,17 +99,17 @@ interface Exchange {
   readonly response: ServerResponse
   readonly path: string
   readonly mutual: boolean
-  readonly crowd: Crowd
+  readonly limiter: ConnectionLimiter
 }
 
-/** Asks for the permission of the path, then lets its route answer. */
-async function serve({ request, response, path, mutual, crowd }: Exchange, sources: HttpSources): Promise<void> {
+/** Checks the permission for the path, then passes the request to its route. */
+async function serve({ request, response, path, mutual, limiter }: Exchange, sources: HttpSources): Promise<void> {
   const { routes = [], access = openGate, metrics } = sources
   const token = bearerToken(request.headers.authorization)
   const rights = await access.identify({ socket: request.socket, mutual, token })
   if (response.destroyed) return
-  const tooMany = crowd.refusal(request.socket, rights.principal)
-  const known = ['/metrics', ...routes.flatMap(({ paths }) => paths)].find((one) => fits(one, path))
+  const tooMany = limiter.refusal(request.socket, rights.principal)
+  const known = ['/metrics', ...routes.flatMap(({ paths }) => paths)].find((one) => matchesPath(one, path))
   if (known !== undefined) {
     const end = (refusal: KeeperError): void => refuse(request, response, refusal)
     response.once('close', askWhileOpen(rights, `http ${known}`, path, end))
@@ -118,10 +118,10 @@ async function serve({ request, response, path, mutual, crowd }: Exchange, sourc
   if (tooMany) return sendText(request, response, { status: 503, body: `${tooMany.message} (${tooMany.code})\n` })
   if (path !== '/metrics') return sendText(request, response, noRoute([...openPaths, '/metrics'], sources))
   const { contentType, text } = await metrics()
-  sendText(request, response, unreadable(request) ?? { status: 200, contentType, body: text })
+  sendText(request, response, refuseUnlessGet(request) ?? { status: 200, contentType, body: text })
 }
 
-function fits(known: string, path: string): boolean {
+function matchesPath(known: string, path: string): boolean {
   const start = known.replace(/[A-Z]+$/, '')
   return start === known ? path === known : path.startsWith(start)
 }
@@ -131,7 +131,7 @@ function health(path: string, sources: HttpSources): Answer {
   return reason === undefined ? { status: 200, body: 'ok\n' } : { status: 503, body: `${reason}\n` }
 }
 
-const unreadable = ({ method }: IncomingMessage): Answer | undefined =>
+const refuseUnlessGet = ({ method }: IncomingMessage): Answer | undefined =>
   method === 'GET' || method === 'HEAD' ? undefined : { status: 405, body: 'GET only\n' }
 
 function refuse(request: IncomingMessage, response: ServerResponse, error: KeeperError): void {
@@ -159,8 +159,8 @@ const noRoute = (own: readonly string[], { routes, notReady }: HttpSources): Ans
     ? { status: 404, body: `not here; there are ${[...own, ...routes.flatMap(({ paths }) => paths)].join(', ')}\n` }
     : { status: 503, body: `${notReady()}\n` }
 
-/** Which connections are too many: they live until they are told so, and a few more still get that far. */
-class Crowd {
+/** Limits open connections. A few connections above the limit are still accepted, so that they get an HTTP error. */
+class ConnectionLimiter {
   readonly #max: number
   readonly #excess = new WeakSet<Socket>()
   readonly #counted = new WeakSet<Socket>()
@@ -182,7 +182,7 @@ class Crowd {
     return this.#excess.has(socket)
   }
 
-  /** A connection above the limit still serves one request of a principal that has few. */
+  /** The error for a connection above the limit. A principal with few connections still gets one request served. */
   refusal(socket: Socket, principal: string): KeeperError | undefined {
     const own = (): number => (principal === ANONYMOUS ? this.#open : this.#shares.of(principal))
     // Half of the connections above the limit stay free for the refusals.
@@ -206,7 +206,7 @@ function httpServer(tls: Certificates | undefined, listener: RequestListener): S
   return server.on('close', stop)
 }
 
-const opened = (server: Server, { host, port }: { host: string; port: number }): Promise<void> =>
+const startListening = (server: Server, { host, port }: { host: string; port: number }): Promise<void> =>
   new Promise((resolve, reject) => {
     server.once('error', (cause: NodeJS.ErrnoException) =>
       reject(

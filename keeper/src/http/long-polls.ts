@@ -3,29 +3,30 @@ import type { Clock } from '../base/clock.js'
 import { KeeperError } from '../base/errors.js'
 import { Shares } from '../base/shares.js'
 
-/** Gets what a change led to. Returns true if that answers the request, which then waits no longer. */
+/** Receives the outcome after a change. Returns true if the outcome answers the request, which ends its wait. */
 export type Offer<Outcome> = (outcome: Outcome) => boolean
 
-/** What a request waits for. */
-export interface Wanted<Outcome> {
+/** The resource that a request waits on. */
+export interface PollTarget<Outcome> {
   /** Equal for requests that get the same outcome. */
   readonly key: string
-  /** Whose share of the limit the request takes. */
+  /** The request counts against this principal's share of the limit. */
   readonly principal: string
-  /** Calls back when the outcome may be another one. Returns how to stop it. */
+  /** Calls `changed` when the outcome may have changed. Returns a function that stops listening. */
   listen(changed: () => void): () => void
+  /** Computes the current outcome. */
   look(): Outcome
 }
 
 /** Requests with the same key. */
 interface Group<Outcome> {
-  /** Each with the end of its share. */
+  /** Each waiting request, with the function that releases its share of the limit. */
   readonly offers: Map<Offer<Outcome>, () => void>
   readonly look: () => Outcome
   readonly stop: () => void
 }
 
-/** Requests that wait for a change. The outcome is looked at once for all requests of a group. */
+/** Requests that wait for a change. The outcome is computed once for all requests with the same key. */
 export class LongPolls<Outcome> {
   readonly #clock: Clock
   readonly #max: number
@@ -41,19 +42,19 @@ export class LongPolls<Outcome> {
     return this.#shares.total
   }
 
-  /** Offers each later change until one is accepted. Returns how to stop waiting. Throws E_TOO_MANY. */
-  wait(wanted: Wanted<Outcome>, offer: Offer<Outcome>): () => void {
-    const { key, principal } = wanted
+  /** Calls `offer` after each change until it returns true. Returns a cancel function. Throws E_TOO_MANY. */
+  wait(target: PollTarget<Outcome>, offer: Offer<Outcome>): () => void {
+    const { key, principal } = target
     if (!this.#shares.hasRoom(principal, this.#max))
       throw new KeeperError('E_TOO_MANY', `${this.#max} long polls wait already`)
-    const group = this.#groups.get(key) ?? this.#open(wanted)
+    const group = this.#groups.get(key) ?? this.#open(target)
     group.offers.set(offer, this.#shares.add(principal))
     return () => this.#leave(key, group, offer)
   }
 
-  /** The first outcome that is news; undefined after `waitMs`, or when the client is gone. Rejects E_TOO_MANY. */
+  /** The first outcome that passes `isNews`; undefined after `waitMs` or a disconnect. Rejects E_TOO_MANY. */
   next(
-    wanted: Wanted<Outcome>,
+    target: PollTarget<Outcome>,
     isNews: (outcome: Outcome) => boolean,
     waitMs: number,
     response: ServerResponse,
@@ -75,7 +76,7 @@ export class LongPolls<Outcome> {
       let cancel = () => {}
       let leave = () => {}
       try {
-        leave = this.wait(wanted, offer)
+        leave = this.wait(target, offer)
         cancel = this.#clock.setTimer(waitMs, gone)
         response.once('close', gone)
       } catch (error) {
@@ -89,7 +90,7 @@ export class LongPolls<Outcome> {
     for (const [key, group] of [...this.#groups]) this.#offer(key, group, outcome)
   }
 
-  #open({ key, listen, look }: Wanted<Outcome>): Group<Outcome> {
+  #open({ key, listen, look }: PollTarget<Outcome>): Group<Outcome> {
     const stop = listen(() => this.#offer(key, group, group.look()))
     const group: Group<Outcome> = { offers: new Map(), look, stop }
     this.#groups.set(key, group)

@@ -1,7 +1,7 @@
 import { Counter, collectDefaultMetrics, Gauge, type Histogram, Registry } from 'prom-client'
 import { bucketsMs, type Durations } from '../base/durations.js'
 
-/** A number read when Prometheus asks. */
+/** A metric whose value is read at each Prometheus scrape. */
 export interface Reading {
   readonly name: string
   readonly help: string
@@ -29,7 +29,7 @@ export interface HistogramReading {
 /** A registry of the process' own metrics and of `readings`. */
 export function createRegistry(readings: readonly (Reading | LabelledReading | HistogramReading)[]): Registry {
   const registry = new Registry()
-  // Its default wakes an idle keeper 100 times a second.
+  // The default precision wakes an idle keeper 100 times a second.
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: 50 })
   for (const reading of readings) {
     if ('histograms' in reading) {
@@ -51,7 +51,7 @@ export function createRegistry(readings: readonly (Reading | LabelledReading | H
         },
       })
     } else {
-      // A counter only knows `inc`: what it counts is kept elsewhere, so set it anew at each scrape.
+      // A Counter has no `set`, and the count is kept elsewhere. So each scrape resets it and adds the total.
       new Counter({
         name,
         help,
@@ -66,7 +66,7 @@ export function createRegistry(readings: readonly (Reading | LabelledReading | H
   return registry
 }
 
-/** prom-client takes no counts of buckets. It prints whatever `get` of a metric gives. */
+/** prom-client cannot take ready bucket counts. So this builds an object with the `get` method that it prints from. */
 function histogramOf({ name, help, histograms }: HistogramReading): Histogram {
   const values = (): object[] =>
     histograms().flatMap(({ labels, durations }) => {
@@ -89,7 +89,7 @@ function addLabelled(registry: Registry, { name, help, type, labels, readAll }: 
     labelNames: labels,
     registers: [registry],
     collect() {
-      // Combinations that are gone leave the answer.
+      // The reset drops label combinations that no longer exist.
       metric.reset()
       for (const one of readAll()) metric.inc(one.labels, one.value)
     },

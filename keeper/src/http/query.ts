@@ -1,4 +1,4 @@
-/** Parameters that several routes have, read alike. */
+/** Parses the query parameters, paths and bodies that several HTTP routes share. */
 
 import type { IncomingMessage } from 'node:http'
 import { KeeperError } from '../base/errors.js'
@@ -27,7 +27,7 @@ export function decodePath(path: string, what: string): string {
 
 const units: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000 }
 
-/** How long a long poll waits; 0: not at all. Throws E_INVALID_ARGUMENT. */
+/** Parses the `wait` parameter of a long poll into milliseconds; 0 means no wait. Throws E_INVALID_ARGUMENT. */
 export function readWait(text: string | null): number {
   if (text === null || text === '') return 0
   const match = /^(\d{1,9})(ms|s|m)$/.exec(text)
@@ -39,7 +39,7 @@ export function readWait(text: string | null): number {
 
 /** The JSON body of a request. Throws E_INVALID_ARGUMENT, E_TOO_LARGE. */
 export async function readJson(request: IncomingMessage, bytesMax: number = limits.httpBodyBytesMax): Promise<unknown> {
-  // A browser may not send this type to another origin without asking first.
+  // A browser cannot send this content type to another origin without a CORS preflight.
   if (!/^application\/json\b/i.test(request.headers['content-type'] ?? ''))
     throw invalid('expected content-type: application/json')
   const chunks: Buffer[] = []

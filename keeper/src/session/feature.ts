@@ -17,18 +17,18 @@ export interface SessionFeature {
   /** Calls that it answers, by method. Each method belongs to one feature. */
   readonly calls?: CallHandlers
   /**
-   * A session has a stream here, its first or a later one. Gives the feature's fields of the welcome, which is not sent
-   * yet. An error that it throws refuses the session; `ended` follows.
+   * Called when a session gets a stream at this member, also on a resume. Returns the feature's fields of the welcome,
+   * which is not sent yet. A thrown error refuses the session, and `ended` is called.
    */
   opened?(session: Session, hello: CheckedHello): Partial<Welcome>
-  /** The stream takes frames: called after the welcome, and each time a full stream has drained. */
+  /** The stream is writable: called after the welcome, and each time a full stream has drained. */
   writable?(session: Session): void
-  /** The stream is over. The session lives on and may come back by another stream, as another `Session`. */
+  /** The stream has ended. The session stays alive and may resume on another stream, as a new `Session` object. */
   detached?(session: Session): void
-  /** The session is over, or a newer stream took it over, here or at another member. Nothing follows. */
+  /** The session has ended, or a newer stream took it over, here or at another member. This is the last call. */
   ended?(session: Session): void
   /** Which configs the process runs with. The session's final state keeps them. */
   configs?(session: Session): readonly LedgerEntry[]
-  /** The secrets of a process. The hub takes them out of its frames and calls before any feature sees those. */
+  /** The mask of a process's secrets. The hub applies it to frames and calls before any feature sees them. */
   maskOf?(namespace: string, labels: Session['labels']): Masking
 }

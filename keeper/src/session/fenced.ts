@@ -1,4 +1,7 @@
-/** Processes that lost their name while they were connected. They run on with old values, and no keeper hears of them again. */
+/**
+ * Lists fenced processes: a newer process took their instance name while they were connected. They may still run with
+ * old config values, and they never reconnect.
+ */
 
 import type { LedgerRow } from '@keeper/proto'
 import type { Clock } from '../base/clock.js'
@@ -13,7 +16,7 @@ interface Reader {
   readonly clock: Clock
 }
 
-/** A process that died before its name was taken had no connection, and is left out. */
+/** Reads the final states (`lastword` records). It omits a process that died before its name was taken. */
 export function fencedProcesses({ member: { store }, clock }: Reader, namespace: string): FinalStateRecord[] {
   return readRecords(store, namespace, 'lastword').flatMap(({ path, record }) => {
     if (!isFenced(record, clock.wall())) return []
@@ -22,7 +25,7 @@ export function fencedProcesses({ member: { store }, clock }: Reader, namespace:
   })
 }
 
-/** Their rows of `keeper ledger`, for one config or, with an empty name, for all. */
+/** The `keeper ledger` rows of fenced processes, for one config, or for all if `config` is empty. */
 export const fencedRows = (reader: Reader, namespace: string, config: string): LedgerRow[] =>
   fencedProcesses(reader, namespace).flatMap(({ identity, endedWallMs, applied }) =>
     Object.entries(applied)

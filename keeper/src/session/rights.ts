@@ -1,4 +1,4 @@
-/** What the ports ask about a client. The feature `access` answers; without it every client may do everything. */
+/** The authorization interface of the ports. The `access` feature implements it; without that, all is allowed. */
 
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
@@ -6,58 +6,59 @@ import { KeeperError } from '../base/errors.js'
 import { notTaken } from '../base/tls.js'
 import type { AccessLine, Permission } from '../model/records/access.js'
 
-/** The principal of a client that proved nothing. */
+/** The principal of an unauthenticated client. */
 export const ANONYMOUS = 'anonymous'
 
-/** What one client may do. Each answer follows the access file and the tokens as they are at that moment. */
+/** The permissions of one client. Each check uses the current access file and tokens. */
 export interface Rights {
   /** `token:NAME`, `cert:NAME`, `role:CLUSTER/ROLE` or `anonymous`. */
   readonly principal: string
-  /** All of them, because a certificate has several names. `Gate.rightsOf` takes them. */
+  /** All principals of the client, because a certificate has several names. `Gate.rightsOf` takes them. */
   readonly principals: readonly string[]
   /** `name` is a config, a role, `cluster/role/instance`, or of a kind such as `kv:KEY`; '' stands for all names. */
   may(permission: Permission, name: string): boolean
-  /** The names on which lines give the permission, each with all names below it. */
+  /** The names on which the access file grants the permission. Each includes all names below it. */
   names(permission: Permission): readonly string[]
-  /** Does a line of any principal have this secret, source or strategy in `on`? */
+  /** Whether any line of the access file lists this secret, source or strategy in `on`. */
   isReserved(name: string): boolean
-  /** Does a line give the permission on a name that begins with `folder`? */
+  /** Whether the client has the permission on any name that begins with `folder`. */
   mayBelow(permission: Permission, folder: string): boolean
   /** As `may`. Throws E_PERMISSION, E_UNAUTHENTICATED. */
   require(permission: Permission, name: string): void
   /** Logs and counts a refusal that does not come from `require` or `ask`. Gives it back. */
   refused(error: KeeperError): KeeperError
   /**
-   * Asks for what the table of operations demands: `Kv.Range`, `frame hello`, `call kv.watch`, `http /metrics`. Without
-   * `request` the permission on any name is enough. Throws as `require`.
+   * Checks the permission that an operation needs: `Kv.Range`, `frame hello`, `call kv.watch`, `http /metrics`.
+   * Without `request`, the permission on any name is enough. Throws as `require`.
    */
   ask(operation: string, request?: unknown): void
-  /** An answer of the operation without what the client may not read. */
+  /** Returns the response without the parts that the client may not read. */
   show<Response>(operation: string, response: Response): Response
   /** Equal for clients that may read the same names, so that they can share an answer. */
   readScope(): string
-  /** The author that the client states, with the proven principal beside it. */
+  /** Combines the author that the client states with its authenticated principal. */
   sign(author: string): string
-  /** Calls back when the client may have lost a right. Returns how to stop it. */
+  /** Calls `listener` when the client may have lost a permission. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void
 }
 
-/** What a client shows. */
+/** The credentials that a client presents. */
 export interface Proof {
   readonly socket: Socket
   /** The port asks for client certificates. */
   readonly mutual: boolean
   readonly token?: string | undefined
-  /** Only from the ZooKeeper port: the client's `ip:`, `digest:` and `sasl:` principals. Their rights add to the others. */
+  /** ZooKeeper port only: the client's `ip:`, `digest:` and `sasl:` principals. Their rights add to the others. */
   readonly atPort?: readonly string[]
 }
 
+/** Authenticates clients and looks up their rights. */
 export interface Gate {
   /** There is an access file, or the keeper was started with `--closed`. */
   readonly isEnforced: boolean
   /** Rejects E_TLS, E_UNAUTHENTICATED, E_TOO_MANY. */
   identify(proof: Proof): Promise<Rights>
-  /** What the access file allows a client that proved these principals, perhaps to another member. `lines`: a planned file. */
+  /** The rights of principals that were authenticated earlier, perhaps by another member. `lines`: a planned file. */
   rightsOf(principals: readonly string[], lines?: readonly AccessLine[]): Rights
 }
 
@@ -77,7 +78,7 @@ export const allRights: Rights = {
   onChange: () => () => {},
 }
 
-/** Lets in every client that the port's TLS takes. */
+/** Grants everything to every client that passes the port's TLS check. */
 export const openGate: Gate = {
   isEnforced: false,
   async identify({ socket, mutual }) {
@@ -95,7 +96,10 @@ export const certificateRefusal = (reason: string): KeeperError =>
 export const bearerToken = (header: string | undefined): string | undefined =>
   /^Bearer +(\S+) *$/i.exec(header ?? '')?.[1]
 
-/** Asks at once, which may throw, and again at each change of rights, which may call `end`. Returns how to stop it. */
+/**
+ * Checks the permission at once, and throws if it is missing. Checks again whenever rights change, and calls `end` if
+ * it was lost. Returns a function that stops the checks.
+ */
 export function askWhileOpen(
   rights: Rights,
   operation: string,

@@ -1,13 +1,13 @@
 /**
- * Sessions, whatever carries them: the gRPC port gives real streams, the simulator virtual ones. Frames come in as the
- * plain objects of proto/keeper/v1/session.proto, and go out as bytes.
+ * Session types that are independent of the transport: the gRPC port has real streams, the simulator virtual ones.
+ * Frames come in as the plain objects of proto/keeper/v1/session.proto, and go out as bytes.
  */
 
 import type { SubscribeFailure } from '@keeper/proto'
 import type { KeeperError } from '../base/errors.js'
 import type { ProcessIdentity } from '../model/records/process.js'
 
-/** A server frame, serialized once, however many sessions it goes to. Protobuf bytes of ServerFrame, without gRPC's prefix. */
+/** A ServerFrame as protobuf bytes, without gRPC's prefix. It is serialized once for all sessions that get it. */
 export interface EncodedFrame {
   readonly bytes: Uint8Array
   /** What follows `bytes`: views of a large value, which is not copied to be sent. */
@@ -31,21 +31,21 @@ export interface Connection {
   fail(error: KeeperError): void
 }
 
-/** Where a process stands with a config, by number. From `received` on, a number is one more than the wire's AckState. */
+/** The delivery state of a config at a process. From `received` on, a number is the wire's AckState plus one. */
 export const State = { unknown: 0, sent: 1, received: 2, applied: 3, rejected: 4, failed: 5 } as const
 export type StateName = keyof typeof State
 export type StateNumber = (typeof State)[StateName]
 
 export const stateNames = ['unknown', 'sent', 'received', 'applied', 'rejected', 'failed'] as const
 
-/** The wire's AckState, by number or name, as a state; `unknown` for any other word. */
+/** Converts the wire's AckState, as a number or a name, to a state. Any other value gives `unknown`. */
 export function stateOfAck(ack: number | string): StateNumber {
   const name = typeof ack === 'number' ? stateNames[ack + 1] : ack.replace('ACK_STATE_', '').toLowerCase()
   if (name === undefined || name === 'sent' || !Object.hasOwn(State, name)) return State.unknown
   return State[name as StateName]
 }
 
-/** What became of the names that a process subscribed to: fields of Welcome and Subscribed. */
+/** The result of a subscription, as the Welcome and SubscribeResult messages report it. */
 export interface Subscribed {
   readonly refused: SubscribeFailure[]
   /** Configs that do not exist yet. */
@@ -56,7 +56,7 @@ export interface Subscribed {
   pending: number
 }
 
-/** Where one process stands with one config. */
+/** The delivery state of one config at one process. */
 export interface LedgerEntry {
   readonly name: string
   readonly cluster: string
@@ -65,28 +65,28 @@ export interface LedgerEntry {
   /** Revision and hash of the value that is live for this process. */
   readonly wantedRevision: number
   readonly wantedHash: string
-  /** What it runs with. */
+  /** Revision and hash of the value that the process runs with. */
   readonly revision: number
   readonly hash: string
   readonly state: StateName
   readonly reason: string
   readonly atUnixMs: number
   readonly taken?: Taken
-  /** Applied, and exactly what is wanted. */
+  /** The process has applied the live value. */
   readonly current: boolean
   readonly connected: boolean
   /**
-   * Id of the member that has the process' newest stream, as the log says. Of a process at another member this one knows
-   * only a row of state `unknown`. A query of the whole cluster replaces it with the row of that member.
+   * Id of the member that has the process's newest stream. For a process at another member, this member has only a row
+   * of state `unknown`. A query of the whole cluster replaces it with the row of that member.
    */
   readonly member: number
-  /** The live value was not sent to it yet: `state` is about the value before. */
+  /** The live value was not sent yet, so `state` describes the previous value. */
   readonly lacking?: true
-  /** Its delivery time, where delivery is staggered (this keeper's clock, Unix milliseconds); 0 or absent: it waits for none. */
+  /** The scheduled time of a staggered delivery, in Unix milliseconds on this keeper's clock; 0 or absent if none. */
   readonly dueUnixMs?: number
-  /** On a row that comes from the log alone: the revision at which that member got the process. */
+  /** Only for a remote session: the revision at which it attached to `member`. */
   readonly since?: number
-  /** It has no session: it reads by HTTP. */
+  /** The process has no session and reads by HTTP. */
   readonly reader?: true
 }
 
@@ -97,11 +97,11 @@ export interface LedgerQuery {
   readonly namespace?: string
 }
 
-/** Tells a listener which rows to look at again. */
+/** Names the ledger rows that a listener should read again. */
 export interface LedgerChange {
   /** Config names, of any namespace. */
   readonly names: ReadonlySet<string>
-  /** Processes came or went: look at everything. */
+  /** Processes joined or left, so any row may have changed. */
   readonly all: boolean
 }
 
@@ -114,7 +114,7 @@ export interface InstanceEntry {
   readonly connected: boolean
   /** Id of the member with its newest stream. */
   readonly member: number
-  /** On an entry that comes from the log alone: the revision at which that member got the process. */
+  /** Only for a remote session: the revision at which it attached to `member`. */
   readonly since?: number
   readonly startedUnixMs: number
   /** Event-loop lag that its last heartbeat reported; 0 if none did. */
@@ -125,8 +125,8 @@ export interface InstanceEntry {
   readonly configsCurrent: number
 }
 
-/** All that is known of a program that reads files. Its config counts as applied. */
+/** How an agent delivered a config to a program that reads files. No ack follows, so the config counts as applied. */
 export type Taken = 'written' | 'signalled'
 
-export const takenOf = (word: string): Taken | undefined =>
-  word === 'written' || word === 'signalled' ? word : undefined
+export const takenOf = (text: string): Taken | undefined =>
+  text === 'written' || text === 'signalled' ? text : undefined

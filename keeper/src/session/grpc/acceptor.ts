@@ -1,4 +1,4 @@
-/** Takes connections from the kernel, and queues a crowd of them. */
+/** Accepts TCP connections, and queues them during a burst. */
 
 import { createServer, type Server, type Socket } from 'node:net'
 import type { Clock } from '../../base/clock.js'
@@ -7,23 +7,23 @@ import { limits } from '../../base/limits.js'
 export interface AcceptorOptions {
   readonly clock: Pick<Clock, 'monotonic'>
   serve(socket: Socket): void
-  /** More connections wait to be served. */
+  /** Called while connections wait in the queue. */
   onBacklog(): void
 }
 
-/** Node accepts one connection in each turn of its event loop. So many such turns in a row mean that more are waiting. */
-const BACKLOG_TURNS = 4
+/** Node accepts one connection per event-loop iteration. This many such iterations in a row indicate a backlog. */
+const BACKLOG_ITERATIONS = 4
 
-/** The result is called for each accepted connection, and says whether more are waiting. */
+/** Returns a function to call for each accepted connection. That function returns whether there is a backlog. */
 export function watchBacklog(): () => boolean {
   let inARow = 0
-  const watchTurns = (before: number): void => {
+  const watchIterations = (before: number): void => {
     if (inARow === before) inARow = 0
-    else setImmediate(watchTurns, inARow)
+    else setImmediate(watchIterations, inARow)
   }
   return () => {
-    if (inARow++ === 0) setImmediate(watchTurns, 0)
-    return inARow >= BACKLOG_TURNS
+    if (inARow++ === 0) setImmediate(watchIterations, 0)
+    return inARow >= BACKLOG_ITERATIONS
   }
 }
 
@@ -38,13 +38,13 @@ export function createAcceptor(options: AcceptorOptions): Server {
 }
 
 /**
- * The kernel's backlog is first in, first out, so an operator would wait there behind the whole crowd. This queue takes the
- * backlog over, which is cheap. Then it serves one connection in each turn: alternately the newest and the oldest.
+ * The kernel's backlog is FIFO, so an operator would wait there behind the whole burst. This queue drains the backlog,
+ * which is cheap. Then it serves one connection per event-loop iteration: alternately the newest and the oldest.
  */
 class ConnectionQueue {
   readonly #options: AcceptorOptions
   readonly #isListening: () => boolean
-  readonly #waiting: Waiting[] = []
+  readonly #waiting: QueuedConnection[] = []
   #takesNewest = false
   #hasAccepted = false
   #servedAt = 0
@@ -58,18 +58,18 @@ class ConnectionQueue {
   add(socket: Socket): void {
     this.#waiting.push(hold(socket))
     this.#hasAccepted = true
-    if (!this.isBusy) setImmediate(() => this.#turn())
+    if (!this.isBusy) setImmediate(() => this.#tick())
     this.isBusy = true
   }
 
-  #turn(): void {
+  #tick(): void {
     if (!this.#isListening()) for (const { socket } of this.#waiting.splice(0)) socket.destroy()
     this.#options.onBacklog()
     const isDue = this.#options.clock.monotonic() - this.#servedAt >= limits.acceptOnlyMs
     if (!this.#hasAccepted || isDue) this.#serveOne()
     this.#hasAccepted = false
     this.isBusy = this.#waiting.length > 0
-    if (this.isBusy) setImmediate(() => this.#turn())
+    if (this.isBusy) setImmediate(() => this.#tick())
   }
 
   #serveOne(): void {
@@ -84,14 +84,14 @@ class ConnectionQueue {
   }
 }
 
-interface Waiting {
+interface QueuedConnection {
   readonly socket: Socket
-  /** Gives the socket with all that its client has sent. */
+  /** Returns the socket, with the buffered bytes put back for the next reader. */
   release(): Socket
 }
 
-/** Reads a waiting connection, so that one whose client gives up is closed and costs no handshake. */
-function hold(socket: Socket): Waiting {
+/** Buffers a queued connection's input. Reading detects a client that disconnects, which then costs no handshake. */
+function hold(socket: Socket): QueuedConnection {
   const chunks: Buffer[] = []
   const keep = (chunk: Buffer): void => {
     chunks.push(chunk)

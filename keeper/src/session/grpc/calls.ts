@@ -1,4 +1,4 @@
-/** Between grpc-js and the services: typed errors, cancellation, backpressure and the bound on open streams. */
+/** Adapts services to grpc-js: typed errors, cancellation, backpressure and the limit on open streams. */
 
 import { once } from 'node:events'
 import {
@@ -39,19 +39,19 @@ export interface Caller {
 export interface Sink<Response> {
   /** False when the client is slow: wait for `writable` before more. */
   send(message: Response): boolean
-  /** Resolves when the client takes more, rejects when it is gone. */
+  /** Resolves when the stream has drained. Rejects when the client is gone. */
   writable(): Promise<void>
 }
 
-/** A method behind the check of its permission. */
+/** A handler wrapped in its permission check. */
 type Method<Request, Response> = (request: Request, sink: Sink<Response>, caller: Caller) => Promise<void>
 
-/** Metadata by which the listener tells whose call it is. It replaces whatever the client sent under this name. */
+/** Metadata with the listener's number for a call, the key to its rights. It overwrites a value from the client. */
 export const CALL_NUMBER = 'keeper-call'
 
 /**
- * Makes grpc-js handlers of plain functions. Each handler asks for its permission, signs the request's author, and shows
- * only what the client may read. Each listener has one, because it counts the open streams.
+ * Makes grpc-js handlers of plain functions. Each handler checks its permission, adds the principal to the request's
+ * author, and removes what the client may not read. Each listener has one instance, which counts its open streams.
  */
 export class Calls {
   readonly #logger: Logger
@@ -82,7 +82,7 @@ export class Calls {
       sink.send(await answer(request, caller))
     }
     const handler: handleUnaryCall<Request, Response> = (call, respond) => {
-      const gone = goneController(call)
+      const gone = abortOnCancel(call)
       const run = async () => answer(call.request, this.#callerOf(call, gone.signal))
       const answered = run().then(
         (response) => respond(null, response),
@@ -102,7 +102,7 @@ export class Calls {
       let stop = (): void => {}
       return new Promise<void>((resolve, reject) => {
         stop = askWhileOpen(caller.rights, caller.operation, request, reject)
-        handle(checked(request, caller), shown(sink, caller), caller).then(resolve, reject)
+        handle(checked(request, caller), filteredSink(sink, caller), caller).then(resolve, reject)
       }).finally(() => stop())
     }
     const handler: handleServerStreamingCall<Request, Response> = (call) =>
@@ -120,7 +120,7 @@ export class Calls {
     }
   }
 
-  /** What a handler runs, for calls without a connection. That of `bidi` takes a list of requests. */
+  /** The function inside a handler, for in-process calls. For a `bidi` handler it takes a list of requests. */
   methodOf(handler: object): Method<object, unknown> | undefined {
     return this.#methods.get(handler) as Method<object, unknown> | undefined
   }
@@ -137,7 +137,7 @@ export class Calls {
   ): handleBidiStreamingCall<Request, Response> {
     const method: Method<AsyncIterable<Request> | Iterable<Request>, Response> = (requests, sink, caller) => {
       caller.rights.ask(caller.operation)
-      return handle(eachChecked(requests, caller), shown(sink, caller), caller)
+      return handle(eachChecked(requests, caller), filteredSink(sink, caller), caller)
     }
     const handler: handleBidiStreamingCall<Request, Response> = (call) => {
       const requests = { [Symbol.asyncIterator]: () => call.iterator({ destroyOnReturn: false }) }
@@ -162,7 +162,7 @@ export class Calls {
       const caller = this.#callerOf(call, gone.signal)
       await this.#streams.run(caller.principal, this.#streamsMax, tooMany, () => handle(caller))
     }
-    const gone = goneController(call)
+    const gone = abortOnCancel(call)
     run()
       .then(
         () => call.end(),
@@ -184,7 +184,7 @@ export const REQUEST_ID = 'keeper-request-id'
 
 const requestIdPattern = /^[\w.:-]{8,128}$/
 
-/** Throws E_INVALID_ARGUMENT for an id that is none. */
+/** Throws E_INVALID_ARGUMENT for a malformed request id. */
 export function callerOf(rights: Rights, path: string, id: string | undefined, signal: AbortSignal): Caller {
   const { principal } = rights
   const caller = { principal, rights, operation: operationOf(path), signal }
@@ -194,19 +194,19 @@ export function callerOf(rights: Rights, path: string, id: string | undefined, s
       'E_INVALID_ARGUMENT',
       `${REQUEST_ID}: expected 8 to 128 letters, digits, "_", "-", "." or ":"`,
     )
-  // A principal gets no answer of another one by guessing its id.
+  // The id includes the principal, so that a guessed id never returns another principal's response.
   return { ...caller, request: { id: principal === ANONYMOUS ? id : `${id}@${principal}`, method: path } }
 }
 
 /** `Kv.Range` of `/keeper.v1.Kv/Range`. */
 export const operationOf = (path: string): string => path.slice(path.lastIndexOf('.') + 1).replace('/', '.')
 
-const shown = <Response>(sink: Sink<Response>, { rights, operation }: Caller): Sink<Response> => ({
+const filteredSink = <Response>(sink: Sink<Response>, { rights, operation }: Caller): Sink<Response> => ({
   send: (message) => sink.send(rights.show(operation, message)),
   writable: () => sink.writable(),
 })
 
-/** Gives the request back, with its author signed. Throws E_PERMISSION, and E_BAD_NAME for a bad namespace in it or in its header. */
+/** Checks a request and adds the principal to its author. Throws E_PERMISSION, and E_BAD_NAME for a bad namespace. */
 function checked<Request>(request: Request, { rights, operation }: Caller): Request {
   rights.ask(operation, request)
   const parts = request as Readonly<Record<string, { author?: unknown } | null>>
@@ -239,7 +239,7 @@ interface Cancellable {
   on(event: 'cancelled', listener: () => void): unknown
 }
 
-function goneController(call: Cancellable): AbortController {
+function abortOnCancel(call: Cancellable): AbortController {
   const gone = new AbortController()
   const abort = () => gone.abort(new KeeperError('E_UNAVAILABLE', 'the client is gone'))
   call.on('cancelled', abort)

@@ -45,8 +45,8 @@ export interface GrpcListenerOptions {
 
 interface ConnectionState {
   /** Its last ping is still unanswered. */
-  waiting: boolean
-  /** What it had sent when it was last known to be alive. */
+  isPingPending: boolean
+  /** The socket's `bytesRead` at the last liveness check. */
   bytesRead: number
   calls: number
 }
@@ -114,7 +114,7 @@ export class GrpcListener implements StreamHost {
     return this.#streams.size
   }
 
-  /** Refuses new calls, asks clients to go, and gives the calls under way `drainMs` to end. */
+  /** Refuses new calls, sends GOAWAY, and gives the calls in flight `drainMs` to finish. */
   async close(drainMs: number): Promise<void> {
     this.#draining = true
     this.#pingTimer?.()
@@ -126,13 +126,13 @@ export class GrpcListener implements StreamHost {
     this.#lingerTimer?.()
   }
 
-  /** Another port has so many of the sessions' file descriptors. */
+  /** Lowers the connection and session limits by `descriptors`, because another port uses these file descriptors. */
   lend(descriptors: number): void {
     this.#lent = descriptors
     this.#server.maxConnections = ownShares.grpc - descriptors
   }
 
-  /** Takes no new calls from now on; those under way go on. */
+  /** Refuses new calls. Calls in flight continue. */
   refuse(): void {
     this.#draining = true
   }
@@ -159,7 +159,7 @@ export class GrpcListener implements StreamHost {
   #connected(session: ServerHttp2Session): void {
     // It was accepted just before the listener closed.
     if (!this.#server.listening) return void session.destroy()
-    const state: ConnectionState = { waiting: false, bytesRead: 0, calls: 0 }
+    const state: ConnectionState = { isPingPending: false, bytesRead: 0, calls: 0 }
     this.#connections.set(session, state)
     if (this.#connections.size >= this.#server.maxConnections * limits.connectionsCrowdedShare) this.#closeIdlest()
     const ended = (): void => {
@@ -178,7 +178,7 @@ export class GrpcListener implements StreamHost {
     })
   }
 
-  /** So a client that leaks connections locks nobody out. gRPC clients connect again for their next call. */
+  /** Keeps a client that leaks connections from locking others out. gRPC clients reconnect for their next call. */
   #closeIdlest(): void {
     const [idlest] = this.#idle
     if (!idlest) return
@@ -201,12 +201,12 @@ export class GrpcListener implements StreamHost {
     const refusal = this.#refusal(attaches, rights)
     if (refusal) refuse(stream, refusal)
     else if (!attaches)
-      this.#inner.emit('stream', stream, { ...headers, [CALL_NUMBER]: this.#number(stream, rights) }, flags, raw)
+      this.#inner.emit('stream', stream, { ...headers, [CALL_NUMBER]: this.#registerCall(stream, rights) }, flags, raw)
     else if (!isGrpc(headers['content-type'])) stream.respond({ ':status': 415 }, { endStream: true })
     else this.#attach(stream, rights)
   }
 
-  #number(stream: ServerHttp2Stream, rights: Rights): string {
+  #registerCall(stream: ServerHttp2Stream, rights: Rights): string {
     const call = String(++this.#calls)
     this.#callers.set(call, rights)
     stream.once('close', () => this.#callers.delete(call))
@@ -240,7 +240,7 @@ export class GrpcListener implements StreamHost {
     })
   }
 
-  /** Ends connections that left a ping unanswered for a whole interval: their clients vanished without closing. */
+  /** Closes connections that left a ping unanswered for a whole interval, because their clients are gone. */
   #pingLater(): void {
     this.#pingTimer = this.#options.clock.setTimer(limits.keepalivePingIntervalMs, () => {
       for (const [session, state] of this.#connections) {
@@ -265,7 +265,7 @@ export class GrpcListener implements StreamHost {
 
 const ignore = () => {}
 
-/** `application/grpc`, or with `+proto`; not gRPC-Web, whose framing is another. */
+/** Accepts `application/grpc` and `application/grpc+proto`. gRPC-Web has a different framing. */
 const isGrpc = (contentType: string | undefined): boolean =>
   /^application\/grpc(?:\+proto)?(?:;|$)/.test(contentType ?? '')
 
@@ -286,7 +286,7 @@ function secureServer(tls: Certificates, options: http2.ServerOptions): Http2Sec
   return server.on('close', stop)
 }
 
-/** A call that ends before it began: status in the only headers. */
+/** Fails a call with a trailers-only response. */
 function refuse(stream: ServerHttp2Stream, error: KeeperError): void {
   const headers = { ':status': 200, 'content-type': 'application/grpc', ...statusTrailers(error) }
   if (!stream.destroyed && !stream.headersSent) stream.respond(headers, { endStream: true })
@@ -294,16 +294,16 @@ function refuse(stream: ServerHttp2Stream, error: KeeperError): void {
 
 /** A connection that has sent anything since the last time needs no ping. */
 function ping(session: ServerHttp2Session, state: ConnectionState): void {
-  if (state.waiting || session.destroyed) {
+  if (state.isPingPending || session.destroyed) {
     session.destroy()
     return
   }
   const before = state.bytesRead
   state.bytesRead = session.socket.bytesRead
   if (before > 0 && state.bytesRead > before) return
-  state.waiting = true
+  state.isPingPending = true
   session.ping((error) => {
-    state.waiting = false
+    state.isPingPending = false
     if (!error) state.bytesRead = session.socket.bytesRead
   })
 }

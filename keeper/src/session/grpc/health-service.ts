@@ -30,12 +30,12 @@ export class Health {
     this.#ready = ready
   }
 
-  /** Readiness may have changed: tells the clients that watch. */
+  /** Notifies the watching clients if readiness has changed. */
   refresh(): void {
     for (const watch of this.#watches) watch.note()
   }
 
-  /** Says NOT_SERVING and ends the watches, which would hold up the keeper's stop. */
+  /** Reports NOT_SERVING and ends the watches, which would delay the keeper's shutdown. */
   close(): void {
     this.#isClosed = true
     this.refresh()

@@ -4,7 +4,7 @@ import { KeeperError } from '../../base/errors.js'
 import type { Rights } from '../rights.js'
 import { type Caller, type Calls, callerOf } from './calls.js'
 
-/** For whom a call is made. */
+/** The client on whose behalf a call runs. */
 export interface LocalCaller {
   readonly rights: Rights
   /** Ends the call. */
@@ -20,12 +20,12 @@ export interface LocalCaller {
 export class LocalCalls {
   readonly #served = new Map<ServiceDefinition, { calls: Calls; handlers: Readonly<Record<string, object>> }>()
 
-  /** The gRPC port tells what it serves. */
+  /** Registers a service. The gRPC port calls this for each service that it serves. */
   serve(service: ServiceDefinition, calls: Calls, handlers: Readonly<Record<string, object>>): void {
     this.#served.set(service, { calls, handlers })
   }
 
-  /** The first answer. */
+  /** Calls a method and returns its first response. */
   async call<
     Service extends ServiceName,
     Method extends MethodOf<Service, 'unary' | 'serverStream'>,

@@ -1,4 +1,4 @@
-/** gRPC's messages inside a stream's bytes: one octet of flags, four of length, then the message. */
+/** gRPC message framing: one byte of flags, four bytes of length, then the message. */
 
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
@@ -6,7 +6,7 @@ import type { EncodedFrame } from '../types.js'
 
 const PREFIX_BYTES = 5
 
-/** The start of a message whose rest has not come yet; holds at most twice the bytes that came. */
+/** Buffers an incomplete message. It allocates at most twice the bytes received. */
 export class PartialMessage {
   #bytes = Buffer.allocUnsafeSlow(64)
   #length = 0
@@ -18,7 +18,7 @@ export class PartialMessage {
       : undefined
   }
 
-  /** Takes what is missing out of `chunk` from `from` on; gives where the rest of the chunk begins. */
+  /** Copies the missing bytes from `chunk`, starting at `from`. Returns the offset of the first unused byte. */
   fill(chunk: Buffer, from: number): number {
     const at = this.#length < PREFIX_BYTES ? this.#take(chunk, from, PREFIX_BYTES) : from
     return this.#length < PREFIX_BYTES ? at : this.#take(chunk, at, this.#wanted)
@@ -45,8 +45,8 @@ export class PartialMessage {
 }
 
 /**
- * Hands whole messages to `take`, without a copy where a message lies whole in `chunk`, until `take` gives false. Takes
- * the unfinished message of the call before and gives that of this call. Throws E_UNSUPPORTED (compressed), E_FRAME_GARBAGE,
+ * Passes each complete message to `take`, until `take` returns false. A message that lies within `chunk` is not copied.
+ * `held` is the incomplete message that the previous call returned. Throws E_UNSUPPORTED (compressed), E_FRAME_GARBAGE,
  * E_TOO_LARGE (limits.messageBytesMax).
  */
 export function readMessages(
@@ -85,7 +85,7 @@ function lengthAt(bytes: Buffer, at: number): number {
   return length
 }
 
-/** The first bytes of a message with gRPC's prefix, made once for every stream that it goes to; `frame.rest` follows. */
+/** `frame.bytes` with gRPC's prefix, cached in the frame for other streams. The caller writes `frame.rest` next. */
 export function prefixed(frame: EncodedFrame): Uint8Array {
   if (frame.prefixed) return frame.prefixed
   const bytes = Buffer.allocUnsafeSlow(PREFIX_BYTES + frame.bytes.length)

@@ -12,7 +12,7 @@ const OK_TRAILERS = { 'grpc-status': '0' }
 
 /** What a stream needs of its listener. */
 export interface StreamHost {
-  /** The error to show for a thrown thing. */
+  /** Converts a thrown value into an error that the client may see. */
   publicError(thrown: unknown): KeeperError
   /** This side has ended the stream: resets it if the client does not end its side within `ms`. */
   linger(stream: SessionStream, ms: number): void
@@ -36,7 +36,7 @@ function onWantTrailers(this: OwnedStream): void {
   this[owner]?.sendTrailers()
 }
 function onClose(this: OwnedStream): void {
-  this[owner]?.over()
+  this[owner]?.closed()
 }
 function onError(): void {
   // `close` follows.
@@ -58,7 +58,7 @@ export class SessionStream implements Connection {
     this.#host = host
   }
 
-  /** Answers the call and begins to read; frames go to `handler`. */
+  /** Sends the response headers and starts reading. Frames go to the handler that `accept` returns. */
   open(accept: (connection: Connection) => StreamHandler): void {
     const stream = this.#stream
     stream[owner] = this
@@ -116,7 +116,7 @@ export class SessionStream implements Connection {
 
   // The shared listeners above call the methods below.
 
-  /** Hands on whole messages, and keeps the rest. */
+  /** Passes complete messages to the handler, and buffers an incomplete one. */
   take(chunk: Buffer): void {
     if (this.#state !== 'open') return
     this.#guard(() => {
@@ -128,7 +128,7 @@ export class SessionStream implements Connection {
   }
 
   halfClosed(): void {
-    this.#tellClosed()
+    this.#notifyClosed()
     this.end()
   }
 
@@ -142,14 +142,14 @@ export class SessionStream implements Connection {
     this.#host.linger(this, limits.halfClosedLingerMs)
   }
 
-  over(): void {
+  closed(): void {
     this.#state = 'closed'
     this.#rest = undefined
-    this.#tellClosed()
+    this.#notifyClosed()
     this.#host.closed(this)
   }
 
-  #tellClosed(): void {
+  #notifyClosed(): void {
     const handler = this.#handler
     this.#handler = undefined
     this.#writable = undefined

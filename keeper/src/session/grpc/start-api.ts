@@ -24,15 +24,15 @@ export interface ApiOptions {
   readonly insecure?: boolean
   readonly clock: Clock
   readonly logger: Logger
-  /** May requests be served? What health says. */
+  /** The readiness that the gRPC health service reports. */
   readonly ready: () => boolean
   /** Default: open to all. */
   readonly access?: Gate
   /** Gets the time of each unary call. */
   readonly timings?: Timings
-  /** Gets the handlers, too. */
+  /** The handlers are also registered here, for in-process calls. */
   readonly localCalls?: LocalCalls
-  /** Those of base/limits.ts when absent. */
+  /** Both limits default to the values in base/limits.ts. */
   readonly sessionsMax?: number
   readonly watchersMax?: number
 }
@@ -42,10 +42,10 @@ export interface Api {
   /** HTTP/2 connections and attached session streams. */
   stats(): { connections: number; streams: number }
   readonly lend: GrpcListener['lend']
-  /** Readiness may have changed: tells clients that watch health. */
+  /** Notifies the clients that watch health if readiness has changed. */
   refreshHealth(): void
   /**
-   * Health says NOT_SERVING, sessions are sent away, calls under way get `drainMs` to end, then everything is cut.
+   * Reports NOT_SERVING, says goodbye to sessions, gives calls in flight `drainMs`, then closes all connections.
    */
   close(drain?: { drainMs?: number; reconnectAfterMs?: number }): Promise<void>
 }

@@ -1,7 +1,7 @@
 import type { ServiceDefinition } from '@grpc/grpc-js'
 import type { Calls } from './calls.js'
 
-/** Takes what comes from one attached stream. */
+/** Receives the input of one session stream. */
 export interface StreamHandler {
   /** One message's bytes, without gRPC's prefix. A thrown KeeperError ends the stream with it. */
   onFrame(bytes: Uint8Array): void

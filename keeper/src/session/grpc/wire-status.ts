@@ -1,4 +1,4 @@
-/** Errors on the wire: a gRPC status, a message for people, and the registry's code in a binary trailer. */
+/** Errors on the wire: a gRPC status, a message for people, and Keeper's error code in a binary trailer. */
 
 import { type Status, status as statusCodec } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -11,7 +11,7 @@ export const ERROR_TRAILER = 'keeper-error-bin'
 const MESSAGE_CHARS_MAX = 1_024
 const DETAILS_CHARS_MAX = 2_048
 
-/** The error that a client may see. The text of a defect stays in the keeper's log. */
+/** The error that a client may see. The text of an internal error goes only to the keeper's log. */
 export function publicError(thrown: unknown, logger: Logger): KeeperError {
   if (thrown instanceof KeeperError && thrown.code !== 'E_INTERNAL') return thrown
   logger.error({ err: thrown }, 'a request met a defect')
@@ -37,7 +37,7 @@ export const statusTrailers = (error: KeeperError): Record<string, string> => ({
   [ERROR_TRAILER]: statusBytes(error).toString('base64'),
 })
 
-/** As gRPC asks of `grpc-message`: printable ASCII but `%` stands for itself, all else as %XX of its UTF-8 bytes. */
+/** Encodes `grpc-message`: printable ASCII except `%` is kept, and every other UTF-8 byte becomes %XX. */
 export function percentEncode(text: string): string {
   let encoded = ''
   for (const byte of Buffer.from(text, 'utf8')) {

@@ -20,7 +20,7 @@ function made() {
           client.enteredAt = clock.monotonic()
           return state.isStuck ? new Promise(() => {}) : Promise.resolve(true)
         },
-        keep: (ahead) => client.aheads.push(ahead),
+        reportProgress: (ahead) => client.aheads.push(ahead),
         sendAway(ms) {
           client.comeBackMs = ms
         },

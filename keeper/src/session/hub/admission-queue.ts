@@ -1,6 +1,6 @@
 /**
- * The queue of clients that want a session. It admits them in batches, so that they share entries of the log. A batch shrinks
- * when this process's timers fire late, so that Raft, heartbeats and calls keep their share of the event loop.
+ * The queue of clients that wait for a session. It admits them in batches, so that they share log entries. A batch
+ * shrinks when timers fire late, so that Raft, heartbeats and calls keep their share of the event loop.
  */
 
 import type { Clock } from '../../base/clock.js'
@@ -8,63 +8,63 @@ import type { SessionLimits } from '../wire/options.js'
 
 /** A client in the queue. */
 export interface Applicant {
-  /** It has a session, which ends if it waits too long. It goes first. */
+  /** The client resumes a session, which can expire while it waits. Such clients go first. */
   readonly isReturning: boolean
-  /** It gives up after a fixed time, so it is sent away after this wait. Absent: it waits while it hears of progress. */
+  /** Set for a client with a fixed timeout: the queue refuses it after this wait. Others wait while it moves. */
   readonly patienceMs?: number
   hasGivenUp(): boolean
   /** Opens its session. Resolves with whether that succeeded, and never rejects. */
   enter(): Promise<boolean>
-  /** The queue moves, and so many clients are ahead of this one. */
-  keep?(ahead: number): void
+  /** Reports to the client that the queue moves, and how many clients are ahead of it. */
+  reportProgress?(ahead: number): void
   sendAway(comeBackMs: number): void
 }
 
-interface Place {
+interface QueueEntry {
   readonly applicant: Applicant
   readonly since: number
-  /** When it hears next that the queue moves. */
+  /** When the client gets its next progress report. */
   noticeAt: number
 }
 
-/** So many clients pass without waiting for a batch: after a quiet time, and each second. */
-const ALONE_MAX = 20
-const ALONE_PER_SECOND = 5
-const GROWTH = 1.25
-/** Attending reads the whole queue, so it happens in few ticks. */
-const ATTEND_EVERY_MS = 100
+/** A token bucket lets clients skip the queue under light load: its capacity and its refill rate. */
+const BYPASS_TOKENS_MAX = 20
+const BYPASS_TOKENS_PER_SECOND = 5
+const WINDOW_GROWTH = 1.25
+/** A sweep reads the whole queue, so it runs less often than the tick. */
+const SWEEP_EVERY_MS = 100
 
 export class AdmissionQueue {
   readonly #clock: Clock
   readonly #limits: SessionLimits
-  /** In the order of admission: those that return, those that give up soon, the rest. */
-  readonly #lanes = [new Set<Place>(), new Set<Place>(), new Set<Place>()] as const
-  readonly #entering = new Set<Place>()
-  /** How many may be entering at once. */
+  /** In the order of admission: resuming clients, clients with a fixed timeout, the rest. */
+  readonly #lanes = [new Set<QueueEntry>(), new Set<QueueEntry>(), new Set<QueueEntry>()] as const
+  readonly #entering = new Set<QueueEntry>()
+  /** The limit on admissions in flight. */
   #window: number
-  #alone = ALONE_MAX
-  #aloneAt: number
+  #bypassTokens = BYPASS_TOKENS_MAX
+  #refilledAt: number
   #isTicking = false
   #hasBacklog = false
-  #attendedAt = Number.NEGATIVE_INFINITY
+  #sweptAt = Number.NEGATIVE_INFINITY
   #enteredAt = Number.NEGATIVE_INFINITY
-  /** When a client last had to wait, or comes back. */
+  /** When a client last had to wait, or when the last refused client will retry. */
   #crowdedUntil = Number.NEGATIVE_INFINITY
-  /** When the last client that was sent away comes back. */
-  #awayUntil = 0
+  /** When the last refused client will retry. */
+  #lastRetryAt = 0
 
   constructor(clock: Clock, limits: SessionLimits) {
     this.#clock = clock
     this.#limits = limits
     this.#window = limits.admissionBatchMax
-    this.#aloneAt = clock.monotonic()
+    this.#refilledAt = clock.monotonic()
   }
 
   get waiting(): number {
     return this.#lanes.reduce((sum, lane) => sum + lane.size, 0)
   }
 
-  /** The known part of a crowd that is joining: at least 1 while it lasts, because more may wait for their handshake. */
+  /** How many clients of a burst are known to wait. At least 1 during a burst: more may wait for their handshake. */
   get crowd(): number {
     const lasts = this.#clock.monotonic() < this.#crowdedUntil + this.#limits.crowdOverMs
     return lasts ? Math.max(1, this.waiting + this.#entering.size) : 0
@@ -72,37 +72,37 @@ export class AdmissionQueue {
 
   add(applicant: Applicant): void {
     const since = this.#clock.monotonic()
-    const place = { applicant, since, noticeAt: since + this.#limits.helloQueueMs }
-    if (this.#passesAlone(since)) {
-      this.#admit(place)
+    const entry = { applicant, since, noticeAt: since + this.#limits.helloQueueMs }
+    if (this.#takeBypassToken(since)) {
+      this.#admit(entry)
       return
     }
-    this.#lanes[applicant.isReturning ? 0 : applicant.patienceMs === undefined ? 2 : 1].add(place)
+    this.#lanes[applicant.isReturning ? 0 : applicant.patienceMs === undefined ? 2 : 1].add(entry)
     if (!this.#isTicking) this.#tickLater()
   }
 
   /**
-   * Connections wait for their handshake. Nobody can tell them of progress yet, and an operator may be among them. One is served in
-   * each turn of the event loop, so the queue leaves the loop to them for a while.
+   * Slows admission, because connections wait for their handshake. They cannot get progress reports yet, and an
+   * operator may be among them. Each needs one event-loop iteration, so the queue leaves the loop to them for a while.
    */
   yieldToBacklog(): void {
     this.#hasBacklog = this.#isTicking
   }
 
-  #passesAlone(now: number): boolean {
-    const passedMs = now - this.#aloneAt
-    this.#aloneAt = now
-    this.#alone = Math.min(ALONE_MAX, this.#alone + (passedMs * ALONE_PER_SECOND) / 1000)
-    if (this.#alone < 1 || this.waiting > 0 || this.#entering.size >= this.#window) return false
-    // Clients of one instant share an entry anyway.
-    if (passedMs > 0) this.#alone--
+  #takeBypassToken(now: number): boolean {
+    const passedMs = now - this.#refilledAt
+    this.#refilledAt = now
+    this.#bypassTokens = Math.min(BYPASS_TOKENS_MAX, this.#bypassTokens + (passedMs * BYPASS_TOKENS_PER_SECOND) / 1000)
+    if (this.#bypassTokens < 1 || this.waiting > 0 || this.#entering.size >= this.#window) return false
+    // Clients that arrive at the same instant share a log entry, so they cost one token together.
+    if (passedMs > 0) this.#bypassTokens--
     return true
   }
 
-  #admit(place: Place): void {
-    this.#entering.add(place)
-    void place.applicant.enter().then((hasEntered) => {
-      this.#entering.delete(place)
+  #admit(entry: QueueEntry): void {
+    this.#entering.add(entry)
+    void entry.applicant.enter().then((hasEntered) => {
+      this.#entering.delete(entry)
       if (hasEntered) this.#enteredAt = this.#clock.monotonic()
     })
   }
@@ -116,17 +116,17 @@ export class AdmissionQueue {
 
   #tick(lateMs: number): void {
     const { admissionDelayMs, admissionBatchMin, admissionBatchMax } = this.#limits
-    const wanted = lateMs > admissionDelayMs ? this.#window / 2 : this.#window * GROWTH
+    const wanted = lateMs > admissionDelayMs ? this.#window / 2 : this.#window * WINDOW_GROWTH
     this.#window = Math.max(admissionBatchMin, Math.min(admissionBatchMax, wanted))
     this.#admitUpTo(this.#allowed())
     this.#hasBacklog = false
-    if (this.waiting > 0) this.#crowdedUntil = Math.max(this.#clock.monotonic(), this.#awayUntil)
-    this.#attend()
+    if (this.waiting > 0) this.#crowdedUntil = Math.max(this.#clock.monotonic(), this.#lastRetryAt)
+    this.#sweep()
     if (this.waiting + this.#entering.size > 0) this.#tickLater()
     else this.#isTicking = false
   }
 
-  /** While it yields to a backlog, the queue admits just enough to know that it can move. */
+  /** The limit on admissions in flight. During a backlog it is just enough to confirm that admission still works. */
   #allowed(): number {
     const { admissionBatchMin, backlogYieldMs, helloQueueMs } = this.#limits
     const now = this.#clock.monotonic()
@@ -137,43 +137,43 @@ export class AdmissionQueue {
 
   #admitUpTo(window: number): void {
     for (const lane of this.#lanes)
-      for (const place of lane) {
+      for (const entry of lane) {
         if (this.#entering.size >= window) return
-        lane.delete(place)
-        if (!place.applicant.hasGivenUp()) this.#admit(place)
+        lane.delete(entry)
+        if (!entry.applicant.hasGivenUp()) this.#admit(entry)
       }
   }
 
-  /** Sends away those that would give up, and tells the others that the queue moves. A keeper that is stuck stays silent. */
-  #attend(): void {
+  /** Refuses clients that are about to time out. Reports progress to the others, unless admission is stuck. */
+  #sweep(): void {
     const now = this.#clock.monotonic()
-    if (now - this.#attendedAt < ATTEND_EVERY_MS) return
-    this.#attendedAt = now
+    if (now - this.#sweptAt < SWEEP_EVERY_MS) return
+    this.#sweptAt = now
     const { queuedEveryMs, queuedWithinMs } = this.#limits
     const moves = now - this.#enteredAt < queuedWithinMs
-    const keep = (place: Place, ahead: number): void => {
-      if (!moves || now < place.noticeAt) return
-      place.noticeAt = now + queuedEveryMs
-      place.applicant.keep?.(ahead)
+    const reportProgress = (entry: QueueEntry, ahead: number): void => {
+      if (!moves || now < entry.noticeAt) return
+      entry.noticeAt = now + queuedEveryMs
+      entry.applicant.reportProgress?.(ahead)
     }
-    for (const place of this.#entering) keep(place, 0)
+    for (const entry of this.#entering) reportProgress(entry, 0)
     let ahead = this.#entering.size
     for (const lane of this.#lanes)
-      for (const place of lane) {
-        const { applicant, since } = place
-        if (applicant.hasGivenUp()) lane.delete(place)
-        else if (now - since < (applicant.patienceMs ?? Number.POSITIVE_INFINITY)) keep(place, ahead++)
+      for (const entry of lane) {
+        const { applicant, since } = entry
+        if (applicant.hasGivenUp()) lane.delete(entry)
+        else if (now - since < (applicant.patienceMs ?? Number.POSITIVE_INFINITY)) reportProgress(entry, ahead++)
         else {
-          lane.delete(place)
-          applicant.sendAway(this.#nextReturnMs(now))
+          lane.delete(entry)
+          applicant.sendAway(this.#nextRetryDelayMs(now))
         }
       }
   }
 
-  /** A time behind all times given before, so that clients do not come back together. */
-  #nextReturnMs(now: number): number {
-    this.#awayUntil = Math.max(this.#awayUntil, now) + 1000 / this.#limits.comeBackPerSecond
-    this.#crowdedUntil = this.#awayUntil
-    return Math.ceil(this.#awayUntil - now)
+  /** A retry delay that ends after all earlier ones, so that clients do not retry together. */
+  #nextRetryDelayMs(now: number): number {
+    this.#lastRetryAt = Math.max(this.#lastRetryAt, now) + 1000 / this.#limits.comeBackPerSecond
+    this.#crowdedUntil = this.#lastRetryAt
+    return Math.ceil(this.#lastRetryAt - now)
   }
 }

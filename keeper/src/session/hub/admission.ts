@@ -23,7 +23,7 @@ export interface AdmissionOptions {
   readonly limits: SessionLimits
   readonly logger: Logger
   readonly namespaces: (namespace: string) => boolean
-  /** The log has the session: welcome its process. Throws when a newer stream took over meanwhile. */
+  /** Welcomes the process once its session is committed. Throws when a newer stream took over meanwhile. */
   install(stream: ClientStream, session: Session, hello: CheckedHello, opened: Opened): void
 }
 
@@ -34,7 +34,7 @@ export class Admission {
     this.#options = options
   }
 
-  /** Throws if the hello is wrong. A goodbye tells the client of any later failure. */
+  /** Queues a hello. Throws if the hello is invalid. Later failures reach the client in a goodbye frame. */
   admit(stream: ClientStream, frame: Hello__Output): void {
     const { queue, limits } = this.#options
     const hello = this.#check(stream, frame)
@@ -42,7 +42,7 @@ export class Admission {
       isReturning: hello.resume !== undefined,
       ...((hello.features & TAKES_QUEUED) === 0n
         ? { patienceMs: limits.helloQueueMs }
-        : { keep: (ahead) => stream.queued(ahead) }),
+        : { reportProgress: (ahead) => stream.queued(ahead) }),
       hasGivenUp: () => stream.ended,
       enter: () => this.#enter(stream, hello, frame),
       sendAway(comeBackMs) {
@@ -87,7 +87,7 @@ export class Admission {
     if (seen > member.store.revision('system')) await member.linearizableRead()
   }
 
-  /** After the catch-up, because a member that lags behind may not know a secret of the process. */
+  /** Masks secrets in the hello's reasons. It runs after the catch-up, because a lagging member may lack a secret. */
   #masked(hello: CheckedHello, { held }: Hello__Output): CheckedHello {
     const { features, limits } = this.#options
     if (held.every(({ reason }) => reason === '')) return hello

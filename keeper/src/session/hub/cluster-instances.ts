@@ -9,7 +9,7 @@ type WireInstance = Omit<InstanceEntry, 'sessionId' | 'silentMs'> & {
   readonly silentMs: number | null
 }
 
-/** All live processes of the cluster, as the member with the stream of each knows them. */
+/** Gathers all live processes of the cluster, each from the member that has its stream. */
 export class ClusterInstances {
   readonly #rows: ClusterRows<WireInstance>
 

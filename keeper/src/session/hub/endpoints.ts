@@ -1,4 +1,4 @@
-/** The members of the cluster as the log has them: their names, and where clients reach them. */
+/** The names and client addresses of the cluster's members, cached from their records in the store. */
 
 import { readRecords } from '../../model/read.js'
 import { DEFAULT_NAMESPACE, type MemberRecord } from '../../model/records.js'
@@ -33,7 +33,7 @@ export class AddressBook {
     return this.#members().find((member) => member.id === id)?.name || String(id)
   }
 
-  /** A member record changed: all are read again at the next call. */
+  /** Invalidates the cache, because a member record changed. */
   changed(): void {
     this.#records = undefined
   }

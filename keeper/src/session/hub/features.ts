@@ -7,7 +7,7 @@ import type { LedgerEntry } from '../types.js'
 import { maskFreeText } from '../wire/free-text.js'
 import type { CheckedHello } from './hello.js'
 
-/** The features that the hub serves, as one. */
+/** Dispatches each frame, call and session event to the registered features. */
 export class SessionFeatures implements Required<Omit<SessionFeature, 'frames' | 'calls' | 'maskOf'>> {
   readonly #all: SessionFeature[] = []
   readonly #handlers = new Map<string, FrameHandler>()

@@ -1,4 +1,4 @@
-/** Handles the frames of open sessions: heartbeats, requests and leaves itself, all others through features. */
+/** Dispatches the frames of open sessions. Heartbeats, requests, calls and leaves are built in; features add more. */
 
 import { type ClientFrame__Output, toSafe } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -8,11 +8,11 @@ import { Leaderless } from '../liveness/no-leader.js'
 import type { SessionCalls } from '../stream/calls.js'
 import type { Requests } from '../stream/requests.js'
 import type { Session } from '../stream/session.js'
-import type { Parts } from './parts.js'
+import type { HubComponents } from './parts.js'
 import type { SessionTable } from './session-table.js'
 
 export interface FrameHandlersOptions {
-  readonly parts: Parts
+  readonly parts: HubComponents
   readonly table: SessionTable
   readonly renewals: Renewals
   readonly requests: Requests
@@ -52,11 +52,11 @@ export class FrameHandlers {
       const message = `this keeper does not serve ${what} frames`
       requests.refuse(stream, new KeeperError('E_UNSUPPORTED', message, { frame: what }))
     }
-    if (handler && !own) this.#renewSeldom(session)
+    if (handler && !own) this.#renewIfDue(session)
   }
 
   /** A frame of a feature counts as a heartbeat, but renews the lease no more often than heartbeats would. */
-  #renewSeldom(session: Session): void {
+  #renewIfDue(session: Session): void {
     const { limits } = this.#options.parts
     if (session.heardAt - session.renewedAt >= limits.heartbeatIntervalMs / 2) this.#renew(session)
   }
@@ -85,6 +85,6 @@ export class FrameHandlers {
 
   #leaderlessMs(): number {
     const { member, clock } = this.#options.parts
-    return this.#leaderless.look(member.status(), clock.monotonic())
+    return this.#leaderless.durationMs(member.status(), clock.monotonic())
   }
 }

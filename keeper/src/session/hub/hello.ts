@@ -1,4 +1,4 @@
-/** Checks the form of a hello, not the truth of what it says. */
+/** Validates the form of a hello. It does not verify the hello's claims. */
 
 import { type HeldConfig__Output, type Hello__Output, toBigInt, toSafe } from '@keeper/proto'
 import { KeeperError } from '../../base/errors.js'
@@ -12,16 +12,16 @@ import type { SessionLimits } from '../wire/options.js'
 export const PROTOCOL = 1
 /** Feature bits that this keeper knows. */
 export const TAKES_DELTAS = 1n
-/** The process takes differences in the brief form: with a check in place of the hashes. */
+/** The process accepts deltas in the brief form, which has a short checksum in place of the hashes. */
 export const TAKES_BRIEF = 2n
 /** The process keeps its place in the queue while it gets `queued` frames. */
 export const TAKES_QUEUED = 8n
 export const FEATURES = TAKES_DELTAS | TAKES_BRIEF | TAKES_QUEUED
-/** Only the SDK of Keeper 0.1.0 sets this bit. Its version text does not tell it from 0.2.0. */
+/** Only the SDK of Keeper 0.1.0 sets this bit. That SDK reports the same version string as 0.2.0. */
 const LISTENS_FOR_BEACONS = 4n
 const SECRET_BYTES = 16
 
-/** What a process holds of one config, and what it last reported of it. */
+/** The version of one config that a process holds, and the state that it last reported for it. */
 export interface Held {
   readonly storeEpoch: number
   readonly revision: number
@@ -39,9 +39,9 @@ export interface CheckedHello {
   readonly features: bigint
   /** The process has the SDK of Keeper 0.1.0, which ignores commands. */
   readonly predatesCommands: boolean
-  /** The session to take up again; absent for a new one. */
+  /** The session to resume; absent for a new one. */
   readonly resume?: { readonly id: bigint; readonly secret: Uint8Array }
-  /** The process' own number of this attempt; 0 where it counts none. */
+  /** The process's own number for this connection attempt; 0 if it does not number them. */
   readonly attempt: number
   readonly hadSession: boolean
   readonly clusterId: string
@@ -94,7 +94,7 @@ function checkSecret(secret: Uint8Array): Uint8Array {
   return secret
 }
 
-/** What a process says it holds, by config name; at most as many as it may subscribe to. */
+/** The configs that a process holds, by name. Throws E_TOO_MANY above the subscription limit. */
 export function readHeld(list: readonly HeldConfig__Output[], limits: SessionLimits): Map<string, Held> {
   if (list.length > limits.subscriptionsPerSessionMax)
     throw new KeeperError('E_TOO_MANY', `holds more than ${limits.subscriptionsPerSessionMax} configs`)

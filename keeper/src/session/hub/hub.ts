@@ -21,11 +21,11 @@ import { ClusterInstances } from './cluster-instances.js'
 import { FrameHandlers } from './frame-handlers.js'
 import type { CheckedHello } from './hello.js'
 import { LogWatch } from './log-watch.js'
-import { makeParts, type Parts } from './parts.js'
+import { type HubComponents, makeComponents } from './parts.js'
 import type { RemoteSession } from './remote-sessions.js'
 import { SessionTable } from './session-table.js'
 
-/** What the owner of a stream calls. Calls after the end are ignored. */
+/** The callbacks for the transport of a stream. Calls after the stream's end are ignored. */
 export interface Attached {
   onFrame(bytes: Uint8Array): void
   onClosed(): void
@@ -35,19 +35,19 @@ export interface HubStats {
   readonly streams: number
   /** Sessions with a stream here, or that had one and did not end. */
   readonly sessions: number
-  /** Of the whole cluster, as the log has them. */
+  /** Sessions of the whole cluster, according to the store. */
   readonly sessionsEverywhere: number
-  /** Frames since the start that came on a stream that was over. */
+  /** Frames that arrived on an ended stream, since the start. */
   readonly lateFrames: number
   /** Hellos since the start, and those that wait to be admitted. */
   readonly hellos: number
   readonly hellosWaiting: number
-  /** At least so many processes of a crowd have yet to join here; 0 without a crowd. */
+  /** A lower bound on the processes of a connection burst that still wait to join here; 0 without a burst. */
   readonly crowd: number
 }
 
 export class SessionHub {
-  readonly #parts: Parts
+  readonly #parts: HubComponents
   readonly #table: SessionTable
   readonly #watch: LogWatch
   readonly #renewals: Renewals
@@ -64,12 +64,12 @@ export class SessionHub {
   #reconnectAfterMs = 0
 
   constructor(options: SessionHubOptions) {
-    const parts = makeParts(options, () => this.#streams.size)
+    const parts = makeComponents(options, () => this.#streams.size)
     const { member, clock, logger, limits, executeRequests } = parts
     this.#parts = parts
     this.#table = new SessionTable(parts)
     this.#watch = new LogWatch(parts, this.#table)
-    this.#watch.meet(DEFAULT_NAMESPACE)
+    this.#watch.loadNamespace(DEFAULT_NAMESPACE)
     this.#renewals = new Renewals({
       member,
       clock,
@@ -94,7 +94,7 @@ export class SessionHub {
     this.#cluster = new ClusterInstances(parts, () => this.instances())
   }
 
-  /** Serves the frames of a feature, and tells it of sessions. To be called before the first stream is attached. */
+  /** Registers a feature for its frames and for session events. Call it before the first stream is attached. */
   add(feature: SessionFeature): void {
     this.#parts.features.add(feature)
   }
@@ -114,7 +114,7 @@ export class SessionHub {
   /** Takes over a stream. `rights` are those of the client that the transport identified. */
   attach(connection: Connection, rights: Rights = allRights): Attached {
     const stream = new ClientStream(this.#host, connection, rights)
-    // The port has judged the share of a principal.
+    // The listener has already checked the share of an authenticated principal.
     const own = (): number => (rights.principal === ANONYMOUS ? this.#streams.size : 0)
     if (this.#draining) stream.goodbye(this.#stopped())
     else if (!hasRoom(this.#parts.limits.sessionsMax, this.#streams.size, own))
@@ -123,7 +123,7 @@ export class SessionHub {
     return stream
   }
 
-  /** More connections wait for their handshake. They are served before many hellos are admitted. */
+  /** Slows the admission of hellos, because connections wait for their handshake. */
   yieldToBacklog(): void {
     this.#queue.yieldToBacklog()
   }
@@ -140,7 +140,7 @@ export class SessionHub {
       : this.#parts.book.nameOf(member)
   }
 
-  /** All live processes that the log knows here, of every namespace served so far. */
+  /** All live processes in this member's store, of every namespace served so far. */
   instances(): InstanceEntry[] {
     return [...this.#table.instances(), ...this.#parts.remote.instances()]
   }
@@ -150,7 +150,7 @@ export class SessionHub {
     return this.#cluster.gather()
   }
 
-  /** Sessions whose stream is not here, as the log has them. */
+  /** Sessions that have a record in the store but no stream at this member. */
   remoteSessions(): Iterable<RemoteSession> {
     return this.#parts.remote.all()
   }
@@ -163,7 +163,7 @@ export class SessionHub {
     this.#draining = true
     this.#reconnectAfterMs = reconnectAfterMs
     const withinMs = this.#parts.pace.readmissionMs()
-    const dismiss = (stream: ClientStream) => stream.goodbye(this.#stopped(), this.#awayMs(withinMs))
+    const dismiss = (stream: ClientStream) => stream.goodbye(this.#stopped(), this.#reconnectDelayMs(withinMs))
     for (const stream of [...this.#streams]) this.#requests.finish(stream, () => dismiss(stream))
     if (this.#streams.size === 0) return
     this.#parts.clock.setTimer(this.#parts.limits.drainRequestsMs, () => {
@@ -186,7 +186,7 @@ export class SessionHub {
       limits,
       logger,
       endpoints: () => book.others(),
-      reconnectAfterMs: (error) => (error.kind.retry ? this.#awayMs(pace.readmissionMs()) : 0),
+      reconnectAfterMs: (error) => (error.kind.retry ? this.#reconnectDelayMs(pace.readmissionMs()) : 0),
       admit: (stream, hello) => {
         this.#hellos++
         this.#admission.admit(stream, hello)
@@ -218,7 +218,7 @@ export class SessionHub {
     if (record.attachment !== session.attachment) throw newerStream()
     this.#table.forget(session.id)
     const welcome = features.opened(session, hello)
-    this.#watch.meet(session.namespace)
+    this.#watch.loadNamespace(session.namespace)
     this.#table.add(session)
     session.heardAt = clock.monotonic()
     session.renewedAt = session.heardAt
@@ -272,7 +272,7 @@ export class SessionHub {
   }
 
   /** A random time to stay away, so that processes do not come back together: within `withinMs` if other members are there. */
-  #awayMs(withinMs: number): number {
+  #reconnectDelayMs(withinMs: number): number {
     const unit = this.#parts.random.unit()
     if (this.#parts.member.memberList().length > 1) return Math.round(unit * withinMs)
     const meanMs = this.#reconnectAfterMs || this.#parts.limits.drainReconnectMs

@@ -1,21 +1,21 @@
 import { decodeRecord, recordPath } from '../../model/records.js'
 import type { AppliedEntry, Event } from '../../store/types.js'
 import { watchReturns } from '../liveness/returning-crowd.js'
-import type { Parts } from './parts.js'
+import type { HubComponents } from './parts.js'
 import type { SessionTable } from './session-table.js'
 
-/** What the log does to sessions: their records fence and end them. Records of members change the address book. */
+/** Follows applied log entries. Session records fence or end sessions; member records invalidate the address book. */
 export class LogWatch {
-  readonly #parts: Parts
+  readonly #parts: HubComponents
   readonly #table: SessionTable
   readonly #namespaces = new Set<string>()
-  readonly #returned: () => void
+  readonly #onReconnect: () => void
   readonly #stops: readonly (() => void)[]
 
-  constructor(parts: Parts, table: SessionTable) {
+  constructor(parts: HubComponents, table: SessionTable) {
     this.#parts = parts
     this.#table = table
-    this.#returned = watchReturns(parts.member, parts.clock, parts.limits)
+    this.#onReconnect = watchReturns(parts.member, parts.clock, parts.limits)
     this.#stops = [
       parts.member.onApplied((applied) => this.#take(applied)),
       parts.member.onReplaced(() => this.#safely(() => this.#readAll())),
@@ -26,8 +26,8 @@ export class LogWatch {
     for (const stop of this.#stops) stop()
   }
 
-  /** Reads the remote sessions of a namespace when the first process of it comes. */
-  meet(namespace: string): void {
+  /** Loads the remote sessions of a namespace, unless that was done before. */
+  loadNamespace(namespace: string): void {
     if (this.#namespaces.has(namespace)) return
     this.#namespaces.add(namespace)
     this.#load(namespace)
@@ -37,7 +37,7 @@ export class LogWatch {
     this.#parts.remote.load(namespace, (id) => this.#table.get(id) !== undefined)
   }
 
-  /** Takes everything from the store again, when a snapshot replaced it: there were no events. */
+  /** Reloads everything after a snapshot replaced the store, because a snapshot produces no events. */
   #readAll(): void {
     const { remote, log, book, member } = this.#parts
     book.changed()
@@ -71,12 +71,12 @@ export class LogWatch {
       return
     }
     const record = decodeRecord('session', event.kv.value)
-    if (record.attachment > 1) this.#returned()
+    if (record.attachment > 1) this.#onReconnect()
     if (!session) remote.put(namespace, id, record, event.kv.modRevision)
     else if (record.attachment > session.attachment) this.#table.fence(session, record, event.kv.modRevision)
   }
 
-  /** The member applies on, whatever one record does here. */
+  /** Logs an error and continues, so that one bad record does not stop the member from applying entries. */
   #safely(act: () => void): void {
     try {
       act()

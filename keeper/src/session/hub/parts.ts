@@ -1,4 +1,4 @@
-/** The parts of a hub, made once and handed to each other. */
+/** The components and options that the classes of one hub share. */
 
 import { limits as defaultLimits } from '../../base/limits.js'
 import { DEFAULT_NAMESPACE } from '../../model/records.js'
@@ -9,7 +9,7 @@ import { AddressBook } from './endpoints.js'
 import { SessionFeatures } from './features.js'
 import { RemoteSessions } from './remote-sessions.js'
 
-export interface Parts extends Required<Omit<SessionHubOptions, 'limits'>> {
+export interface HubComponents extends Required<Omit<SessionHubOptions, 'limits'>> {
   readonly limits: SessionLimits
   readonly features: SessionFeatures
   readonly remote: RemoteSessions
@@ -18,8 +18,8 @@ export interface Parts extends Required<Omit<SessionHubOptions, 'limits'>> {
   readonly pace: Pace
 }
 
-/** `streams`: how many there are now. */
-export function makeParts(options: SessionHubOptions, streams: () => number): Parts {
+/** `streams` returns the current number of attached streams. */
+export function makeComponents(options: SessionHubOptions, streams: () => number): HubComponents {
   const { member, clock, random } = options
   const limits = { ...defaultLimits, ...options.limits }
   return {

@@ -1,6 +1,6 @@
 /**
- * Sessions that only the log knows here: their stream is at another member, or was open before this member started.
- * They appear in the ledger as unknown, so that silence is never taken for success.
+ * Sessions that this member knows only from their records: their stream is at another member, or was open before this
+ * member started. They appear in the ledger as `unknown`, so that a missing ack never counts as success.
  */
 
 import { readRecords } from '../../model/read.js'
@@ -37,14 +37,14 @@ export class RemoteSessions {
     this.#sessions.set(id, { namespace, id: BigInt(id), record, since })
   }
 
-  /** Gives what was known of the session. */
+  /** Returns the record of the removed session. */
   delete(id: string): SessionRecord | undefined {
     const session = this.#sessions.get(id)
     this.#sessions.delete(id)
     return session?.record
   }
 
-  /** Reads all sessions of a namespace again, but those that `isHere`. */
+  /** Reloads the sessions of a namespace from the store, except those for which `isHere` is true. */
   load(namespace: string, isHere: (id: string) => boolean): void {
     for (const { path: id, record, kv } of readRecords(this.#store, namespace, 'session'))
       if (!isHere(id)) this.put(namespace, id, record, kv.modRevision)

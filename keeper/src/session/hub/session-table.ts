@@ -3,17 +3,17 @@
 import { KeeperError } from '../../base/errors.js'
 import type { FinalStateRecord, SessionRecord } from '../../model/records/process.js'
 import type { ClientStream } from '../stream/client-stream.js'
-import type { Session } from '../stream/session.js'
+import type { OutboundStream, Session } from '../stream/session.js'
 import { newerStream } from '../stream/session-records.js'
 import type { InstanceEntry } from '../types.js'
-import type { Parts } from './parts.js'
+import type { HubComponents } from './parts.js'
 
 export class SessionTable {
-  readonly #parts: Parts
+  readonly #parts: HubComponents
   /** By id as decimal text, as it ends the record's key. */
   readonly #sessions = new Map<string, Session>()
 
-  constructor(parts: Parts) {
+  constructor(parts: HubComponents) {
     this.#parts = parts
   }
 
@@ -35,13 +35,13 @@ export class SessionTable {
     this.#parts.remote.delete(id)
   }
 
-  /** Another stream of the session takes over: drops the session as this member had it. */
+  /** Drops the session's earlier attachment at this member, because a new stream replaces it. */
   forget(id: bigint): void {
     const before = this.#sessions.get(String(id))
     if (before) this.#drop(before)
   }
 
-  /** A stream is over. Its session goes on until the log ends it. */
+  /** Detaches an ended stream. Its session stays until the session record is deleted. */
   detach(stream: ClientStream): void {
     const { session } = stream
     if (session?.stream !== stream) return
@@ -49,14 +49,14 @@ export class SessionTable {
     this.#parts.features.detached(session)
   }
 
-  /** The log has a newer attachment, here or at another member, since the revision `since`. */
+  /** Drops a session whose record has a newer attachment, here or at another member, since the revision `since`. */
   fence(session: Session, record: SessionRecord, since: number): void {
     session.stream?.goodbye(newerStream())
     this.#drop(session)
     this.#parts.remote.put(session.namespace, String(session.id), record, since)
   }
 
-  /** The log ended the session: it expired, left, or another incarnation took its name. */
+  /** Handles a deleted session record: the session expired or left, or another incarnation took its name. */
   lost(session: Session): void {
     const holder = this.#parts.log.instance(session.namespace, session.identity)
     const replaced = holder !== undefined && holder.session !== String(session.id)
@@ -72,8 +72,8 @@ export class SessionTable {
   }
 
   /**
-   * The log ended a session of another member. That member writes the final state. If it is gone, the leader notes the end,
-   * so that the process does not take its name back from a newer process.
+   * Handles the end of another member's session. That member writes the final state. In case it is down, the leader
+   * writes a minimal one after a grace period, so that the process cannot take its name back from a newer process.
    */
   lostElsewhere(namespace: string, { identity }: SessionRecord): void {
     const { member, clock, limits, log, logger } = this.#parts
@@ -86,15 +86,15 @@ export class SessionTable {
     })
   }
 
-  /** The process ends its session itself. */
-  async leave(session: Session, stream: ClientStream, reason = ''): Promise<void> {
+  /** Ends a session at the request of its process. */
+  async leave(session: Session, stream: OutboundStream, reason = ''): Promise<void> {
     session.leaving = true
     try {
       const short = reason.slice(0, this.#parts.limits.eventTextChars)
       const finalState = { ...this.#finalState(session, 'left'), ...(short !== '' && { reason: short }) }
       await this.#parts.log.leave(session, session.id, finalState)
     } catch (err) {
-      // Its lease runs out by itself.
+      // The lease expires anyway.
       this.#parts.logger.warn({ err, instance: session.identity.instance }, 'a leave was not written')
       session.leaving = false
     }
@@ -122,7 +122,7 @@ export class SessionTable {
 
   #drop(session: Session): void {
     this.#sessions.delete(String(session.id))
-    // Features hear nothing after `ended`, so the stream, which may still have to close, is forgotten first.
+    // `ended` must be the last call to a feature. Clearing the stream first prevents a later `detached`.
     session.stream = undefined
     this.#parts.features.ended(session)
   }

@@ -1,4 +1,4 @@
-/** Lease renewals of many sessions, handed to the leader together. */
+/** Sends the lease renewals of many sessions to the leader in batches. */
 
 import type { Clock } from '../../base/clock.js'
 import type { Logger } from '../../base/logger.js'
@@ -8,9 +8,9 @@ export interface RenewalsOptions {
   readonly member: Member
   readonly clock: Clock
   readonly logger: Logger
-  /** Renewals are collected for so long and sent together. */
+  /** How long renewals are collected for one batch. */
   readonly batchMs: number
-  /** Neither the leader nor the store here knows the lease: the session is over. */
+  /** Called when neither the leader nor the local store has the lease, so the session has ended. */
   onUnknown(id: bigint): void
   /** Called before a batch is sent. The result is called once a quorum has confirmed the batch. */
   mark?(ids: readonly bigint[]): () => void

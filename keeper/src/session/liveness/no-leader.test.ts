@@ -7,7 +7,7 @@ const well = { role: 'follower', leader: 1, unansweredMs: 0, appliedIndex: 1 } a
 /** Looks at one member at the times given, each with what differs from a follower where all is well. */
 function said(...looks: readonly (readonly [ms: number, differs: object])[]): number[] {
   const leaderless = new Leaderless()
-  return looks.map(([ms, differs]) => leaderless.look({ ...well, ...differs }, (10_000 + ms) as MonotonicMs))
+  return looks.map(([ms, differs]) => leaderless.durationMs({ ...well, ...differs }, (10_000 + ms) as MonotonicMs))
 }
 
 test('a follower whose leader is gone says how long that is, no more: it may elect another in a moment', () => {

@@ -1,19 +1,20 @@
 import type { MonotonicMs } from '../../base/clock.js'
 import type { MemberStatus } from '../../node/types.js'
 
-/** A member whose leader has not answered for so long counts as one without a leader. */
-const UNHEARD_MS = 400
+/** A member counts as leaderless when its leader has not responded for this long. */
+const LEADER_SILENCE_MS = 400
 /** A log that grew within this time is being written to. */
 const GROWS_MS = 200
 
-type Standing = Pick<MemberStatus, 'leader' | 'role' | 'unansweredMs' | 'appliedIndex' | 'isStuck'>
+type LeaderStatus = Pick<MemberStatus, 'leader' | 'role' | 'unansweredMs' | 'appliedIndex' | 'isStuck'>
 
 /**
- * For how long this member has been without a leader, judged each time that `look` is called. Normally that is the plain
- * time, because an election may end it in a moment. A member that is cut off from the others reports twice the time, so
- * that its processes leave sooner. It is cut off if it leads and no quorum answers, or if it follows and gets no answer
- * although the log grows. A member that cannot catch up counts as one without a leader, because its processes would get
- * no new assignment or config.
+ * Measures how long this member has been without a leader. Heartbeat responses carry the result.
+ *
+ * Normally the result is the elapsed time, because an election may end it soon. A member that is cut off from the
+ * others reports twice the time, so that its processes leave sooner. A leader is cut off if no quorum responds. A
+ * follower is cut off if it gets no response although the log grows. A member that cannot catch up counts as
+ * leaderless, because its processes would get no new assignment or config.
  */
 export class Leaderless {
   #since: MonotonicMs | undefined
@@ -22,10 +23,10 @@ export class Leaderless {
   #grewAt: MonotonicMs | undefined
 
   /** Milliseconds; 0 with a leader. */
-  look({ leader, role, unansweredMs, appliedIndex, isStuck }: Standing, now: MonotonicMs): number {
+  durationMs({ leader, role, unansweredMs, appliedIndex, isStuck }: LeaderStatus, now: MonotonicMs): number {
     if (appliedIndex !== this.#applied) this.#grewAt = now
     this.#applied = appliedIndex
-    if (unansweredMs >= UNHEARD_MS) {
+    if (unansweredMs >= LEADER_SILENCE_MS) {
       this.#since ??= (now - unansweredMs) as MonotonicMs
       this.#isCutOff ||= role === 'leader' || this.#grows(now)
     } else if (leader === 0 || isStuck) this.#since ??= now

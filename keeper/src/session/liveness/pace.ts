@@ -1,4 +1,4 @@
-/** How often sessions send heartbeats, and how fast they reconnect: the more sessions a member has, the slower. */
+/** The heartbeat interval and reconnect delay that a member gives its sessions. The delay grows with their number. */
 
 import type { SessionLimits } from '../wire/options.js'
 
@@ -30,7 +30,7 @@ export class Pace {
     return Math.round(Math.max(this.#limits.reconnectDelayMs, spreadMs))
   }
 
-  /** The time over which all streams of this member return. */
+  /** The period over which the reconnects of all streams of this member are spread. */
   readmissionMs(): number {
     return (this.#streams() / this.#limits.reconnectsPerSecond) * 1000
   }

@@ -1,4 +1,4 @@
-/** Sessions do not expire while a crowd of them is returning: their processes may be waiting in a queue. */
+/** Postpones session expiry while many sessions reconnect, because their processes may be waiting in a queue. */
 
 import type { Clock } from '../../base/clock.js'
 import type { Member } from '../../node/types.js'
@@ -16,7 +16,7 @@ export function watchReturns(
     const now = clock.monotonic()
     const oldest = times.push(now) >= returningCrowdMin ? times.shift() : undefined
     if (now >= endsAt) beganAt = now
-    // A slow crowd comes in waves. So the longer it has lasted, the longer it may pause.
+    // Slow mass reconnects come in waves. So the tolerated pause grows with the time since the first wave.
     const pauseMs = Math.min(Math.max(now - beganAt, returningCrowdMs), returningCrowdMsMax)
     if (oldest === undefined || now - oldest > pauseMs) return
     endsAt = now + pauseMs

@@ -17,7 +17,7 @@ import { askWhileOpen } from '../rights.js'
 import { statusOf } from '../wire/frames.js'
 import type { Session } from './session.js'
 
-/** What a call that answers more than once writes to. */
+/** The output of a call that sends several results. */
 export interface CallStream<M extends Method> {
   /** Aborts when the caller's stream is over, and when it cancels the call. */
   readonly signal: AbortSignal
@@ -37,18 +37,18 @@ export type CallHandlers = { readonly [M in Method]?: CallHandler<M> }
 
 type HandlerOf = <M extends Method>(method: M) => CallHandler<M> | undefined
 
-/** What is under way for one session. */
-interface Open {
+/** The calls in flight of one session. */
+interface CallsInFlight {
   readonly calls: Map<string, AbortController>
   /** Emits `writable` when the stream takes frames again. */
   readonly events: EventTarget
 }
 
-/** Calls of processes to the keepers: each is answered in full, in any order. */
+/** Runs the calls that processes make on their session streams. Calls run concurrently and finish in any order. */
 export class SessionCalls {
   readonly #handlerOf: HandlerOf
   readonly #logger: Logger
-  readonly #open = new Map<Session, Open>()
+  readonly #open = new Map<Session, CallsInFlight>()
 
   constructor(handlerOf: HandlerOf, logger: Logger) {
     this.#handlerOf = handlerOf
@@ -66,7 +66,7 @@ export class SessionCalls {
     this.#open.get(session)?.events.dispatchEvent(new Event('writable'))
   }
 
-  /** The stream is over: the process asks again on its next one. */
+  /** Aborts the calls of an ended stream. The process repeats them on its next stream. */
   detached(session: Session): void {
     const open = this.#open.get(session)
     this.#open.delete(session)
@@ -82,8 +82,8 @@ export class SessionCalls {
     const open = this.#open.get(session) ?? { calls: new Map(), events: new EventTarget() }
     this.#open.set(session, open)
     const controller = new AbortController()
-    const tell = (result: Result) => session.stream?.control({ results: { results: [{ id, ...result }] } })
-    let stopAsking = (): void => {}
+    const sendResult = (result: Result) => session.stream?.control({ results: { results: [{ id, ...result }] } })
+    let stopPermissionChecks = (): void => {}
     try {
       if (open.calls.size >= limits.callsInFlightMax)
         throw new KeeperError('E_TOO_MANY', `a process has at most ${limits.callsInFlightMax} calls under way`)
@@ -95,14 +95,14 @@ export class SessionCalls {
       const { signal } = controller
       const form = call.request ? typedCalls : jsonCalls
       const request = requestOf(form, method, call)
-      stopAsking = askWhileOpen(session.rights, `call ${method}`, request, (refusal) => {
-        if (!signal.aborted) tell({ error: statusOf(refusal) })
+      stopPermissionChecks = askWhileOpen(session.rights, `call ${method}`, request, (refusal) => {
+        if (!signal.aborted) sendResult({ error: statusOf(refusal) })
         controller.abort(refusal)
       })
       const value = await handler(session, request, {
         signal,
         send(part) {
-          if (!signal.aborted) tell({ ...form.writeResult(method, part), more: true })
+          if (!signal.aborted) sendResult({ ...form.writeResult(method, part), more: true })
           return session.takesFrames
         },
         async writable() {
@@ -110,11 +110,11 @@ export class SessionCalls {
           while (!session.takesFrames) await once(open.events, 'writable', { signal })
         },
       })
-      tell(form.writeResult(method, value ?? undefined))
+      sendResult(form.writeResult(method, value ?? undefined))
     } catch (thrown) {
-      if (!controller.signal.aborted) tell({ error: statusOf(publicError(thrown, this.#logger)) })
+      if (!controller.signal.aborted) sendResult({ error: statusOf(publicError(thrown, this.#logger)) })
     } finally {
-      stopAsking()
+      stopPermissionChecks()
       open.calls.delete(id)
     }
   }

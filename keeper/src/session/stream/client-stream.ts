@@ -9,7 +9,7 @@ import { askWhileOpen, type Rights } from '../rights.js'
 import type { Connection, EncodedFrame } from '../types.js'
 import { encodeFrame, goodbyeFrame } from '../wire/frames.js'
 import type { SessionLimits } from '../wire/options.js'
-import type { Session } from './session.js'
+import type { OutboundStream, Session } from './session.js'
 
 /** What a stream needs of the hub. */
 export interface ClientStreamHost {
@@ -17,36 +17,36 @@ export interface ClientStreamHost {
   readonly limits: SessionLimits
   readonly logger: Logger
   endpoints(): readonly string[]
-  /** How long a client should stay away after this error. */
+  /** How long a client should wait before it reconnects after this error. */
   reconnectAfterMs(error: KeeperError): number
-  /** Opens or takes up the session of a hello, and calls `stream.open`, or ends the stream. */
+  /** Opens or resumes the session of a hello and calls `stream.open`, or ends the stream. */
   admit(stream: ClientStream, hello: Hello__Output): void
   frame(session: Session, frame: ClientFrame__Output): void
   writable(session: Session): void
   closed(stream: ClientStream): void
-  /** A frame came although the stream is over. */
+  /** Called for a frame that arrives after the stream's end. */
   late(): void
 }
 
-const settled: CancelTimer = () => {}
+const noop: CancelTimer = () => {}
 const none: readonly Uint8Array[] = []
 
-/** Frames kept while the log decides about the session. */
+/** The limit on frames buffered between the hello and the welcome. */
 const BACKLOG_FRAMES_MAX = 64
 
 /** Errors that are no fault of the client: the stream ends with status OK. */
-const polite = new Set(['E_FENCED', 'E_SESSION_UNKNOWN', 'E_STOPPED', 'E_UNAVAILABLE'])
+const gracefulCodes = new Set(['E_FENCED', 'E_SESSION_UNKNOWN', 'E_STOPPED', 'E_UNAVAILABLE'])
 
-export class ClientStream {
+export class ClientStream implements OutboundStream {
   readonly connection: Connection
   readonly rights: Rights
   session: Session | undefined
   readonly #host: ClientStreamHost
   #phase: 'hello' | 'opening' | 'open' | 'ended' = 'hello'
   #backlog: readonly Uint8Array[] = none
-  #cancelHelloTimer: CancelTimer = settled
-  #stopAsking: () => void = settled
-  /** A process may take its time to read one large answer. */
+  #cancelHelloTimer: CancelTimer = noop
+  #stopPermissionChecks: () => void = noop
+  /** The largest frame sent. It adds to the queue limit, so that one large response does not end the stream. */
   #largestBytes = 0
 
   constructor(host: ClientStreamHost, connection: Connection, rights: Rights) {
@@ -66,7 +66,7 @@ export class ClientStream {
 
   onFrame(bytes: Uint8Array): void {
     if (this.#phase === 'ended') this.#host.late()
-    else if (this.#phase === 'opening') this.#keep(bytes)
+    else if (this.#phase === 'opening') this.#buffer(bytes)
     else this.#guard(() => this.#take(this.#decode(bytes)))
   }
 
@@ -78,7 +78,7 @@ export class ClientStream {
 
   /** Throws unless the client may join as this process. The stream ends when the client loses that permission. */
   joinsAs(identity: ProcessIdentity): void {
-    this.#stopAsking = askWhileOpen(this.rights, 'frame hello', identity, (refusal) => this.goodbye(refusal))
+    this.#stopPermissionChecks = askWhileOpen(this.rights, 'frame hello', identity, (refusal) => this.goodbye(refusal))
   }
 
   /** Tells a client that has no welcome yet that the queue moves. */
@@ -86,7 +86,7 @@ export class ClientStream {
     if (this.#phase === 'opening') this.control({ queued: { ahead, nextWithinMs: this.#host.limits.queuedWithinMs } })
   }
 
-  /** The log has the session: `greet` sends the welcome, then the frames that came meanwhile are read. */
+  /** Starts a committed session: `greet` sends the welcome, then the buffered frames are handled. */
   open(session: Session, greet: () => void): void {
     this.#phase = 'open'
     this.session = session
@@ -96,7 +96,7 @@ export class ClientStream {
     for (const bytes of kept) this.onFrame(bytes)
   }
 
-  /** False when the stream takes no more for now. */
+  /** Returns false when the stream is full. */
   send(frame: EncodedFrame): boolean {
     return this.connection.send(frame)
   }
@@ -114,12 +114,12 @@ export class ClientStream {
     if (!more && this.session) this.session.slow = true
   }
 
-  /** Says why, and ends the stream. The caller decides about the session. */
+  /** Sends a goodbye frame with the error, and ends the stream. It does not end the session. */
   goodbye(error: KeeperError, reconnectAfterMs = this.#host.reconnectAfterMs(error)): void {
     if (this.#phase === 'ended') return
     this.connection.send(goodbyeFrame(error, reconnectAfterMs, this.#host.endpoints()))
     this.#close()
-    if (polite.has(error.code)) this.connection.end()
+    if (gracefulCodes.has(error.code)) this.connection.end()
     else this.connection.fail(error)
     this.#host.closed(this)
   }
@@ -135,17 +135,17 @@ export class ClientStream {
   /** Also drops the timer's closure, which is a good part of the memory of an idle stream. */
   #stopHelloTimer(): void {
     this.#cancelHelloTimer()
-    this.#cancelHelloTimer = settled
+    this.#cancelHelloTimer = noop
   }
 
   #close(): void {
     this.#phase = 'ended'
-    this.#stopAsking()
+    this.#stopPermissionChecks()
     this.#stopHelloTimer()
     this.#backlog = none
   }
 
-  #keep(bytes: Uint8Array): void {
+  #buffer(bytes: Uint8Array): void {
     this.#backlog = [...this.#backlog, bytes]
     if (this.#backlog.length > BACKLOG_FRAMES_MAX)
       this.goodbye(new KeeperError('E_TOO_MANY', 'too many frames before welcome'))
@@ -166,10 +166,10 @@ export class ClientStream {
     if (this.session) {
       if (frame.hello) throw new KeeperError('E_FRAME_ORDER', 'a stream has one hello')
       this.#host.frame(this.session, frame)
-    } else this.#greeted(frame)
+    } else this.#takeHello(frame)
   }
 
-  #greeted(frame: ClientFrame__Output): void {
+  #takeHello(frame: ClientFrame__Output): void {
     if (!frame.kind) throw new KeeperError('E_FRAME_GARBAGE', 'not a frame of this protocol')
     if (!frame.hello) throw new KeeperError('E_FRAME_ORDER', `the first frame is hello, not ${frame.kind}`)
     this.#stopHelloTimer()

@@ -5,13 +5,13 @@ import { asKeeperError, KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 import { statusOf } from '../wire/frames.js'
 import type { SessionLimits, SessionView } from '../wire/options.js'
-import type { ClientStream } from './client-stream.js'
+import type { OutboundStream } from './session.js'
 
 export interface RequestsOptions {
   readonly limits: SessionLimits
   /**
-   * May leave out replies: when there is much to send, or a request takes several steps. What has none is executed again, after
-   * the others were sent.
+   * May omit replies when there is much to send, or when a request takes several steps. Requests without a reply are
+   * executed again after the other replies were sent.
    */
   readonly execute: (session: SessionView, batch: RequestBatch__Output) => Promise<readonly Reply[]>
 }
@@ -28,7 +28,7 @@ interface Pending {
 export class Requests {
   readonly #options: RequestsOptions
   /** By stream: replies to an earlier stream are not sent on a later one, where the client repeats its requests. */
-  readonly #allPending = new WeakMap<ClientStream, Pending>()
+  readonly #allPending = new WeakMap<OutboundStream, Pending>()
 
   constructor(options: RequestsOptions) {
     this.#options = options
@@ -38,13 +38,13 @@ export class Requests {
    * Calls `then` once all requests of the stream are answered. Requests that come from now on are not answered: the
    * client repeats them at another keeper.
    */
-  finish(stream: ClientStream, then: () => void): void {
+  finish(stream: OutboundStream, then: () => void): void {
     const pending = this.#pending(stream)
     pending.onIdle = then
     if (pending.inFlight === 0 && pending.replies.length === 0) then()
   }
 
-  take(stream: ClientStream, session: SessionView, batch: RequestBatch__Output): void {
+  take(stream: OutboundStream, session: SessionView, batch: RequestBatch__Output): void {
     const pending = this.#pending(stream)
     if (pending.onIdle) return
     const { requestsInFlightPerSession } = this.#options.limits
@@ -55,11 +55,11 @@ export class Requests {
     const free = requestsInFlightPerSession - pending.inFlight
     const taken = batch.requests.length <= free ? batch : this.#refuseRest(stream, pending, batch, Math.max(free, 0))
     const requests = taken.requests.filter((request) => this.#isAllowed(stream, pending, request))
-    for (const part of apart({ ...taken, requests })) void this.#execute(stream, pending, session, part)
+    for (const part of splitByWait({ ...taken, requests })) void this.#execute(stream, pending, session, part)
   }
 
-  /** Answers a request that is not. */
-  #isAllowed(stream: ClientStream, pending: Pending, request: Request__Output): boolean {
+  /** Checks the permission for a request, and replies with the error if it is missing. */
+  #isAllowed(stream: OutboundStream, pending: Pending, request: Request__Output): boolean {
     try {
       stream.rights.ask('request', request)
       return true
@@ -69,25 +69,30 @@ export class Requests {
     }
   }
 
-  /** The stream takes more: the replies that wait go on. */
-  writable(stream: ClientStream): void {
+  /** Sends the queued replies after the stream has drained. */
+  writable(stream: OutboundStream): void {
     const pending = this.#allPending.get(stream)
     if (pending && pending.replies.length > 0) this.#send(stream, pending)
   }
 
-  #refuseRest(stream: ClientStream, pending: Pending, batch: RequestBatch__Output, free: number): RequestBatch__Output {
+  #refuseRest(
+    stream: OutboundStream,
+    pending: Pending,
+    batch: RequestBatch__Output,
+    free: number,
+  ): RequestBatch__Output {
     const refusal = new KeeperError('E_TOO_MANY', 'too many requests in flight')
     for (const { sequence } of batch.requests.slice(free)) this.#reply(stream, pending, refused(sequence, refusal))
     return { ...batch, requests: batch.requests.slice(0, free) }
   }
 
-  /** Refuses something that a stream sent, without ending the stream. */
-  refuse(stream: ClientStream, error: KeeperError): void {
+  /** Sends an error reply with sequence 0, which belongs to no request. The stream stays open. */
+  refuse(stream: OutboundStream, error: KeeperError): void {
     this.#reply(stream, this.#pending(stream), refused('0', error))
   }
 
   async #execute(
-    stream: ClientStream,
+    stream: OutboundStream,
     pending: Pending,
     session: SessionView,
     batch: RequestBatch__Output,
@@ -114,31 +119,31 @@ export class Requests {
     }
   }
 
-  #reply(stream: ClientStream, pending: Pending, reply: Reply): void {
+  #reply(stream: OutboundStream, pending: Pending, reply: Reply): void {
     if (stream.ended) return
     pending.replies.push(reply)
     if (pending.replies.length === 1) void this.#flush(stream, pending)
   }
 
   /** Waits two turns of the microtask queue, so that all replies to one applied entry go out together. */
-  async #flush(stream: ClientStream, pending: Pending): Promise<void> {
+  async #flush(stream: OutboundStream, pending: Pending): Promise<void> {
     await undefined
     await undefined
     this.#send(stream, pending)
   }
 
-  /** As many frames as the stream takes; the rest goes when it is writable again. */
-  #send(stream: ClientStream, pending: Pending): void {
+  /** Sends replies until the stream is full. `writable` sends the rest. */
+  #send(stream: OutboundStream, pending: Pending): void {
     while (pending.replies.length > 0) {
       if (stream.ended) return
       if (stream.connection.queuedBytes > limits.replyFrameBytes) return
-      stream.control({ replies: { replies: frameful(pending.replies) } })
+      stream.control({ replies: { replies: takeFrameOfReplies(pending.replies) } })
     }
     for (const resolve of pending.onSent.splice(0)) resolve()
     if (pending.inFlight === 0) pending.onIdle?.()
   }
 
-  #pending(stream: ClientStream): Pending {
+  #pending(stream: OutboundStream): Pending {
     let pending = this.#allPending.get(stream)
     if (!pending) {
       pending = { inFlight: 0, replies: [], onSent: [] }
@@ -149,7 +154,7 @@ export class Requests {
 }
 
 /** Takes the first replies for one frame: at least one. */
-function frameful(replies: Reply[]): Reply[] {
+function takeFrameOfReplies(replies: Reply[]): Reply[] {
   let bytes = 0
   const end = replies.findIndex((reply) => {
     bytes += roughSize(reply)
@@ -157,11 +162,11 @@ function frameful(replies: Reply[]): Reply[] {
   })
   if (end < 0) return replies.splice(0)
   if (end > 0) return replies.splice(0, end)
-  return replies.splice(0, 1).map(fitting)
+  return replies.splice(0, 1).map(errorIfTooLarge)
 }
 
-/** Only a transaction can have an answer that no frame holds: it is done by then. */
-function fitting(reply: Reply): Reply {
+/** Replaces a reply too large for a frame with an error. Only a transaction has one, and it is already committed. */
+function errorIfTooLarge(reply: Reply): Reply {
   if (roughSize(reply) <= limits.replyBytesMax) return reply
   // The estimate is several times too high for many small keys.
   const bytes = serverFrame.encode({ replies: { replies: [reply] } }).length
@@ -180,7 +185,7 @@ const waitsFor = ({ range }: Request__Output): 'nothing' | 'quorum' | 'log' => {
 }
 
 /** Splits a batch by what its requests wait for, so that a slow one neither delays nor fails the others. */
-function apart(batch: RequestBatch__Output): readonly RequestBatch__Output[] {
+function splitByWait(batch: RequestBatch__Output): readonly RequestBatch__Output[] {
   const [first] = batch.requests
   if (!first) return []
   const kind = waitsFor(first)

@@ -1,6 +1,7 @@
 /**
- * Sessions in the log: a lease, a session record and an instance record. Each change is one transaction that compares the
- * records it was planned from, so that of two members (or two streams) only one can win.
+ * Writes sessions to the store: a lease, a session record and an instance record. Each change is one compare-and-swap
+ * transaction, so that only one of two competing members or streams wins. The `lastword` record of an instance holds
+ * the final state of its last session.
  */
 
 import { createHash, timingSafeEqual } from 'node:crypto'
@@ -20,7 +21,7 @@ import { putOf, unchanged } from '../../model/writes.js'
 import type { Member } from '../../node/types.js'
 import type { Command, CommandResult, Compare, KeyValue, Operation } from '../../store/types.js'
 
-/** Other streams may change the same records meanwhile. A change is planned anew so many times. */
+/** The limit on attempts of one change, which can conflict with other streams. */
 const ATTEMPTS_MAX = 8
 
 export interface Opened {
@@ -35,7 +36,7 @@ export interface JoiningSession {
   readonly identity: ProcessIdentity
   readonly principal: string
   readonly principals: readonly string[]
-  /** The process' own number of this attempt; 0 where it counts none. */
+  /** The process's own number for this connection attempt; 0 if it does not number them. */
   readonly attempt: number
   /** The process has had a session in this cluster, so another holder of its name came later. */
   readonly hadSession: boolean
@@ -74,7 +75,7 @@ export class SessionLog {
 
   /**
    * A new session: lease, session record, instance record. A session that had the instance's name ends with it.
-   * Rejects as `Member.propose`, or E_UNAVAILABLE when others take the same name all the time.
+   * Rejects as `Member.propose`, or E_UNAVAILABLE when every attempt conflicts with another process of that name.
    */
   open(joining: JoiningSession, ttlSeconds: number): Promise<Opened> {
     const secret = this.#random.bytes(16)
@@ -87,7 +88,7 @@ export class SessionLog {
    * another process' session), E_FENCED (a newer process has its name), and as `open`.
    */
   async attach(joining: JoiningSession, id: bigint, secret: Uint8Array): Promise<Opened> {
-    // A member that lags behind must not send a living session away.
+    // A lagging member catches up first, so that it does not refuse a live session.
     if (!this.session(joining.namespace, id)) await this.#member.linearizableRead()
     return this.#attempt(joining, () => this.#planAttach(joining, id, secret))
   }
@@ -110,7 +111,7 @@ export class SessionLog {
     return result.ok && result.succeeded
   }
 
-  /** Notes that a session ended whose final state is unknown, unless a state of its process, or of a later one, is stored. */
+  /** Writes a minimal final state for an ended session, unless one of this process or a later one is stored. */
   async writeBareFinalState(namespace: string, identity: ProcessIdentity, endedWallMs: number): Promise<void> {
     const key = recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance)
     const kv = this.#get(key)
@@ -126,14 +127,16 @@ export class SessionLog {
     })
   }
 
-  /** Keeps the final state of a session that the log ended. */
+  /** Writes the final state of a session that expired or was replaced. */
   async writeFinalState(namespace: string, finalState: FinalStateRecord): Promise<void> {
     const { cluster, role, instance, incarnation } = finalState.identity
     const kv = this.#get(recordKey(namespace, 'lastword', cluster, role, instance))
-    const told = kv && decodeRecord('lastword', kv.value)
+    const stored = kv && decodeRecord('lastword', kv.value)
     // An agent has said why the process ended. Only this member knows its configs.
     const state =
-      told?.reason && told.identity.incarnation === incarnation ? { ...told, applied: finalState.applied } : finalState
+      stored?.reason && stored.identity.incarnation === incarnation
+        ? { ...stored, applied: finalState.applied }
+        : finalState
     await this.#member.propose({ principal: 'system', body: txnBody([], [putFinalState(namespace, state)]) })
   }
 
@@ -181,12 +184,12 @@ export class SessionLog {
   #refuseReturn({ namespace, identity, hadSession }: JoiningSession, holder: KeyValue | undefined): void {
     if (!holder || decodeRecord('instance', holder.value).identity.incarnation === identity.incarnation) return
     if (hadSession) throw newerHasName()
-    // Older SDKs do not say so. Their final state does, once it is written.
+    // Older SDKs do not send `hadSession`. For them a stored final state is the evidence.
     const kv = this.#get(recordKey(namespace, 'lastword', identity.cluster, identity.role, identity.instance))
     if (kv && decodeRecord('lastword', kv.value).identity.incarnation === identity.incarnation) throw newerHasName()
   }
 
-  /** A process gave this hello up and joined at another member. To replace that session would fence the process for good. */
+  /** Refuses a delayed hello whose process has since joined elsewhere. Replacing that session would fence it. */
   #refuseDelayed({ namespace, identity, attempt }: JoiningSession, holder: KeyValue | undefined): void {
     const current = holder && this.session(namespace, holder.lease)
     if (current?.identity.incarnation !== identity.incarnation) return
@@ -225,7 +228,7 @@ export class SessionLog {
       : new KeeperError('E_SESSION_UNKNOWN', 'the session ended or never was')
   }
 
-  /** The scheduler asks the access file which roles the host of an agent may run. */
+  /** Stores an agent's principals. The scheduler uses them to look up which roles its host may run. */
   #proofOf({ identity, principals }: JoiningSession): Pick<InstanceRecord, 'principals'> {
     const isAgent = `${identity.cluster}/${identity.role}` === AGENT_ROLE
     return isAgent && this.#member.store.clusterVersion() >= hostRightsSince ? { principals } : {}

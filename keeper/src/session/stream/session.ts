@@ -1,10 +1,22 @@
-/** One session on this member: the process that it belongs to, its stream, and when the process was last heard. */
+/** One session on this member: its process, its stream, and the time of its last frame. */
 
+import type { ServerFrame } from '@keeper/proto'
 import type { MonotonicMs } from '../../base/clock.js'
+import type { KeeperError } from '../../base/errors.js'
 import { labelsOf, type ProcessIdentity } from '../../model/records/process.js'
 import type { Rights } from '../rights.js'
-import type { EncodedFrame } from '../types.js'
-import type { ClientStream } from './client-stream.js'
+import type { Connection, EncodedFrame } from '../types.js'
+
+/** The sending side of a session's stream. `ClientStream` implements it. */
+export interface OutboundStream {
+  readonly connection: Connection
+  readonly rights: Rights
+  readonly ended: boolean
+  send(frame: EncodedFrame): boolean
+  control(frame: ServerFrame): void
+  goodbye(error: KeeperError, reconnectAfterMs?: number): void
+  end(): void
+}
 
 export interface SessionInit {
   readonly id: bigint
@@ -33,17 +45,17 @@ export class Session {
   readonly openedWallMs: number
   readonly attachedAt: MonotonicMs
   /** The stream, while there is one. */
-  stream: ClientStream | undefined
-  /** The stream took no more: nothing is pushed until it is writable. */
+  stream: OutboundStream | undefined
+  /** The stream is full. Nothing is pushed until it is writable again. */
   slow = false
-  /** The process is ending the session: what the log says of it next is no surprise. */
+  /** The process has asked to leave, so the deletion of its record is expected. */
   leaving = false
-  /** The newest heartbeat that came, and the newest whose renewal a quorum confirmed. */
+  /** The sequence numbers of the newest heartbeat received, and of the newest whose renewal a quorum confirmed. */
   beat = 0
   confirmedBeat = 0
   lagMs = 0
   heardAt = 0 as MonotonicMs
-  /** When its lease was last handed to be renewed. */
+  /** When a renewal of its lease was last queued. */
   renewedAt = 0 as MonotonicMs
 
   constructor(init: SessionInit) {

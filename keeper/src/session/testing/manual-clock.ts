@@ -1,6 +1,6 @@
 import type { CancelTimer, Clock, MonotonicMs, WallMs } from '../../base/clock.js'
 
-/** A clock that stands still until it is told. */
+/** A clock that moves only when the test calls `advance`. */
 export class ManualClock implements Clock {
   #now = 1_000
   #timers: { readonly at: number; readonly fire: () => void }[] = []

@@ -1,4 +1,4 @@
-/** Members with the real store over one log that nothing delays: what is proposed in one turn is one entry for all. */
+/** Test members with real stores over one instant log. Proposals made in the same tick form one entry. */
 
 import { createHash } from 'node:crypto'
 import type { Clock } from '../../base/clock.js'
@@ -85,7 +85,7 @@ export class SharedLog {
     return results.at(-1)?.revision ?? 0
   }
 
-  /** A member says where clients reach it. */
+  /** Writes a member record with the member's client addresses. */
   announce(id: number, ...clients: readonly string[]): void {
     const name = this.members[id - 1]?.name ?? ''
     const record = { v: 1, id, name, folder: '', peer: '', clients, version: '', format: 1, features: 0 } as const
@@ -93,7 +93,7 @@ export class SharedLog {
     this.apply([{ principal: 'system', body: putBody(key, encodeRecord('member', record)) }])
   }
 
-  /** Calls `act` when the next entry is there, before anybody applies it. */
+  /** Calls `act` once, just before the next proposed entry is applied. */
   beforeNext(act: () => void): void {
     this.#before = act
   }
@@ -103,7 +103,7 @@ export class SharedLog {
   }
 }
 
-/** What publishes configs in one revision, the values first. */
+/** The commands that publish configs in one revision: the blobs first, then the records. */
 export function publishBodies(
   configs: Readonly<Record<string, Publication>>,
   namespace = DEFAULT_NAMESPACE,
@@ -174,7 +174,7 @@ export class LogMember implements Member {
   readonly name: string
   /** Each batch of renewals that was asked for. */
   readonly renewed: (readonly bigint[])[] = []
-  /** What the next proposals are refused with. */
+  /** While set, proposals and linearizable reads fail with this error. */
   refuse: KeeperError | undefined
   readonly #log: SharedLog
   readonly #id: number
@@ -189,7 +189,7 @@ export class LogMember implements Member {
     this.store = createStore({ reader: new MemoryState() })
   }
 
-  /** While silent it applies without telling; then it tells that everything was replaced, as after a snapshot. */
+  /** Runs `act` without notifying `onApplied` listeners, then fires `onReplaced`, as a snapshot does. */
   silently(act: () => void): void {
     const listeners = [...this.#listeners]
     this.#listeners.clear()

@@ -1,4 +1,4 @@
-/** A process as the hub sees it: a stream whose reading the test holds in its hand, and what it would do with frames. */
+/** A fake process for tests of the hub. The test sends its frames and controls when it reads. */
 
 import type {
   Ack,
@@ -121,24 +121,24 @@ export class TestClient {
     return this.got('goodbye')[0]?.status?.code
   }
 
-  /** Pushes, those that came in chunks put together. */
+  /** All pushes, with chunked ones reassembled. */
   get pushes(): Push__Output[] {
     return pushesOf(this.frames)
   }
 
   /** `name=value` of every change, push by push. */
   get values(): string[][] {
-    return this.pushes.map((push) => push.changes.map(wordOf))
+    return this.pushes.map((push) => push.changes.map(describeChange))
   }
 
-  /** Session id and secret, to come back with. */
+  /** The session id and secret, for a hello that resumes the session. */
   get credentials(): Partial<Hello> {
     const { sessionId = '0', sessionSecret = Buffer.alloc(0) } = this.welcome ?? {}
     return { sessionId, sessionSecret }
   }
 }
 
-const wordOf = ({ name, removed, value }: ConfigChange__Output): string =>
+const describeChange = ({ name, removed, value }: ConfigChange__Output): string =>
   removed ? `${name} removed` : `${name}=${value.toString('utf8')}`
 
 function pushesOf(frames: readonly ServerFrame__Output[]): Push__Output[] {
@@ -165,7 +165,7 @@ function asPushFrame(push: Buffer): Buffer {
   return Buffer.concat([Buffer.from([(2 << 3) | 2, ...length]), push])
 }
 
-/** What a process says it holds of one config. */
+/** An entry of a hello's `held` list. */
 export const holding = (name: string, revision: number, hash: string, more: Partial<HeldConfig> = {}): HeldConfig => ({
   name,
   storeEpoch: 1,
@@ -175,7 +175,7 @@ export const holding = (name: string, revision: number, hash: string, more: Part
   ...more,
 })
 
-/** When all that promises can do has been done. */
+/** Lets pending microtasks run. */
 export async function settled(): Promise<void> {
   for (let turn = 0; turn < 50; turn++) await undefined
 }

@@ -6,7 +6,7 @@ import type { EncodedFrame } from '../types.js'
 
 export const encodeFrame = (frame: ServerFrame): EncodedFrame => ({ bytes: serverFrame.encode(frame) })
 
-/** An error as the wire has it. */
+/** Converts an error to a keeper.v1.Status. */
 export const statusOf = (error: KeeperError): Required<Status> => ({
   code: error.code,
   message: error.message,

@@ -1,25 +1,25 @@
-/** Takes the secrets of a process out of its free text, before any handler sees, cuts, stores or logs that. */
+/** Masks a process's secrets in the free text that it sends, before any handler truncates, stores or logs the text. */
 
 import type { Mask } from '@keeper/agent/mask'
 import { KeeperError } from '../../base/errors.js'
 import { limits } from '../../base/limits.js'
 
-/** The mask of a process; undefined if it has no secrets; an error if this keeper cannot open one of them. */
+/** The mask of a process; undefined if it has no secrets; an error if this keeper cannot decrypt one of them. */
 export type Masking = Mask | KeeperError | undefined
 
-/** The fields with text for people, in frames, in the bodies of calls and in agents' reports. A new field takes one of these names. */
+/** The free-text fields of frames, calls and agents' reports. A new free-text field must use one of these names. */
 const textFields: ReadonlySet<string> = new Set([
   ...['reason', 'why', 'error', 'description'],
   ...['fault', 'probeFault', 'commandFault', 'keysFault', 'restartFor'],
 ])
 
-/** Keys, values and names that go to their receivers as they are. */
+/** Fields that hold data, such as keys, values and names. They are never masked. */
 const dataFields: ReadonlySet<string> = new Set([
   ...['requests', 'calls', 'telemetry'],
   ...['labels', 'near', 'except', 'addresses', 'follows'],
 ])
 
-/** SDKs cut at a number of bytes, between characters. Agents cut at a number of characters. */
+/** Whether the sender may have truncated the text. SDKs truncate by bytes, between characters; agents by characters. */
 function isAtLimit(text: string): boolean {
   const spare = limits.reasonBytesMax - Buffer.byteLength(text)
   return (spare >= 0 && spare < 4) || text.length === limits.agentReasonChars
@@ -33,7 +33,7 @@ export function maskedText(text: string, masking: Masking): string {
 
 const jsonToken = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g
 
-/** JSON stays JSON, and its numbers keep their digits. */
+/** Masks JSON token by token, so that the result is valid JSON and large numbers keep their digits. */
 function maskedJson(json: string, masking: Masking): string {
   if (masking instanceof KeeperError) return JSON.stringify(maskedText(json, masking))
   if (!masking) return json
@@ -49,7 +49,7 @@ function maskedJson(json: string, masking: Masking): string {
   })
 }
 
-/** Masks the free text of a decoded message in place. `maskingOf` is asked only if there is some. */
+/** Masks the free text of a decoded message in place. It calls `maskingOf` only if the message has free text. */
 export function maskFreeText(message: unknown, maskingOf: () => Masking, depth = 0): void {
   if (typeof message !== 'object' || message === null || depth > limits.maskedDepthMax) return
   const fields = message as Record<string, unknown>

@@ -1,4 +1,4 @@
-/** Checks the names that clients send: of themselves, and of configs. */
+/** Validates the names that clients send: their identities and config names. */
 
 import { KeeperError } from '../../base/errors.js'
 import type { SessionLimits } from './options.js'
@@ -19,7 +19,7 @@ export function checkSegment(what: string, text: string, limits: SessionLimits):
   if (control.test(text)) bad(what, 'has a control character')
 }
 
-/** A namespace stands in front of every key of its records. Throws E_BAD_NAME. */
+/** Checks a namespace, which is the prefix of its records' keys. Throws E_BAD_NAME. */
 export function checkNamespace(text: string, limits: SessionLimits): void {
   checkSegment('namespace', text, limits)
   if (text.startsWith('_')) bad('namespace', 'begins with _, as only Keeper’s own do')
@@ -37,7 +37,7 @@ export function checkText(what: string, text: string, limits: SessionLimits): vo
   if (control.test(text)) bad(what, 'has a control character')
 }
 
-/** Labels or addresses. The keys `uncounted` may come on top of the limit. Throws E_BAD_NAME. */
+/** Checks labels or addresses. The keys in `uncounted` do not count against the limit. Throws E_BAD_NAME. */
 export function checkMap(
   what: string,
   map: Readonly<Record<string, string>>,

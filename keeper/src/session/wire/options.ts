@@ -25,7 +25,7 @@ export interface SessionHubOptions {
   readonly member: Member
   readonly memberName: string
   readonly clock: Clock
-  /** Fit for secrets, except in a simulator. */
+  /** Cryptographically secure, except in the simulator. */
   readonly random: Random
   readonly logger: Logger
   /** Executes requests that all wait for the same thing. Resolves with one reply for each, in any order. */

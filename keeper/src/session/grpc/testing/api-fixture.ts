@@ -57,7 +57,7 @@ export interface ApiFixture {
 export interface ApiFixtureOptions extends Partial<ApiOptions> {
   readonly bounds?: HttpBounds
   readonly keys?: SealingKeys
-  /** What services see in place of the real members. */
+  /** Stand-ins that the services get in place of the real hub and config push. */
   readonly seen?: { readonly hub: object; readonly push: object }
 }
 
@@ -152,8 +152,8 @@ export async function openApi(options: ApiFixtureOptions = {}): Promise<ApiFixtu
     client,
     async publish(files) {
       const output = compileTree(tree(files))
-      const words = { source: 'test', author: 'ops', reason: 'because', action: 'apply' }
-      return (await publisher.publish({ output, ...words })).revision
+      const provenance = { source: 'test', author: 'ops', reason: 'because', action: 'apply' }
+      return (await publisher.publish({ output, ...provenance })).revision
     },
     call: (service, method, request) => unary(client, service, method, request),
     stream: (service, method, request) => new Stream(serverStream(client, service, method, request)),
@@ -192,7 +192,7 @@ export function bidi(client: grpc.Client, service: keyof typeof services, method
   return client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize)
 }
 
-/** What a client sees of a failure: gRPC's code, and the registry's from the trailer. */
+/** A failed call as a client sees it: the gRPC status code, and Keeper's error code from the trailer. */
 export class Failure extends Error {
   readonly grpc: number
   readonly code: string
@@ -239,7 +239,7 @@ export class Stream<Response> {
     return message ?? this.#end?.()
   }
 
-  /** The next message that the test is after. */
+  /** Skips messages until one matches. */
   async find(wanted: (message: Response) => boolean): Promise<Response> {
     for (;;) {
       const message = await this.next()
@@ -257,7 +257,7 @@ export class Stream<Response> {
   }
 
   #over(failure: Failure | undefined): void {
-    // A failed call ends after it failed: the failure is what counts.
+    // A failed call emits both `error` and `end`. The error takes precedence.
     setImmediate(() => {
       this.#end ??= () => {
         if (failure) throw failure
@@ -268,7 +268,7 @@ export class Stream<Response> {
   }
 }
 
-/** The session stream through grpc-js: what a foreign client would do. */
+/** The session stream opened through grpc-js, as a third-party client would open it. */
 export class SessionCall extends Stream<ServerFrame__Output> {
   readonly #call: grpc.ClientDuplexStream<Buffer, ServerFrame__Output>
 
