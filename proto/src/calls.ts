@@ -1,4 +1,4 @@
-/** The calls of a session, between plain values and the messages `Call` and `Result`. */
+/** Converts the calls of a session between plain values and the messages `Call` and `Result`. */
 
 import type { Call, Call__Output, Result, Result__Output } from './gen/messages.js'
 import { methods, type Requests, type Responses } from './gen/plain.js'
@@ -7,11 +7,11 @@ import { fromPlain, toPlain } from './plain.js'
 /** `lock.acquire` is the field `lock_acquire` of `Call` and `Result`. */
 export type Method = keyof Requests
 
-/** How requests and responses stand in a frame. Each function throws for a value that does not fit its message. */
+/** An encoding of calls in frames: typed or JSON. Each function throws for a value that does not fit its message. */
 export interface CallForm {
   writeCall<M extends Method>(method: M, request: Requests[M]): Call
   readCall<M extends Method>(method: M, call: Call__Output): Requests[M]
-  /** Without a response it only ends the call. */
+  /** With an undefined response, the result only ends the call. */
   writeResult<M extends Method>(method: M, response: Responses[M] | undefined): Result
   readResult<M extends Method>(method: M, result: Result__Output): Responses[M] | undefined
 }

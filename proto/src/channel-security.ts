@@ -1,7 +1,7 @@
-/** TLS as a gRPC channel has it. */
+/** The TLS credentials and options of a grpc-js channel. */
 
 import { type ChannelCredentials, type ChannelOptions, credentials } from '@grpc/grpc-js'
-import { placeOf } from './dial.js'
+import { parseEndpoint } from './dial.js'
 import { expecting, secureContext, type TlsFiles } from './tls.js'
 
 export interface ChannelSecurity {
@@ -9,11 +9,11 @@ export interface ChannelSecurity {
   readonly options: ChannelOptions
 }
 
-/** How a channel to an endpoint is secured; not at all without files. Throws what reading them throws, and for a certificate without a key. */
+/** Plaintext without `files`. Throws if a file cannot be read, and for a certificate without a key. */
 export function channelSecurity(endpoint: string, files: TlsFiles | undefined): ChannelSecurity {
   if (!files) return { credentials: credentials.createInsecure(), options: {} }
-  const name = files.serverName ?? placeOf(endpoint).host
-  // gRPC would send an address as the name of a server, which is no name: Node warns of it
+  const name = files.serverName ?? parseEndpoint(endpoint).host
+  // gRPC would send an IP address as the SNI name, and Node warns about that. So a placeholder is sent.
   const { servername = 'keeper', checkServerIdentity } = expecting(name)
   return {
     credentials: credentials.createFromSecureContext(secureContext(files), { checkServerIdentity }),

@@ -1,5 +1,5 @@
 /**
- * Opens the sockets from keepers, agents and the SDK to a keeper. Node runs two name look-ups at a time and cannot cancel
+ * Opens the sockets from keepers, agents and the SDK to a keeper. Node runs two DNS lookups at a time and cannot cancel
  * one. Repeated dials of one slow name would therefore delay every other name in the process.
  */
 
@@ -8,18 +8,18 @@ import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'n
 import * as timers from 'node:timers'
 import { type ConnectionOptions, connect as connectTls } from 'node:tls'
 
-// Taken at load, because the tests of a service may fake the timers later.
+// Captured at load, because the tests of a service may fake the timers later.
 const { setTimeout, clearTimeout } = timers
 
-/** How long a look-up may take before dials use the last good addresses. Below every timeout for a connection. */
+/** How long a lookup may take before dials use the last good addresses. It is below every connect timeout. */
 const LOOKUP_WAIT_MS = 200
 
 type Addresses = [LookupAddress, ...LookupAddress[]]
 
-/** Asks the system for the addresses of a name. Rejects when it has none. */
+/** Resolves a host name. Rejects when the name has no addresses. */
 export type Resolve = (host: string, options: LookupOptions) => Promise<Addresses>
 
-/** A `lookup` for sockets with one look-up in flight for each name. A slow or failed one gives the last good addresses. */
+/** A socket `lookup` with one query in flight per name. A slow or failed query gives the last good addresses. */
 export function sharedLookup(resolve: Resolve): LookupFunction {
   const inFlight = new Map<string, Promise<Addresses>>()
   const lastGood = new Map<string, Addresses>()
@@ -59,8 +59,8 @@ const lookup = sharedLookup(
     ),
 )
 
-/** Host, without the brackets of an IPv6 address, and port. */
-export function placeOf(endpoint: string): { host: string; port: number } {
+/** Splits `host:port`, and removes the brackets of an IPv6 address. */
+export function parseEndpoint(endpoint: string): { host: string; port: number } {
   const at = endpoint.lastIndexOf(':')
   return { host: endpoint.slice(0, at).replace(/^\[|\]$/g, ''), port: Number(endpoint.slice(at + 1)) }
 }

@@ -1,15 +1,17 @@
+/** Detects a key or certificate that was passed in place of its file name, so that no error message prints it. */
+
 import { existsSync } from 'node:fs'
 
-/** Text of a key without its PEM: base64 or hex of 16 random bytes at least. */
+/** Whether the text looks like a raw key: at least 16 random bytes in base64 or hex. */
 const looksRandom = (part: string): boolean =>
   /^[0-9a-f]{32,}$/i.test(part) ||
   (/^[a-z0-9+]{20,}={0,2}$/i.test(part) && [/[a-z]/, /[A-Z]/, /\d/].every((kind) => kind.test(part)))
 
-/** What `value` holds if it is the content of a file and not its name, as CI systems store keys. Undefined for a name. */
+/** Describes `value` if it is a file's content, as CI systems often store keys. Undefined for a file name. */
 export function contentInName(value: string): string | undefined {
   const [, label] = /-----BEGIN ([A-Z0-9 ]*)/.exec(value) ?? []
   if (label !== undefined) return label.includes('CERTIFICATE') ? 'a certificate' : 'a key'
-  // the same as base64
+  // "-----BEGIN" in base64
   if (value.startsWith('LS0tLS1CRUdJTi')) return contentInName(Buffer.from(value, 'base64').toString('latin1'))
   if (/[\r\n]/.test(value)) return 'the text of a file'
   if (/^[\w+/-]{22,}={1,2}\s*$/.test(value) && !existsSync(value)) return 'a key'
@@ -19,7 +21,7 @@ export function contentInName(value: string): string | undefined {
   return parts.some(isKey) ? 'a key' : undefined
 }
 
-/** What is wrong with the value of an option that names a file, if it holds the file's content. Does not show the value. */
+/** The error message for a file option that holds the file's content. The message never contains the value. */
 export function fileNameTrouble(option: string, value: string): string | undefined {
   const content = contentInName(value)
   return content && `${option} is a file name; it holds ${content} itself`

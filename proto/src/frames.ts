@@ -19,7 +19,7 @@ import type { Push, Push__Output } from './gen/keeper/v1/Push.js'
 import type { ServerFrame, ServerFrame__Output } from './gen/keeper/v1/ServerFrame.js'
 import type { Status, Status__Output } from './gen/keeper/v1/Status.js'
 
-/** Turns messages into bytes and back; `decode` throws on what is no such message. Bytes read are views of what they came in. */
+/** Encodes and decodes one message type. `decode` throws on malformed input. Decoded bytes are views of the input. */
 export interface Codec<Input, Output> {
   encode(message: Input): Buffer
   decode(bytes: Uint8Array): Output
@@ -68,13 +68,13 @@ function varint(value: number): number[] {
   return bytes
 }
 
-/** A message as views of what it is made of, in order: what is large in it is not copied, or not even there yet. */
+/** An encoded message as a list of segments. Large values are thus not copied, and can be loaded lazily. */
 export type Parts = readonly (Uint8Array | LoadedPart)[]
 
 /** Bytes that are loaded when they are sent. */
 export interface LoadedPart {
   readonly length: number
-  /** Those from `from` to `to`, as views of what they lie in. */
+  /** Returns the bytes in [from, to) as views, without copying. */
   read(from: number, to: number): readonly Uint8Array[]
 }
 
@@ -84,13 +84,13 @@ export function partsOfChange({
   ...rest
 }: Omit<ConfigChange, 'value'> & { readonly value: Uint8Array | LoadedPart }): Parts {
   if (value.length === 0) return [configChange.encode(rest)]
-  // behind the value stand the fields of higher numbers
+  // Fields are encoded in the order of their numbers, so these two come after the value.
   const { committedUnixMs = 0, secret = false, ...head } = rest
   const begin = Buffer.from([CHANGE_VALUE, ...varint(value.length)])
   return [configChange.encode(head), begin, value, configChange.encode({ committedUnixMs, secret })]
 }
 
-/** A Push of changes that were encoded once, without the ServerFrame around it. */
+/** Builds a Push from changes that are already encoded, without the enclosing ServerFrame. */
 export function partsOfPush(storeEpoch: number, revision: number, changes: readonly Parts[]): Parts {
   const head = Buffer.from([
     ...(storeEpoch > 0 ? [PUSH_STORE_EPOCH, ...varint(storeEpoch)] : []),
@@ -99,24 +99,24 @@ export function partsOfPush(storeEpoch: number, revision: number, changes: reado
   return [head, ...changes.flatMap((parts) => [Buffer.from([PUSH_CHANGES, ...varint(lengthOf(parts))]), ...parts])]
 }
 
-/** All of them in one buffer. */
+/** Copies the parts into one buffer. */
 export const joinParts = (parts: Parts): Buffer => Buffer.concat(viewsOf(parts, 0, lengthOf(parts)))
 
-/** The ServerFrame of a Push: the values' bytes are copied, never serialized again. The same bytes that `serverFrame.encode` would give. */
+/** Wraps an encoded Push in a ServerFrame without encoding it again. The result equals `serverFrame.encode`'s. */
 export const joinPush = (push: Parts): Buffer =>
   joinParts([Buffer.from([SERVER_FRAME_PUSH, ...varint(lengthOf(push))]), ...push])
 
 /**
- * The ServerFrame with a PushChunk: the bytes of a serialized Push from `offset` on, at most `most`, as views of the parts that
- * they lie in, and before them what says so.
+ * Builds a ServerFrame with a PushChunk: the frame's header, then views of up to `maxBytes` bytes of the encoded Push,
+ * starting at `offset`.
  */
 export function partsOfChunk(
   push: Parts,
   offset: number,
-  most: number,
+  maxBytes: number,
 ): [head: Buffer, ...rest: readonly Uint8Array[]] {
   const totalBytes = lengthOf(push)
-  const pieces = viewsOf(push, offset, Math.min(totalBytes, offset + most))
+  const pieces = viewsOf(push, offset, Math.min(totalBytes, offset + maxBytes))
   const bytes = lengthOf(pieces)
   const inner = [
     ...[CHUNK_TOTAL_BYTES, ...varint(totalBytes)],

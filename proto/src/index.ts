@@ -1,6 +1,6 @@
 /**
- * @keeper/proto: the wire as keepers, the SDK and other programs speak it. Messages are plain objects (types generated
- * from the .proto files), 64-bit integers are decimal strings when read, so that none loses a digit.
+ * @keeper/proto: the wire protocol of keepers, the SDK and other programs. Messages are plain objects, with types
+ * generated from the .proto files. 64-bit integers are decoded as decimal strings, so that they lose no precision.
  */
 
 export { type ChannelSecurity, channelSecurity } from './channel-security.js'

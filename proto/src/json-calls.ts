@@ -1,6 +1,6 @@
 /**
- * Calls in the form of the releases before 0.8.0: a method's name, and JSON. Keepers answer older SDKs and agents through this
- * adapter, and the Node SDK talks to older keepers through it. The JSON is the plain value, except for the cases listed here.
+ * The encoding of calls before 0.8.0: a method name and JSON. Keepers use it with older SDKs and agents, and the Node
+ * SDK with older keepers. The JSON is the plain value (see plain.ts), except for the cases listed here.
  */
 
 import type { CallForm, Method } from './calls.js'
@@ -12,14 +12,14 @@ import { fromExactPlain, fromPlain, toPlain } from './plain.js'
 // biome-ignore lint/suspicious/noExplicitAny: `checked` verifies every value that is read
 type Json = any
 
-type Differences<Values> = {
+type JsonAdapters<Values> = {
   readonly [M in keyof Values]?: { write(value: Values[M]): unknown; read(json: Json): unknown }
 }
 
 const bytesOf = (base64: unknown): Buffer => Buffer.from(typeof base64 === 'string' ? base64 : '', 'base64')
 const parsed = (text: string): unknown => (text === '' ? undefined : JSON.parse(text))
 
-const requests: Differences<Requests> = {
+const requests: JsonAdapters<Requests> = {
   'kv.watch': {
     write: ({ key, rangeEnd, startRevision, storeEpoch, prevKv }) => ({
       key: key.toString('base64'),
@@ -59,7 +59,7 @@ const requests: Differences<Requests> = {
   },
 }
 
-const responses: Differences<Responses> = {
+const responses: JsonAdapters<Responses> = {
   'discover.ask': { write: ({ instances }) => instances, read: (instances) => ({ instances }) },
   'command.run': {
     write: ({ part, answers }) => ({
@@ -101,27 +101,27 @@ export interface SparseQuestion {
   readonly except?: Labels
 }
 
-const written = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? '')
+const jsonBytes = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? '')
 const checked = (type: string, value: unknown, write = fromPlain): unknown => toPlain(type, write(type, value))
 
 /**
- * The calls in which a rounded count would change the meaning: an epoch or `atOnce` of 0 is a different request. In the others,
- * the releases accepted any number.
+ * The calls that refuse an inexact integer, because rounding would change their meaning: an epoch or `atOnce` of 0 is a
+ * different request. Other calls round, because older releases accepted any number there.
  */
 const exactCalls: ReadonlySet<Method> = new Set(['agent.report', 'command.run', 'discover.ask', 'lock.release'])
 
 export const jsonCalls: CallForm = {
-  writeCall: (method, request) => ({ method, body: written(requests[method]?.write(request) ?? request) }),
+  writeCall: (method, request) => ({ method, body: jsonBytes(requests[method]?.write(request) ?? request) }),
   readCall<M extends Method>(method: M, { body }: { readonly body: Buffer }) {
     const json = parsed(body.toString()) ?? {}
     const write = exactCalls.has(method) ? fromExactPlain : fromPlain
     return checked(methods[method][1], requests[method]?.read(json) ?? json, write) as Requests[M]
   },
   writeResult(method, response) {
-    // An older agent takes a result without a value for a lost report.
-    if (response === undefined) return { value: written(method === 'agent.report' || undefined) }
+    // An older agent treats a result without a value as a lost report.
+    if (response === undefined) return { value: jsonBytes(method === 'agent.report' || undefined) }
     if (method === 'kv.watch') return { value: kvWatchResponse.encode(response as Responses['kv.watch']) }
-    return { value: written(responses[method]?.write(response) ?? response) }
+    return { value: jsonBytes(responses[method]?.write(response) ?? response) }
   },
   readResult<M extends Method>(method: M, { value }: { readonly value: Buffer }) {
     const type = methods[method][2]

@@ -1,4 +1,4 @@
-/** The types of a call, chosen by its service and method. Clients build on them, so that a misspelled name does not compile. */
+/** The request and response types of each service and method, so that a misspelled name does not compile. */
 
 import type { Long } from '@grpc/proto-loader'
 import type { Methods } from './gen/methods.js'
@@ -41,8 +41,8 @@ type SendableValue<Value> = Value extends Scalar
     : Sendable<Value>
 
 /**
- * `Given`, if `Message` has all its fields, at every depth. The encoder drops any other field in silence, and TypeScript
- * looks for them only in literals: not in spreads, variables or what a callback returns. Use it as the type of a parameter:
+ * `Given`, if `Message` has all its fields, at every depth. The encoder silently drops unknown fields, and TypeScript
+ * detects them only in literals: not in spreads, variables or callback results. Use it as the type of a parameter:
  *
  *     function send<Given extends Sendable<Message>>(message: Exact<Given, Message>)
  */

@@ -10,12 +10,12 @@ export interface Profile {
   readonly frames: readonly (readonly [name: string, file: string, line: number, column?: number])[]
   /** Frames from the innermost outwards, and microseconds. */
   readonly stacks: readonly (readonly [readonly number[], number])[]
-  /** In which the process was busy. */
+  /** The number of samples in which the process was busy. */
   readonly samples: number
   readonly durationMs: number
-  /** The longest time for which profiling held the process. */
+  /** The longest pause that profiling caused in the process. */
   readonly pauseMs: number
-  /** All pauses together: start, stop and reading source maps. SDKs before 0.11.0 do not say it. */
+  /** All pauses together: start, stop and reading source maps. SDKs before 0.11.0 do not report it. */
   readonly pauseTotalMs?: number
   /** `pauseMs` is 0 because a keeper before 0.11.0 did not keep it. */
   readonly pauseUnknown?: true
@@ -33,7 +33,7 @@ export interface Profile {
   readonly kind?: 'goroutine' | 'mutex'
 }
 
-/** A message as its fields from number 1 on. A list in place of a message repeats the field. */
+/** A protobuf message as a list of its fields, from number 1 on. An array is a repeated field. */
 type Message = { readonly fields: readonly (Value | readonly Value[])[] }
 type Value = number | string | Message
 
@@ -62,8 +62,8 @@ const units = {
 } as const
 
 /**
- * As `go tool pprof` and speedscope read it, gzipped. Figures that pprof has no field for are JSON in a comment.
- * `wallType` names wall time: keepers before 0.11.0 read only `cpu`.
+ * Encodes a profile as gzipped pprof, for `go tool pprof` and speedscope. Figures without a pprof field go into a JSON
+ * comment. `wallType` is the sample type for wall time, because keepers before 0.11.0 read only `cpu`.
  */
 export function pprofOf(profile: Profile, wallType: 'wall' | 'cpu' = 'wall'): Buffer {
   const { frames, stacks, samples, durationMs, heap, kind } = profile

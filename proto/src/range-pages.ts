@@ -5,8 +5,8 @@ const noEnd = Buffer.alloc(0)
 const afterKey = Buffer.alloc(1)
 
 /**
- * All of a range at one revision. A keeper cuts an answer by its bytes and its number of keys and says `more`: the next
- * page begins behind the last key. The last page says `more` where `limit` ended the range. Only the first one has the count.
+ * Reads a whole range at one revision, page by page. A keeper limits each page by bytes and keys and sets `more`. The
+ * next page begins after the last key. The last page has `more` if `limit` ended the range. Only the first has `count`.
  */
 export async function* rangePages(
   request: RangeRequest,

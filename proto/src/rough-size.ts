@@ -1,7 +1,7 @@
-/** The most that a tag, a length or a number takes, and a little more. */
+/** An upper bound on the bytes of a field's tag with its length or number. */
 const FIELD_BYTES = 12
 
-/** No less than the bytes that `message` is encoded to: frames are filled by it, without encoding anything twice. */
+/** An upper bound on the encoded size of `message`. It lets senders fill frames without encoding twice. */
 export function roughSize(message: unknown): number {
   if (typeof message === 'string') return FIELD_BYTES + 3 * message.length
   if (typeof message !== 'object' || message === null) return FIELD_BYTES

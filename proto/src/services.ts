@@ -1,6 +1,6 @@
 /**
- * The services as gRPC's libraries take them. To load all messages would take half the CPU of a command, so each method loads its own
- * at its first use.
+ * The service definitions for grpc-js. Each method loads its own message types at its first use, because loading all
+ * types would take half the CPU time of a CLI command.
  */
 
 import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
@@ -8,8 +8,8 @@ import { fromJSON, type PackageDefinition } from '@grpc/proto-loader'
 import { descriptor } from './gen/descriptor.js'
 
 /** A package, service, message or enum of the descriptor. */
-interface Part {
-  readonly nested?: Readonly<Record<string, Part>>
+interface DescriptorNode {
+  readonly nested?: Readonly<Record<string, DescriptorNode>>
   readonly fields?: Readonly<Record<string, { readonly type: string }>>
   readonly methods?: Readonly<Record<string, Signature>>
 }
@@ -22,18 +22,19 @@ interface Signature {
 }
 
 const options = { longs: String, enums: String, bytes: Buffer, defaults: true, oneofs: true }
-const load = (part: Part): PackageDefinition =>
+const load = (part: DescriptorNode): PackageDefinition =>
   fromJSON(structuredClone(part) as Parameters<typeof fromJSON>[0], options)
 
-const partsOf = (packageName: string): Readonly<Record<string, Part>> =>
-  packageName.split('.').reduce<Part | undefined>((part, name) => part?.nested?.[name], descriptor)?.nested ?? {}
+const partsOf = (packageName: string): Readonly<Record<string, DescriptorNode>> =>
+  packageName.split('.').reduce<DescriptorNode | undefined>((part, name) => part?.nested?.[name], descriptor)?.nested ??
+  {}
 
 function once<Value>(make: () => Value): () => Value {
   let value: Value | undefined
   return () => (value ??= make())
 }
 
-const typesIn = ({ fields = {}, nested = {} }: Part): string[] => [
+const typesIn = ({ fields = {}, nested = {} }: DescriptorNode): string[] => [
   ...Object.values(fields).map(({ type }) => type.replace(/\..*/, '')),
   ...Object.values(nested).flatMap(typesIn),
 ]

@@ -1,15 +1,15 @@
-/** TLS as clients of keepers use it: what a connection is made with, and why there is none. */
+/** The client side of TLS: connection options, and the diagnosis of a failed connection. */
 
 import { readFileSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { type ConnectionOptions, checkServerIdentity, createSecureContext, type SecureContext } from 'node:tls'
-import { openSocket, placeOf } from './dial.js'
+import { openSocket, parseEndpoint } from './dial.js'
 
-/** Names of files in PEM. */
+/** Paths of PEM files. */
 export interface TlsFiles {
-  /** Who signed the keepers' certificates, a root or an issuing CA; without it, those that Node trusts. */
+  /** The root or issuing CA of the keepers' certificates. Default: the CAs that Node trusts. */
   readonly ca?: string
-  /** What the client shows of itself, where keepers ask for it. */
+  /** The client certificate, for keepers that require one. It needs `key`. */
   readonly cert?: string
   readonly key?: string
   /** The name that the keepers' certificates must have in place of the endpoint's host, as behind a port forward. */
@@ -18,7 +18,7 @@ export interface TlsFiles {
 
 export type { SecureContext }
 
-/** What a TLS connection of a client is made with. Throws what reading the files throws, and for a certificate without a key. */
+/** Builds a client's TLS context. Throws if a file cannot be read, and for a certificate without a key. */
 export function secureContext(files: TlsFiles): SecureContext {
   const { ca, cert, key } = readFiles(files)
   if ((cert === undefined) !== (key === undefined)) throw new Error('a certificate and its key go together')
@@ -29,7 +29,7 @@ export function secureContext(files: TlsFiles): SecureContext {
   })
 }
 
-/** Options of a connection whose keeper must have one of `names`, DNS names or IP addresses. */
+/** TLS options that require the keeper's certificate to have one of `names`, which are DNS names or IP addresses. */
 export function expecting(...names: [string, ...string[]]): {
   servername?: string
   checkServerIdentity: typeof checkServerIdentity
@@ -44,8 +44,8 @@ export function expecting(...names: [string, ...string[]]): {
 }
 
 /**
- * Why a keeper's port cannot be spoken to with these certificates, in one line; undefined when TLS is not to blame, or
- * nobody answers within `timeoutMs`. gRPC itself says only that there is no connection. Rejects when a file cannot be read.
+ * Probes a keeper's port, because gRPC reports only that there is no connection. Returns the TLS problem in one line.
+ * Returns undefined if TLS is not the cause, or after `timeoutMs`. Rejects when a file cannot be read.
  */
 export async function tlsTrouble(
   endpoint: string,
@@ -53,10 +53,10 @@ export async function tlsTrouble(
   timeoutMs: number,
 ): Promise<string | undefined> {
   const own: ConnectionOptions = files
-    ? { secureContext: secureContext(files), ...expecting(files.serverName ?? placeOf(endpoint).host) }
+    ? { secureContext: secureContext(files), ...expecting(files.serverName ?? parseEndpoint(endpoint).host) }
     : { rejectUnauthorized: false }
   return await new Promise((resolve) => {
-    const socket = openSocket(placeOf(endpoint), { ...own, ALPNProtocols: ['h2'] })
+    const socket = openSocket(parseEndpoint(endpoint), { ...own, ALPNProtocols: ['h2'] })
     const done = (trouble?: string) => {
       resolve(trouble)
       socket.destroy()
@@ -74,7 +74,7 @@ const NAME_ADVICE =
 
 function troubleOf(endpoint: string, error: NodeJS.ErrnoException): string | undefined {
   const { code = '', syscall, message } = error
-  // what has no name of OpenSSL's is the network's
+  // A system error such as ECONNREFUSED is a network problem, not a TLS problem.
   if (syscall !== undefined || /^E[A-Z]+$/.test(code)) return undefined
   const noTls = code === 'ERR_SSL_WRONG_VERSION_NUMBER' || code === 'ERR_SSL_PACKET_LENGTH_TOO_LONG'
   if (noTls) return `${endpoint} does not speak TLS`
@@ -82,7 +82,7 @@ function troubleOf(endpoint: string, error: NodeJS.ErrnoException): string | und
   return `the certificate of ${endpoint} is not trusted: ${message}${advice}`
 }
 
-/** Throws what reading them throws. */
+/** Throws if a file cannot be read. */
 function readFiles({ ca, cert, key }: TlsFiles): { ca?: Buffer; cert?: Buffer; key?: Buffer } {
   return {
     ...(ca === undefined ? {} : { ca: readFileSync(ca) }),

@@ -1,7 +1,7 @@
-/** How a client shows its token. */
+/** Reads a client's token, and builds its `authorization` header. */
 
 import { readFileSync } from 'node:fs'
-import { placeOf } from './dial.js'
+import { parseEndpoint } from './dial.js'
 
 /** A token, or the file that holds one. The file is read for each connection. */
 export interface TokenSource {
@@ -9,10 +9,10 @@ export interface TokenSource {
   readonly tokenFile?: string | undefined
 }
 
-/** Every token that `keeper token create` makes begins so, which lets scanners find one that leaked. */
+/** The prefix of every token from `keeper token create`. It lets secret scanners find a leaked token. */
 export const TOKEN_PREFIX = 'kpr_'
 
-/** Undefined without a token. Throws for a file that cannot be read and for text that is no token, without showing it. */
+/** Undefined without a token. Throws for an unreadable file or a malformed token; no error contains the token. */
 export function readToken({ token, tokenFile }: TokenSource): string | undefined {
   if (tokenFile?.trim().startsWith(TOKEN_PREFIX)) throw new Error('expected the name of a file, got a token itself')
   const text = tokenFile === undefined ? token : textOf(readFileSync(tokenFile))
@@ -28,4 +28,4 @@ export const isLoopback = (host: string): boolean => /^(?:localhost|::1|(?:::fff
 
 /** The `authorization` header. A token is left out where others could read it: without TLS beyond loopback. */
 export const tokenHeader = (token: string | undefined, endpoint: string, isTls: boolean): { authorization?: string } =>
-  token !== undefined && (isTls || isLoopback(placeOf(endpoint).host)) ? { authorization: `Bearer ${token}` } : {}
+  token !== undefined && (isTls || isLoopback(parseEndpoint(endpoint).host)) ? { authorization: `Bearer ${token}` } : {}

@@ -1,4 +1,4 @@
-/** What the generated codecs have in common. */
+/** Helpers for the generated codecs. */
 
 import { WireReader } from './wire-reader.js'
 import { WireWriter } from './wire-writer.js'
@@ -8,7 +8,7 @@ export type Mutable<T> = T extends readonly (infer Item)[] ? Item[] : { -readonl
 
 export const noBytes: Buffer = Buffer.alloc(0)
 
-/** One for all: a message is written in one go. */
+/** All codecs share one writer, because encoding is synchronous. */
 const writer = new WireWriter()
 
 export function encode<Message>(write: (writer: WireWriter, message: Message) => void, message: Message): Buffer {
@@ -58,7 +58,7 @@ export function readMessageEntry<Value>(
   setEntry(into, key, value)
 }
 
-/** Makes a property like any other, whatever its name. */
+/** Defines an own property, so that a key such as `__proto__` is safe. */
 function setEntry<Value>(into: Record<string, Value>, key: string, value: Value): void {
   Object.defineProperty(into, key, { value, enumerable: true, configurable: true, writable: true })
 }

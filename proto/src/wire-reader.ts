@@ -3,7 +3,7 @@ const WireType = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const
 /** Longer strings are left to the engine's decoder. */
 const SHORT_STRING = 24
 
-/** Reads protocol buffers; throws RangeError on what ends too early or is none. */
+/** Reads the protobuf wire format. Throws RangeError on truncated or malformed input. */
 export class WireReader {
   readonly #buffer: Buffer
   #at: number
@@ -24,12 +24,12 @@ export class WireReader {
   /** A tag, a length, or a number below 2^32; a longer one loses its upper bits. */
   varint(): number {
     const buffer = this.#buffer
-    const first = buffer[this.#at] ?? ended()
+    const first = buffer[this.#at] ?? throwTruncated()
     this.#at++
     if (first < 0x80) return first
     let value = first & 0x7f
     for (let shift = 7; shift < 70; shift += 7) {
-      const byte = buffer[this.#at] ?? ended()
+      const byte = buffer[this.#at] ?? throwTruncated()
       this.#at++
       if (shift < 32) value |= (byte & 0x7f) << shift
       if (byte < 0x80) return value >>> 0
@@ -41,10 +41,10 @@ export class WireReader {
     return this.uint64() !== '0'
   }
 
-  /** Decimal. */
+  /** Returns the number as a decimal string. */
   uint64(): string {
     const buffer = this.#buffer
-    const first = buffer[this.#at] ?? ended()
+    const first = buffer[this.#at] ?? throwTruncated()
     if (first < 0x80) {
       this.#at++
       return String(first)
@@ -52,7 +52,7 @@ export class WireReader {
     const begin = this.#at
     let value = 0
     for (let scale = 1; scale < 2 ** 49; scale *= 0x80) {
-      const byte = buffer[this.#at] ?? ended()
+      const byte = buffer[this.#at] ?? throwTruncated()
       this.#at++
       value += (byte & 0x7f) * scale
       if (byte < 0x80) return String(value)
@@ -64,7 +64,7 @@ export class WireReader {
   #large(): string {
     let value = 0n
     for (let shift = 0n; shift < 70n; shift += 7n) {
-      const byte = this.#buffer[this.#at] ?? ended()
+      const byte = this.#buffer[this.#at] ?? throwTruncated()
       this.#at++
       value |= BigInt(byte & 0x7f) << shift
       if (byte < 0x80) return BigInt.asUintN(64, value).toString()
@@ -103,26 +103,26 @@ export class WireReader {
     return (length <= SHORT_STRING && this.#ascii(at, length)) || this.#buffer.toString('utf8', at, at + length)
   }
 
-  /** Undefined when there are other characters. */
+  /** A fast path for short strings. Undefined if the string is not ASCII. */
   #ascii(at: number, length: number): string | undefined {
     let text = ''
     for (let index = at; index < at + length; index++) {
-      const code = this.#buffer[index] ?? ended()
+      const code = this.#buffer[index] ?? throwTruncated()
       if (code >= 0x80) return undefined
       text += String.fromCharCode(code)
     }
     return text
   }
 
-  /** The end of a message inside one that ends at `end`, after its length. */
+  /** Reads the length of a nested message, and returns its end offset. `end` is the end of the outer message. */
   inner(end: number): number {
     const length = this.varint()
     const inner = this.#at + length
-    if (inner > end) ended()
+    if (inner > end) throwTruncated()
     return inner
   }
 
-  /** What a field of an unknown tag holds. */
+  /** Skips the value of an unknown field. */
   skip(tag: number): void {
     const type = tag & 7
     if (tag >>> 3 === 0) throw new RangeError('a field of number 0')
@@ -133,19 +133,19 @@ export class WireReader {
     else throw new RangeError(`wire type ${type}`)
   }
 
-  /** To be called where a message ends. */
+  /** Checks that reading stopped exactly at the end of a message. */
   close(end: number): void {
     if (this.#at !== end) throw new RangeError('a field reaches past the end of its message')
   }
 
   #forward(bytes: number): number {
     const at = this.#at
-    if (at + bytes > this.#buffer.length) ended()
+    if (at + bytes > this.#buffer.length) throwTruncated()
     this.#at = at + bytes
     return at
   }
 }
 
-function ended(): never {
+function throwTruncated(): never {
   throw new RangeError('a message ends too early')
 }

@@ -1,7 +1,7 @@
-/** A 64-bit field as it may be given: a number must be a safe integer, a string decimal. */
+/** The input for a 64-bit field. A number must be a safe integer, and a string must be decimal. */
 export type Long = string | number | bigint | { toString(): string }
 
-/** What is kept between messages; a larger buffer is given away with its message. */
+/** The size of the reused buffer. A larger buffer is returned with its message, and not reused. */
 const SCRATCH_BYTES = 64 * 1024
 const LENGTH_BYTES_MAX = 10
 /** Longer strings are left to the engine's encoder. */
@@ -10,7 +10,7 @@ const SHORT_STRING = 40
 const U32 = 2 ** 32
 
 /**
- * Protocol buffers written from their end: when a message's length is to be written, the message stands there already.
+ * Writes the protobuf wire format backwards, so that the length of a nested message is known when its prefix is due.
  * Generated code writes fields from the last to the first, so that bytes come out in the order of field numbers.
  */
 export class WireWriter {
@@ -22,7 +22,7 @@ export class WireWriter {
     return this.#buffer.length - this.#at
   }
 
-  /** All that was written, and begins anew. */
+  /** Returns the written bytes, and resets the writer. */
   finish(): Buffer {
     const [buffer, at] = [this.#buffer, this.#at]
     const kept = buffer.length === SCRATCH_BYTES
@@ -70,7 +70,7 @@ export class WireWriter {
     buffer[at] = rest
   }
 
-  /** Throws RangeError for a number that is no safe unsigned integer. */
+  /** Writes nothing and returns false for 0. Throws RangeError for a number that is not a safe unsigned integer. */
   uint64(value: Long): boolean {
     const number = typeof value === 'number' ? value : Number(value)
     if (number === 0) return false
@@ -95,7 +95,7 @@ export class WireWriter {
     for (const byte of bytes.reverse()) this.byte(byte)
   }
 
-  /** Signed or not, eight bytes. Throws RangeError for a number that is no safe integer. */
+  /** Writes eight bytes, signed or not; for 0 nothing, and returns false. Throws RangeError for an unsafe number. */
   fixed64(value: Long): boolean {
     if (value === 0 || value === '0' || value === 0n) return false
     if (typeof value === 'number' && !Number.isSafeInteger(value)) throw new RangeError(`not a safe integer: ${value}`)
@@ -113,7 +113,7 @@ export class WireWriter {
     this.#buffer.writeDoubleLE(Number(value), this.#at)
   }
 
-  /** With its length in front. */
+  /** Writes length-prefixed bytes. A string is taken as base64. */
   bytes(value: Uint8Array | string): void {
     const bytes = typeof value === 'string' ? Buffer.from(value, 'base64') : value
     if (this.#at < bytes.length) this.#grow(bytes.length)
@@ -122,7 +122,7 @@ export class WireWriter {
     this.varint(bytes.length)
   }
 
-  /** With its length in front. */
+  /** Writes a length-prefixed UTF-8 string. */
   string(value: string): void {
     if (value.length <= SHORT_STRING && this.#ascii(value)) {
       this.varint(value.length)

@@ -1,9 +1,9 @@
 /**
- * What is on the wire of a session, and TLS, without the libraries for all of gRPC: for what lives in other people's processes.
+ * The session codecs and TLS helpers, without the gRPC libraries. The SDK imports this, to keep users' processes small.
  */
 
 export { type CallForm, type Method, methodOf, typedCalls } from './calls.js'
-export { openSocket, placeOf } from './dial.js'
+export { openSocket, parseEndpoint as placeOf } from './dial.js'
 export { fileNameTrouble } from './file-name.js'
 export {
   type Codec,

@@ -39,22 +39,25 @@ export interface Responses {
   'agent.stack': ProcessStack
 }
 
-/** What a host can run. */
+/** The capabilities of a host, which the scheduler uses for placement. */
 export interface AgentAbility {
   /** as in AgentFollow */
   readonly features: readonly string[]
+  /** the agent's --allow-user */
   readonly users: readonly string[]
-  /** of a role without `deploy.user` */
+  /** the user for a role without `deploy.user` */
   readonly defaultUser?: string | undefined
+  /** the agent's --allow-dir */
   readonly folders: readonly string[]
   readonly bindings?: AgentBindingList | undefined
   readonly memoryBytes: number
   /** the names that have a data folder here */
   readonly data: readonly string[]
-  /** the names whose exits are kept here */
+  /** the names whose exits are stored here */
   readonly exits?: AgentPathList | undefined
 }
 
+/** The response to an `AgentAsk`. */
 export interface AgentAnswer {
   readonly id: string
   readonly error?: string | undefined
@@ -63,15 +66,16 @@ export interface AgentAnswer {
   readonly exits?: KeptExitList | undefined
 }
 
+/** The files of a program. */
 export interface AgentArtefact {
   /** a file, a folder or an archive below an allowed folder, or an https URL */
   readonly from: string
   readonly sha256?: string | undefined
-  /** for a URL; it names its secrets, whose values an agent gets by `AgentLogin` */
+  /** credentials for a URL; they name secrets, which `AgentLogin` resolves */
   readonly login?: string | undefined
 }
 
-/** Answer it with an `AgentAnswer`. */
+/** A keeper's request to an agent. The agent responds with an `AgentAnswer` of the same id. */
 export interface AgentAsk {
   readonly id: string
   readonly question: AgentQuestion
@@ -87,6 +91,7 @@ export interface AgentBinding {
 
 export type AgentBindingKind = 'user' | 'folder'
 
+/** A list of bindings that may be absent. */
 export type AgentBindingList = readonly AgentBinding[]
 
 /** Drains and stops the process of one session. It is answered when the process has done so, or is gone. */
@@ -96,41 +101,42 @@ export interface AgentDrain {
   readonly why: string
 }
 
-/** The session of a process that is gone. The keepers end it, which frees its slot and locks. */
+/** The session of a process that has exited. The keepers end it, which frees its slot and locks. */
 export interface AgentEndedSession {
   readonly session: string
+  /** the exit was planned: a requested stop, or a job that is done */
   readonly wasAsked: boolean
   readonly reason: string
 }
 
-/** How a process ended that nobody stopped, or that `restartAfter` restarted. */
+/** An unplanned exit of a process, or a restart by `restartAfter`. */
 export interface AgentExit {
   readonly wallMs: number
   readonly reason: string
-  /** how long it had lived */
+  /** how long the process had run */
   readonly ageMs?: number | undefined
 }
 
 /** An artefact that was fetched ahead of its rollout. */
 export interface AgentFetched {
   readonly artefact: AgentWantedArtefact
-  /** the outcome is that of `artefact.user`; an agent up to 0.5.0 has one for all users */
+  /** the outcome is for `artefact.user` only; up to 0.5.0 it is for all users */
   readonly isForUser?: boolean | undefined
-  /** and that of `artefact.role`; an agent before 0.7.0 has one for all roles */
+  /** the outcome is for `artefact.role` only; before 0.7.0 it is for all roles */
   readonly isForRole?: boolean | undefined
-  /** absent: it is there, and its sum is right */
+  /** absent: it was fetched, and its checksum matches */
   readonly error?: string | undefined
 }
 
-/** Stays open. The keeper sends all that it wants of the host, then each change. */
+/** Subscribes to the desired state of the host. The call stays open: the keeper sends the whole state, then each change. */
 export interface AgentFollow {
-  /** restored keepers learn from these what runs */
+  /** the agent's current orders; after a restore they show the keepers what runs */
   readonly follows: readonly AgentOrder[]
-  /** `trials`: it answers them. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks its files with them. `exits`: it keeps them. */
+  /** What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits. */
   readonly features: readonly string[]
 }
 
-/** The live session that has a name. */
+/** The live session that holds a name. */
 export interface AgentHolder {
   /** its id, in decimal */
   readonly session: string
@@ -138,26 +144,32 @@ export interface AgentHolder {
   readonly machine: string
   readonly pid: number
   readonly state: AgentHolderState
-  /** of a program without the SDK that holds one */
+  /** set for a program without the SDK that holds a slot */
   readonly slot?: AgentHolderSlot | undefined
 }
 
+/** The slot that a session holds. */
 export interface AgentHolderSlot {
   readonly number: number
+  /** the slot's fencing token */
   readonly epoch: number
+  /** the number of slots of the role */
   readonly of: number
+  /** the incarnation of the holding process */
   readonly incarnation: string
 }
 
 export type AgentHolderState = 'joined' | 'ready' | 'busy'
 
-/** All that a host shall have. */
+/** The complete list of what a host should have. */
 export interface AgentInventory {
+  /** all names that have an order */
   readonly paths: readonly string[]
-  /** that the keepers deploy; a process of another role is left running */
+  /** the roles that the keepers deploy; processes of other roles keep running */
   readonly roles: readonly string[]
+  /** artefacts to fetch ahead of their rollouts */
   readonly fetch: readonly AgentWantedArtefact[]
-  /** absent while a keeper is from before 0.6.0 */
+  /** absent while any keeper is older than 0.6.0 */
   readonly trials?: AgentTrialList | undefined
 }
 
@@ -177,33 +189,37 @@ export interface AgentJobReport {
 
 export type AgentJobReportResult = 'succeeded' | 'failed' | 'timed-out' | 'unknown'
 
-/** The bounds of a job's run. */
+/** The timeout and retry limits of a job's run. */
 export interface AgentJobRules {
   /** of each attempt */
   readonly timeoutMs?: number | undefined
-  /** so many attempts may follow a failed one; default: no bound */
+  /** the limit on retries after a failed attempt; default: none */
   readonly retries?: number | undefined
-  /** No retry begins later than this after the first attempt. It is no time of day, because the host's clock may be wrong. */
+  /** No retry begins later than this after the first attempt. It is a duration, because the host's clock may be wrong. */
   readonly retryForMs?: number | undefined
 }
 
-/** Asks for the login of an artefact, with its secrets filled in. */
+/** Requests the credentials for an artefact's URL, with their secrets filled in. */
 export interface AgentLogin {
   readonly from: string
   readonly login?: string | undefined
 }
 
+/** The response to `AgentLogin`. */
 export interface AgentLoginAnswer {
   readonly login?: string | undefined
   readonly error?: string | undefined
 }
 
+/** The rotation of a process's log. */
 export interface AgentLogLimits {
   /** bytes */
   readonly size?: number | undefined
+  /** how many rotated files to keep */
   readonly keep?: number | undefined
 }
 
+/** One page of a process's log. */
 export interface AgentLogPage {
   readonly text: Buffer
   /** where the next page begins */
@@ -211,45 +227,51 @@ export interface AgentLogPage {
   readonly more: boolean
 }
 
+/** One result of `AgentFollow`. */
 export interface AgentMessage {
   readonly order?: AgentOrder | undefined
-  /** follows the orders that it names */
+  /** comes after the orders that it lists */
   readonly inventory?: AgentInventory | undefined
-  /** comes ahead of the order of its name */
+  /** comes before the order of its name */
   readonly secrets?: AgentSecrets | undefined
   readonly ask?: AgentAsk | undefined
 }
 
-/** What the keepers want of one name on this host. */
+/** The desired state of one name on this host. */
 export interface AgentOrder {
   readonly path: string
   readonly want: AgentOrderWant
   /** a process of another generation is stopped and started again */
   readonly generation: number
   readonly program: AgentProgram
-  /** of the role file; as the label `deployed` it keeps the configs of a newer program from this one */
+  /** The revision of the role file. As the label `deployed` it keeps this process from getting a newer program's configs. */
   readonly revision: number
   /** exit code 0 ends the generation */
   readonly isJob: boolean
   readonly job?: AgentJobRules | undefined
   readonly hasSlots: boolean
+  /** the timeout for the start */
   readonly startMs: number
+  /** the timeout for the stop */
   readonly stopMs: number
   /** the cause of a stop or of the new generation, for people */
   readonly why: string
+  /** the live session with this name, if there is one */
   readonly holder?: AgentHolder | undefined
-  /** the keepers have pinned the name to this host */
+  /** set if the name is pinned to this host */
   readonly pin?: AgentOrderPin | undefined
-  /** of the keepers that gave it, if they were restored from a snapshot */
+  /** set if the keepers were restored from a snapshot */
   readonly storeEpoch?: number | undefined
-  /** the process of an earlier generation is unhealthy: call `AgentStack` before its stop */
+  /** the old process is unhealthy: call `AgentStack` before stopping it */
   readonly wantsStack?: boolean | undefined
 }
 
+/** Whether the data folder of a pinned name exists yet. */
 export type AgentOrderPin = 'new' | 'made'
 
 export type AgentOrderWant = 'run' | 'leave' | 'stop' | 'kill'
 
+/** A list of paths that may be absent. */
 export type AgentPathList = readonly string[]
 
 /** How a process runs: the part of a role's `deploy` that an agent needs. */
@@ -257,21 +279,22 @@ export interface AgentProgram {
   readonly command: readonly string[]
   readonly artefact?: AgentArtefact | undefined
   readonly user?: string | undefined
-  /** it has a lasting folder, which pins it to its host */
+  /** it has a persistent data folder, which pins it to its host */
   readonly data?: boolean | undefined
   readonly env?: ScalarMap | undefined
   /** name → a port, or a range as `9000-9099` */
   readonly ports?: ScalarMap | undefined
-  /** `PORT` takes connections, or `PORT/path` answers with 2xx */
+  /** the health probe: `PORT` accepts connections, or `PORT/path` answers 2xx */
   readonly up?: string | undefined
   /** config, or `config#/pointer` → file */
   readonly render?: TextMap | undefined
+  /** the signal to send after a file changed */
   readonly signal?: string | undefined
   /** default: TERM */
   readonly stopSignal?: string | undefined
-  /** default: SIGNAL if there is one */
+  /** default: SIGNAL if `signal` is set */
   readonly onChange?: AgentProgramOnChange | undefined
-  /** a command that refuses a new file, which it gets as `{file}` */
+  /** a command that validates a new file, which it gets as `{file}` */
   readonly check?: ScalarList | undefined
   /** the name of a port, or a URL on loopback */
   readonly pprof?: string | undefined
@@ -280,38 +303,41 @@ export interface AgentProgram {
   readonly logs?: AgentLogLimits | undefined
 }
 
+/** Resource limits of a process. */
 export interface AgentProgramLimits {
   /** bytes */
   readonly memory?: number | undefined
   readonly openFiles?: number | undefined
 }
 
-/** How a program without the SDK takes a changed file. */
+/** How a program without the SDK picks up a changed file. */
 export type AgentProgramOnChange = 'restart' | 'signal' | 'reread'
 
+/** The body of an `AgentAsk`. */
 export interface AgentQuestion {
   readonly kind: AgentQuestionKind
-  /** of LOGS, EXITS and DELETE_DATA */
+  /** for LOGS, EXITS and DELETE_DATA */
   readonly path?: string | undefined
-  /** of LOGS without a cursor: the last so many */
+  /** for LOGS without a cursor: how many lines from the end */
   readonly lines?: number | undefined
   readonly cursor?: string | undefined
 }
 
 export type AgentQuestionKind = 'logs' | 'usage' | 'report' | 'delete-data' | 'exits'
 
-/** An agent has one such call open at a time, so that an older report never follows a newer one. */
+/** The actual state of a host. At most one report is in flight, so an older report never overwrites a newer one. */
 export interface AgentReport {
-  /** those that have changed */
+  /** only the names that changed */
   readonly runs: readonly AgentRun[]
-  /** all */
+  /** the complete list */
   readonly fetched: readonly AgentFetched[]
-  /** this and the next only when changed, and when the inventory has `trials` */
+  /** sent when it changed, and only if the inventory has `trials` */
   readonly ability?: AgentAbility | undefined
+  /** sent on the same conditions as `ability` */
   readonly trials: readonly AgentTrialResult[]
 }
 
-/** What an agent says of one name. The newest report counts. */
+/** The actual state of one name. It replaces the previous report of that name. */
 export interface AgentRun {
   readonly path: string
   readonly generation: number
@@ -323,30 +349,30 @@ export interface AgentRun {
   readonly pid: number
   readonly version: string
   readonly addresses: Readonly<Record<string, string>>
-  /** the process has had a session, so it is down without one */
+  /** the process has had a session, so it counts as down without one */
   readonly hasJoined: boolean
   /** SHA-256 of the process' token, in hex; empty when it has none */
   readonly credential: string
-  /** of this generation, since the last stop of a process that had stayed up */
+  /** in this generation, since the last stop of a process that had stayed up */
   readonly restarts: number
   /** the last few, oldest first */
   readonly exits: readonly AgentExit[]
   /** of this generation */
   readonly job?: AgentJobReport | undefined
-  /** why it needs a restart to take a changed file; the keepers order it within `away` */
+  /** Why the process needs a restart for a changed file. The keepers order it when the role's `away` limit allows. */
   readonly restartFor?: string | undefined
-  /** of a program without the SDK: the newest revision of its role file whose keys were tried */
+  /** For a program without the SDK: the newest revision of its role file whose keys the agent has tried. */
   readonly revision?: number | undefined
-  /** why those keys do not work; the process keeps the keys that it had */
+  /** why those keys do not work; the process keeps its previous keys */
   readonly keysFault?: string | undefined
   readonly ended?: AgentEndedSession | undefined
-  /** why `up` fails, of a program that has its own session */
+  /** why the `up` probe fails, for a program that has its own session */
   readonly probeFault?: string | undefined
 }
 
 export type AgentRunState = 'placed' | 'fetching' | 'failed' | 'launching' | 'running' | 'backoff' | 'stopping' | 'stopped' | 'done'
 
-/** The values of the secrets in the configs of a name. */
+/** The secret values in the configs of a name, which the agent masks in its files. */
 export interface AgentSecrets {
   readonly path: string
   readonly values: readonly string[]
@@ -357,49 +383,54 @@ export interface AgentStack {
   readonly path: string
 }
 
-/** Could this program start here? */
+/** A dry run: the agent checks whether this program could start on its host, and reports an `AgentTrialResult`. */
 export interface AgentTrial {
   readonly id: string
   readonly program: AgentProgram
 }
 
+/** A list of trials that may be absent. */
 export type AgentTrialList = readonly AgentTrial[]
 
+/** The outcome of an `AgentTrial`. */
 export interface AgentTrialResult {
   readonly id: string
-  /** why the user or the artefact is not to be had */
+  /** why the user or the artefact is not available */
   readonly fault?: string | undefined
   /** why the command or the check cannot start */
   readonly commandFault?: string | undefined
-  /** the ports of its ranges on which some program listens */
+  /** the ports in the program's ranges that are already in use */
   readonly taken: readonly number[]
 }
 
-/** What a process and its children use. */
+/** The resource usage of a process and its descendants. */
 export interface AgentUsage {
   readonly cores: number
   readonly rssBytes: number
   readonly descriptors: number
-  /** one of them is stopped by a signal or a debugger */
+  /** one of the processes is stopped by a signal or a debugger */
   readonly isSuspended?: boolean | undefined
 }
 
+/** The resource usage of all processes on a host. */
 export type AgentUsageMap = Readonly<Record<string, AgentUsage>>
 
-/** An artefact, and what its program needs of it. */
+/** An artefact to fetch ahead of a rollout, with the user and role that will run it. */
 export interface AgentWantedArtefact {
   readonly from: string
   readonly sha256?: string | undefined
   readonly login?: string | undefined
   readonly user?: string | undefined
-  /** the program opens the file itself, so it is not unpacked; absent from keepers up to 0.5.0 */
+  /** The program opens the file itself, so it is not unpacked. Keepers up to 0.5.0 do not send it. */
   readonly staysFile?: boolean | undefined
   /** cluster/role; absent from keepers before 0.7.0 */
   readonly role?: string | undefined
 }
 
+/** The outcome of a command at one process. */
 export type AnswerState = 'done' | 'failed' | 'refused' | 'unknown'
 
+/** An instance that a strategy picked. */
 export interface ChosenInstance {
   readonly name: string
   /** cluster/role */
@@ -412,7 +443,7 @@ export interface ChosenInstance {
   readonly slot?: HeldSlot | undefined
 }
 
-/** The first one is the receipt: part 0 without answers. The answers follow from part 0 on, when all processes have answered. A part replaces the part of its number and all later ones, because a repeated call sends them again. */
+/** The results of `CommandRun`. The first message is a receipt: part 0 without answers. When all processes have answered, the answers follow, again from part 0. A part replaces the part with its number and all later ones, because a repeated call sends them again. */
 export interface CommandAnswers {
   readonly part: number
   readonly answers: readonly InstanceAnswer[]
@@ -420,7 +451,7 @@ export interface CommandAnswers {
 
 /** Sends a command to other processes. */
 export interface CommandRun {
-  /** the same id is the same command: 1 to 128 of letters, digits and `_.:-` */
+  /** the idempotency key: 1 to 128 letters, digits and `_.:-` */
   readonly id: string
   /** random; the same when this call is repeated on another stream */
   readonly call: string
@@ -432,12 +463,13 @@ export interface CommandRun {
   readonly argsJson: string
   /** how many processes run it at a time; 0: all */
   readonly atOnce: number
-  /** for each process, without progress; 0: 30 s */
+  /** the limit on each process's time without progress; 0: 30 s */
   readonly timeoutMs: number
-  /** of the event handler that sends it */
+  /** set if an event handler sends the command */
   readonly handler?: HandlerFence | undefined
 }
 
+/** Selects the events that a handler gets. */
 export interface EventFilter {
   /** e.g. instance.lost */
   readonly kind: string
@@ -445,6 +477,7 @@ export interface EventFilter {
   readonly role?: string | undefined
 }
 
+/** The problem that a `problem.*` event reports. */
 export interface EventProblem {
   /** as in `keeper status`, e.g. crashing */
   readonly kind: string
@@ -453,55 +486,58 @@ export interface EventProblem {
   /** Unix milliseconds */
   readonly sinceMs: number
   readonly endedMs?: number | undefined
-  /** the first ones concerned, as cluster/role/instance */
+  /** the first affected processes, as cluster/role/instance */
   readonly processes: readonly string[]
   readonly count: number
 }
 
+/** A cluster event, or a firing of a schedule. */
 export interface HandlerEvent {
-  /** the same after a crash */
+  /** stays the same when the event is delivered again after a crash */
   readonly id: string
   readonly kind: string
   readonly role?: string | undefined
   readonly instance?: string | undefined
-  /** of `config.*` and `rollout.*` */
+  /** for the kinds `config.*` and `rollout.*` */
   readonly configs: readonly string[]
   readonly revision?: number | undefined
-  /** of `host.*` */
+  /** for the kinds `host.*` */
   readonly host?: string | undefined
-  /** of `problem.*` */
+  /** for the kinds `problem.*` */
   readonly problem?: EventProblem | undefined
   readonly labels: Readonly<Record<string, string>>
-  /** of `slot.*` */
+  /** for the kinds `slot.*` */
   readonly slot?: HeldSlot | undefined
-  /** of a firing: the time zone, a space, and the cron expression */
+  /** for a firing: the time zone, a space, and the cron expression */
   readonly schedule?: string | undefined
   /** when the firing was due, in Unix milliseconds */
   readonly atWallMs?: number | undefined
 }
 
-/** A keeper refuses a command with E_FENCED when this attempt no longer has the task. */
+/** Identifies a handler's attempt. A keeper refuses the command with E_FENCED if that attempt has lost its task. */
 export interface HandlerFence {
   readonly task: string
   readonly attempt: number
 }
 
+/** Reports that the handlers of a `HandlerTask` have finished. */
 export interface HandlersDone {
   readonly task: string
   readonly attempt: number
-  /** its id */
+  /** the event's id */
   readonly event: string
   /** set when a handler failed */
   readonly reason?: string | undefined
 }
 
-/** All that this process serves. The call stays open. To change the lists, send a new call and cancel this one. */
+/** Registers all strategies and handlers of this process. The call stays open. To change the lists, send a new call and cancel this one. */
 export interface HandlersServe {
   readonly strategies: readonly string[]
   readonly events: readonly EventFilter[]
   readonly schedules: readonly Schedule[]
 }
 
+/** One result of `HandlersServe`. */
 export interface HandlersWork {
   /** why an entry of `HandlersServe` is not served; for the log */
   readonly fault?: string | undefined
@@ -509,18 +545,21 @@ export interface HandlersWork {
   readonly task?: HandlerTask | undefined
 }
 
-/** Answer it with a `HandlersDone`. An attempt that comes again runs once, and is answered again. */
+/** An event for this process to handle. The process responds with `HandlersDone`. It answers a duplicate of an attempt again, but does not run it again. */
 export interface HandlerTask {
   readonly task: string
   readonly attempt: number
   readonly event: HandlerEvent
 }
 
+/** A slot that an instance holds. */
 export interface HeldSlot {
   readonly number: number
+  /** the slot's fencing token */
   readonly epoch: number
 }
 
+/** One process's answer to a command. */
 export interface InstanceAnswer {
   readonly instance: string
   readonly state: AnswerState
@@ -529,67 +568,71 @@ export interface InstanceAnswer {
   readonly resultJson: string
 }
 
-/** The end of one process, as its agent keeps it. */
+/** The record that an agent stores about the exit of a process. */
 export interface KeptExit {
   readonly wallMs: number
   readonly reason: string
-  /** how long it had lived */
+  /** how long the process had run */
   readonly ageMs: number
   readonly host: string
   readonly pid: number
   readonly version: string
-  /** a stop or restart for another cause than its health, or a job that is done */
+  /** a stop or restart that was not caused by bad health, or a job that is done */
   readonly planned: boolean
-  /** its last lines, masked; long ones are cut */
+  /** its last lines, with secrets masked; long lines are truncated */
   readonly log: string
-  /** of a process that was restarted because it was unhealthy */
+  /** set if the process was restarted because it was unhealthy */
   readonly stack?: ProcessStack | undefined
-  /** so many exits before this one were dropped for room */
+  /** how many exits before this one were dropped to save space */
   readonly omittedBefore: number
 }
 
+/** The stored exits of one name. */
 export type KeptExitList = readonly KeptExit[]
 
 /** Follows a `Life` with the state DRAINING. It is answered when other processes no longer pick this one. */
 export type LifeHidden = Record<string, never>
 
+/** The lifecycle state of a process. */
 export type LifeState = 'joined' | 'standby' | 'starting' | 'active' | 'draining' | 'stopping'
 
-/** Waits until the session holds the lock. If it holds the lock already, the answer comes at once with the same epoch. */
+/** Waits until the session holds the lock. If it holds the lock already, the response comes at once with the same epoch. */
 export interface LockAcquire {
   readonly name: string
 }
 
+/** The response to `LockAcquire`. */
 export interface LockGrant {
-  /** greater than that of every earlier holder */
+  /** a fencing token, greater than that of every earlier holder */
   readonly epoch: number
 }
 
+/** Releases a lock. */
 export interface LockRelease {
   readonly name: string
   /** 0: withdraws a `LockAcquire` whose outcome is unknown */
   readonly epoch: number
 }
 
-/** Where a process is at one moment. It has no values of variables. */
+/** A stack trace of a process. It contains no values of variables. */
 export interface ProcessStack {
   /** cluster/role/instance */
   readonly instance: string
   readonly wallMs: number
-  /** blocked (Node) | goroutines (Go) | responsive (Node: not blocked, no threads); empty with `error` */
+  /** blocked (Node) | goroutines (Go) | responsive (Node: not blocked, so no threads); empty with `error` */
   readonly kind: string
   /** Node: the main thread. Go: one for each distinct stack. */
   readonly threads: readonly StackThread[]
   /** why there is no stack, and what to do */
   readonly error: string
-  /** of `blocked`: for how long */
+  /** for the kind `blocked`: how long the event loop has been blocked */
   readonly blockedMs: number
   readonly omittedThreads: number
 }
 
-/** The next part of a profile, or an `error` in place of the profile. Send a part when the one before is answered. */
+/** The next part of a profile, or an `error` in place of the profile. Send each part after the previous one is answered. */
 export interface ProfilePart {
-  /** of the `Command` */
+  /** the id of the `Command` that requested the profile */
   readonly id: string
   /** together the parts are one pprof file, gzipped */
   readonly data: Buffer
@@ -597,17 +640,20 @@ export interface ProfilePart {
   readonly error?: string | undefined
   /** with `error`: the profile needs `allow_long_pause` */
   readonly longPause: boolean
-  /** with `last`: the longest time for which profiling held the process */
+  /** with `last`: the longest pause that profiling caused in the process */
   readonly pauseMs: number
 }
 
 /** A value as the role file has it. */
 export type Scalar = string | number | boolean
 
+/** A list of scalars that may be absent. */
 export type ScalarList = readonly Scalar[]
 
+/** A map of scalars that may be absent. */
 export type ScalarMap = Readonly<Record<string, Scalar>>
 
+/** A cron schedule that a handler runs on. */
 export interface Schedule {
   /** fields separated by one space */
   readonly cron: string
@@ -615,12 +661,14 @@ export interface Schedule {
   readonly timeZone: string
 }
 
+/** One function call in a stack. */
 export interface StackFrame {
   readonly name: string
   readonly file: string
   readonly line: number
 }
 
+/** One stack, and how many threads or goroutines have it. */
 export interface StackThread {
   /** goroutines with this stack */
   readonly count: number
@@ -630,33 +678,35 @@ export interface StackThread {
   readonly omittedFrames: number
 }
 
+/** The response to a `StrategyAsk`. */
 export interface StrategyAnswer {
-  /** of the `StrategyAsk` */
+  /** the id of the `StrategyAsk` */
   readonly id: number
-  /** of instances, best first */
+  /** instance names, best first */
   readonly names: readonly string[]
   /** set when the strategy failed */
   readonly reason?: string | undefined
 }
 
-/** Answer it with a `StrategyAnswer`. */
+/** A request to a strategy that this process serves. The process responds with a `StrategyAnswer`. */
 export interface StrategyAsk {
   readonly id: number
   readonly question: StrategyQuestion
 }
 
+/** The response to a `StrategyQuestion`. */
 export interface StrategyChoice {
   /** best first */
   readonly instances: readonly ChosenInstance[]
 }
 
-/** Asks a named strategy, which some process serves. That process gets the same message in a `HandlersWork`. */
+/** Asks a custom discovery strategy to pick instances. The process that serves the strategy gets the same message in a `HandlersWork`. */
 export interface StrategyQuestion {
   /** cluster/role */
   readonly role: string
   readonly strategy: string
   readonly key?: string | undefined
-  /** 0: all */
+  /** how many instances to pick; 0: all */
   readonly count: number
   /** instances with these labels come first */
   readonly near: Readonly<Record<string, string>>
@@ -664,6 +714,7 @@ export interface StrategyQuestion {
   readonly except: Readonly<Record<string, string>>
 }
 
+/** A map of strings that may be absent. */
 export type TextMap = Readonly<Record<string, string>>
 
 /** Method → its field in Call and Result, the type of its request, and the type of its response. */

@@ -25,9 +25,9 @@ type AgentOrder_Want int32
 const (
 	AgentOrder_WANT_UNSPECIFIED AgentOrder_Want = 0
 	AgentOrder_WANT_RUN         AgentOrder_Want = 1
-	AgentOrder_WANT_LEAVE       AgentOrder_Want = 2 // a process runs on, and is not started again
+	AgentOrder_WANT_LEAVE       AgentOrder_Want = 2 // leave a running process alone, and do not start a new one
 	AgentOrder_WANT_STOP        AgentOrder_Want = 3
-	AgentOrder_WANT_KILL        AgentOrder_Want = 4 // it stops without draining
+	AgentOrder_WANT_KILL        AgentOrder_Want = 4 // stop without draining
 )
 
 // Enum value maps for AgentOrder_Want.
@@ -75,12 +75,13 @@ func (AgentOrder_Want) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{2, 0}
 }
 
+// Whether the data folder of a pinned name exists yet.
 type AgentOrder_Pin int32
 
 const (
 	AgentOrder_PIN_UNSPECIFIED AgentOrder_Pin = 0
-	AgentOrder_PIN_NEW         AgentOrder_Pin = 1
-	AgentOrder_PIN_MADE        AgentOrder_Pin = 2 // its data folder must be there already
+	AgentOrder_PIN_NEW         AgentOrder_Pin = 1 // the agent creates the folder
+	AgentOrder_PIN_MADE        AgentOrder_Pin = 2 // the folder must exist already
 )
 
 // Enum value maps for AgentOrder_Pin.
@@ -124,14 +125,14 @@ func (AgentOrder_Pin) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{2, 1}
 }
 
-// How a program without the SDK takes a changed file.
+// How a program without the SDK picks up a changed file.
 type AgentProgram_OnChange int32
 
 const (
 	AgentProgram_ON_CHANGE_UNSPECIFIED AgentProgram_OnChange = 0
 	AgentProgram_ON_CHANGE_RESTART     AgentProgram_OnChange = 1
 	AgentProgram_ON_CHANGE_SIGNAL      AgentProgram_OnChange = 2
-	AgentProgram_ON_CHANGE_REREAD      AgentProgram_OnChange = 3
+	AgentProgram_ON_CHANGE_REREAD      AgentProgram_OnChange = 3 // the program reads the file again by itself
 )
 
 // Enum value maps for AgentProgram_OnChange.
@@ -235,8 +236,8 @@ const (
 	AgentQuestion_KIND_UNSPECIFIED AgentQuestion_Kind = 0
 	AgentQuestion_KIND_LOGS        AgentQuestion_Kind = 1 // answered with `logs`
 	AgentQuestion_KIND_USAGE       AgentQuestion_Kind = 2 // answered with `usage`
-	AgentQuestion_KIND_REPORT      AgentQuestion_Kind = 3 // this and the next are answered when the keepers know the data folders
-	AgentQuestion_KIND_DELETE_DATA AgentQuestion_Kind = 4
+	AgentQuestion_KIND_REPORT      AgentQuestion_Kind = 3 // report the data folders; answered once the keepers have the report
+	AgentQuestion_KIND_DELETE_DATA AgentQuestion_Kind = 4 // delete a data folder; answered as KIND_REPORT
 	AgentQuestion_KIND_EXITS       AgentQuestion_Kind = 5 // answered with `exits`
 )
 
@@ -364,7 +365,7 @@ const (
 	AgentJobReport_RESULT_SUCCEEDED   AgentJobReport_Result = 1
 	AgentJobReport_RESULT_FAILED      AgentJobReport_Result = 2
 	AgentJobReport_RESULT_TIMED_OUT   AgentJobReport_Result = 3
-	AgentJobReport_RESULT_UNKNOWN     AgentJobReport_Result = 4 // nobody saw the exit code
+	AgentJobReport_RESULT_UNKNOWN     AgentJobReport_Result = 4 // the exit code was lost
 )
 
 // Enum value maps for AgentJobReport_Result.
@@ -461,12 +462,12 @@ func (AgentBinding_Kind) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_agent_proto_rawDescGZIP(), []int{34, 0}
 }
 
-// Stays open. The keeper sends all that it wants of the host, then each change.
+// Subscribes to the desired state of the host. The call stays open: the keeper sends the whole state, then each change.
 type AgentFollow struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
-	Follows []*AgentOrder          `protobuf:"bytes,1,rep,name=follows,proto3" json:"follows,omitempty"` // restored keepers learn from these what runs
-	// `trials`: it answers them. `data`: it knows `deploy.data`. `process-values`: it fills in `${ref:process#/…}`.
-	// `secrets`: it masks its files with them. `exits`: it keeps them.
+	Follows []*AgentOrder          `protobuf:"bytes,1,rep,name=follows,proto3" json:"follows,omitempty"` // the agent's current orders; after a restore they show the keepers what runs
+	// What the agent supports. `trials`: it answers trials. `data`: it knows `deploy.data`. `process-values`: it fills in
+	// `${ref:process#/…}`. `secrets`: it masks secrets in its files. `exits`: it stores exits.
 	Features      []string `protobuf:"bytes,2,rep,name=features,proto3" json:"features,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -516,6 +517,7 @@ func (x *AgentFollow) GetFeatures() []string {
 	return nil
 }
 
+// One result of `AgentFollow`.
 type AgentMessage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Kind:
@@ -611,11 +613,11 @@ type AgentMessage_Order struct {
 }
 
 type AgentMessage_Inventory struct {
-	Inventory *AgentInventory `protobuf:"bytes,2,opt,name=inventory,proto3,oneof"` // follows the orders that it names
+	Inventory *AgentInventory `protobuf:"bytes,2,opt,name=inventory,proto3,oneof"` // comes after the orders that it lists
 }
 
 type AgentMessage_Secrets struct {
-	Secrets *AgentSecrets `protobuf:"bytes,3,opt,name=secrets,proto3,oneof"` // comes ahead of the order of its name
+	Secrets *AgentSecrets `protobuf:"bytes,3,opt,name=secrets,proto3,oneof"` // comes before the order of its name
 }
 
 type AgentMessage_Ask struct {
@@ -630,24 +632,26 @@ func (*AgentMessage_Secrets) isAgentMessage_Kind() {}
 
 func (*AgentMessage_Ask) isAgentMessage_Kind() {}
 
-// What the keepers want of one name on this host.
+// The desired state of one name on this host.
 type AgentOrder struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Path          string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
-	Want          AgentOrder_Want        `protobuf:"varint,2,opt,name=want,proto3,enum=keeper.v1.AgentOrder_Want" json:"want,omitempty"`
-	Generation    uint64                 `protobuf:"varint,3,opt,name=generation,proto3" json:"generation,omitempty"` // a process of another generation is stopped and started again
-	Program       *AgentProgram          `protobuf:"bytes,4,opt,name=program,proto3" json:"program,omitempty"`
-	Revision      uint64                 `protobuf:"varint,5,opt,name=revision,proto3" json:"revision,omitempty"`        // of the role file; as the label `deployed` it keeps the configs of a newer program from this one
-	IsJob         bool                   `protobuf:"varint,6,opt,name=is_job,json=isJob,proto3" json:"is_job,omitempty"` // exit code 0 ends the generation
-	Job           *AgentJobRules         `protobuf:"bytes,7,opt,name=job,proto3,oneof" json:"job,omitempty"`
-	HasSlots      bool                   `protobuf:"varint,8,opt,name=has_slots,json=hasSlots,proto3" json:"has_slots,omitempty"`
-	StartMs       uint64                 `protobuf:"varint,9,opt,name=start_ms,json=startMs,proto3" json:"start_ms,omitempty"`
-	StopMs        uint64                 `protobuf:"varint,10,opt,name=stop_ms,json=stopMs,proto3" json:"stop_ms,omitempty"`
-	Why           string                 `protobuf:"bytes,11,opt,name=why,proto3" json:"why,omitempty"` // the cause of a stop or of the new generation, for people
-	Holder        *AgentHolder           `protobuf:"bytes,12,opt,name=holder,proto3,oneof" json:"holder,omitempty"`
-	Pin           *AgentOrder_Pin        `protobuf:"varint,13,opt,name=pin,proto3,enum=keeper.v1.AgentOrder_Pin,oneof" json:"pin,omitempty"`   // the keepers have pinned the name to this host
-	StoreEpoch    *uint64                `protobuf:"varint,14,opt,name=store_epoch,json=storeEpoch,proto3,oneof" json:"store_epoch,omitempty"` // of the keepers that gave it, if they were restored from a snapshot
-	WantsStack    *bool                  `protobuf:"varint,15,opt,name=wants_stack,json=wantsStack,proto3,oneof" json:"wants_stack,omitempty"` // the process of an earlier generation is unhealthy: call `AgentStack` before its stop
+	state      protoimpl.MessageState `protogen:"open.v1"`
+	Path       string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
+	Want       AgentOrder_Want        `protobuf:"varint,2,opt,name=want,proto3,enum=keeper.v1.AgentOrder_Want" json:"want,omitempty"`
+	Generation uint64                 `protobuf:"varint,3,opt,name=generation,proto3" json:"generation,omitempty"` // a process of another generation is stopped and started again
+	Program    *AgentProgram          `protobuf:"bytes,4,opt,name=program,proto3" json:"program,omitempty"`
+	// The revision of the role file. As the label `deployed` it keeps this process from getting a newer program's
+	// configs.
+	Revision      uint64          `protobuf:"varint,5,opt,name=revision,proto3" json:"revision,omitempty"`
+	IsJob         bool            `protobuf:"varint,6,opt,name=is_job,json=isJob,proto3" json:"is_job,omitempty"` // exit code 0 ends the generation
+	Job           *AgentJobRules  `protobuf:"bytes,7,opt,name=job,proto3,oneof" json:"job,omitempty"`
+	HasSlots      bool            `protobuf:"varint,8,opt,name=has_slots,json=hasSlots,proto3" json:"has_slots,omitempty"`
+	StartMs       uint64          `protobuf:"varint,9,opt,name=start_ms,json=startMs,proto3" json:"start_ms,omitempty"`                 // the timeout for the start
+	StopMs        uint64          `protobuf:"varint,10,opt,name=stop_ms,json=stopMs,proto3" json:"stop_ms,omitempty"`                   // the timeout for the stop
+	Why           string          `protobuf:"bytes,11,opt,name=why,proto3" json:"why,omitempty"`                                        // the cause of a stop or of the new generation, for people
+	Holder        *AgentHolder    `protobuf:"bytes,12,opt,name=holder,proto3,oneof" json:"holder,omitempty"`                            // the live session with this name, if there is one
+	Pin           *AgentOrder_Pin `protobuf:"varint,13,opt,name=pin,proto3,enum=keeper.v1.AgentOrder_Pin,oneof" json:"pin,omitempty"`   // set if the name is pinned to this host
+	StoreEpoch    *uint64         `protobuf:"varint,14,opt,name=store_epoch,json=storeEpoch,proto3,oneof" json:"store_epoch,omitempty"` // set if the keepers were restored from a snapshot
+	WantsStack    *bool           `protobuf:"varint,15,opt,name=wants_stack,json=wantsStack,proto3,oneof" json:"wants_stack,omitempty"` // the old process is unhealthy: call `AgentStack` before stopping it
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -793,15 +797,15 @@ type AgentProgram struct {
 	Command       []string               `protobuf:"bytes,1,rep,name=command,proto3" json:"command,omitempty"`
 	Artefact      *AgentArtefact         `protobuf:"bytes,2,opt,name=artefact,proto3,oneof" json:"artefact,omitempty"`
 	User          *string                `protobuf:"bytes,3,opt,name=user,proto3,oneof" json:"user,omitempty"`
-	Data          *bool                  `protobuf:"varint,4,opt,name=data,proto3,oneof" json:"data,omitempty"` // it has a lasting folder, which pins it to its host
+	Data          *bool                  `protobuf:"varint,4,opt,name=data,proto3,oneof" json:"data,omitempty"` // it has a persistent data folder, which pins it to its host
 	Env           *ScalarMap             `protobuf:"bytes,5,opt,name=env,proto3,oneof" json:"env,omitempty"`
-	Ports         *ScalarMap             `protobuf:"bytes,6,opt,name=ports,proto3,oneof" json:"ports,omitempty"`   // name → a port, or a range as `9000-9099`
-	Up            *string                `protobuf:"bytes,7,opt,name=up,proto3,oneof" json:"up,omitempty"`         // `PORT` takes connections, or `PORT/path` answers with 2xx
-	Render        *TextMap               `protobuf:"bytes,8,opt,name=render,proto3,oneof" json:"render,omitempty"` // config, or `config#/pointer` → file
-	Signal        *string                `protobuf:"bytes,9,opt,name=signal,proto3,oneof" json:"signal,omitempty"`
+	Ports         *ScalarMap             `protobuf:"bytes,6,opt,name=ports,proto3,oneof" json:"ports,omitempty"`                                                              // name → a port, or a range as `9000-9099`
+	Up            *string                `protobuf:"bytes,7,opt,name=up,proto3,oneof" json:"up,omitempty"`                                                                    // the health probe: `PORT` accepts connections, or `PORT/path` answers 2xx
+	Render        *TextMap               `protobuf:"bytes,8,opt,name=render,proto3,oneof" json:"render,omitempty"`                                                            // config, or `config#/pointer` → file
+	Signal        *string                `protobuf:"bytes,9,opt,name=signal,proto3,oneof" json:"signal,omitempty"`                                                            // the signal to send after a file changed
 	StopSignal    *string                `protobuf:"bytes,10,opt,name=stop_signal,json=stopSignal,proto3,oneof" json:"stop_signal,omitempty"`                                 // default: TERM
-	OnChange      *AgentProgram_OnChange `protobuf:"varint,11,opt,name=on_change,json=onChange,proto3,enum=keeper.v1.AgentProgram_OnChange,oneof" json:"on_change,omitempty"` // default: SIGNAL if there is one
-	Check         *ScalarList            `protobuf:"bytes,12,opt,name=check,proto3,oneof" json:"check,omitempty"`                                                             // a command that refuses a new file, which it gets as `{file}`
+	OnChange      *AgentProgram_OnChange `protobuf:"varint,11,opt,name=on_change,json=onChange,proto3,enum=keeper.v1.AgentProgram_OnChange,oneof" json:"on_change,omitempty"` // default: SIGNAL if `signal` is set
+	Check         *ScalarList            `protobuf:"bytes,12,opt,name=check,proto3,oneof" json:"check,omitempty"`                                                             // a command that validates a new file, which it gets as `{file}`
 	Pprof         *string                `protobuf:"bytes,13,opt,name=pprof,proto3,oneof" json:"pprof,omitempty"`                                                             // the name of a port, or a URL on loopback
 	Version       *string                `protobuf:"bytes,14,opt,name=version,proto3,oneof" json:"version,omitempty"`
 	Limits        *AgentProgramLimits    `protobuf:"bytes,15,opt,name=limits,proto3,oneof" json:"limits,omitempty"`
@@ -952,6 +956,7 @@ func (x *AgentProgram) GetLogs() *AgentLogLimits {
 	return nil
 }
 
+// Resource limits of a process.
 type AgentProgramLimits struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Memory        *uint64                `protobuf:"varint,1,opt,name=memory,proto3,oneof" json:"memory,omitempty"` // bytes
@@ -1004,10 +1009,11 @@ func (x *AgentProgramLimits) GetOpenFiles() uint64 {
 	return 0
 }
 
+// The rotation of a process's log.
 type AgentLogLimits struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Size          *uint64                `protobuf:"varint,1,opt,name=size,proto3,oneof" json:"size,omitempty"` // bytes
-	Keep          *uint64                `protobuf:"varint,2,opt,name=keep,proto3,oneof" json:"keep,omitempty"`
+	Keep          *uint64                `protobuf:"varint,2,opt,name=keep,proto3,oneof" json:"keep,omitempty"` // how many rotated files to keep
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1155,6 +1161,7 @@ func (*Scalar_Number) isScalar_Value() {}
 
 func (*Scalar_Flag) isScalar_Value() {}
 
+// A map of scalars that may be absent.
 type ScalarMap struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         map[string]*Scalar     `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
@@ -1199,6 +1206,7 @@ func (x *ScalarMap) GetItems() map[string]*Scalar {
 	return nil
 }
 
+// A list of scalars that may be absent.
 type ScalarList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         []*Scalar              `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"`
@@ -1243,6 +1251,7 @@ func (x *ScalarList) GetItems() []*Scalar {
 	return nil
 }
 
+// A map of strings that may be absent.
 type TextMap struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         map[string]string      `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
@@ -1287,11 +1296,12 @@ func (x *TextMap) GetItems() map[string]string {
 	return nil
 }
 
+// The files of a program.
 type AgentArtefact struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	From          string                 `protobuf:"bytes,1,opt,name=from,proto3" json:"from,omitempty"` // a file, a folder or an archive below an allowed folder, or an https URL
 	Sha256        *string                `protobuf:"bytes,2,opt,name=sha256,proto3,oneof" json:"sha256,omitempty"`
-	Login         *string                `protobuf:"bytes,3,opt,name=login,proto3,oneof" json:"login,omitempty"` // for a URL; it names its secrets, whose values an agent gets by `AgentLogin`
+	Login         *string                `protobuf:"bytes,3,opt,name=login,proto3,oneof" json:"login,omitempty"` // credentials for a URL; they name secrets, which `AgentLogin` resolves
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1347,15 +1357,16 @@ func (x *AgentArtefact) GetLogin() string {
 	return ""
 }
 
-// An artefact, and what its program needs of it.
+// An artefact to fetch ahead of a rollout, with the user and role that will run it.
 type AgentWantedArtefact struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	From          string                 `protobuf:"bytes,1,opt,name=from,proto3" json:"from,omitempty"`
-	Sha256        *string                `protobuf:"bytes,2,opt,name=sha256,proto3,oneof" json:"sha256,omitempty"`
-	Login         *string                `protobuf:"bytes,3,opt,name=login,proto3,oneof" json:"login,omitempty"`
-	User          *string                `protobuf:"bytes,4,opt,name=user,proto3,oneof" json:"user,omitempty"`
-	StaysFile     *bool                  `protobuf:"varint,5,opt,name=stays_file,json=staysFile,proto3,oneof" json:"stays_file,omitempty"` // the program opens the file itself, so it is not unpacked; absent from keepers up to 0.5.0
-	Role          *string                `protobuf:"bytes,6,opt,name=role,proto3,oneof" json:"role,omitempty"`                             // cluster/role; absent from keepers before 0.7.0
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	From   string                 `protobuf:"bytes,1,opt,name=from,proto3" json:"from,omitempty"`
+	Sha256 *string                `protobuf:"bytes,2,opt,name=sha256,proto3,oneof" json:"sha256,omitempty"`
+	Login  *string                `protobuf:"bytes,3,opt,name=login,proto3,oneof" json:"login,omitempty"`
+	User   *string                `protobuf:"bytes,4,opt,name=user,proto3,oneof" json:"user,omitempty"`
+	// The program opens the file itself, so it is not unpacked. Keepers up to 0.5.0 do not send it.
+	StaysFile     *bool   `protobuf:"varint,5,opt,name=stays_file,json=staysFile,proto3,oneof" json:"stays_file,omitempty"`
+	Role          *string `protobuf:"bytes,6,opt,name=role,proto3,oneof" json:"role,omitempty"` // cluster/role; absent from keepers before 0.7.0
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1432,12 +1443,12 @@ func (x *AgentWantedArtefact) GetRole() string {
 	return ""
 }
 
-// The bounds of a job's run.
+// The timeout and retry limits of a job's run.
 type AgentJobRules struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	TimeoutMs *uint64                `protobuf:"varint,1,opt,name=timeout_ms,json=timeoutMs,proto3,oneof" json:"timeout_ms,omitempty"` // of each attempt
-	Retries   *uint64                `protobuf:"varint,2,opt,name=retries,proto3,oneof" json:"retries,omitempty"`                      // so many attempts may follow a failed one; default: no bound
-	// No retry begins later than this after the first attempt. It is no time of day, because the host's clock may be wrong.
+	Retries   *uint64                `protobuf:"varint,2,opt,name=retries,proto3,oneof" json:"retries,omitempty"`                      // the limit on retries after a failed attempt; default: none
+	// No retry begins later than this after the first attempt. It is a duration, because the host's clock may be wrong.
 	RetryForMs    *float64 `protobuf:"fixed64,3,opt,name=retry_for_ms,json=retryForMs,proto3,oneof" json:"retry_for_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1494,14 +1505,14 @@ func (x *AgentJobRules) GetRetryForMs() float64 {
 	return 0
 }
 
-// The live session that has a name.
+// The live session that holds a name.
 type AgentHolder struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Session       string                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"` // its id, in decimal
 	Machine       string                 `protobuf:"bytes,2,opt,name=machine,proto3" json:"machine,omitempty"` // the host name of its machine, as the kernel has it
 	Pid           uint32                 `protobuf:"varint,3,opt,name=pid,proto3" json:"pid,omitempty"`
 	State         AgentHolder_State      `protobuf:"varint,4,opt,name=state,proto3,enum=keeper.v1.AgentHolder_State" json:"state,omitempty"`
-	Slot          *AgentHolderSlot       `protobuf:"bytes,5,opt,name=slot,proto3,oneof" json:"slot,omitempty"` // of a program without the SDK that holds one
+	Slot          *AgentHolderSlot       `protobuf:"bytes,5,opt,name=slot,proto3,oneof" json:"slot,omitempty"` // set for a program without the SDK that holds a slot
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1571,12 +1582,13 @@ func (x *AgentHolder) GetSlot() *AgentHolderSlot {
 	return nil
 }
 
+// The slot that a session holds.
 type AgentHolderSlot struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint32                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
-	Epoch         uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`
-	Of            uint32                 `protobuf:"varint,3,opt,name=of,proto3" json:"of,omitempty"`
-	Incarnation   string                 `protobuf:"bytes,4,opt,name=incarnation,proto3" json:"incarnation,omitempty"`
+	Epoch         uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`            // the slot's fencing token
+	Of            uint32                 `protobuf:"varint,3,opt,name=of,proto3" json:"of,omitempty"`                  // the number of slots of the role
+	Incarnation   string                 `protobuf:"bytes,4,opt,name=incarnation,proto3" json:"incarnation,omitempty"` // the incarnation of the holding process
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1639,13 +1651,13 @@ func (x *AgentHolderSlot) GetIncarnation() string {
 	return ""
 }
 
-// All that a host shall have.
+// The complete list of what a host should have.
 type AgentInventory struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Paths         []string               `protobuf:"bytes,1,rep,name=paths,proto3" json:"paths,omitempty"`
-	Roles         []string               `protobuf:"bytes,2,rep,name=roles,proto3" json:"roles,omitempty"` // that the keepers deploy; a process of another role is left running
-	Fetch         []*AgentWantedArtefact `protobuf:"bytes,3,rep,name=fetch,proto3" json:"fetch,omitempty"`
-	Trials        *AgentTrialList        `protobuf:"bytes,4,opt,name=trials,proto3,oneof" json:"trials,omitempty"` // absent while a keeper is from before 0.6.0
+	Paths         []string               `protobuf:"bytes,1,rep,name=paths,proto3" json:"paths,omitempty"`         // all names that have an order
+	Roles         []string               `protobuf:"bytes,2,rep,name=roles,proto3" json:"roles,omitempty"`         // the roles that the keepers deploy; processes of other roles keep running
+	Fetch         []*AgentWantedArtefact `protobuf:"bytes,3,rep,name=fetch,proto3" json:"fetch,omitempty"`         // artefacts to fetch ahead of their rollouts
+	Trials        *AgentTrialList        `protobuf:"bytes,4,opt,name=trials,proto3,oneof" json:"trials,omitempty"` // absent while any keeper is older than 0.6.0
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1708,6 +1720,7 @@ func (x *AgentInventory) GetTrials() *AgentTrialList {
 	return nil
 }
 
+// A list of trials that may be absent.
 type AgentTrialList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         []*AgentTrial          `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"`
@@ -1752,7 +1765,7 @@ func (x *AgentTrialList) GetItems() []*AgentTrial {
 	return nil
 }
 
-// Could this program start here?
+// A dry run: the agent checks whether this program could start on its host, and reports an `AgentTrialResult`.
 type AgentTrial struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1805,7 +1818,7 @@ func (x *AgentTrial) GetProgram() *AgentProgram {
 	return nil
 }
 
-// The values of the secrets in the configs of a name.
+// The secret values in the configs of a name, which the agent masks in its files.
 type AgentSecrets struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Path          string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
@@ -1858,7 +1871,7 @@ func (x *AgentSecrets) GetValues() []string {
 	return nil
 }
 
-// Answer it with an `AgentAnswer`.
+// A keeper's request to an agent. The agent responds with an `AgentAnswer` of the same id.
 type AgentAsk struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1911,11 +1924,12 @@ func (x *AgentAsk) GetQuestion() *AgentQuestion {
 	return nil
 }
 
+// The body of an `AgentAsk`.
 type AgentQuestion struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          AgentQuestion_Kind     `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.AgentQuestion_Kind" json:"kind,omitempty"`
-	Path          *string                `protobuf:"bytes,2,opt,name=path,proto3,oneof" json:"path,omitempty"`    // of LOGS, EXITS and DELETE_DATA
-	Lines         *uint64                `protobuf:"varint,3,opt,name=lines,proto3,oneof" json:"lines,omitempty"` // of LOGS without a cursor: the last so many
+	Path          *string                `protobuf:"bytes,2,opt,name=path,proto3,oneof" json:"path,omitempty"`    // for LOGS, EXITS and DELETE_DATA
+	Lines         *uint64                `protobuf:"varint,3,opt,name=lines,proto3,oneof" json:"lines,omitempty"` // for LOGS without a cursor: how many lines from the end
 	Cursor        *string                `protobuf:"bytes,4,opt,name=cursor,proto3,oneof" json:"cursor,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1979,6 +1993,7 @@ func (x *AgentQuestion) GetCursor() string {
 	return ""
 }
 
+// The response to an `AgentAsk`.
 type AgentAnswer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -2101,6 +2116,7 @@ func (*AgentAnswer_Usage) isAgentAnswer_Kind() {}
 
 func (*AgentAnswer_Exits) isAgentAnswer_Kind() {}
 
+// One page of a process's log.
 type AgentLogPage struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Text          []byte                 `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
@@ -2161,6 +2177,7 @@ func (x *AgentLogPage) GetMore() bool {
 	return false
 }
 
+// The resource usage of all processes on a host.
 type AgentUsageMap struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         map[string]*AgentUsage `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by path
@@ -2205,13 +2222,13 @@ func (x *AgentUsageMap) GetItems() map[string]*AgentUsage {
 	return nil
 }
 
-// What a process and its children use.
+// The resource usage of a process and its descendants.
 type AgentUsage struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Cores         float64                `protobuf:"fixed64,1,opt,name=cores,proto3" json:"cores,omitempty"`
 	RssBytes      uint64                 `protobuf:"varint,2,opt,name=rss_bytes,json=rssBytes,proto3" json:"rss_bytes,omitempty"`
 	Descriptors   uint32                 `protobuf:"varint,3,opt,name=descriptors,proto3" json:"descriptors,omitempty"`
-	IsSuspended   *bool                  `protobuf:"varint,4,opt,name=is_suspended,json=isSuspended,proto3,oneof" json:"is_suspended,omitempty"` // one of them is stopped by a signal or a debugger
+	IsSuspended   *bool                  `protobuf:"varint,4,opt,name=is_suspended,json=isSuspended,proto3,oneof" json:"is_suspended,omitempty"` // one of the processes is stopped by a signal or a debugger
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2274,13 +2291,13 @@ func (x *AgentUsage) GetIsSuspended() bool {
 	return false
 }
 
-// An agent has one such call open at a time, so that an older report never follows a newer one.
+// The actual state of a host. At most one report is in flight, so an older report never overwrites a newer one.
 type AgentReport struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Runs          []*AgentRun            `protobuf:"bytes,1,rep,name=runs,proto3" json:"runs,omitempty"`             // those that have changed
-	Fetched       []*AgentFetched        `protobuf:"bytes,2,rep,name=fetched,proto3" json:"fetched,omitempty"`       // all
-	Ability       *AgentAbility          `protobuf:"bytes,3,opt,name=ability,proto3,oneof" json:"ability,omitempty"` // this and the next only when changed, and when the inventory has `trials`
-	Trials        []*AgentTrialResult    `protobuf:"bytes,4,rep,name=trials,proto3" json:"trials,omitempty"`
+	Runs          []*AgentRun            `protobuf:"bytes,1,rep,name=runs,proto3" json:"runs,omitempty"`             // only the names that changed
+	Fetched       []*AgentFetched        `protobuf:"bytes,2,rep,name=fetched,proto3" json:"fetched,omitempty"`       // the complete list
+	Ability       *AgentAbility          `protobuf:"bytes,3,opt,name=ability,proto3,oneof" json:"ability,omitempty"` // sent when it changed, and only if the inventory has `trials`
+	Trials        []*AgentTrialResult    `protobuf:"bytes,4,rep,name=trials,proto3" json:"trials,omitempty"`         // sent on the same conditions as `ability`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2343,27 +2360,29 @@ func (x *AgentReport) GetTrials() []*AgentTrialResult {
 	return nil
 }
 
-// What an agent says of one name. The newest report counts.
+// The actual state of one name. It replaces the previous report of that name.
 type AgentRun struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Path          string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
-	Generation    uint64                 `protobuf:"varint,2,opt,name=generation,proto3" json:"generation,omitempty"`
-	State         AgentRun_State         `protobuf:"varint,3,opt,name=state,proto3,enum=keeper.v1.AgentRun_State" json:"state,omitempty"`
-	SinceWallMs   uint64                 `protobuf:"varint,4,opt,name=since_wall_ms,json=sinceWallMs,proto3" json:"since_wall_ms,omitempty"`
-	Reason        string                 `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"` // why it is not up
-	Pid           uint32                 `protobuf:"varint,6,opt,name=pid,proto3" json:"pid,omitempty"`      // 0 while no process runs
-	Version       string                 `protobuf:"bytes,7,opt,name=version,proto3" json:"version,omitempty"`
-	Addresses     map[string]string      `protobuf:"bytes,8,rep,name=addresses,proto3" json:"addresses,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	HasJoined     bool                   `protobuf:"varint,9,opt,name=has_joined,json=hasJoined,proto3" json:"has_joined,omitempty"`          // the process has had a session, so it is down without one
-	Credential    string                 `protobuf:"bytes,10,opt,name=credential,proto3" json:"credential,omitempty"`                         // SHA-256 of the process' token, in hex; empty when it has none
-	Restarts      uint64                 `protobuf:"varint,11,opt,name=restarts,proto3" json:"restarts,omitempty"`                            // of this generation, since the last stop of a process that had stayed up
-	Exits         []*AgentExit           `protobuf:"bytes,12,rep,name=exits,proto3" json:"exits,omitempty"`                                   // the last few, oldest first
-	Job           *AgentJobReport        `protobuf:"bytes,13,opt,name=job,proto3,oneof" json:"job,omitempty"`                                 // of this generation
-	RestartFor    *string                `protobuf:"bytes,14,opt,name=restart_for,json=restartFor,proto3,oneof" json:"restart_for,omitempty"` // why it needs a restart to take a changed file; the keepers order it within `away`
-	Revision      *uint64                `protobuf:"varint,15,opt,name=revision,proto3,oneof" json:"revision,omitempty"`                      // of a program without the SDK: the newest revision of its role file whose keys were tried
-	KeysFault     *string                `protobuf:"bytes,16,opt,name=keys_fault,json=keysFault,proto3,oneof" json:"keys_fault,omitempty"`    // why those keys do not work; the process keeps the keys that it had
-	Ended         *AgentEndedSession     `protobuf:"bytes,17,opt,name=ended,proto3,oneof" json:"ended,omitempty"`
-	ProbeFault    *string                `protobuf:"bytes,18,opt,name=probe_fault,json=probeFault,proto3,oneof" json:"probe_fault,omitempty"` // why `up` fails, of a program that has its own session
+	state       protoimpl.MessageState `protogen:"open.v1"`
+	Path        string                 `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
+	Generation  uint64                 `protobuf:"varint,2,opt,name=generation,proto3" json:"generation,omitempty"`
+	State       AgentRun_State         `protobuf:"varint,3,opt,name=state,proto3,enum=keeper.v1.AgentRun_State" json:"state,omitempty"`
+	SinceWallMs uint64                 `protobuf:"varint,4,opt,name=since_wall_ms,json=sinceWallMs,proto3" json:"since_wall_ms,omitempty"`
+	Reason      string                 `protobuf:"bytes,5,opt,name=reason,proto3" json:"reason,omitempty"` // why it is not up
+	Pid         uint32                 `protobuf:"varint,6,opt,name=pid,proto3" json:"pid,omitempty"`      // 0 while no process runs
+	Version     string                 `protobuf:"bytes,7,opt,name=version,proto3" json:"version,omitempty"`
+	Addresses   map[string]string      `protobuf:"bytes,8,rep,name=addresses,proto3" json:"addresses,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	HasJoined   bool                   `protobuf:"varint,9,opt,name=has_joined,json=hasJoined,proto3" json:"has_joined,omitempty"` // the process has had a session, so it counts as down without one
+	Credential  string                 `protobuf:"bytes,10,opt,name=credential,proto3" json:"credential,omitempty"`                // SHA-256 of the process' token, in hex; empty when it has none
+	Restarts    uint64                 `protobuf:"varint,11,opt,name=restarts,proto3" json:"restarts,omitempty"`                   // in this generation, since the last stop of a process that had stayed up
+	Exits       []*AgentExit           `protobuf:"bytes,12,rep,name=exits,proto3" json:"exits,omitempty"`                          // the last few, oldest first
+	Job         *AgentJobReport        `protobuf:"bytes,13,opt,name=job,proto3,oneof" json:"job,omitempty"`                        // of this generation
+	// Why the process needs a restart for a changed file. The keepers order it when the role's `away` limit allows.
+	RestartFor *string `protobuf:"bytes,14,opt,name=restart_for,json=restartFor,proto3,oneof" json:"restart_for,omitempty"`
+	// For a program without the SDK: the newest revision of its role file whose keys the agent has tried.
+	Revision      *uint64            `protobuf:"varint,15,opt,name=revision,proto3,oneof" json:"revision,omitempty"`
+	KeysFault     *string            `protobuf:"bytes,16,opt,name=keys_fault,json=keysFault,proto3,oneof" json:"keys_fault,omitempty"` // why those keys do not work; the process keeps its previous keys
+	Ended         *AgentEndedSession `protobuf:"bytes,17,opt,name=ended,proto3,oneof" json:"ended,omitempty"`
+	ProbeFault    *string            `protobuf:"bytes,18,opt,name=probe_fault,json=probeFault,proto3,oneof" json:"probe_fault,omitempty"` // why the `up` probe fails, for a program that has its own session
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2524,12 +2543,12 @@ func (x *AgentRun) GetProbeFault() string {
 	return ""
 }
 
-// How a process ended that nobody stopped, or that `restartAfter` restarted.
+// An unplanned exit of a process, or a restart by `restartAfter`.
 type AgentExit struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	WallMs        uint64                 `protobuf:"varint,1,opt,name=wall_ms,json=wallMs,proto3" json:"wall_ms,omitempty"`
 	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
-	AgeMs         *uint64                `protobuf:"varint,3,opt,name=age_ms,json=ageMs,proto3,oneof" json:"age_ms,omitempty"` // how long it had lived
+	AgeMs         *uint64                `protobuf:"varint,3,opt,name=age_ms,json=ageMs,proto3,oneof" json:"age_ms,omitempty"` // how long the process had run
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2678,11 +2697,11 @@ func (x *AgentJobReport) GetResult() AgentJobReport_Result {
 	return AgentJobReport_RESULT_UNSPECIFIED
 }
 
-// The session of a process that is gone. The keepers end it, which frees its slot and locks.
+// The session of a process that has exited. The keepers end it, which frees its slot and locks.
 type AgentEndedSession struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Session       string                 `protobuf:"bytes,1,opt,name=session,proto3" json:"session,omitempty"`
-	WasAsked      bool                   `protobuf:"varint,2,opt,name=was_asked,json=wasAsked,proto3" json:"was_asked,omitempty"`
+	WasAsked      bool                   `protobuf:"varint,2,opt,name=was_asked,json=wasAsked,proto3" json:"was_asked,omitempty"` // the exit was planned: a requested stop, or a job that is done
 	Reason        string                 `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2743,9 +2762,9 @@ func (x *AgentEndedSession) GetReason() string {
 type AgentFetched struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Artefact      *AgentWantedArtefact   `protobuf:"bytes,1,opt,name=artefact,proto3" json:"artefact,omitempty"`
-	IsForUser     *bool                  `protobuf:"varint,2,opt,name=is_for_user,json=isForUser,proto3,oneof" json:"is_for_user,omitempty"` // the outcome is that of `artefact.user`; an agent up to 0.5.0 has one for all users
-	IsForRole     *bool                  `protobuf:"varint,3,opt,name=is_for_role,json=isForRole,proto3,oneof" json:"is_for_role,omitempty"` // and that of `artefact.role`; an agent before 0.7.0 has one for all roles
-	Error         *string                `protobuf:"bytes,4,opt,name=error,proto3,oneof" json:"error,omitempty"`                             // absent: it is there, and its sum is right
+	IsForUser     *bool                  `protobuf:"varint,2,opt,name=is_for_user,json=isForUser,proto3,oneof" json:"is_for_user,omitempty"` // the outcome is for `artefact.user` only; up to 0.5.0 it is for all users
+	IsForRole     *bool                  `protobuf:"varint,3,opt,name=is_for_role,json=isForRole,proto3,oneof" json:"is_for_role,omitempty"` // the outcome is for `artefact.role` only; before 0.7.0 it is for all roles
+	Error         *string                `protobuf:"bytes,4,opt,name=error,proto3,oneof" json:"error,omitempty"`                             // absent: it was fetched, and its checksum matches
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2808,17 +2827,17 @@ func (x *AgentFetched) GetError() string {
 	return ""
 }
 
-// What a host can run.
+// The capabilities of a host, which the scheduler uses for placement.
 type AgentAbility struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Features      []string               `protobuf:"bytes,1,rep,name=features,proto3" json:"features,omitempty"` // as in AgentFollow
-	Users         []string               `protobuf:"bytes,2,rep,name=users,proto3" json:"users,omitempty"`
-	DefaultUser   *string                `protobuf:"bytes,3,opt,name=default_user,json=defaultUser,proto3,oneof" json:"default_user,omitempty"` // of a role without `deploy.user`
-	Folders       []string               `protobuf:"bytes,4,rep,name=folders,proto3" json:"folders,omitempty"`
+	Features      []string               `protobuf:"bytes,1,rep,name=features,proto3" json:"features,omitempty"`                                // as in AgentFollow
+	Users         []string               `protobuf:"bytes,2,rep,name=users,proto3" json:"users,omitempty"`                                      // the agent's --allow-user
+	DefaultUser   *string                `protobuf:"bytes,3,opt,name=default_user,json=defaultUser,proto3,oneof" json:"default_user,omitempty"` // the user for a role without `deploy.user`
+	Folders       []string               `protobuf:"bytes,4,rep,name=folders,proto3" json:"folders,omitempty"`                                  // the agent's --allow-dir
 	Bindings      *AgentBindingList      `protobuf:"bytes,5,opt,name=bindings,proto3,oneof" json:"bindings,omitempty"`
 	MemoryBytes   uint64                 `protobuf:"varint,6,opt,name=memory_bytes,json=memoryBytes,proto3" json:"memory_bytes,omitempty"`
 	Data          []string               `protobuf:"bytes,7,rep,name=data,proto3" json:"data,omitempty"`         // the names that have a data folder here
-	Exits         *AgentPathList         `protobuf:"bytes,8,opt,name=exits,proto3,oneof" json:"exits,omitempty"` // the names whose exits are kept here
+	Exits         *AgentPathList         `protobuf:"bytes,8,opt,name=exits,proto3,oneof" json:"exits,omitempty"` // the names whose exits are stored here
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2909,6 +2928,7 @@ func (x *AgentAbility) GetExits() *AgentPathList {
 	return nil
 }
 
+// A list of paths that may be absent.
 type AgentPathList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         []string               `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"`
@@ -2953,6 +2973,7 @@ func (x *AgentPathList) GetItems() []string {
 	return nil
 }
 
+// A list of bindings that may be absent.
 type AgentBindingList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         []*AgentBinding        `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"`
@@ -3058,12 +3079,13 @@ func (x *AgentBinding) GetRoles() []string {
 	return nil
 }
 
+// The outcome of an `AgentTrial`.
 type AgentTrialResult struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
-	Fault         *string                `protobuf:"bytes,2,opt,name=fault,proto3,oneof" json:"fault,omitempty"`                                   // why the user or the artefact is not to be had
+	Fault         *string                `protobuf:"bytes,2,opt,name=fault,proto3,oneof" json:"fault,omitempty"`                                   // why the user or the artefact is not available
 	CommandFault  *string                `protobuf:"bytes,3,opt,name=command_fault,json=commandFault,proto3,oneof" json:"command_fault,omitempty"` // why the command or the check cannot start
-	Taken         []uint32               `protobuf:"varint,4,rep,packed,name=taken,proto3" json:"taken,omitempty"`                                 // the ports of its ranges on which some program listens
+	Taken         []uint32               `protobuf:"varint,4,rep,packed,name=taken,proto3" json:"taken,omitempty"`                                 // the ports in the program's ranges that are already in use
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3187,7 +3209,7 @@ func (x *AgentDrain) GetWhy() string {
 	return ""
 }
 
-// Asks for the login of an artefact, with its secrets filled in.
+// Requests the credentials for an artefact's URL, with their secrets filled in.
 type AgentLogin struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	From          string                 `protobuf:"bytes,1,opt,name=from,proto3" json:"from,omitempty"`
@@ -3240,6 +3262,7 @@ func (x *AgentLogin) GetLogin() string {
 	return ""
 }
 
+// The response to `AgentLogin`.
 type AgentLoginAnswer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Kind:
@@ -3367,16 +3390,17 @@ func (x *AgentStack) GetPath() string {
 	return ""
 }
 
-// Where a process is at one moment. It has no values of variables.
+// A stack trace of a process. It contains no values of variables.
 type ProcessStack struct {
-	state          protoimpl.MessageState `protogen:"open.v1"`
-	Instance       string                 `protobuf:"bytes,1,opt,name=instance,proto3" json:"instance,omitempty"` // cluster/role/instance
-	WallMs         uint64                 `protobuf:"varint,2,opt,name=wall_ms,json=wallMs,proto3" json:"wall_ms,omitempty"`
-	Kind           string                 `protobuf:"bytes,3,opt,name=kind,proto3" json:"kind,omitempty"`                             // blocked (Node) | goroutines (Go) | responsive (Node: not blocked, no threads); empty with `error`
-	Threads        []*StackThread         `protobuf:"bytes,4,rep,name=threads,proto3" json:"threads,omitempty"`                       // Node: the main thread. Go: one for each distinct stack.
-	Error          string                 `protobuf:"bytes,5,opt,name=error,proto3" json:"error,omitempty"`                           // why there is no stack, and what to do
-	BlockedMs      uint64                 `protobuf:"varint,6,opt,name=blocked_ms,json=blockedMs,proto3" json:"blocked_ms,omitempty"` // of `blocked`: for how long
-	OmittedThreads uint32                 `protobuf:"varint,7,opt,name=omitted_threads,json=omittedThreads,proto3" json:"omitted_threads,omitempty"`
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Instance string                 `protobuf:"bytes,1,opt,name=instance,proto3" json:"instance,omitempty"` // cluster/role/instance
+	WallMs   uint64                 `protobuf:"varint,2,opt,name=wall_ms,json=wallMs,proto3" json:"wall_ms,omitempty"`
+	// blocked (Node) | goroutines (Go) | responsive (Node: not blocked, so no threads); empty with `error`
+	Kind           string         `protobuf:"bytes,3,opt,name=kind,proto3" json:"kind,omitempty"`
+	Threads        []*StackThread `protobuf:"bytes,4,rep,name=threads,proto3" json:"threads,omitempty"`                       // Node: the main thread. Go: one for each distinct stack.
+	Error          string         `protobuf:"bytes,5,opt,name=error,proto3" json:"error,omitempty"`                           // why there is no stack, and what to do
+	BlockedMs      uint64         `protobuf:"varint,6,opt,name=blocked_ms,json=blockedMs,proto3" json:"blocked_ms,omitempty"` // for the kind `blocked`: how long the event loop has been blocked
+	OmittedThreads uint32         `protobuf:"varint,7,opt,name=omitted_threads,json=omittedThreads,proto3" json:"omitted_threads,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -3460,6 +3484,7 @@ func (x *ProcessStack) GetOmittedThreads() uint32 {
 	return 0
 }
 
+// One stack, and how many threads or goroutines have it.
 type StackThread struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Count         uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`                                      // goroutines with this stack
@@ -3520,6 +3545,7 @@ func (x *StackThread) GetOmittedFrames() uint32 {
 	return 0
 }
 
+// One function call in a stack.
 type StackFrame struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -3580,19 +3606,19 @@ func (x *StackFrame) GetLine() uint32 {
 	return 0
 }
 
-// The end of one process, as its agent keeps it.
+// The record that an agent stores about the exit of a process.
 type KeptExit struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	WallMs        uint64                 `protobuf:"varint,1,opt,name=wall_ms,json=wallMs,proto3" json:"wall_ms,omitempty"`
 	Reason        string                 `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
-	AgeMs         uint64                 `protobuf:"varint,3,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"` // how long it had lived
+	AgeMs         uint64                 `protobuf:"varint,3,opt,name=age_ms,json=ageMs,proto3" json:"age_ms,omitempty"` // how long the process had run
 	Host          string                 `protobuf:"bytes,4,opt,name=host,proto3" json:"host,omitempty"`
 	Pid           uint32                 `protobuf:"varint,5,opt,name=pid,proto3" json:"pid,omitempty"`
 	Version       string                 `protobuf:"bytes,6,opt,name=version,proto3" json:"version,omitempty"`
-	Planned       bool                   `protobuf:"varint,7,opt,name=planned,proto3" json:"planned,omitempty"`                                   // a stop or restart for another cause than its health, or a job that is done
-	Log           string                 `protobuf:"bytes,8,opt,name=log,proto3" json:"log,omitempty"`                                            // its last lines, masked; long ones are cut
-	Stack         *ProcessStack          `protobuf:"bytes,9,opt,name=stack,proto3,oneof" json:"stack,omitempty"`                                  // of a process that was restarted because it was unhealthy
-	OmittedBefore uint32                 `protobuf:"varint,10,opt,name=omitted_before,json=omittedBefore,proto3" json:"omitted_before,omitempty"` // so many exits before this one were dropped for room
+	Planned       bool                   `protobuf:"varint,7,opt,name=planned,proto3" json:"planned,omitempty"`                                   // a stop or restart that was not caused by bad health, or a job that is done
+	Log           string                 `protobuf:"bytes,8,opt,name=log,proto3" json:"log,omitempty"`                                            // its last lines, with secrets masked; long lines are truncated
+	Stack         *ProcessStack          `protobuf:"bytes,9,opt,name=stack,proto3,oneof" json:"stack,omitempty"`                                  // set if the process was restarted because it was unhealthy
+	OmittedBefore uint32                 `protobuf:"varint,10,opt,name=omitted_before,json=omittedBefore,proto3" json:"omitted_before,omitempty"` // how many exits before this one were dropped to save space
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3697,6 +3723,7 @@ func (x *KeptExit) GetOmittedBefore() uint32 {
 	return 0
 }
 
+// The stored exits of one name.
 type KeptExitList struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Items         []*KeptExit            `protobuf:"bytes,1,rep,name=items,proto3" json:"items,omitempty"` // oldest first

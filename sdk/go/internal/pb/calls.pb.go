@@ -20,6 +20,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// What a profile measures.
 type ProfileKind int32
 
 const (
@@ -75,13 +76,14 @@ func (ProfileKind) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_calls_proto_rawDescGZIP(), []int{0}
 }
 
+// The outcome of a command at one process.
 type AnswerState int32
 
 const (
 	AnswerState_ANSWER_STATE_UNSPECIFIED AnswerState = 0
 	AnswerState_ANSWER_STATE_DONE        AnswerState = 1
-	AnswerState_ANSWER_STATE_FAILED      AnswerState = 2
-	AnswerState_ANSWER_STATE_REFUSED     AnswerState = 3
+	AnswerState_ANSWER_STATE_FAILED      AnswerState = 2 // the handler threw
+	AnswerState_ANSWER_STATE_REFUSED     AnswerState = 3 // the command did not run
 	AnswerState_ANSWER_STATE_UNKNOWN     AnswerState = 4 // the process was lost or late: the command may have run
 )
 
@@ -130,7 +132,7 @@ func (AnswerState) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_calls_proto_rawDescGZIP(), []int{1}
 }
 
-// Waits until the session holds the lock. If it holds the lock already, the answer comes at once with the same epoch.
+// Waits until the session holds the lock. If it holds the lock already, the response comes at once with the same epoch.
 type LockAcquire struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -175,9 +177,10 @@ func (x *LockAcquire) GetName() string {
 	return ""
 }
 
+// The response to `LockAcquire`.
 type LockGrant struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Epoch         uint64                 `protobuf:"varint,1,opt,name=epoch,proto3" json:"epoch,omitempty"` // greater than that of every earlier holder
+	Epoch         uint64                 `protobuf:"varint,1,opt,name=epoch,proto3" json:"epoch,omitempty"` // a fencing token, greater than that of every earlier holder
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -219,6 +222,7 @@ func (x *LockGrant) GetEpoch() uint64 {
 	return 0
 }
 
+// Releases a lock.
 type LockRelease struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -308,6 +312,7 @@ func (*LifeHidden) Descriptor() ([]byte, []int) {
 	return file_keeper_v1_calls_proto_rawDescGZIP(), []int{3}
 }
 
+// Requests a profile from a process.
 type ProfileOrder struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Kind           ProfileKind            `protobuf:"varint,1,opt,name=kind,proto3,enum=keeper.v1.ProfileKind" json:"kind,omitempty"`
@@ -368,15 +373,15 @@ func (x *ProfileOrder) GetAllowLongPause() bool {
 	return false
 }
 
-// The next part of a profile, or an `error` in place of the profile. Send a part when the one before is answered.
+// The next part of a profile, or an `error` in place of the profile. Send each part after the previous one is answered.
 type ProfilePart struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`     // of the `Command`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`     // the id of the `Command` that requested the profile
 	Data          []byte                 `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"` // together the parts are one pprof file, gzipped
 	Last          bool                   `protobuf:"varint,3,opt,name=last,proto3" json:"last,omitempty"`
 	Error         *string                `protobuf:"bytes,4,opt,name=error,proto3,oneof" json:"error,omitempty"`
 	LongPause     bool                   `protobuf:"varint,5,opt,name=long_pause,json=longPause,proto3" json:"long_pause,omitempty"` // with `error`: the profile needs `allow_long_pause`
-	PauseMs       float64                `protobuf:"fixed64,6,opt,name=pause_ms,json=pauseMs,proto3" json:"pause_ms,omitempty"`      // with `last`: the longest time for which profiling held the process
+	PauseMs       float64                `protobuf:"fixed64,6,opt,name=pause_ms,json=pauseMs,proto3" json:"pause_ms,omitempty"`      // with `last`: the longest pause that profiling caused in the process
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -453,13 +458,14 @@ func (x *ProfilePart) GetPauseMs() float64 {
 	return 0
 }
 
-// Asks a named strategy, which some process serves. That process gets the same message in a `HandlersWork`.
+// Asks a custom discovery strategy to pick instances. The process that serves the strategy gets the same message in a
+// `HandlersWork`.
 type StrategyQuestion struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Role          string                 `protobuf:"bytes,1,opt,name=role,proto3" json:"role,omitempty"` // cluster/role
 	Strategy      string                 `protobuf:"bytes,2,opt,name=strategy,proto3" json:"strategy,omitempty"`
 	Key           *string                `protobuf:"bytes,3,opt,name=key,proto3,oneof" json:"key,omitempty"`
-	Count         uint32                 `protobuf:"varint,4,opt,name=count,proto3" json:"count,omitempty"`                                                                            // 0: all
+	Count         uint32                 `protobuf:"varint,4,opt,name=count,proto3" json:"count,omitempty"`                                                                            // how many instances to pick; 0: all
 	Near          map[string]string      `protobuf:"bytes,5,rep,name=near,proto3" json:"near,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`     // instances with these labels come first
 	Except        map[string]string      `protobuf:"bytes,6,rep,name=except,proto3" json:"except,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // instances with these labels are left out
 	unknownFields protoimpl.UnknownFields
@@ -538,6 +544,7 @@ func (x *StrategyQuestion) GetExcept() map[string]string {
 	return nil
 }
 
+// The response to a `StrategyQuestion`.
 type StrategyChoice struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Instances     []*ChosenInstance      `protobuf:"bytes,1,rep,name=instances,proto3" json:"instances,omitempty"` // best first
@@ -582,6 +589,7 @@ func (x *StrategyChoice) GetInstances() []*ChosenInstance {
 	return nil
 }
 
+// An instance that a strategy picked.
 type ChosenInstance struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -674,10 +682,11 @@ func (x *ChosenInstance) GetSlot() *HeldSlot {
 	return nil
 }
 
+// A slot that an instance holds.
 type HeldSlot struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Number        uint32                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"`
-	Epoch         uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`
+	Epoch         uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"` // the slot's fencing token
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -729,15 +738,15 @@ func (x *HeldSlot) GetEpoch() uint64 {
 // Sends a command to other processes.
 type CommandRun struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`               // the same id is the same command: 1 to 128 of letters, digits and `_.:-`
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`               // the idempotency key: 1 to 128 letters, digits and `_.:-`
 	Call          string                 `protobuf:"bytes,2,opt,name=call,proto3" json:"call,omitempty"`           // random; the same when this call is repeated on another stream
 	Target        *string                `protobuf:"bytes,3,opt,name=target,proto3,oneof" json:"target,omitempty"` // a role or an instance; if absent, `labels` selects the processes
 	Labels        map[string]string      `protobuf:"bytes,4,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	Name          string                 `protobuf:"bytes,5,opt,name=name,proto3" json:"name,omitempty"`
 	ArgsJson      string                 `protobuf:"bytes,6,opt,name=args_json,json=argsJson,proto3" json:"args_json,omitempty"`     // empty: no arguments
 	AtOnce        uint64                 `protobuf:"varint,7,opt,name=at_once,json=atOnce,proto3" json:"at_once,omitempty"`          // how many processes run it at a time; 0: all
-	TimeoutMs     uint64                 `protobuf:"varint,8,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"` // for each process, without progress; 0: 30 s
-	Handler       *HandlerFence          `protobuf:"bytes,9,opt,name=handler,proto3,oneof" json:"handler,omitempty"`                 // of the event handler that sends it
+	TimeoutMs     uint64                 `protobuf:"varint,8,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"` // the limit on each process's time without progress; 0: 30 s
+	Handler       *HandlerFence          `protobuf:"bytes,9,opt,name=handler,proto3,oneof" json:"handler,omitempty"`                 // set if an event handler sends the command
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -835,7 +844,7 @@ func (x *CommandRun) GetHandler() *HandlerFence {
 	return nil
 }
 
-// A keeper refuses a command with E_FENCED when this attempt no longer has the task.
+// Identifies a handler's attempt. A keeper refuses the command with E_FENCED if that attempt has lost its task.
 type HandlerFence struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Task          string                 `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
@@ -888,8 +897,9 @@ func (x *HandlerFence) GetAttempt() uint64 {
 	return 0
 }
 
-// The first one is the receipt: part 0 without answers. The answers follow from part 0 on, when all processes have answered.
-// A part replaces the part of its number and all later ones, because a repeated call sends them again.
+// The results of `CommandRun`. The first message is a receipt: part 0 without answers. When all processes have
+// answered, the answers follow, again from part 0. A part replaces the part with its number and all later ones, because
+// a repeated call sends them again.
 type CommandAnswers struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Part          uint32                 `protobuf:"varint,1,opt,name=part,proto3" json:"part,omitempty"`
@@ -942,6 +952,7 @@ func (x *CommandAnswers) GetAnswers() []*InstanceAnswer {
 	return nil
 }
 
+// One process's answer to a command.
 type InstanceAnswer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Instance      string                 `protobuf:"bytes,1,opt,name=instance,proto3" json:"instance,omitempty"`
@@ -1010,7 +1021,8 @@ func (x *InstanceAnswer) GetResultJson() string {
 	return ""
 }
 
-// All that this process serves. The call stays open. To change the lists, send a new call and cancel this one.
+// Registers all strategies and handlers of this process. The call stays open. To change the lists, send a new call and
+// cancel this one.
 type HandlersServe struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Strategies    []string               `protobuf:"bytes,1,rep,name=strategies,proto3" json:"strategies,omitempty"`
@@ -1071,6 +1083,7 @@ func (x *HandlersServe) GetSchedules() []*Schedule {
 	return nil
 }
 
+// Selects the events that a handler gets.
 type EventFilter struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`       // e.g. instance.lost
@@ -1123,6 +1136,7 @@ func (x *EventFilter) GetRole() string {
 	return ""
 }
 
+// A cron schedule that a handler runs on.
 type Schedule struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Cron          string                 `protobuf:"bytes,1,opt,name=cron,proto3" json:"cron,omitempty"`                         // fields separated by one space
@@ -1175,6 +1189,7 @@ func (x *Schedule) GetTimeZone() string {
 	return ""
 }
 
+// One result of `HandlersServe`.
 type HandlersWork struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Kind:
@@ -1273,7 +1288,7 @@ func (*HandlersWork_Ask) isHandlersWork_Kind() {}
 
 func (*HandlersWork_Task) isHandlersWork_Kind() {}
 
-// Answer it with a `StrategyAnswer`.
+// A request to a strategy that this process serves. The process responds with a `StrategyAnswer`.
 type StrategyAsk struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1326,10 +1341,11 @@ func (x *StrategyAsk) GetQuestion() *StrategyQuestion {
 	return nil
 }
 
+// The response to a `StrategyAsk`.
 type StrategyAnswer struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`              // of the `StrategyAsk`
-	Names         []string               `protobuf:"bytes,2,rep,name=names,proto3" json:"names,omitempty"`         // of instances, best first
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`              // the id of the `StrategyAsk`
+	Names         []string               `protobuf:"bytes,2,rep,name=names,proto3" json:"names,omitempty"`         // instance names, best first
 	Reason        *string                `protobuf:"bytes,3,opt,name=reason,proto3,oneof" json:"reason,omitempty"` // set when the strategy failed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1386,7 +1402,8 @@ func (x *StrategyAnswer) GetReason() string {
 	return ""
 }
 
-// Answer it with a `HandlersDone`. An attempt that comes again runs once, and is answered again.
+// An event for this process to handle. The process responds with `HandlersDone`. It answers a duplicate of an attempt
+// again, but does not run it again.
 type HandlerTask struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Task          string                 `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
@@ -1447,19 +1464,20 @@ func (x *HandlerTask) GetEvent() *HandlerEvent {
 	return nil
 }
 
+// A cluster event, or a firing of a schedule.
 type HandlerEvent struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"` // the same after a crash
+	Id            string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"` // stays the same when the event is delivered again after a crash
 	Kind          string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
 	Role          *string                `protobuf:"bytes,3,opt,name=role,proto3,oneof" json:"role,omitempty"`
 	Instance      *string                `protobuf:"bytes,4,opt,name=instance,proto3,oneof" json:"instance,omitempty"`
-	Configs       []string               `protobuf:"bytes,5,rep,name=configs,proto3" json:"configs,omitempty"` // of `config.*` and `rollout.*`
+	Configs       []string               `protobuf:"bytes,5,rep,name=configs,proto3" json:"configs,omitempty"` // for the kinds `config.*` and `rollout.*`
 	Revision      *uint64                `protobuf:"varint,6,opt,name=revision,proto3,oneof" json:"revision,omitempty"`
-	Host          *string                `protobuf:"bytes,7,opt,name=host,proto3,oneof" json:"host,omitempty"`       // of `host.*`
-	Problem       *EventProblem          `protobuf:"bytes,8,opt,name=problem,proto3,oneof" json:"problem,omitempty"` // of `problem.*`
+	Host          *string                `protobuf:"bytes,7,opt,name=host,proto3,oneof" json:"host,omitempty"`       // for the kinds `host.*`
+	Problem       *EventProblem          `protobuf:"bytes,8,opt,name=problem,proto3,oneof" json:"problem,omitempty"` // for the kinds `problem.*`
 	Labels        map[string]string      `protobuf:"bytes,9,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	Slot          *HeldSlot              `protobuf:"bytes,10,opt,name=slot,proto3,oneof" json:"slot,omitempty"`                            // of `slot.*`
-	Schedule      *string                `protobuf:"bytes,11,opt,name=schedule,proto3,oneof" json:"schedule,omitempty"`                    // of a firing: the time zone, a space, and the cron expression
+	Slot          *HeldSlot              `protobuf:"bytes,10,opt,name=slot,proto3,oneof" json:"slot,omitempty"`                            // for the kinds `slot.*`
+	Schedule      *string                `protobuf:"bytes,11,opt,name=schedule,proto3,oneof" json:"schedule,omitempty"`                    // for a firing: the time zone, a space, and the cron expression
 	AtWallMs      *uint64                `protobuf:"varint,12,opt,name=at_wall_ms,json=atWallMs,proto3,oneof" json:"at_wall_ms,omitempty"` // when the firing was due, in Unix milliseconds
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1579,6 +1597,7 @@ func (x *HandlerEvent) GetAtWallMs() uint64 {
 	return 0
 }
 
+// The problem that a `problem.*` event reports.
 type EventProblem struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"` // as in `keeper status`, e.g. crashing
@@ -1586,7 +1605,7 @@ type EventProblem struct {
 	Title         string                 `protobuf:"bytes,3,opt,name=title,proto3" json:"title,omitempty"`
 	SinceMs       uint64                 `protobuf:"varint,4,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"` // Unix milliseconds
 	EndedMs       *uint64                `protobuf:"varint,5,opt,name=ended_ms,json=endedMs,proto3,oneof" json:"ended_ms,omitempty"`
-	Processes     []string               `protobuf:"bytes,6,rep,name=processes,proto3" json:"processes,omitempty"` // the first ones concerned, as cluster/role/instance
+	Processes     []string               `protobuf:"bytes,6,rep,name=processes,proto3" json:"processes,omitempty"` // the first affected processes, as cluster/role/instance
 	Count         uint32                 `protobuf:"varint,7,opt,name=count,proto3" json:"count,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1671,11 +1690,12 @@ func (x *EventProblem) GetCount() uint32 {
 	return 0
 }
 
+// Reports that the handlers of a `HandlerTask` have finished.
 type HandlersDone struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Task          string                 `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
 	Attempt       uint64                 `protobuf:"varint,2,opt,name=attempt,proto3" json:"attempt,omitempty"`
-	Event         string                 `protobuf:"bytes,3,opt,name=event,proto3" json:"event,omitempty"`         // its id
+	Event         string                 `protobuf:"bytes,3,opt,name=event,proto3" json:"event,omitempty"`         // the event's id
 	Reason        *string                `protobuf:"bytes,4,opt,name=reason,proto3,oneof" json:"reason,omitempty"` // set when a handler failed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

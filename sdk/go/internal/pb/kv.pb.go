@@ -127,14 +127,15 @@ func (Compare_Target) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_kv_proto_rawDescGZIP(), []int{5, 1}
 }
 
+// A key with its value and metadata.
 type KeyValue struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Key            []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
-	CreateRevision uint64                 `protobuf:"varint,2,opt,name=create_revision,json=createRevision,proto3" json:"create_revision,omitempty"`
-	ModRevision    uint64                 `protobuf:"varint,3,opt,name=mod_revision,json=modRevision,proto3" json:"mod_revision,omitempty"`
-	Version        uint64                 `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`
+	CreateRevision uint64                 `protobuf:"varint,2,opt,name=create_revision,json=createRevision,proto3" json:"create_revision,omitempty"` // the revision that created the key
+	ModRevision    uint64                 `protobuf:"varint,3,opt,name=mod_revision,json=modRevision,proto3" json:"mod_revision,omitempty"`          // the revision of its last write
+	Version        uint64                 `protobuf:"varint,4,opt,name=version,proto3" json:"version,omitempty"`                                     // the number of writes since its creation
 	Value          []byte                 `protobuf:"bytes,5,opt,name=value,proto3" json:"value,omitempty"`
-	Lease          int64                  `protobuf:"fixed64,6,opt,name=lease,proto3" json:"lease,omitempty"`
+	Lease          int64                  `protobuf:"fixed64,6,opt,name=lease,proto3" json:"lease,omitempty"` // the lease that owns the key; 0: none
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -211,16 +212,17 @@ func (x *KeyValue) GetLease() int64 {
 	return 0
 }
 
+// Reads the keys in [key, range_end).
 type RangeRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Key           []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
-	RangeEnd      []byte                 `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"`
-	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`
-	Revision      uint64                 `protobuf:"varint,4,opt,name=revision,proto3" json:"revision,omitempty"`
+	RangeEnd      []byte                 `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"` // empty: only `key`; one zero byte: no upper bound
+	Limit         uint32                 `protobuf:"varint,3,opt,name=limit,proto3" json:"limit,omitempty"`                      // the most keys to return; 0: no limit
+	Revision      uint64                 `protobuf:"varint,4,opt,name=revision,proto3" json:"revision,omitempty"`                // read at this past revision; 0: the newest
 	KeysOnly      bool                   `protobuf:"varint,5,opt,name=keys_only,json=keysOnly,proto3" json:"keys_only,omitempty"`
 	CountOnly     bool                   `protobuf:"varint,6,opt,name=count_only,json=countOnly,proto3" json:"count_only,omitempty"`
-	Serializable  bool                   `protobuf:"varint,7,opt,name=serializable,proto3" json:"serializable,omitempty"`                     // may be stale: answered without asking a quorum
-	WithoutCount  bool                   `protobuf:"varint,8,opt,name=without_count,json=withoutCount,proto3" json:"without_count,omitempty"` // leaves out `count`, which costs a look at the whole range in the past
+	Serializable  bool                   `protobuf:"varint,7,opt,name=serializable,proto3" json:"serializable,omitempty"`                     // read locally without a quorum, so the result may be stale
+	WithoutCount  bool                   `protobuf:"varint,8,opt,name=without_count,json=withoutCount,proto3" json:"without_count,omitempty"` // omit `count`, which at a past revision needs a scan of the whole range
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -311,11 +313,12 @@ func (x *RangeRequest) GetWithoutCount() bool {
 	return false
 }
 
+// One page of a range.
 type RangeResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Kvs           []*KeyValue            `protobuf:"bytes,1,rep,name=kvs,proto3" json:"kvs,omitempty"`
-	More          bool                   `protobuf:"varint,2,opt,name=more,proto3" json:"more,omitempty"`
-	Count         uint64                 `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"`
+	More          bool                   `protobuf:"varint,2,opt,name=more,proto3" json:"more,omitempty"`   // the range has more keys after this page
+	Count         uint64                 `protobuf:"varint,3,opt,name=count,proto3" json:"count,omitempty"` // the number of keys in the whole range
 	Revision      uint64                 `protobuf:"varint,4,opt,name=revision,proto3" json:"revision,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -379,12 +382,13 @@ func (x *RangeResponse) GetRevision() uint64 {
 	return 0
 }
 
+// Writes one key.
 type PutRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Key           []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
 	Value         []byte                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
-	Lease         int64                  `protobuf:"fixed64,3,opt,name=lease,proto3" json:"lease,omitempty"`
-	PrevKv        bool                   `protobuf:"varint,4,opt,name=prev_kv,json=prevKv,proto3" json:"prev_kv,omitempty"`
+	Lease         int64                  `protobuf:"fixed64,3,opt,name=lease,proto3" json:"lease,omitempty"`                // the key is deleted when this lease ends; 0: none
+	PrevKv        bool                   `protobuf:"varint,4,opt,name=prev_kv,json=prevKv,proto3" json:"prev_kv,omitempty"` // return the previous value
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -447,11 +451,12 @@ func (x *PutRequest) GetPrevKv() bool {
 	return false
 }
 
+// Deletes the keys in [key, range_end).
 type DeleteRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Key           []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
-	RangeEnd      []byte                 `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"`
-	PrevKv        bool                   `protobuf:"varint,3,opt,name=prev_kv,json=prevKv,proto3" json:"prev_kv,omitempty"`
+	RangeEnd      []byte                 `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"` // as in RangeRequest
+	PrevKv        bool                   `protobuf:"varint,3,opt,name=prev_kv,json=prevKv,proto3" json:"prev_kv,omitempty"`      // return the deleted values
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -507,6 +512,7 @@ func (x *DeleteRequest) GetPrevKv() bool {
 	return false
 }
 
+// A condition of a transaction: it compares the key's `target` with the given operand.
 type Compare struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Key           []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
@@ -591,6 +597,7 @@ func (x *Compare) GetLease() int64 {
 	return 0
 }
 
+// One step of a transaction.
 type Operation struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -689,6 +696,7 @@ func (*Operation_Delete) isOperation_Body() {}
 
 func (*Operation_Range) isOperation_Body() {}
 
+// An atomic transaction. It runs `success` if all `compares` hold, and otherwise `failure`.
 type TxnRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Compares      []*Compare             `protobuf:"bytes,1,rep,name=compares,proto3" json:"compares,omitempty"`
@@ -749,10 +757,11 @@ func (x *TxnRequest) GetFailure() []*Operation {
 	return nil
 }
 
+// The outcome of a transaction.
 type TxnResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Succeeded     bool                   `protobuf:"varint,1,opt,name=succeeded,proto3" json:"succeeded,omitempty"`
-	Results       []*OperationResult     `protobuf:"bytes,2,rep,name=results,proto3" json:"results,omitempty"`
+	Succeeded     bool                   `protobuf:"varint,1,opt,name=succeeded,proto3" json:"succeeded,omitempty"` // all comparisons held
+	Results       []*OperationResult     `protobuf:"bytes,2,rep,name=results,proto3" json:"results,omitempty"`      // one for each operation of the branch that ran
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -801,6 +810,7 @@ func (x *TxnResponse) GetResults() []*OperationResult {
 	return nil
 }
 
+// The result of one `Operation`.
 type OperationResult struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Body:
@@ -899,6 +909,7 @@ func (*OperationResult_Delete) isOperationResult_Body() {}
 
 func (*OperationResult_Range) isOperationResult_Body() {}
 
+// The result of a `PutRequest`.
 type PutResult struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	PrevKv        *KeyValue              `protobuf:"bytes,1,opt,name=prev_kv,json=prevKv,proto3" json:"prev_kv,omitempty"`
@@ -943,9 +954,10 @@ func (x *PutResult) GetPrevKv() *KeyValue {
 	return nil
 }
 
+// The result of a `DeleteRequest`.
 type DeleteResult struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Deleted       uint64                 `protobuf:"varint,1,opt,name=deleted,proto3" json:"deleted,omitempty"`
+	Deleted       uint64                 `protobuf:"varint,1,opt,name=deleted,proto3" json:"deleted,omitempty"` // the number of deleted keys
 	PrevKvs       []*KeyValue            `protobuf:"bytes,2,rep,name=prev_kvs,json=prevKvs,proto3" json:"prev_kvs,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -995,6 +1007,7 @@ func (x *DeleteResult) GetPrevKvs() []*KeyValue {
 	return nil
 }
 
+// Creates a lease, which expires unless it is renewed within its TTL.
 type LeaseGrantRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"fixed64,1,opt,name=id,proto3" json:"id,omitempty"` // 0: the keeper chooses
@@ -1047,6 +1060,7 @@ func (x *LeaseGrantRequest) GetTtlSeconds() uint32 {
 	return 0
 }
 
+// The created lease.
 type LeaseGrantResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"fixed64,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1099,6 +1113,7 @@ func (x *LeaseGrantResponse) GetTtlSeconds() uint32 {
 	return 0
 }
 
+// Ends a lease and deletes its keys.
 type LeaseRevokeRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"fixed64,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1143,6 +1158,7 @@ func (x *LeaseRevokeRequest) GetId() int64 {
 	return 0
 }
 
+// Confirms a `LeaseRevokeRequest`.
 type LeaseRevokeResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -1179,6 +1195,7 @@ func (*LeaseRevokeResponse) Descriptor() ([]byte, []int) {
 	return file_keeper_v1_kv_proto_rawDescGZIP(), []int{15}
 }
 
+// Renews a lease.
 type LeaseKeepAliveRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"fixed64,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1223,6 +1240,7 @@ func (x *LeaseKeepAliveRequest) GetId() int64 {
 	return 0
 }
 
+// The renewed lease.
 type LeaseKeepAliveResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            int64                  `protobuf:"fixed64,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1275,13 +1293,15 @@ func (x *LeaseKeepAliveResponse) GetTtlSeconds() uint32 {
 	return 0
 }
 
+// Watches the keys in [key, range_end).
 type KvWatchRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Key           []byte                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
-	RangeEnd      []byte                 `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"`
+	RangeEnd      []byte                 `protobuf:"bytes,2,opt,name=range_end,json=rangeEnd,proto3" json:"range_end,omitempty"`                 // as in RangeRequest
 	StartRevision uint64                 `protobuf:"varint,3,opt,name=start_revision,json=startRevision,proto3" json:"start_revision,omitempty"` // 0: from now on
-	PrevKv        bool                   `protobuf:"varint,4,opt,name=prev_kv,json=prevKv,proto3" json:"prev_kv,omitempty"`
-	// Of what start_revision goes on from, as a watch before said it; refused in a cluster that was restored since. 0: unsaid.
+	PrevKv        bool                   `protobuf:"varint,4,opt,name=prev_kv,json=prevKv,proto3" json:"prev_kv,omitempty"`                      // include the previous value in each event
+	// To resume a watch: the epoch that it reported. The request is refused if the cluster was restored since. 0: no
+	// check.
 	StoreEpoch    uint64 `protobuf:"varint,5,opt,name=store_epoch,json=storeEpoch,proto3" json:"store_epoch,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1352,12 +1372,13 @@ func (x *KvWatchRequest) GetStoreEpoch() uint64 {
 	return 0
 }
 
+// The next events of a watch.
 type KvWatchResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Revision      uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"` // every event up to it was sent; a watch may go on behind it
+	Revision      uint64                 `protobuf:"varint,1,opt,name=revision,proto3" json:"revision,omitempty"` // all events up to this revision were sent; a watch can resume after it
 	Events        []*KvEvent             `protobuf:"bytes,2,rep,name=events,proto3" json:"events,omitempty"`
-	Created       bool                   `protobuf:"varint,3,opt,name=created,proto3" json:"created,omitempty"`                         // the first message
-	StoreEpoch    uint64                 `protobuf:"varint,4,opt,name=store_epoch,json=storeEpoch,proto3" json:"store_epoch,omitempty"` // in the first message: revisions go on only within one
+	Created       bool                   `protobuf:"varint,3,opt,name=created,proto3" json:"created,omitempty"`                         // this is the first message
+	StoreEpoch    uint64                 `protobuf:"varint,4,opt,name=store_epoch,json=storeEpoch,proto3" json:"store_epoch,omitempty"` // in the first message; revisions are comparable only within one epoch
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1420,6 +1441,7 @@ func (x *KvWatchResponse) GetStoreEpoch() uint64 {
 	return 0
 }
 
+// A put or a delete of one key.
 type KvEvent struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Deleted       bool                   `protobuf:"varint,1,opt,name=deleted,proto3" json:"deleted,omitempty"`

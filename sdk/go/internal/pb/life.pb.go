@@ -20,14 +20,15 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// The lifecycle state of a process.
 type LifeState int32
 
 const (
-	LifeState_LIFE_STATE_JOINED   LifeState = 0
-	LifeState_LIFE_STATE_STANDBY  LifeState = 1
+	LifeState_LIFE_STATE_JOINED   LifeState = 0 // it has a session, and has reported no other state
+	LifeState_LIFE_STATE_STANDBY  LifeState = 1 // it waits for a slot or for a start
 	LifeState_LIFE_STATE_STARTING LifeState = 2
 	LifeState_LIFE_STATE_ACTIVE   LifeState = 3
-	LifeState_LIFE_STATE_DRAINING LifeState = 4
+	LifeState_LIFE_STATE_DRAINING LifeState = 4 // it finishes its work, and others no longer pick it
 	LifeState_LIFE_STATE_STOPPING LifeState = 5
 )
 
@@ -78,20 +79,22 @@ func (LifeState) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_life_proto_rawDescGZIP(), []int{0}
 }
 
-// What a process does for its role. It is sent after each welcome and at each change.
+// A process's report of its lifecycle state. The process sends it after each welcome and at each change.
 type Life struct {
-	state        protoimpl.MessageState `protogen:"open.v1"`
-	State        LifeState              `protobuf:"varint,1,opt,name=state,proto3,enum=keeper.v1.LifeState" json:"state,omitempty"`
-	Epoch        uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"`                                   // of the slot that it holds or gives back; 0: none
-	Load         uint32                 `protobuf:"varint,3,opt,name=load,proto3" json:"load,omitempty"`                                     // 1 + how full it is, in steps of 5 %: 1 to 21; 0: it does not say
-	Reason       string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`                                  // why it went back to standby
-	NeedsSlot    bool                   `protobuf:"varint,5,opt,name=needs_slot,json=needsSlot,proto3" json:"needs_slot,omitempty"`          // it does nothing without one
-	Commands     []*CommandInfo         `protobuf:"bytes,6,rep,name=commands,proto3" json:"commands,omitempty"`                              // that it serves
-	SameCommands bool                   `protobuf:"varint,7,opt,name=same_commands,json=sameCommands,proto3" json:"same_commands,omitempty"` // they are as this stream told them before
-	Errors       uint32                 `protobuf:"varint,30,opt,name=errors,proto3" json:"errors,omitempty"`                                // 1 + the share of its work that fails, in steps of 0.01 %; 0: it does not say
-	// Of a program that is probed, as by `deploy.up`.
-	ProbeFault    string `protobuf:"bytes,31,opt,name=probe_fault,json=probeFault,proto3" json:"probe_fault,omitempty"` // why the last three probes failed; empty: they did not
-	Probes        uint32 `protobuf:"varint,32,opt,name=probes,proto3" json:"probes,omitempty"`                          // how many have succeeded; 0: it is not probed
+	state protoimpl.MessageState `protogen:"open.v1"`
+	State LifeState              `protobuf:"varint,1,opt,name=state,proto3,enum=keeper.v1.LifeState" json:"state,omitempty"`
+	Epoch uint64                 `protobuf:"varint,2,opt,name=epoch,proto3" json:"epoch,omitempty"` // the epoch of the slot that it holds or releases; 0: none
+	// The load from 0 to 1, encoded as 1 + load × 20: 1 is idle and 21 is full, in steps of 5 %. 0: not reported.
+	Load         uint32         `protobuf:"varint,3,opt,name=load,proto3" json:"load,omitempty"`
+	Reason       string         `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`                                  // why it went back to standby
+	NeedsSlot    bool           `protobuf:"varint,5,opt,name=needs_slot,json=needsSlot,proto3" json:"needs_slot,omitempty"`          // the process stays on standby unless it has a slot
+	Commands     []*CommandInfo `protobuf:"bytes,6,rep,name=commands,proto3" json:"commands,omitempty"`                              // the commands that it serves
+	SameCommands bool           `protobuf:"varint,7,opt,name=same_commands,json=sameCommands,proto3" json:"same_commands,omitempty"` // `commands` is omitted, because it is unchanged on this stream
+	// The share of its work that fails, encoded as 1 + share × 10,000, so in steps of 0.01 %. 0: not reported.
+	Errors uint32 `protobuf:"varint,30,opt,name=errors,proto3" json:"errors,omitempty"`
+	// For a program with a health probe such as `deploy.up`: why the last three probes failed; empty: they did not.
+	ProbeFault    string `protobuf:"bytes,31,opt,name=probe_fault,json=probeFault,proto3" json:"probe_fault,omitempty"`
+	Probes        uint32 `protobuf:"varint,32,opt,name=probes,proto3" json:"probes,omitempty"` // the number of successful probes; 0: it is not probed
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -196,11 +199,12 @@ func (x *Life) GetProbes() uint32 {
 	return 0
 }
 
+// A command that a process serves.
 type CommandInfo struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	Description   string                 `protobuf:"bytes,2,opt,name=description,proto3" json:"description,omitempty"`
-	SchemaJson    string                 `protobuf:"bytes,3,opt,name=schema_json,json=schemaJson,proto3" json:"schema_json,omitempty"` // of the arguments; empty: any
+	SchemaJson    string                 `protobuf:"bytes,3,opt,name=schema_json,json=schemaJson,proto3" json:"schema_json,omitempty"` // the JSON Schema of the arguments; empty: any
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -256,16 +260,17 @@ func (x *CommandInfo) GetSchemaJson() string {
 	return ""
 }
 
-// What the keepers want of a process. It is sent after its first `life` and at each change; the newest one counts.
+// The desired state of a process. The keeper sends it after the first `life` and at each change. It replaces the last.
 type Assignment struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Stopped        bool                   `protobuf:"varint,1,opt,name=stopped,proto3" json:"stopped,omitempty"`                   // drain, then stop, and stand by
 	AtOnce         bool                   `protobuf:"varint,2,opt,name=at_once,json=atOnce,proto3" json:"at_once,omitempty"`       // stop without draining
-	HasSlots       bool                   `protobuf:"varint,3,opt,name=has_slots,json=hasSlots,proto3" json:"has_slots,omitempty"` // of the role: without a slot the process stands by
+	HasSlots       bool                   `protobuf:"varint,3,opt,name=has_slots,json=hasSlots,proto3" json:"has_slots,omitempty"` // the role has slots, so a process without a slot stands by
 	Slot           uint32                 `protobuf:"varint,4,opt,name=slot,proto3" json:"slot,omitempty"`
-	Epoch          uint64                 `protobuf:"varint,5,opt,name=epoch,proto3" json:"epoch,omitempty"`                                             // of the slot; 0: it has none
-	KeepWhenCutOff bool                   `protobuf:"varint,6,opt,name=keep_when_cut_off,json=keepWhenCutOff,proto3" json:"keep_when_cut_off,omitempty"` // go on when no keeper answers
-	// Time limits without progress. A keeper without bit 8 of `Welcome.serves` sends 0 for the defaults: 60, 30 and 15 s.
+	Epoch          uint64                 `protobuf:"varint,5,opt,name=epoch,proto3" json:"epoch,omitempty"`                                             // the slot's fencing token; 0: the process has no slot
+	KeepWhenCutOff bool                   `protobuf:"varint,6,opt,name=keep_when_cut_off,json=keepWhenCutOff,proto3" json:"keep_when_cut_off,omitempty"` // keep running when no keeper responds
+	// This and the next two fields limit the time without progress. A keeper without bit 8 of `Welcome.serves` sends 0
+	// for the defaults: 60, 30 and 15 s.
 	StartMs       uint32 `protobuf:"varint,7,opt,name=start_ms,json=startMs,proto3" json:"start_ms,omitempty"`
 	DrainMs       uint32 `protobuf:"varint,8,opt,name=drain_ms,json=drainMs,proto3" json:"drain_ms,omitempty"`
 	StopMs        uint32 `protobuf:"varint,9,opt,name=stop_ms,json=stopMs,proto3" json:"stop_ms,omitempty"`
@@ -390,15 +395,15 @@ func (x *Assignment) GetResized() bool {
 	return false
 }
 
-// Follows the instances of a role. The answer is a whole `presence`, then one for each change.
+// Subscribes to the instances of a role. The keeper sends a `presence` with the whole list, then one for each change.
 type Discover struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	Role          string                 `protobuf:"bytes,2,opt,name=role,proto3" json:"role,omitempty"`         // cluster/role
-	Strategy      string                 `protobuf:"bytes,3,opt,name=strategy,proto3" json:"strategy,omitempty"` // not used
-	Options       []byte                 `protobuf:"bytes,4,opt,name=options,proto3" json:"options,omitempty"`   // not used
-	Cancel        bool                   `protobuf:"varint,5,opt,name=cancel,proto3" json:"cancel,omitempty"`
-	WithLoad      bool                   `protobuf:"varint,6,opt,name=with_load,json=withLoad,proto3" json:"with_load,omitempty"` // tell of changed load, too
+	Role          string                 `protobuf:"bytes,2,opt,name=role,proto3" json:"role,omitempty"`                          // cluster/role
+	Strategy      string                 `protobuf:"bytes,3,opt,name=strategy,proto3" json:"strategy,omitempty"`                  // not used
+	Options       []byte                 `protobuf:"bytes,4,opt,name=options,proto3" json:"options,omitempty"`                    // not used
+	Cancel        bool                   `protobuf:"varint,5,opt,name=cancel,proto3" json:"cancel,omitempty"`                     // ends the subscription
+	WithLoad      bool                   `protobuf:"varint,6,opt,name=with_load,json=withLoad,proto3" json:"with_load,omitempty"` // also send changes of load
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -475,14 +480,15 @@ func (x *Discover) GetWithLoad() bool {
 	return false
 }
 
+// The instances of a role, or a change of them.
 type Presence struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Role          string                 `protobuf:"bytes,1,opt,name=role,proto3" json:"role,omitempty"`
 	Delta         []byte                 `protobuf:"bytes,2,opt,name=delta,proto3" json:"delta,omitempty"`  // not used
-	Whole         bool                   `protobuf:"varint,3,opt,name=whole,proto3" json:"whole,omitempty"` // replaces all that came before
+	Whole         bool                   `protobuf:"varint,3,opt,name=whole,proto3" json:"whole,omitempty"` // this starts a complete list, which replaces the previous one
 	Peers         []*Peer                `protobuf:"bytes,4,rep,name=peers,proto3" json:"peers,omitempty"`  // new, changed or gone
-	More          bool                   `protobuf:"varint,7,opt,name=more,proto3" json:"more,omitempty"`   // further peers of a whole list follow
-	Slots         uint32                 `protobuf:"varint,6,opt,name=slots,proto3" json:"slots,omitempty"` // 1 + how many the role has; 0: unchanged
+	More          bool                   `protobuf:"varint,7,opt,name=more,proto3" json:"more,omitempty"`   // the complete list continues in the next message
+	Slots         uint32                 `protobuf:"varint,6,opt,name=slots,proto3" json:"slots,omitempty"` // 1 + the number of the role's slots; 0: unchanged
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -559,20 +565,21 @@ func (x *Presence) GetSlots() uint32 {
 	return 0
 }
 
-// An instance as others see it. In a change only `number` and what changed is set, and `fields` says what that is.
+// One instance in discovery. An update sets only `number` and the changed fields, which `fields` names.
 type Peer struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Number        uint32                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // stands for the instance on this stream
-	Name          string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
-	Labels        map[string]string      `protobuf:"bytes,3,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	Addresses     map[string]string      `protobuf:"bytes,4,rep,name=addresses,proto3" json:"addresses,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	State         LifeState              `protobuf:"varint,5,opt,name=state,proto3,enum=keeper.v1.LifeState" json:"state,omitempty"`
-	Away          bool                   `protobuf:"varint,6,opt,name=away,proto3" json:"away,omitempty"` // its connection closed: nobody picks it
-	Load          uint32                 `protobuf:"varint,7,opt,name=load,proto3" json:"load,omitempty"` // as in Life
-	Slot          uint32                 `protobuf:"varint,8,opt,name=slot,proto3" json:"slot,omitempty"`
-	Epoch         uint64                 `protobuf:"varint,9,opt,name=epoch,proto3" json:"epoch,omitempty"`                                   // 0: no slot
-	Fields        uint32                 `protobuf:"varint,10,opt,name=fields,proto3" json:"fields,omitempty"`                                // 1 state, away, slot and epoch · 2 load · 4 all · 8 it is gone
-	FirstAddress  string                 `protobuf:"bytes,11,opt,name=first_address,json=firstAddress,proto3" json:"first_address,omitempty"` // with 4, among several addresses: the name of the one that the process gave first
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Number    uint32                 `protobuf:"varint,1,opt,name=number,proto3" json:"number,omitempty"` // identifies the instance on this stream
+	Name      string                 `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	Labels    map[string]string      `protobuf:"bytes,3,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Addresses map[string]string      `protobuf:"bytes,4,rep,name=addresses,proto3" json:"addresses,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	State     LifeState              `protobuf:"varint,5,opt,name=state,proto3,enum=keeper.v1.LifeState" json:"state,omitempty"`
+	Away      bool                   `protobuf:"varint,6,opt,name=away,proto3" json:"away,omitempty"` // its connection has closed, so it must not be picked
+	Load      uint32                 `protobuf:"varint,7,opt,name=load,proto3" json:"load,omitempty"` // encoded as Life.load
+	Slot      uint32                 `protobuf:"varint,8,opt,name=slot,proto3" json:"slot,omitempty"`
+	Epoch     uint64                 `protobuf:"varint,9,opt,name=epoch,proto3" json:"epoch,omitempty"` // 0: no slot
+	// A bit mask of what is set. 1: state, away, slot and epoch. 2: load. 4: all fields. 8: the instance is gone.
+	Fields        uint32 `protobuf:"varint,10,opt,name=fields,proto3" json:"fields,omitempty"`
+	FirstAddress  string `protobuf:"bytes,11,opt,name=first_address,json=firstAddress,proto3" json:"first_address,omitempty"` // with bit 4 and several addresses: the name of the process's first address
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }

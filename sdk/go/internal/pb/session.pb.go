@@ -20,13 +20,14 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// What a process did with a push or a command.
 type AckState int32
 
 const (
 	AckState_ACK_STATE_UNSPECIFIED AckState = 0
 	AckState_ACK_STATE_RECEIVED    AckState = 1
 	AckState_ACK_STATE_APPLIED     AckState = 2 // validated, swapped, callbacks done
-	AckState_ACK_STATE_REJECTED    AckState = 3 // a validate threw: nothing changed
+	AckState_ACK_STATE_REJECTED    AckState = 3 // a validator threw, so nothing changed
 	AckState_ACK_STATE_FAILED      AckState = 4 // swapped, but a callback threw
 )
 
@@ -75,6 +76,7 @@ func (AckState) EnumDescriptor() ([]byte, []int) {
 	return file_keeper_v1_session_proto_rawDescGZIP(), []int{0}
 }
 
+// One message from a process to its keeper.
 type ClientFrame struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Kind:
@@ -301,6 +303,7 @@ func (*ClientFrame_Life) isClientFrame_Kind() {}
 
 func (*ClientFrame_Calls) isClientFrame_Kind() {}
 
+// One message from a keeper to a process.
 type ServerFrame struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Types that are valid to be assigned to Kind:
@@ -543,24 +546,27 @@ func (*ServerFrame_Results) isServerFrame_Kind() {}
 
 func (*ServerFrame_Queued) isServerFrame_Kind() {}
 
+// Opens a new session, or resumes one.
 type Hello struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Protocol uint32                 `protobuf:"varint,1,opt,name=protocol,proto3" json:"protocol,omitempty"` // 1
-	Features uint64                 `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"` // bits the client knows: 1 takes values as differences, 2 those in the brief form; 4 marks the SDK of 0.1.0; 8 takes `queued`
-	Sdk      string                 `protobuf:"bytes,3,opt,name=sdk,proto3" json:"sdk,omitempty"`            // e.g. "@keeper/sdk 0.1.0 node 20.20.2"
-	Identity *ProcessIdentity       `protobuf:"bytes,4,opt,name=identity,proto3" json:"identity,omitempty"`
-	// To take up an earlier session again; empty for a new one.
+	// Feature bits of the client. 1: it accepts deltas. 2: it accepts deltas in the brief form. 4: it is the SDK of
+	// 0.1.0. 8: it accepts `queued`.
+	Features uint64           `protobuf:"varint,2,opt,name=features,proto3" json:"features,omitempty"`
+	Sdk      string           `protobuf:"bytes,3,opt,name=sdk,proto3" json:"sdk,omitempty"` // e.g. "@keeper/sdk 0.1.0 node 20.20.2"
+	Identity *ProcessIdentity `protobuf:"bytes,4,opt,name=identity,proto3" json:"identity,omitempty"`
+	// With `session_secret` it names the session to resume; 0 for a new session.
 	SessionId     uint64   `protobuf:"fixed64,5,opt,name=session_id,json=sessionId,proto3" json:"session_id,omitempty"`
 	SessionSecret []byte   `protobuf:"bytes,6,opt,name=session_secret,json=sessionSecret,proto3" json:"session_secret,omitempty"` // 16 bytes
-	Subscriptions []string `protobuf:"bytes,7,rep,name=subscriptions,proto3" json:"subscriptions,omitempty"`
-	// What the process holds already: resume is by state, not by replay.
+	Subscriptions []string `protobuf:"bytes,7,rep,name=subscriptions,proto3" json:"subscriptions,omitempty"`                      // config names
+	// The configs that the process holds already. The keeper sends only what differs, and replays no history.
 	Held           []*HeldConfig `protobuf:"bytes,8,rep,name=held,proto3" json:"held,omitempty"`
-	ClusterId      string        `protobuf:"bytes,9,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"` // of the keepers last seen; empty at first
-	Namespace      string        `protobuf:"bytes,10,opt,name=namespace,proto3" json:"namespace,omitempty"`                 // "" is "default"
-	RequestedTtlMs uint32        `protobuf:"varint,11,opt,name=requested_ttl_ms,json=requestedTtlMs,proto3" json:"requested_ttl_ms,omitempty"`
-	// Grows with every attempt of one process to attach: one that was delayed on its way does not fence a newer one.
+	ClusterId      string        `protobuf:"bytes,9,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`                    // the cluster of the last welcome; empty at first
+	Namespace      string        `protobuf:"bytes,10,opt,name=namespace,proto3" json:"namespace,omitempty"`                                    // "" is "default"
+	RequestedTtlMs uint32        `protobuf:"varint,11,opt,name=requested_ttl_ms,json=requestedTtlMs,proto3" json:"requested_ttl_ms,omitempty"` // 0: the default; the keeper clamps it to its limits
+	// Grows with each connection attempt of the process, so that a delayed attempt cannot fence a newer one.
 	Attempt uint64 `protobuf:"varint,12,opt,name=attempt,proto3" json:"attempt,omitempty"`
-	// The process has had a session before. It does not take its name back from a process that came meanwhile.
+	// The process has had a session before. It then cannot take its name back from a process that joined meanwhile.
 	HadSession    bool `protobuf:"varint,13,opt,name=had_session,json=hadSession,proto3" json:"had_session,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -687,17 +693,18 @@ func (x *Hello) GetHadSession() bool {
 	return false
 }
 
+// Identifies a process. `cluster/role/instance` is its name, which one live process holds at a time.
 type ProcessIdentity struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Cluster       string                 `protobuf:"bytes,1,opt,name=cluster,proto3" json:"cluster,omitempty"`
 	Role          string                 `protobuf:"bytes,2,opt,name=role,proto3" json:"role,omitempty"`
 	Instance      string                 `protobuf:"bytes,3,opt,name=instance,proto3" json:"instance,omitempty"`
-	Incarnation   string                 `protobuf:"bytes,4,opt,name=incarnation,proto3" json:"incarnation,omitempty"` // new at every start of the process
-	Labels        map[string]string      `protobuf:"bytes,5,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	Addresses     map[string]string      `protobuf:"bytes,6,rep,name=addresses,proto3" json:"addresses,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Incarnation   string                 `protobuf:"bytes,4,opt,name=incarnation,proto3" json:"incarnation,omitempty"`                                                                       // new at every start of the process
+	Labels        map[string]string      `protobuf:"bytes,5,rep,name=labels,proto3" json:"labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`       // they select its configs and overlays
+	Addresses     map[string]string      `protobuf:"bytes,6,rep,name=addresses,proto3" json:"addresses,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"` // by name: where other processes reach it
 	Host          string                 `protobuf:"bytes,7,opt,name=host,proto3" json:"host,omitempty"`
 	Pid           uint32                 `protobuf:"varint,8,opt,name=pid,proto3" json:"pid,omitempty"`
-	Version       string                 `protobuf:"bytes,9,opt,name=version,proto3" json:"version,omitempty"` // of the program
+	Version       string                 `protobuf:"bytes,9,opt,name=version,proto3" json:"version,omitempty"` // the program's version
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -795,17 +802,18 @@ func (x *ProcessIdentity) GetVersion() string {
 	return ""
 }
 
+// The version of one config that a process holds.
 type HeldConfig struct {
 	state      protoimpl.MessageState `protogen:"open.v1"`
 	Name       string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	StoreEpoch uint64                 `protobuf:"varint,2,opt,name=store_epoch,json=storeEpoch,proto3" json:"store_epoch,omitempty"`
 	Revision   uint64                 `protobuf:"varint,3,opt,name=revision,proto3" json:"revision,omitempty"`
 	Hash       string                 `protobuf:"bytes,4,opt,name=hash,proto3" json:"hash,omitempty"` // SHA-256 of the canonical JSON, hex
-	// What the process last said of it, so that a keeper can rebuild its ledger.
+	// The process's last ack of it, so that a keeper can rebuild its ledger.
 	State         AckState `protobuf:"varint,5,opt,name=state,proto3,enum=keeper.v1.AckState" json:"state,omitempty"`
 	Reason        string   `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
 	AtUnixMs      uint64   `protobuf:"varint,7,opt,name=at_unix_ms,json=atUnixMs,proto3" json:"at_unix_ms,omitempty"`
-	Taken         string   `protobuf:"bytes,8,opt,name=taken,proto3" json:"taken,omitempty"` // of a program that reads files, if `applied` says too much: written | signalled
+	Taken         string   `protobuf:"bytes,8,opt,name=taken,proto3" json:"taken,omitempty"` // written | signalled, if an agent delivered a file and no ack is possible
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -896,7 +904,8 @@ func (x *HeldConfig) GetTaken() string {
 	return ""
 }
 
-// The hello waits in a queue that moves. Only a client with feature bit 8 gets it, and only before `welcome`.
+// Reports that the hello waits in the admission queue, and that the queue moves. Only a client with feature bit 8 gets
+// it, and only before `welcome`.
 type Queued struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Ahead         uint32                 `protobuf:"varint,1,opt,name=ahead,proto3" json:"ahead,omitempty"`                                     // hellos that are admitted before this one
@@ -949,30 +958,34 @@ func (x *Queued) GetNextWithinMs() uint32 {
 	return 0
 }
 
+// Accepts a hello.
 type Welcome struct {
 	state               protoimpl.MessageState `protogen:"open.v1"`
 	SessionId           uint64                 `protobuf:"fixed64,1,opt,name=session_id,json=sessionId,proto3" json:"session_id,omitempty"`
 	SessionSecret       []byte                 `protobuf:"bytes,2,opt,name=session_secret,json=sessionSecret,proto3" json:"session_secret,omitempty"` // set for a new session only
-	Attachment          uint64                 `protobuf:"varint,3,opt,name=attachment,proto3" json:"attachment,omitempty"`
-	Features            uint64                 `protobuf:"varint,4,opt,name=features,proto3" json:"features,omitempty"`
+	Attachment          uint64                 `protobuf:"varint,3,opt,name=attachment,proto3" json:"attachment,omitempty"`                           // counts the streams of this session, from 1
+	Features            uint64                 `protobuf:"varint,4,opt,name=features,proto3" json:"features,omitempty"`                               // the bits of `Hello.features` that the keeper accepts
 	ClusterId           string                 `protobuf:"bytes,5,opt,name=cluster_id,json=clusterId,proto3" json:"cluster_id,omitempty"`
 	MemberName          string                 `protobuf:"bytes,6,opt,name=member_name,json=memberName,proto3" json:"member_name,omitempty"`
-	StoreEpoch          uint64                 `protobuf:"varint,7,opt,name=store_epoch,json=storeEpoch,proto3" json:"store_epoch,omitempty"`
-	Revision            uint64                 `protobuf:"varint,8,opt,name=revision,proto3" json:"revision,omitempty"`
-	TtlMs               uint32                 `protobuf:"varint,9,opt,name=ttl_ms,json=ttlMs,proto3" json:"ttl_ms,omitempty"`
+	StoreEpoch          uint64                 `protobuf:"varint,7,opt,name=store_epoch,json=storeEpoch,proto3" json:"store_epoch,omitempty"` // changes when the cluster is restored from a snapshot
+	Revision            uint64                 `protobuf:"varint,8,opt,name=revision,proto3" json:"revision,omitempty"`                       // the keeper's current revision
+	TtlMs               uint32                 `protobuf:"varint,9,opt,name=ttl_ms,json=ttlMs,proto3" json:"ttl_ms,omitempty"`                // the session expires after this time without a heartbeat
 	HeartbeatIntervalMs uint32                 `protobuf:"varint,10,opt,name=heartbeat_interval_ms,json=heartbeatIntervalMs,proto3" json:"heartbeat_interval_ms,omitempty"`
-	ReconnectDelayMs    uint32                 `protobuf:"varint,11,opt,name=reconnect_delay_ms,json=reconnectDelayMs,proto3" json:"reconnect_delay_ms,omitempty"` // mean of the jittered first wait after a lost stream; grows with the streams here
-	Resumed             bool                   `protobuf:"varint,12,opt,name=resumed,proto3" json:"resumed,omitempty"`                                             // the session named in hello goes on
-	Refused             []*SubscribeFailure    `protobuf:"bytes,13,rep,name=refused,proto3" json:"refused,omitempty"`
-	Pending             uint32                 `protobuf:"varint,14,opt,name=pending,proto3" json:"pending,omitempty"`                      // how many configs will be pushed for this hello: all that the process lacks
-	Endpoints           []string               `protobuf:"bytes,15,rep,name=endpoints,proto3" json:"endpoints,omitempty"`                   // of all members, this one among them
-	Current             []string               `protobuf:"bytes,16,rep,name=current,proto3" json:"current,omitempty"`                       // subscribed configs that the process holds at their newest
-	Absent              []string               `protobuf:"bytes,17,rep,name=absent,proto3" json:"absent,omitempty"`                         // subscribed configs that do not exist (yet)
-	SilenceMs           uint32                 `protobuf:"varint,18,opt,name=silence_ms,json=silenceMs,proto3" json:"silence_ms,omitempty"` // while somebody waits, a keeper that leaves a heartbeat unanswered for so long is gone
-	// Bits of what this keeper serves beyond configs and keys: 1 takes `life`, `command_acks`, `discover` and `calls`;
-	// 2 takes `telemetry`; 4 answers `command_run` with an empty first part as soon as the command is in the log;
-	// 8 takes `Call.request`, `Sample.readings` and pprof, and sets `Command.profile`, the flags of `Status` and all time limits
-	// of `Assignment`. Keepers have bit 8 from version 0.8.0 on.
+	// The mean of the jittered first delay after a lost stream. It grows with the keeper's number of streams.
+	ReconnectDelayMs uint32              `protobuf:"varint,11,opt,name=reconnect_delay_ms,json=reconnectDelayMs,proto3" json:"reconnect_delay_ms,omitempty"`
+	Resumed          bool                `protobuf:"varint,12,opt,name=resumed,proto3" json:"resumed,omitempty"`                      // the session named in the hello continues
+	Refused          []*SubscribeFailure `protobuf:"bytes,13,rep,name=refused,proto3" json:"refused,omitempty"`                       // subscriptions that failed
+	Pending          uint32              `protobuf:"varint,14,opt,name=pending,proto3" json:"pending,omitempty"`                      // how many configs will be pushed for this hello
+	Endpoints        []string            `protobuf:"bytes,15,rep,name=endpoints,proto3" json:"endpoints,omitempty"`                   // the client addresses of all members, including this one
+	Current          []string            `protobuf:"bytes,16,rep,name=current,proto3" json:"current,omitempty"`                       // subscribed configs whose newest value the process holds
+	Absent           []string            `protobuf:"bytes,17,rep,name=absent,proto3" json:"absent,omitempty"`                         // subscribed configs that do not exist (yet)
+	SilenceMs        uint32              `protobuf:"varint,18,opt,name=silence_ms,json=silenceMs,proto3" json:"silence_ms,omitempty"` // with a call in flight, leave a keeper that ignores a heartbeat for this long
+	// Feature bits of the keeper, beyond configs and keys.
+	// 1: it accepts `life`, `command_acks`, `discover` and `calls`.
+	// 2: it accepts `telemetry`.
+	// 4: it answers `command_run` with an empty first part as soon as the command is in the log.
+	// 8: it accepts `Call.request`, `Sample.readings` and pprof, and sets `Command.profile`, the flags of `Status` and
+	// all time limits of `Assignment`. Keepers have bit 8 from version 0.8.0 on.
 	Serves        uint64 `protobuf:"varint,20,opt,name=serves,proto3" json:"serves,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1141,11 +1154,12 @@ func (x *Welcome) GetServes() uint64 {
 	return 0
 }
 
+// Changes the config subscriptions of an open session.
 type Subscribe struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
-	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"` // answered by SubscribeResult of the same id
-	Names         []string               `protobuf:"bytes,2,rep,name=names,proto3" json:"names,omitempty"`
-	Cancel        []string               `protobuf:"bytes,3,rep,name=cancel,proto3" json:"cancel,omitempty"`
+	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`        // answered by SubscribeResult of the same id
+	Names         []string               `protobuf:"bytes,2,rep,name=names,proto3" json:"names,omitempty"`   // configs to subscribe to
+	Cancel        []string               `protobuf:"bytes,3,rep,name=cancel,proto3" json:"cancel,omitempty"` // configs to unsubscribe from
 	Held          []*HeldConfig          `protobuf:"bytes,4,rep,name=held,proto3" json:"held,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1209,6 +1223,7 @@ func (x *Subscribe) GetHeld() []*HeldConfig {
 	return nil
 }
 
+// The response to `Subscribe`. The fields mean the same as in `Welcome`.
 type SubscribeResult struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Id            uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
@@ -1285,6 +1300,7 @@ func (x *SubscribeResult) GetPending() uint32 {
 	return 0
 }
 
+// A subscription that the keeper refused.
 type SubscribeFailure struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -1337,7 +1353,7 @@ func (x *SubscribeFailure) GetStatus() *Status {
 	return nil
 }
 
-// All that one revision changes for this process; the same bytes for every process with the same values.
+// The config changes of one revision for this process. Processes with the same values get identical bytes.
 type Push struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	StoreEpoch    uint64                 `protobuf:"varint,1,opt,name=store_epoch,json=storeEpoch,proto3" json:"store_epoch,omitempty"`
@@ -1398,22 +1414,23 @@ func (x *Push) GetChanges() []*ConfigChange {
 	return nil
 }
 
+// The new value of one config, whole or as a delta.
 type ConfigChange struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Name            string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Revision        uint64                 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"` // at which this process' value became what it is
-	Hash            string                 `protobuf:"bytes,3,opt,name=hash,proto3" json:"hash,omitempty"`
+	Revision        uint64                 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"`                                        // the revision at which the value last changed for this process
+	Hash            string                 `protobuf:"bytes,3,opt,name=hash,proto3" json:"hash,omitempty"`                                                 // SHA-256 of the canonical JSON, hex
 	Value           []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`                                               // canonical JSON
-	Removed         bool                   `protobuf:"varint,5,opt,name=removed,proto3" json:"removed,omitempty"`                                          // no longer exists: keep the last value, flagged
+	Removed         bool                   `protobuf:"varint,5,opt,name=removed,proto3" json:"removed,omitempty"`                                          // the config was removed: keep the last value, and flag it
 	CommittedUnixMs uint64                 `protobuf:"varint,6,opt,name=committed_unix_ms,json=committedUnixMs,proto3" json:"committed_unix_ms,omitempty"` // the leader's clock at that revision
-	Secret          bool                   `protobuf:"varint,7,opt,name=secret,proto3" json:"secret,omitempty"`                                            // the value holds secrets: it must not be written down in the clear
-	// In place of `value`, for a process that said that it runs with the value of this hash: what makes one of the
-	// other. Instructions, each a varint n and what follows: n even, copy n/2 bytes of the base from the offset in the
-	// next varint; n odd, insert the (n-1)/2 bytes that follow.
+	Secret          bool                   `protobuf:"varint,7,opt,name=secret,proto3" json:"secret,omitempty"`                                            // the value holds secrets, so it must not be stored unencrypted
+	// With `delta` it replaces `value`. It is the hash of the base: the value that the process has reported to run with.
 	BaseHash string `protobuf:"bytes,8,opt,name=base_hash,json=baseHash,proto3" json:"base_hash,omitempty"`
-	Delta    []byte `protobuf:"bytes,9,opt,name=delta,proto3" json:"delta,omitempty"`
-	// In place of `hash`, `base_hash` and `committed_unix_ms`, for a process that takes the brief form (feature bit 2): the
-	// first 8 bytes of the hash of what `delta` makes of the value that the process runs with. A `revision` of 0 is then the
+	// Instructions that build the new value from the base. Each begins with a varint n. If n is even, copy n/2 bytes of
+	// the base from the offset in the next varint. If n is odd, insert the (n-1)/2 bytes that follow.
+	Delta []byte `protobuf:"bytes,9,opt,name=delta,proto3" json:"delta,omitempty"`
+	// The brief form (feature bit 2): the first 8 bytes of the new value's hash. It replaces `hash`, `base_hash` and
+	// `committed_unix_ms`. The base of `delta` is the value that the process runs with, and a `revision` of 0 means the
 	// push's.
 	Check         []byte `protobuf:"bytes,10,opt,name=check,proto3" json:"check,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1581,6 +1598,7 @@ func (x *PushChunk) GetBytes() []byte {
 	return nil
 }
 
+// Acks of pushes.
 type AckBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Acks          []*Ack                 `protobuf:"bytes,1,rep,name=acks,proto3" json:"acks,omitempty"`
@@ -1625,15 +1643,15 @@ func (x *AckBatch) GetAcks() []*Ack {
 	return nil
 }
 
-// One answer for a whole push: every config in `names` is at `revision` of the push with this state.
+// Acknowledges a whole push: `state` applies to every config in it.
 type Ack struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	StoreEpoch    uint64                 `protobuf:"varint,1,opt,name=store_epoch,json=storeEpoch,proto3" json:"store_epoch,omitempty"`
-	Revision      uint64                 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"` // of the Push
+	Revision      uint64                 `protobuf:"varint,2,opt,name=revision,proto3" json:"revision,omitempty"` // the revision of the Push
 	State         AckState               `protobuf:"varint,3,opt,name=state,proto3,enum=keeper.v1.AckState" json:"state,omitempty"`
-	Reason        string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
+	Reason        string                 `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"` // why it was rejected or failed
 	AtUnixMs      uint64                 `protobuf:"varint,5,opt,name=at_unix_ms,json=atUnixMs,proto3" json:"at_unix_ms,omitempty"`
-	Configs       []*HeldConfig          `protobuf:"bytes,6,rep,name=configs,proto3" json:"configs,omitempty"` // only where they differ: a rejecting process names what it runs with
+	Configs       []*HeldConfig          `protobuf:"bytes,6,rep,name=configs,proto3" json:"configs,omitempty"` // only configs that differ from the push, such as the values kept after a reject
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1710,6 +1728,7 @@ func (x *Ack) GetConfigs() []*HeldConfig {
 	return nil
 }
 
+// Renews the session's lease.
 type Heartbeat struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Sequence       uint64                 `protobuf:"varint,1,opt,name=sequence,proto3" json:"sequence,omitempty"`
@@ -1762,14 +1781,15 @@ func (x *Heartbeat) GetEventLoopLagMs() uint32 {
 	return 0
 }
 
+// The response to a `Heartbeat`.
 type HeartbeatReply struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Sequence uint64                 `protobuf:"varint,1,opt,name=sequence,proto3" json:"sequence,omitempty"`
 	TtlMs    uint32                 `protobuf:"varint,2,opt,name=ttl_ms,json=ttlMs,proto3" json:"ttl_ms,omitempty"`
-	// As in Welcome, anew: they depend on how many streams the member has.
+	// This and the next field update the values in Welcome, because they can change with the member's number of streams.
 	HeartbeatIntervalMs uint32 `protobuf:"varint,3,opt,name=heartbeat_interval_ms,json=heartbeatIntervalMs,proto3" json:"heartbeat_interval_ms,omitempty"`
 	ReconnectDelayMs    uint32 `protobuf:"varint,4,opt,name=reconnect_delay_ms,json=reconnectDelayMs,proto3" json:"reconnect_delay_ms,omitempty"`
-	LeaderlessMs        uint32 `protobuf:"varint,5,opt,name=leaderless_ms,json=leaderlessMs,proto3" json:"leaderless_ms,omitempty"` // for so long this member has known no leader; another one may
+	LeaderlessMs        uint32 `protobuf:"varint,5,opt,name=leaderless_ms,json=leaderlessMs,proto3" json:"leaderless_ms,omitempty"` // how long this member has had no leader, doubled if it is cut off; 0: it has one
 	// The newest heartbeat of this stream whose renewal of the session's lease a quorum confirmed. 0: none yet.
 	Confirmed     uint64 `protobuf:"varint,7,opt,name=confirmed,proto3" json:"confirmed,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -1848,6 +1868,7 @@ func (x *HeartbeatReply) GetConfirmed() uint64 {
 	return 0
 }
 
+// Ends the session at once, without waiting for its TTL.
 type Leave struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Reason        string                 `protobuf:"bytes,1,opt,name=reason,proto3" json:"reason,omitempty"`
@@ -1892,12 +1913,12 @@ func (x *Leave) GetReason() string {
 	return ""
 }
 
-// The stream ends after it.
+// The last frame of a stream, with the reason for its end.
 type Goodbye struct {
 	state            protoimpl.MessageState `protogen:"open.v1"`
 	Status           *Status                `protobuf:"bytes,1,opt,name=status,proto3" json:"status,omitempty"`
-	ReconnectAfterMs uint32                 `protobuf:"varint,2,opt,name=reconnect_after_ms,json=reconnectAfterMs,proto3" json:"reconnect_after_ms,omitempty"` // until when to stay away, chosen for this client alone; 0: the client's own wait
-	Endpoints        []string               `protobuf:"bytes,3,rep,name=endpoints,proto3" json:"endpoints,omitempty"`                                          // of the other members
+	ReconnectAfterMs uint32                 `protobuf:"varint,2,opt,name=reconnect_after_ms,json=reconnectAfterMs,proto3" json:"reconnect_after_ms,omitempty"` // how long this client should wait; 0: it uses its own backoff
+	Endpoints        []string               `protobuf:"bytes,3,rep,name=endpoints,proto3" json:"endpoints,omitempty"`                                          // the client addresses of the other members
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -1953,14 +1974,16 @@ func (x *Goodbye) GetEndpoints() []string {
 	return nil
 }
 
+// An error.
 type Status struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
-	Code        string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"` // of the registry: E_…
+	Code        string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"` // Keeper's error code: E_…
 	Message     string                 `protobuf:"bytes,2,opt,name=message,proto3" json:"message,omitempty"`
 	DetailsJson string                 `protobuf:"bytes,3,opt,name=details_json,json=detailsJson,proto3" json:"details_json,omitempty"` // for people and logs: no rule of the protocol depends on it
 	// The keeper could not try, or does not know the outcome. Send the same request again, here or at another keeper.
 	Retryable bool `protobuf:"varint,4,opt,name=retryable,proto3" json:"retryable,omitempty"`
-	// Of E_FENCED: a newer stream of the same session took over, so the process may attach again. Without it E_FENCED is final.
+	// For E_FENCED: a newer stream of the same session took over, so the process may attach again. Without it E_FENCED is
+	// final.
 	StreamReplaced bool `protobuf:"varint,5,opt,name=stream_replaced,json=streamReplaced,proto3" json:"stream_replaced,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -2035,7 +2058,7 @@ func (x *Status) GetStreamReplaced() bool {
 type RequestBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Requests      []*Request             `protobuf:"bytes,1,rep,name=requests,proto3" json:"requests,omitempty"`
-	LowWater      uint64                 `protobuf:"varint,2,opt,name=low_water,json=lowWater,proto3" json:"low_water,omitempty"` // every lower sequence is answered and known to the client
+	LowWater      uint64                 `protobuf:"varint,2,opt,name=low_water,json=lowWater,proto3" json:"low_water,omitempty"` // the client has the replies to all lower sequences, and will not retry them
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2084,10 +2107,11 @@ func (x *RequestBatch) GetLowWater() uint64 {
 	return 0
 }
 
+// One key-value request.
 type Request struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
-	Sequence    uint64                 `protobuf:"varint,1,opt,name=sequence,proto3" json:"sequence,omitempty"` // with the session id: the request's identity for ever
-	Traceparent string                 `protobuf:"bytes,2,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
+	Sequence    uint64                 `protobuf:"varint,1,opt,name=sequence,proto3" json:"sequence,omitempty"`      // with the session id, it identifies the request across retries
+	Traceparent string                 `protobuf:"bytes,2,opt,name=traceparent,proto3" json:"traceparent,omitempty"` // W3C trace context
 	// Types that are valid to be assigned to Body:
 	//
 	//	*Request_Txn
@@ -2230,6 +2254,7 @@ func (*Request_LeaseRevoke) isRequest_Body() {}
 
 func (*Request_LeaseKeepAlive) isRequest_Body() {}
 
+// Replies to requests.
 type ReplyBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Replies       []*Reply               `protobuf:"bytes,1,rep,name=replies,proto3" json:"replies,omitempty"`
@@ -2274,6 +2299,7 @@ func (x *ReplyBatch) GetReplies() []*Reply {
 	return nil
 }
 
+// The response to the `Request` with the same sequence.
 type Reply struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Sequence uint64                 `protobuf:"varint,1,opt,name=sequence,proto3" json:"sequence,omitempty"`
@@ -2428,7 +2454,7 @@ func (*Reply_LeaseRevoke) isReply_Body() {}
 
 func (*Reply_LeaseKeepAlive) isReply_Body() {}
 
-// A command for this process. It runs at most once: a command whose id the process knows is answered as before.
+// Commands for this process.
 type CommandBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Commands      []*Command             `protobuf:"bytes,1,rep,name=commands,proto3" json:"commands,omitempty"`
@@ -2473,15 +2499,17 @@ func (x *CommandBatch) GetCommands() []*Command {
 	return nil
 }
 
+// A command runs at most once. The process answers a repeated id with its earlier answer.
 type Command struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
 	Id             string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`           // `ID/ATTEMPT`
-	Kind           string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`       // its name, as `onCommand` has it
+	Kind           string                 `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`       // the command's name, as given to `onCommand`
 	Payload        []byte                 `protobuf:"bytes,3,opt,name=payload,proto3" json:"payload,omitempty"` // the arguments, JSON
 	DeadlineUnixMs uint64                 `protobuf:"varint,4,opt,name=deadline_unix_ms,json=deadlineUnixMs,proto3" json:"deadline_unix_ms,omitempty"`
-	TimeoutMs      uint32                 `protobuf:"varint,5,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"` // time without progress; 0: no limit
-	Cancel         bool                   `protobuf:"varint,6,opt,name=cancel,proto3" json:"cancel,omitempty"`                        // end the command of this id
-	// Of the kind `keeper:profile`, which the SDK answers itself: by calls `profile_part` with this `id`, and by no CommandAck.
+	TimeoutMs      uint32                 `protobuf:"varint,5,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"` // the limit on time without progress; 0: none
+	Cancel         bool                   `protobuf:"varint,6,opt,name=cancel,proto3" json:"cancel,omitempty"`                        // cancel the command with this id
+	// For the kind `keeper:profile`. The SDK answers it with `profile_part` calls that have this `id`, and sends no
+	// CommandAck.
 	Profile       *ProfileOrder `protobuf:"bytes,7,opt,name=profile,proto3" json:"profile,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2566,6 +2594,7 @@ func (x *Command) GetProfile() *ProfileOrder {
 	return nil
 }
 
+// Answers to commands.
 type CommandAckBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Acks          []*CommandAck          `protobuf:"bytes,1,rep,name=acks,proto3" json:"acks,omitempty"`
@@ -2610,12 +2639,13 @@ func (x *CommandAckBatch) GetAcks() []*CommandAck {
 	return nil
 }
 
+// The result or the progress of a command.
 type CommandAck struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    string                 `protobuf:"bytes,1,opt,name=id,proto3" json:"id,omitempty"`
 	// RECEIVED: it runs, see `progress`; APPLIED: done; REJECTED: refused before it ran; FAILED: the handler threw.
 	State         AckState `protobuf:"varint,2,opt,name=state,proto3,enum=keeper.v1.AckState" json:"state,omitempty"`
-	Reason        string   `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`      // why not, or what its progress says
+	Reason        string   `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`      // why it was refused or failed, or the text of its progress
 	Result        []byte   `protobuf:"bytes,4,opt,name=result,proto3" json:"result,omitempty"`      // JSON
 	Progress      uint32   `protobuf:"varint,5,opt,name=progress,proto3" json:"progress,omitempty"` // in thousandths
 	unknownFields protoimpl.UnknownFields
@@ -2687,6 +2717,7 @@ func (x *CommandAck) GetProgress() uint32 {
 	return 0
 }
 
+// Resource samples of a process.
 type TelemetryBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Samples       []byte                 `protobuf:"bytes,1,opt,name=samples,proto3" json:"samples,omitempty"` // not used
@@ -2739,13 +2770,14 @@ func (x *TelemetryBatch) GetList() []*Sample {
 	return nil
 }
 
-// What a process used since its last sample. It was taken as it was sent.
+// The resource usage of a process since its last sample. It has no timestamp, because it is sent at once.
 type Sample struct {
 	state    protoimpl.MessageState `protogen:"open.v1"`
 	Cpu      uint32                 `protobuf:"varint,1,opt,name=cpu,proto3" json:"cpu,omitempty"` // in thousandths of a core
 	RssBytes uint64                 `protobuf:"varint,2,opt,name=rss_bytes,json=rssBytes,proto3" json:"rss_bytes,omitempty"`
-	LagUs    uint32                 `protobuf:"varint,3,opt,name=lag_us,json=lagUs,proto3" json:"lag_us,omitempty"` // how late its event loop was, p99
-	// For keepers without bit 8, in place of `readings`. JSON: name → {value}, {rate}, or {buckets: [[bound or null, count], …]}
+	LagUs    uint32                 `protobuf:"varint,3,opt,name=lag_us,json=lagUs,proto3" json:"lag_us,omitempty"` // the event-loop lag, p99
+	// Replaces `readings` for keepers without bit 8. JSON: name → {value}, {rate}, or {buckets: [[bound or null, count],
+	// …]}
 	Metrics       []byte           `protobuf:"bytes,4,opt,name=metrics,proto3" json:"metrics,omitempty"`
 	StallUs       uint32           `protobuf:"varint,5,opt,name=stall_us,json=stallUs,proto3" json:"stall_us,omitempty"`            // the longest delay of its event loop; 0: not measured
 	StallAgoMs    uint32           `protobuf:"varint,6,opt,name=stall_ago_ms,json=stallAgoMs,proto3" json:"stall_ago_ms,omitempty"` // from the end of that delay to this sample
@@ -2923,11 +2955,11 @@ type isMetricReading_Kind interface {
 }
 
 type MetricReading_Value struct {
-	Value float64 `protobuf:"fixed64,2,opt,name=value,proto3,oneof"` // of a gauge
+	Value float64 `protobuf:"fixed64,2,opt,name=value,proto3,oneof"` // a gauge
 }
 
 type MetricReading_Rate struct {
-	Rate float64 `protobuf:"fixed64,3,opt,name=rate,proto3,oneof"` // of a counter, a second
+	Rate float64 `protobuf:"fixed64,3,opt,name=rate,proto3,oneof"` // a counter's increase per second
 }
 
 type MetricReading_Histogram struct {
@@ -2940,6 +2972,7 @@ func (*MetricReading_Rate) isMetricReading_Kind() {}
 
 func (*MetricReading_Histogram) isMetricReading_Kind() {}
 
+// The observations of a histogram since the last sample.
 type Histogram struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Buckets       []*HistogramBucket     `protobuf:"bytes,1,rep,name=buckets,proto3" json:"buckets,omitempty"`
@@ -2984,6 +3017,7 @@ func (x *Histogram) GetBuckets() []*HistogramBucket {
 	return nil
 }
 
+// One bucket of a `Histogram`.
 type HistogramBucket struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	UpperBound    float64                `protobuf:"fixed64,1,opt,name=upper_bound,json=upperBound,proto3" json:"upper_bound,omitempty"` // +Inf for the last one
@@ -3036,8 +3070,8 @@ func (x *HistogramBucket) GetCount() float64 {
 	return 0
 }
 
-// Calls to the keepers, pipelined. Each is answered by results of the same id, in any order between calls. A call ends with its
-// stream, so a process sends its open calls again on the next one. Every call may be repeated.
+// Pipelined calls to the keepers. Each gets results with its id, in any order between calls. A call ends with its
+// stream, so a process sends its open calls again on the next one. Every call is safe to repeat.
 type CallBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Calls         []*Call                `protobuf:"bytes,1,rep,name=calls,proto3" json:"calls,omitempty"`
@@ -3082,13 +3116,15 @@ func (x *CallBatch) GetCalls() []*Call {
 	return nil
 }
 
+// One call from a process to the keepers.
 type Call struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
-	// The form of SDKs and agents before 0.8.0, in place of `request`: `lock.acquire` and JSON. Its results come in `Result.value`.
+	// With `body` it replaces `request` in SDKs and agents before 0.8.0: a name such as `lock.acquire`, and JSON. The
+	// results then come in `Result.value`.
 	Method string `protobuf:"bytes,2,opt,name=method,proto3" json:"method,omitempty"`
 	Body   []byte `protobuf:"bytes,3,opt,name=body,proto3" json:"body,omitempty"`
-	Cancel bool   `protobuf:"varint,4,opt,name=cancel,proto3" json:"cancel,omitempty"` // no further result of the call of this id is wanted
+	Cancel bool   `protobuf:"varint,4,opt,name=cancel,proto3" json:"cancel,omitempty"` // cancel the call with this id
 	// Types that are valid to be assigned to Request:
 	//
 	//	*Call_KvWatch
@@ -3421,6 +3457,7 @@ func (*Call_AgentAnswer) isCall_Request() {}
 
 func (*Call_AgentStack) isCall_Request() {}
 
+// Results of calls.
 type ResultBatch struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Results       []*Result              `protobuf:"bytes,1,rep,name=results,proto3" json:"results,omitempty"`
@@ -3465,13 +3502,15 @@ func (x *ResultBatch) GetResults() []*Result {
 	return nil
 }
 
+// One result of the `Call` with the same id.
 type Result struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Id    uint64                 `protobuf:"varint,1,opt,name=id,proto3" json:"id,omitempty"`
 	Error *Status                `protobuf:"bytes,2,opt,name=error,proto3" json:"error,omitempty"` // set when it failed; it ends the call
 	Value []byte                 `protobuf:"bytes,3,opt,name=value,proto3" json:"value,omitempty"` // for a call with `method`
 	More  bool                   `protobuf:"varint,4,opt,name=more,proto3" json:"more,omitempty"`  // further results of this call follow
-	// It has the name of the call's request. Other calls end with a result without it.
+	// The field has the same name as the call's request. Calls that are not listed here end with a result without a
+	// response.
 	//
 	// Types that are valid to be assigned to Response:
 	//
