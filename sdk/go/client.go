@@ -209,7 +209,7 @@ func (k *Client) Close() error {
 	return nil
 }
 
-// settle waits a while for user code, and reports whether it has ended.
+// settle waits up to limits.CloseWait for user code, and reports whether it has ended.
 func settle(groups ...*work.Group) (ended bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), limits.CloseWait)
 	defer cancel()
@@ -281,7 +281,7 @@ func (k *Client) StatusChanged() <-chan struct{} {
 	return changed
 }
 
-// link hands the events of the session to the parts of the client.
+// link passes the events of the session to the client's components.
 type link struct {
 	k      *Client
 	stream *session.Stream

@@ -108,8 +108,8 @@ func encodeJSON(value any) ([]byte, error) {
 	return []byte(data), nil
 }
 
-// Progress tells the sender how far a command has got, with a share from 0 to 1 and a text that may be empty.
-// Each greater share begins the command's timeout anew. ctx is that of the handler; with any other, Progress does nothing.
+// Progress reports a command's progress to its sender, as a share from 0 to 1 and an optional text.
+// Each increase restarts the command's timeout. ctx must be the handler's; with any other, Progress does nothing.
 func Progress(ctx context.Context, share float64, text string) {
 	if report, ok := ctx.Value(progressKey{}).(func(float64, string)); ok {
 		report(share, text)
@@ -150,8 +150,8 @@ func CommandID(id string) SendOption { return func(s *sending) { s.id = id } }
 // AtOnce lets only n processes run the command at a time. The default is all.
 func AtOnce(n int) SendOption { return func(s *sending) { s.atOnce = n } }
 
-// CommandTimeout is the time that each process has without progress. Send also waits so long for a keeper, each time that
-// it has none. The default is 30 s. The deadline of the context shortens it.
+// CommandTimeout limits each process's time without progress. It also limits each wait of Send for a keeper.
+// The default is 30 s. The deadline of the context shortens it.
 func CommandTimeout(timeout time.Duration) SendOption {
 	return func(s *sending) { s.timeout = timeout }
 }
@@ -184,10 +184,11 @@ type Answer[Result any] struct {
 	Err error
 }
 
-// Send has the target's processes run the command, and returns when all have answered. No process gives no answers.
+// Send runs the command on the target's processes, and returns when all have answered.
+// If no process matches, it returns no answers.
 //
-// When ctx ends, a command that was not sent never runs, and one that a keeper has accepted goes on. With the context
-// of an event handler, Send fails with [ErrFenced] if the event has gone to another process.
+// When ctx ends, a command that was not sent never runs, and one that a keeper has accepted continues. With the
+// context of an event handler, Send fails with [ErrFenced] if the event has gone to another process.
 func (h CommandHandle[Args, Result]) Send(
 	ctx context.Context, k *Client, target Target, args Args, options ...SendOption,
 ) ([]Answer[Result], error) {

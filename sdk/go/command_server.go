@@ -38,7 +38,7 @@ type commands struct {
 	known    map[string]*execution
 	active   map[*execution]bool
 	answered list.List // of *execution, the oldest first
-	bytes    int       // of their answers
+	bytes    int       // the total size of the answers in answered
 }
 
 type commandHandler struct {
@@ -48,16 +48,16 @@ type commandHandler struct {
 
 // execution is one run of a handler, and then its answer.
 type execution struct {
-	key     string            // the id without its attempt
-	content [sha256.Size]byte // of kind and payload
-	id      string            // of the newest attempt
-	attempt uint64
-	timeout time.Duration
-	timer   *time.Timer
-	late    bool // the newest attempt has timed out
-	cancel  context.CancelCauseFunc
-	share   float64
-	told    time.Time // of the last progress
+	key            string            // the id without its attempt
+	content        [sha256.Size]byte // of kind and payload
+	id             string            // of the newest attempt
+	attempt        uint64
+	timeout        time.Duration
+	timer          *time.Timer
+	late           bool // the newest attempt has timed out
+	cancel         context.CancelCauseFunc
+	share          float64
+	progressSentAt time.Time // when progress was last sent
 
 	answer    *pb.CommandAck // without an id
 	succeeded bool
@@ -113,7 +113,7 @@ func (c *commands) attach(stream *session.Stream) {
 	c.stream, c.waiting = stream, nil
 }
 
-// admit lets commands run. After a false they wait for good.
+// admit(true) starts running commands. After admit(false) no command runs any more.
 func (c *commands) admit(admits bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -275,11 +275,12 @@ func (c *commands) progress(run *execution, share float64, text string) {
 		return
 	}
 	thousandths := func(share float64) uint32 { return uint32(math.Round(share * 1000)) }
-	// The keeper's timeout must begin anew, too. Shares that round alike are told once a second, so a tight loop sends few frames.
-	isNews := thousandths(share) > thousandths(run.share) || time.Since(run.told) > min(time.Second, run.timeout/4)
+	// Progress must reach the keeper to restart its timeout too. Shares that round to the same value are sent at most
+	// once a second, so that a tight loop sends few frames.
+	shouldSend := thousandths(share) > thousandths(run.share) || time.Since(run.progressSentAt) > min(time.Second, run.timeout/4)
 	run.share = share
-	if run.restartTimer(); isNews {
-		run.told = time.Now()
+	if run.restartTimer(); shouldSend {
+		run.progressSentAt = time.Now()
 		c.ack(run.id, &pb.CommandAck{State: ackReceived, Progress: thousandths(share), Reason: fault.Reason(text)})
 	}
 }

@@ -82,7 +82,7 @@ func (v *Value[T]) Status() ConfigStatus { return v.configs.snapshot().of(v.watc
 // OnUpdate calls fn after each change, when all values of the change set are swapped. If fn fails, the process reports
 // the set as failed, and the new values stay.
 //
-// fn runs once at a time. Changes that arrive meanwhile cancel its context, and merge into one further call.
+// fn never runs concurrently. Changes that arrive meanwhile cancel its context, and merge into one further call.
 func (v *Value[T]) OnUpdate(fn func(ctx context.Context, next, previous *T) error) (remove func()) {
 	return v.listen(fn, false)
 }
@@ -150,7 +150,7 @@ type watcher struct {
 	last   atomic.Pointer[loaded] // for snapshots that lack it
 
 	// Under configs.mu:
-	value  any // what its entry's held or else stored value decodes to
+	value  any // the decoded form of its entry's held value, or else of the stored one
 	closed bool
 }
 

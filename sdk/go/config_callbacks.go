@@ -16,9 +16,9 @@ import (
 type changeSet struct {
 	stream               *session.Stream // nil for the first call of OnValue, which answers no push
 	storeEpoch, revision uint64
-	values               map[*entry]uint64 // the count of swaps at which each config got its value
-	named                []*entry          // to be named in the ack in any case
-	waiting              int               // listeners
+	values               map[*entry]uint64 // entry.swaps of each config when this set was swapped in
+	named                []*entry          // configs that the ack must name
+	waiting              int               // listeners that have not finished
 	failure              string
 	slow                 *time.Timer
 }
@@ -71,19 +71,19 @@ func (c *configs) done(set *changeSet, failure string) {
 type listener struct {
 	watchers []*watcher
 	call     func(ctx context.Context, next, previous Snapshot, changed []string) error
-	seen     Snapshot // what its newest run got
+	seen     Snapshot // the snapshot of its newest run
 	removed  bool
 
-	cancel  context.CancelCauseFunc // of its run; nil if there is none
-	changed []*watcher              // in that run
-	running []*changeSet            // wait for that run
-	queued  []*changeSet            // wait for the next one
+	cancel  context.CancelCauseFunc // cancels the current run; nil if there is none
+	changed []*watcher              // the configs that the current run is for
+	running []*changeSet            // the sets that the current run completes
+	queued  []*changeSet            // the sets that wait for the next run
 }
 
 var errSuperseded = errors.New("a newer value has arrived")
 
-// news returns the watchers whose values the listener has not seen.
-func (l *listener) news(now Snapshot) (changed []*watcher) {
+// unseen returns the watchers whose current values the listener has not been called with.
+func (l *listener) unseen(now Snapshot) (changed []*watcher) {
 	for _, w := range l.watchers {
 		if seen := l.seen.values[w]; !w.closed && (seen == nil || seen.version != now.of(w).version) {
 			changed = append(changed, w)
@@ -110,7 +110,7 @@ func (c *configs) listen(watchers []*watcher, initial bool, call func(context.Co
 	}
 }
 
-// notify has the listeners of a swapped set run.
+// notify runs the listeners of a set that was swapped in.
 func (c *configs) notify(set *changeSet) {
 	set.waiting = 1
 	for _, l := range c.listeners {
@@ -118,14 +118,14 @@ func (c *configs) notify(set *changeSet) {
 			continue
 		}
 		set.waiting++
-		news := l.news(c.snapshot())
-		if l.cancel != nil && len(news) == 0 {
+		unseen := l.unseen(c.snapshot())
+		if l.cancel != nil && len(unseen) == 0 {
 			l.running = append(dropReplaced(l.running), set)
 			continue
 		}
 		if l.queued = append(dropReplaced(l.queued), set); l.cancel == nil {
 			c.run(l)
-		} else if !slices.ContainsFunc(l.changed, func(w *watcher) bool { return !slices.Contains(news, w) }) {
+		} else if !slices.ContainsFunc(l.changed, func(w *watcher) bool { return !slices.Contains(unseen, w) }) {
 			l.cancel(errSuperseded)
 		}
 	}
@@ -155,7 +155,7 @@ func dropReplaced(sets []*changeSet) []*changeSet {
 // run calls an idle listener for its queued sets.
 func (c *configs) run(l *listener) {
 	next, previous := c.snapshot(), l.seen
-	l.changed, l.running, l.queued = l.news(next), l.queued, nil
+	l.changed, l.running, l.queued = l.unseen(next), l.queued, nil
 	finish := func(failure string) {
 		for _, set := range l.running {
 			c.done(set, failure)

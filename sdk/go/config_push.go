@@ -80,7 +80,7 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 	decoded := map[*watcher]any{}
 	for _, one := range changes {
 		err := c.check(one, decoded)
-		// The next hello names the held values, so nothing may be swapped in behind it.
+		// After a lost stream nothing is swapped in, because the next hello may already have listed the held values.
 		if c.stream != stream {
 			return
 		}
@@ -93,7 +93,7 @@ func (c *configs) apply(stream *session.Stream, push *pb.Push) {
 		changes, decoded)
 }
 
-// resolve returns the later changes of a push, and the configs for which it has nothing new.
+// resolve expands the changes of a push. It returns the newer values, and the configs that have no newer one.
 func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err error) {
 	for _, sent := range push.Changes {
 		e := c.entries[sent.Name]
@@ -122,7 +122,7 @@ func (c *configs) resolve(push *pb.Push) (changes []*change, stale []*entry, err
 	return changes, stale, nil
 }
 
-// addWithheld adds each rejected set that shares a config with the changes. Its other configs must not go on without these.
+// addWithheld adds each rejected set that shares a config with changes, so that a set is applied only as a whole.
 func (c *configs) addWithheld(changes []*change) (all []*change, added []*entry) {
 	has := map[*entry]bool{}
 	for _, one := range changes {
@@ -267,7 +267,7 @@ func (e *entry) describe(value *lastgood.Value) *pb.HeldConfig {
 	return held
 }
 
-// named returns what a hello or a subscribe says of a config, or nil.
+// named returns the HeldConfig of a config for a hello or a subscribe, or nil.
 func (c *configs) named(e *entry) *pb.HeldConfig {
 	value := cmp.Or(e.held, e.stored)
 	if value == nil {

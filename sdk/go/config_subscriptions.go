@@ -20,26 +20,26 @@ import (
 
 // configs holds the subscriptions and their values.
 //
-// Whatever runs validators goes through a queue, one job at a time and in order. A job gives up the mutex while they run.
+// All work that runs validators goes through a queue, one job at a time. A job releases the mutex while they run.
 // Only jobs add watchers, so a value that passed all validators still passes when it is swapped in.
 type configs struct {
 	k       *Client
 	current atomic.Pointer[Snapshot]
 	busy    work.Group // the queue and the callbacks
 
-	mu         sync.Mutex
-	entries    map[string]*entry
-	listeners  []*listener
-	queue      []func()
-	working    bool
-	stream     *session.Stream
-	offline    bool // every endpoint has failed since the last welcome
-	clusterID  string
-	storeEpoch uint64
-	chunks     delta.Chunks
-	withheld   [][]*change // the sets that were rejected on this stream
-	asks       uint64
-	greeted    []string // the subscriptions of the newest hello
+	mu              sync.Mutex
+	entries         map[string]*entry
+	listeners       []*listener
+	queue           []func()
+	working         bool
+	stream          *session.Stream
+	offline         bool // every endpoint has failed since the last welcome
+	clusterID       string
+	storeEpoch      uint64
+	chunks          delta.Chunks
+	withheld        [][]*change // the sets that were rejected on this stream
+	lastSubscribeID uint64
+	helloNames      []string // the subscriptions of the newest hello
 }
 
 // entry is one subscribed config.
@@ -52,15 +52,15 @@ type entry struct {
 	swaps    uint64          // counts the change sets that named it
 	fromDisk bool
 	removed  bool
-	// saved is the value in the file, and before the one that returns there if the callbacks fail.
+	// saved is the value in the last-good file. before replaces it there if the callbacks fail.
 	saved, before *lastgood.Value
 
 	state  pb.AckState
 	reason string
 	at     time.Time
 
-	ask  uint64      // the id of its subscribe on this stream; 0 for the hello
-	told pb.AckState // in the hello
+	subscribeID uint64      // the id of its subscribe on this stream; 0 for the hello
+	helloState  pb.AckState // the state that the hello reported
 	// inHello says that the newest hello named it.
 	inHello bool
 }
@@ -73,7 +73,7 @@ func (c *configs) init(k *Client) {
 
 func (c *configs) snapshot() Snapshot { return *c.current.Load() }
 
-// enqueue adds a job, which runs with the mutex held. So does the caller.
+// enqueue adds a job, which runs with the mutex held. The caller must hold the mutex.
 func (c *configs) enqueue(job func()) {
 	if c.queue = append(c.queue, job); c.working {
 		return
@@ -91,7 +91,7 @@ func (c *configs) enqueue(job func()) {
 	})
 }
 
-// validate decodes a value for a watcher. It gives up the mutex meanwhile.
+// validate decodes and validates a value for a watcher. It releases the mutex meanwhile.
 func (c *configs) validate(w *watcher, value *lastgood.Value) (any, error) {
 	c.mu.Unlock()
 	defer c.mu.Lock()
@@ -182,8 +182,8 @@ func (c *configs) add(w *watcher) {
 }
 
 func (c *configs) subscribe(e *entry) {
-	c.asks++
-	frame := &pb.Subscribe{Id: c.asks, Names: []string{e.name}}
+	c.lastSubscribeID++
+	frame := &pb.Subscribe{Id: c.lastSubscribeID, Names: []string{e.name}}
 	if old := c.entries[e.name]; old != nil && old != e {
 		frame.Cancel = frame.Names
 	}
@@ -193,7 +193,7 @@ func (c *configs) subscribe(e *entry) {
 	if held := c.named(e); held != nil {
 		frame.Held = []*pb.HeldConfig{held}
 	}
-	e.ask = c.asks
+	e.subscribeID = c.lastSubscribeID
 	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Subscribe{Subscribe: frame}})
 }
 
@@ -228,8 +228,8 @@ func (c *configs) unsubscribe(e *entry) {
 }
 
 func (c *configs) cancel(name string) {
-	c.asks++
-	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Subscribe{Subscribe: &pb.Subscribe{Id: c.asks, Cancel: []string{name}}}})
+	c.lastSubscribeID++
+	c.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Subscribe{Subscribe: &pb.Subscribe{Id: c.lastSubscribeID, Cancel: []string{name}}}})
 }
 
 // publish swaps in the held values of entries, all at once.
@@ -262,7 +262,7 @@ func (c *configs) takeStored(e *entry) {
 	}
 }
 
-// fail ends the waits for the first value of a config. The entry stays, so that the ledger goes on showing why.
+// fail ends the waits for the first value of a config. The entry stays, so that the ledger keeps showing the reason.
 func (e *entry) fail(err error) {
 	if e.held == nil {
 		for _, w := range e.watchers {
@@ -285,17 +285,17 @@ func (c *configs) hello(hello *pb.Hello) {
 		if held := c.named(e); held != nil {
 			hello.Held = append(hello.Held, held)
 		}
-		e.inHello, e.ask, e.told = true, 0, e.state
+		e.inHello, e.subscribeID, e.helloState = true, 0, e.state
 	}
 	fitReasons(hello.Held)
-	c.greeted = hello.Subscriptions
+	c.helloNames = hello.Subscriptions
 }
 
 func (c *configs) welcome(stream *session.Stream, welcome *pb.Welcome) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.stream, c.offline, c.clusterID, c.storeEpoch = stream, false, welcome.ClusterId, welcome.StoreEpoch
-	for _, name := range c.greeted {
+	for _, name := range c.helloNames {
 		if e := c.entries[name]; e == nil || !e.inHello {
 			c.cancel(name) // It was closed since the hello.
 		}
@@ -303,7 +303,7 @@ func (c *configs) welcome(stream *session.Stream, welcome *pb.Welcome) {
 	for _, e := range c.entries {
 		if !e.inHello {
 			c.subscribe(e)
-		} else if e.held != nil && e.state != e.told {
+		} else if e.held != nil && e.state != e.helloState {
 			c.ackValue(e) // Its callbacks ended between hello and welcome.
 		}
 	}
@@ -324,7 +324,7 @@ func (c *configs) subscribed(result *pb.SubscribeResult) {
 // answer handles the names for which no push follows.
 func (c *configs) answer(result *pb.SubscribeResult) {
 	asked := func(name string) *entry {
-		if e := c.entries[name]; e != nil && e.ask == result.Id {
+		if e := c.entries[name]; e != nil && e.subscribeID == result.Id {
 			return e
 		}
 		return nil

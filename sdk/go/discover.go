@@ -17,7 +17,7 @@ import (
 // DiscoverOption configures [Client.Discover].
 type DiscoverOption func(*Peers)
 
-// WithoutLoad spares the messages about changed loads, for a list that is only asked by key. [Instance.Load] is then stale.
+// WithoutLoad turns off updates of load, for a list that only picks by key. [Instance.Load] is then stale.
 func WithoutLoad() DiscoverOption { return func(p *Peers) { p.withLoad = false } }
 
 // Discover follows the instances of a role, given as cluster/role. It returns when it has their list.
@@ -116,7 +116,7 @@ func (p *Peers) All() []Instance {
 	return instances
 }
 
-// Choosable returns the instances that may be picked, by name. A choice of the program's own starts from these.
+// Choosable returns the instances that may be picked, sorted by name. Use it to write your own selection.
 func (p *Peers) Choosable() []Instance {
 	choosable := p.view().choosable
 	instances := make([]Instance, len(choosable))
@@ -148,12 +148,12 @@ type followed struct {
 	known chan struct{} // closed with the first edition
 
 	users, loadUsers int
-	peers            *peerList // as this stream tells them; nil before its first whole list
+	peers            *peerList // the list from this stream; nil before its first complete list
 	slots            uint32
 	isSaved          bool
 }
 
-// edition is a role between two changes. Its view is made when somebody reads it.
+// edition is one version of a role's list. Its view is built at the first read.
 type edition struct {
 	view     func() *view
 	replaced chan struct{}
@@ -167,7 +167,7 @@ func (f *followed) show(list *peerList) {
 	}
 }
 
-// apply takes a frame. If the list is whole, it shows the list and returns how many instances that has.
+// apply takes a frame. Once the list is complete, it publishes the list and returns its length.
 func (f *followed) apply(presence *pb.Presence) (count int, isShown bool) {
 	if presence.Slots > 0 {
 		f.slots = presence.Slots - 1
@@ -232,7 +232,7 @@ func (d *discovery) unfollow(p *Peers) {
 	if d.count(p, -1); p.role.users == 0 {
 		delete(d.roles, p.role.name)
 		d.k.store.Change(limits.SavePeers, func(state *lastgood.State) {
-			// The lists of a closing program are what its next run starts with.
+			// The list is normally kept, because a closing program's next run starts with it.
 			if len(state.Roles) > limits.Roles {
 				delete(state.Roles, p.role.name)
 			}
@@ -240,7 +240,7 @@ func (d *discovery) unfollow(p *Peers) {
 	}
 }
 
-// count adds or removes a user of a role, and tells the keeper if that changes what it must send.
+// count adds or removes a user of a role, and updates the subscription if that changes what the keeper must send.
 func (d *discovery) count(p *Peers, delta int) {
 	f := p.role
 	wasFollowed, hadLoad := f.users > 0, f.loadUsers > 0
@@ -291,7 +291,7 @@ func (d *discovery) showStored(f *followed) {
 	f.show(newPeerList(f.name, *list))
 }
 
-// empty clears the lists of a fenced process, which hears of no change any more.
+// empty clears the lists of a fenced process, which gets no further updates.
 func (d *discovery) empty() {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -18,7 +18,7 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-// handlers serves strategies, events and schedules through one standing call.
+// handlers serves strategies, events and schedules through one long-lived call.
 type handlers struct {
 	k       *Client
 	running work.Group // tasks, until their outcome is reported
@@ -90,7 +90,7 @@ func (h *handlers) strategy(name string) *eventHandler {
 	return nil
 }
 
-// stop takes no further task. The call stays open, because the keepers would give running tasks away when it ends.
+// stop refuses further tasks. The call stays open, because the keepers would reassign running tasks when it ends.
 func (h *handlers) stop() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -217,7 +217,7 @@ func (h *handlers) choose(ctx context.Context, asked *pb.StrategyQuestion) ([]st
 	return names, nil
 }
 
-// choosable follows a role from its first question on. Any caller can name roles, so only some of them stay followed.
+// choosable keeps a role's list from its first use on. It keeps only some lists, because any caller can name roles.
 func (h *handlers) choosable(ctx context.Context, role string) ([]Instance, error) {
 	peers, err := h.k.Discover(ctx, role)
 	if err != nil {
@@ -312,7 +312,7 @@ func (h *handlers) run(handler *eventHandler, sent *pb.HandlerTask, done func(er
 	})
 }
 
-// report tells the keepers the outcome of a task, and forgets a success once they have it.
+// report sends the outcome of a task to the keepers, and forgets a success once they have confirmed it.
 func (h *handlers) report(t *task) {
 	defer h.running.Add(-1)
 	err := h.k.session.Insist(h.k.ctx, &pb.Call{Request: &pb.Call_HandlersDone{HandlersDone: t.outcome}})

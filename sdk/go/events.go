@@ -56,7 +56,7 @@ var eventKinds = []string{
 	"config.published", "config.refused", "rollout.done", "rollout.reverted", "host.lost", "problem.opened", "problem.closed",
 }
 
-// OnEvent handles events. Each goes to one process of this role. If fn fails, the keepers have it called again later.
+// OnEvent handles events. Each goes to one process of this role. If fn fails, the keepers retry it later.
 //
 // The context of fn carries the handler's fence: while fn runs, a command sent with that context fails with [ErrFenced] if
 // the event has gone to another process. The error of OnEvent is also logged.
@@ -88,7 +88,7 @@ func (k *Client) OnSchedule(expression, timeZone string, fn func(ctx context.Con
 	return k.registered(k.handlers.add(&eventHandler{schedule: &pb.Schedule{Cron: expression, TimeZone: timeZone}, fn: fn}))
 }
 
-// Strategy serves a named choice among instances, for [Client.Ask], HTTP and the command line.
+// Strategy serves a named discovery strategy, for [Client.Ask], HTTP and the command line.
 //
 // choose gets the instances that may be picked, and returns some of them, best first and each once. It has 2 s.
 // It must be pure: the same question gives the same answer. The error of Strategy is also logged.
@@ -99,7 +99,7 @@ func (k *Client) Strategy(name string, choose func(instances []Instance, questio
 	return k.registered(k.handlers.add(&eventHandler{strategy: name, choose: choose}))
 }
 
-// Ask has a named strategy choose up to n instances of a role, or all with an n of 0. Some process must serve the strategy.
+// Ask picks up to n instances of a role with a named strategy, or all if n is 0. Some process must serve the strategy.
 // Without a deadline in ctx it waits 5 s.
 func (k *Client) Ask(ctx context.Context, role, strategy string, n int, options ...PickOption) ([]Instance, error) {
 	if err := cmp.Or(checkRole(role), checkWord("strategy", strategy)); err != nil {

@@ -11,7 +11,7 @@ import (
 	"example.com/keeper/internal/fault"
 )
 
-// Token names one holder of a slot or a lock. Send it with each write, and check it where the write takes effect.
+// Token is the fencing token of a slot or a lock. Send it with each write, and check it where the write takes effect.
 // As text it is NUMBER:EPOCH.
 type Token struct {
 	// Number is the slot's. It is 0 for a lock.
@@ -53,7 +53,7 @@ type Slot struct {
 	hold *hold
 }
 
-// Token returns the token that callers of this holder show.
+// Token returns the fencing token that callers of this holder send.
 func (s Slot) Token() Token { return Token{s.Number, s.Epoch} }
 
 // Err reads the clock, and returns [ErrSlotLost] once the hold has ended. It works in a busy loop and after a pause.
@@ -92,7 +92,7 @@ func (h Hold) Check(token Token) error {
 	return h.hold.check(token)
 }
 
-// hold is the right to work until some time. Confirmed heartbeats move that time. Once it has ended it stays ended.
+// hold is a slot or a lock with a deadline. Confirmed heartbeats extend the deadline. Once ended, it stays ended.
 type hold struct {
 	what   string // such as "slot 2"
 	code   string // of its errors
@@ -144,7 +144,7 @@ func (h *hold) expire() error {
 	return h.err
 }
 
-// finish cancels the work under the mutex, so that nobody sees an ended hold with a living context.
+// finish cancels the work under the mutex, so that an ended hold never has an uncancelled context.
 func (h *hold) finish(why string, cause error) {
 	if h.err == nil {
 		h.err = fault.Wrap(cause, h.code, "%s is lost: %s", h.what, why)
@@ -175,7 +175,7 @@ func (h *hold) check(token Token) error {
 	return fault.New(h.code, "token %v is not that of this holder of %s, which has %v", token, h.what, h.token)
 }
 
-// heldContext reads the clock whenever it is asked, because timers are late in a process that was paused.
+// heldContext checks the hold's deadline in Done and Err, because timers are late in a process that was paused.
 type heldContext struct {
 	context.Context
 	hold *hold

@@ -237,7 +237,7 @@ func OpRange(keys Keys, options ...KVOption) Op {
 // Comparison relates what a key has to a given value.
 type Comparison int
 
-// The comparisons. What the key has stands on the left.
+// The comparisons. The key's property is the left operand.
 const (
 	Equal    = Comparison(pb.Compare_EQUAL)
 	Greater  = Comparison(pb.Compare_GREATER)
@@ -325,7 +325,7 @@ func (kv KV) Txn(ctx context.Context, txn Txn) (TxnResult, error) {
 	return done, err
 }
 
-// Lease ends its keys when nobody has renewed it for its TTL.
+// Lease expires when it is not renewed within its TTL. Its keys are then deleted.
 type Lease struct {
 	ID  LeaseID
 	TTL time.Duration
@@ -342,7 +342,7 @@ func (kv KV) Grant(ctx context.Context, ttl time.Duration) (Lease, error) {
 	return Lease{LeaseID(granted.GetId()), time.Duration(granted.GetTtlSeconds()) * time.Second}, err
 }
 
-// Renew begins the TTL of a lease anew. It returns [ErrLeaseNotFound] if the lease has ended.
+// Renew restarts the TTL of a lease. It returns [ErrLeaseNotFound] if the lease has ended.
 func (kv KV) Renew(ctx context.Context, lease LeaseID) (Lease, error) {
 	renew := &pb.LeaseKeepAliveRequest{Id: int64(lease)}
 	reply, err := kv.k.session.Request(ctx, &pb.Request{Body: &pb.Request_LeaseKeepAlive{LeaseKeepAlive: renew}})

@@ -63,9 +63,9 @@ type watch struct {
 	next       uint64 // the first revision that is still wanted
 	storeEpoch uint64
 	isOpen     bool
-	partial    []Change // of a revision that has come only in part
+	partial    []Change // the changes of a revision that is still incomplete
 	unread     []Change
-	bytes      int // of those
+	bytes      int // the size of unread
 	err        error
 }
 
@@ -93,7 +93,7 @@ func (kv KV) open(ctx context.Context, keys Keys, revision uint64, options []KVO
 	return w, nil
 }
 
-// wait gives up the mutex until isOver holds or ctx ends.
+// wait releases the mutex until isOver holds or ctx ends.
 func (w *watch) wait(ctx context.Context, isOver func() bool) {
 	for !isOver() && ctx.Err() == nil {
 		changed := w.changed.Next()

@@ -13,7 +13,7 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-// life holds what the keepers want of the process, and what it reports. The caller of Run takes the steps: see run.go.
+// life holds the desired state from the keepers, and the state that the process reports. run.go has the transitions.
 type life struct {
 	k    *Client
 	runs work.Group
@@ -35,10 +35,10 @@ type life struct {
 
 	state        pb.LifeState
 	reason       string
-	lost         uint64 // the greatest epoch that is over for this process
+	lost         uint64 // the greatest epoch that this process has lost or released
 	load, errors uint32
 	commands     []*pb.CommandInfo
-	commandsTold bool
+	commandsSent bool
 }
 
 // goal is what the process should do now.
@@ -97,13 +97,13 @@ func (l *life) enter(state pb.LifeState, reason string) {
 func (l *life) report() {
 	report := &pb.Life{
 		State: l.state, Epoch: l.lost, Reason: l.reason, NeedsSlot: l.needsSlot,
-		Load: l.load, Errors: l.errors, SameCommands: l.commandsTold,
+		Load: l.load, Errors: l.errors, SameCommands: l.commandsSent,
 	}
 	if l.current != nil {
 		report.Epoch = l.current.slot.Epoch
 	}
-	if !l.commandsTold {
-		report.Commands, l.commandsTold = l.commands, true
+	if !l.commandsSent {
+		report.Commands, l.commandsSent = l.commands, true
 	}
 	l.stream.Send(&pb.ClientFrame{Kind: &pb.ClientFrame_Life{Life: report}})
 }
@@ -118,7 +118,7 @@ func (l *life) refuseSlot() bool {
 	return true
 }
 
-// update passes a change of the lease, the policy or the goal on.
+// update extends the holds and wakes Run after a change of the lease, the policy or the goal.
 func (l *life) update() {
 	if r := l.current; r != nil && r.slot.hold != nil {
 		lease := l.k.session.Lease()
@@ -152,7 +152,7 @@ func (l *life) welcome(stream *session.Stream, resumed bool) {
 		l.lost = max(l.lost, l.assignment.GetEpoch())
 		l.loseSlot("its session has ended", nil, true)
 	}
-	l.stream, l.commandsTold = stream, false
+	l.stream, l.commandsSent = stream, false
 	l.report()
 	l.update()
 }
@@ -181,7 +181,7 @@ func (l *life) assign(a *pb.Assignment) {
 	l.update()
 }
 
-// explainStandby logs the cases in which a process waits for a slot that nobody is going to give.
+// explainStandby logs why a process waits for a slot that it cannot get.
 func (l *life) explainStandby() {
 	switch {
 	case !l.running:
@@ -220,7 +220,7 @@ func (l *life) end(fenced error) {
 func (l *life) setCommands(commands []*pb.CommandInfo) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.commands, l.commandsTold = commands, false
+	l.commands, l.commandsSent = commands, false
 	l.report()
 }
 

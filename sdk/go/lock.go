@@ -24,7 +24,7 @@ func (k *Client) WithLock(ctx context.Context, name string, fn func(ctx context.
 		return fault.Invalid("lock %.64q: expected a name of 1 to %d bytes without control characters", name, limits.LockNameBytes)
 	}
 	l := &k.locks
-	turn, err := l.queue(ctx, name)
+	q, err := l.queue(ctx, name)
 	if err != nil {
 		return err
 	}
@@ -32,9 +32,9 @@ func (k *Client) WithLock(ctx context.Context, name string, fn func(ctx context.
 	defer k.session.Holding(-1)
 	inner, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	held, err := l.acquire(ctx, name, turn, cancel)
+	held, err := l.acquire(ctx, name, q, cancel)
 	if err != nil {
-		l.release(name, turn, 0)
+		l.release(name, q, 0)
 		return err
 	}
 	err = <-work.Start(func() error { return fn(heldContext{inner, held}, Hold{held.token.Epoch, held}) })
@@ -43,7 +43,7 @@ func (k *Client) WithLock(ctx context.Context, name string, fn func(ctx context.
 	}
 	lost := held.lost()
 	held.end("it was released", nil)
-	released := l.release(name, turn, held.token.Epoch)
+	released := l.release(name, q, held.token.Epoch)
 	l.working.Add(-1)
 	if lost == nil {
 		select {
@@ -67,11 +67,11 @@ type locks struct {
 	ended  error
 }
 
-// lockQueue lets one caller at a time ask for a name, because keepers know processes and not goroutines.
+// lockQueue lets one goroutine at a time request a lock, because keepers grant locks to whole processes.
 type lockQueue struct {
-	turn    chan struct{}
-	callers int
-	hold    *hold
+	semaphore chan struct{}
+	callers   int
+	hold      *hold
 }
 
 func (l *locks) queue(ctx context.Context, name string) (*lockQueue, error) {
@@ -81,13 +81,13 @@ func (l *locks) queue(ctx context.Context, name string) (*lockQueue, error) {
 	}
 	q := l.byName[name]
 	if q == nil {
-		q = &lockQueue{turn: make(chan struct{}, 1)}
+		q = &lockQueue{semaphore: make(chan struct{}, 1)}
 		l.byName[name] = q
 	}
 	q.callers++
 	l.mu.Unlock()
 	select {
-	case q.turn <- struct{}{}:
+	case q.semaphore <- struct{}{}:
 		return q, nil
 	case <-ctx.Done():
 		l.leave(name, q)
@@ -140,7 +140,7 @@ func (l *locks) begin(name string, q *lockQueue, epoch uint64, session int, canc
 	return q.hold, nil
 }
 
-// release repeats the release until a keeper confirms it, and then gives the next caller its turn.
+// release retries the release until a keeper confirms it, and then unblocks the next caller.
 func (l *locks) release(name string, q *lockQueue, epoch uint64) <-chan struct{} {
 	released := make(chan struct{})
 	l.k.group.Go(func() {
@@ -149,7 +149,7 @@ func (l *locks) release(name string, q *lockQueue, epoch uint64) <-chan struct{}
 		if err != nil && epoch != 0 && l.k.Status().State == Live {
 			l.k.log.Warn("the keepers refuse the release of a lock", "lock", name, "error", err)
 		}
-		<-q.turn
+		<-q.semaphore
 		l.leave(name, q)
 	})
 	return released

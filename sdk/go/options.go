@@ -46,7 +46,7 @@ func WithEndpoints(endpoints ...string) Option {
 	return func(o *options) { o.Endpoints = slices.Clone(endpoints) }
 }
 
-// WithTTL sets the silence after which the keepers count the process as gone, in place of KEEPER_TTL_MS.
+// WithTTL sets the session's TTL, after which a silent process counts as gone, in place of KEEPER_TTL_MS.
 // Keepers grant whole seconds from 1 s to 10 min. The default is 15 s.
 func WithTTL(ttl time.Duration) Option { return func(o *options) { o.TTL = ttl } }
 
@@ -74,7 +74,7 @@ func WithTLS(files TLS) Option {
 	}
 }
 
-// WithToken proves who the process is, in place of KEEPER_TOKEN. Without TLS a token goes only to a loopback address.
+// WithToken sets the access token, in place of KEEPER_TOKEN. Without TLS a token goes only to a loopback address.
 func WithToken(token string) Option { return func(o *options) { o.Token = token } }
 
 // WithTokenFile replaces KEEPER_TOKEN_FILE. The client reads the file again for each connection.
@@ -89,7 +89,7 @@ func WithStateDir(folder string) Option {
 // WithoutState keeps nothing on disk. The process then needs a keeper to start.
 func WithoutState() Option { return func(o *options) { o.NoState = true } }
 
-// WithLastGoodKey seals the last good values with a key of 32 bytes, in place of KEEPER_LAST_GOOD_KEY.
+// WithLastGoodKey encrypts the last good values with a key of 32 bytes, in place of KEEPER_LAST_GOOD_KEY.
 // Without a key, configs with secrets are not saved.
 func WithLastGoodKey(key []byte) Option {
 	return func(o *options) { o.LastGoodKey = slices.Clone(key) }

@@ -11,7 +11,7 @@ import (
 	"example.com/keeper/internal/pb"
 )
 
-// State is what a process does for its role.
+// State is the lifecycle state of a process.
 type State string
 
 // The states of a process. Only active ones are picked.
@@ -78,7 +78,7 @@ func SlotOf(key string, slots int) int {
 	return hash.Slot(key, uint32(min(max(int64(slots), 0), math.MaxUint32)))
 }
 
-// Question is what a caller asks of a choice among instances.
+// Question is the request to a strategy.
 type Question struct {
 	// Key counts if HasKey is set. The empty key is a key.
 	Key    string
@@ -177,7 +177,7 @@ func (v *view) pickAny() *Instance {
 
 func (v *view) pickMany(q Question) []Instance {
 	isWanted := func(one *Instance) bool { return len(q.Except) == 0 || !one.has(q.Except) }
-	s := scatter{count: q.Count, shared: map[place]int{}}
+	s := scatter{count: q.Count, shared: map[failureDomain]int{}}
 	var holder *Instance
 	if q.HasKey && v.slots > 0 && q.Count > 0 {
 		if holder = v.pick(q.Key); holder == nil && q.Count == 1 {
@@ -208,42 +208,42 @@ func (v *view) pickMany(q Question) []Instance {
 	return s.chosen
 }
 
-// place is something that instances may share: a zone, a host or a port.
-type place struct{ kind, name string }
+// failureDomain is something that instances may fail together with: a zone, a host or a port.
+type failureDomain struct{ kind, name string }
 
-func placesOf(one *Instance) (places []place) {
+func domainsOf(one *Instance) (domains []failureDomain) {
 	if zone, has := one.Labels["zone"]; has {
-		places = append(places, place{"zone", zone})
+		domains = append(domains, failureDomain{"zone", zone})
 	}
 	for name, address := range one.Addresses {
 		counts := len(one.Addresses) == 1 || name == one.firstAddress
 		if at := strings.LastIndexByte(address, ':'); counts && at >= 0 {
-			places = append(places, place{"host", address[:at]}, place{"port", address[at+1:]})
+			domains = append(domains, failureDomain{"host", address[:at]}, failureDomain{"port", address[at+1:]})
 		}
 	}
-	return places
+	return domains
 }
 
-// scatter chooses instances that share as little as they can.
+// scatter chooses instances that share as few failure domains as possible.
 type scatter struct {
 	count  int
 	chosen []Instance
-	shared map[place]int
+	shared map[failureDomain]int
 }
 
 func (s *scatter) over(ranked []*Instance) {
 	if len(s.chosen) >= s.count {
 		return
 	}
-	places := make([][]place, len(ranked))
+	domains := make([][]failureDomain, len(ranked))
 	for at, one := range ranked {
-		places[at] = placesOf(one)
+		domains[at] = domainsOf(one)
 	}
 	for len(ranked) > 0 && len(s.chosen) < s.count {
 		best, least := 0, math.MaxInt
 		for at := 0; at < len(ranked) && least > 0; at++ {
 			shares := 0
-			for _, one := range places[at] {
+			for _, one := range domains[at] {
 				shares += s.shared[one]
 			}
 			if shares < least {
@@ -251,9 +251,9 @@ func (s *scatter) over(ranked []*Instance) {
 			}
 		}
 		s.chosen = append(s.chosen, *ranked[best])
-		for _, one := range places[best] {
+		for _, one := range domains[best] {
 			s.shared[one]++
 		}
-		ranked, places = slices.Delete(ranked, best, best+1), slices.Delete(places, best, best+1)
+		ranked, domains = slices.Delete(ranked, best, best+1), slices.Delete(domains, best, best+1)
 	}
 }

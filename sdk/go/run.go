@@ -13,7 +13,7 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-// Run takes part in the process's role. It calls fn whenever the process shall be active, and again after each stop:
+// Run runs the process's lifecycle. It calls fn whenever the process should be active, and again after each stop:
 //
 //	starting  until fn calls [Run.Ready]
 //	active    until the channel of Ready closes
@@ -23,8 +23,8 @@ import (
 // The context of fn ends when a slot is lost, when a time limit of the role passes, when the process is stopped at once or
 // while it starts, and after fn has returned. [context.Cause] says which. A new call waits until the last one has returned.
 //
-// If fn fails unasked, Run reports why, and calls it again after 1 s, 2 s, up to 30 s. If it returns nil unasked, its work
-// is done, and Run returns nil.
+// If fn fails without being stopped, Run reports why, and retries after 1 s, 2 s, up to 30 s. If it returns nil
+// without being stopped, its work is done, and Run returns nil.
 //
 // Cancelling ctx begins the drain, and so does [Client.Close]. Run then returns nil, or the error of that drain, or
 // [ErrTimeout] if fn outlasts its time limits. A fenced process gets [ErrFenced]. A client has one Run at a time.
@@ -55,7 +55,7 @@ type Run struct {
 	ctx, stopCtx       context.Context
 	cancel, cancelStop context.CancelCauseFunc
 	slot               Slot
-	stopHold           *hold // the time to stop in a slot
+	stopHold           *hold // in a slot: the deadline for stopping
 
 	ready, drain chan struct{}
 	markReady    func()
@@ -73,7 +73,7 @@ func (r *Run) Ready() <-chan struct{} {
 	return r.drain
 }
 
-// Progress begins the time limit of the start, the drain or the stop anew, each time that share grows within that step.
+// Progress restarts the timeout of the start, the drain or the stop, each time that share grows within that step.
 // A share below 0 or above 1 counts as 0 or 1.
 func (r *Run) Progress(share float64) { r.progress.advance(share) }
 
@@ -86,7 +86,7 @@ func (r *Run) StopContext() context.Context {
 	return r.stopCtx
 }
 
-// progress tells a time limit when a share has grown.
+// progress signals when a share has grown, so that the timeout restarts.
 type progress struct {
 	mu    sync.Mutex
 	share float64
@@ -133,7 +133,7 @@ func (l *life) run(ctx context.Context, needsSlot bool, fn func(context.Context,
 		l.changed.Fire()
 	})()
 	defer func() {
-		// A process that stood by would be given slots.
+		// The state returns to joined, because a process on standby would be given slots.
 		isOver, l.running, l.needsSlot, l.quitting = true, false, false, false
 		l.enter(pb.LifeState_LIFE_STATE_JOINED, "")
 		l.update()
@@ -218,7 +218,7 @@ func (l *life) standBy(g goal, retry <-chan time.Time) <-chan time.Time {
 
 var errStopped = fmt.Errorf("the process was stopped: %w", context.Canceled)
 
-// runOnce takes one call of fn through its steps. asked says that the keepers or the program ended it.
+// runOnce takes one call of fn through its steps. asked reports that the keepers or the program ended it.
 func (l *life) runOnce(ctx context.Context, g goal, fn func(context.Context, *Run) error) (asked bool, err error) {
 	r := l.start(ctx, g, fn)
 	isUnwanted := func(g goal) bool { return !g.run || g.slot.Epoch != r.slot.Epoch }
@@ -247,7 +247,7 @@ func (l *life) runOnce(ctx context.Context, g goal, fn func(context.Context, *Ru
 	}
 	l.finish(r)
 
-	// A function that passes on the end of its context has not failed.
+	// A function that returns its context's error has not failed.
 	if err = r.err; ended != nil && (errors.Is(err, context.Canceled) || errors.Is(err, ended)) {
 		err = nil
 	}
@@ -340,7 +340,7 @@ func (l *life) stop(r *Run) error {
 	return late
 }
 
-// finish ends all that a run had. The next report gives its slot back.
+// finish cancels the contexts and holds of a run. The next report releases its slot.
 func (l *life) finish(r *Run) {
 	r.cancel(context.Canceled)
 	r.cancelStop(context.Canceled)
@@ -357,7 +357,7 @@ const (
 	expired                    // the time limit has passed
 )
 
-// step waits until end closes, or something else ends the step. A limit of 0 is none, and so is an interrupts of nil.
+// step waits until end closes, or another outcome occurs. A limit of 0 means no timeout. interrupts may be nil.
 func (l *life) step(r *Run, end <-chan struct{}, limit time.Duration, interrupts func(goal) bool) outcome {
 	var timeout <-chan time.Time
 	var slotEnded <-chan struct{}

@@ -19,17 +19,17 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-// The steps in which the wire has the shares from 0 to 1.
+// The number of steps between 0 and 1 in the wire encoding of load and errors.
 const (
 	loadSteps  = 20
 	errorSteps = 10_000
 )
 
-// ReportLoad has read called once a second for how full the process is, from 0 to 1. [Peers.PickAny] prefers the less loaded.
+// ReportLoad calls read once a second for the load, from 0 (idle) to 1 (full). [Peers.PickAny] prefers a lower load.
 // A later call replaces read, and nil ends the reports.
 func (k *Client) ReportLoad(read func() float64) { k.telemetry.follow(0, "load", read) }
 
-// ReportErrors has read called once a second for the share of the process's work that fails, from 0 to 1.
+// ReportErrors calls read once a second for the share of the process's work that fails, from 0 to 1.
 // Rollouts and `keeper status` use it. A later call replaces read, and nil ends the reports.
 func (k *Client) ReportErrors(read func() float64) { k.telemetry.follow(1, "errors", read) }
 
@@ -39,7 +39,7 @@ func (k *Client) Gauge(name string, read func() float64) (remove func(), err err
 	return k.registered(k.telemetry.add(name, func() *pb.MetricReading { return gauge(read()) }))
 }
 
-// Counter is [Client.Gauge] for a total that only grows. The keepers show its growth a second.
+// Counter is [Client.Gauge] for a total that only grows. The keepers show its rate per second.
 func (k *Client) Counter(name string, read func() float64) (remove func(), err error) {
 	var before float64
 	var then time.Time
@@ -81,7 +81,7 @@ func (k *Client) Histogram(name string, read func() []Bucket) (remove func(), er
 	}))
 }
 
-// gained returns what each bucket alone has gained. A histogram that went back counts from 0.
+// gained returns the increase of each bucket, not cumulative. A histogram that was reset counts from 0.
 func gained(earlier, buckets []Bucket) *pb.Histogram {
 	last := len(buckets) - 1
 	if buckets[last].Count < earlier[last].Count {
@@ -121,12 +121,12 @@ type telemetry struct {
 	mu        sync.Mutex
 	metrics   []*metric
 	shares    [2]*metric           // load and errors
-	last      [2]*pb.MetricReading // of those
+	last      [2]*pb.MetricReading // their last readings
 	following bool
 	changed   work.Signal
 }
 
-// metric is a reader of the program. A reader that has not returned is not called again.
+// metric is a read function of the program. It is not called again while its last call is still running.
 type metric struct {
 	name           string
 	read           func() *pb.MetricReading

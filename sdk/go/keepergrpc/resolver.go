@@ -25,7 +25,7 @@ import (
 const (
 	// name is the scheme of targets, and the name of the balancer.
 	name = "keeper"
-	// ownAuthority stands for each instance's own address, unless the program sets an authority or a TLS server name.
+	// ownAuthority is a placeholder for each instance's own address. The program's authority or TLS name overrides it.
 	ownAuthority  = "keeper.invalid"
 	discoverRetry = time.Second
 )
@@ -54,7 +54,7 @@ type builder struct {
 	serviceConfig string
 }
 
-// role is what the resolver tells the balancer.
+// role is the state that the resolver passes to the balancer.
 type role struct {
 	name, address string
 	peers         *keeper.Peers

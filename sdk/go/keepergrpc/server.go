@@ -44,7 +44,7 @@ func check(ctx context.Context, k *keeper.Client) (keeper.Slot, error) {
 	token := slot.Token()
 	if given := metadata.ValueFromIncomingContext(ctx, TokenHeader); len(given) > 0 {
 		var err error
-		// The balancer's token comes last, behind one that a caller has passed on.
+		// The last token is the balancer's. Earlier ones may have been forwarded by a caller.
 		if token, err = keeper.ParseToken(given[len(given)-1]); err != nil {
 			return slot, status.Errorf(codes.InvalidArgument, "%s: %v", TokenHeader, err)
 		}

@@ -12,8 +12,8 @@ type Time = time.Duration
 // Millis converts milliseconds of the wire.
 func Millis(ms uint32) time.Duration { return time.Duration(ms) * time.Millisecond }
 
-// Aligned returns about wait, so that it ends where the wall clock is a multiple of step.
-// Frames of many processes then arrive in groups. Waking up costs a keeper more than a frame does.
+// Aligned rounds wait, so that it ends when the wall clock is at a multiple of step.
+// Frames of many processes then arrive in groups. That helps, because waking up costs a keeper more than a frame does.
 func Aligned(from time.Time, wait, step time.Duration) time.Duration {
 	return from.Add(wait).Round(step).Sub(from)
 }

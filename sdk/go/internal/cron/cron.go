@@ -15,7 +15,7 @@ import (
 type field struct {
 	name        string
 	least, most int
-	words       string // for the numbers from least on
+	words       string // the names of the numbers, from least on
 }
 
 var fields = [...]field{
@@ -56,7 +56,7 @@ func Normal(expression string) (string, error) {
 	return strings.Join(parts, " "), nil
 }
 
-// numbers returns what one item of a list stands for, or nil if it is wrong.
+// numbers expands one item of a list, or returns nil if it is invalid.
 func (f field) numbers(text string) (all []int) {
 	match := item().FindStringSubmatch(text)
 	if match == nil {

@@ -73,7 +73,7 @@ func New(code, format string, args ...any) error { return Wrap(nil, code, format
 
 // Wrap is New with a cause. The message does not repeat the cause.
 func Wrap(cause error, code, format string, args ...any) error {
-	return &Error{Code: code, Message: fmt.Sprintf(format, args...), Retryable: passes(code), cause: cause}
+	return &Error{Code: code, Message: fmt.Sprintf(format, args...), Retryable: isTransient(code), cause: cause}
 }
 
 // Invalid returns an E_INVALID_ARGUMENT.
@@ -82,11 +82,11 @@ func Invalid(format string, args ...any) error { return New(InvalidArgument, for
 // Of converts a keeper's status.
 func Of(status *pb.Status) error {
 	code := status.GetCode()
-	return &Error{Code: code, Message: status.GetMessage(), Retryable: status.GetRetryable() || passes(code)}
+	return &Error{Code: code, Message: status.GetMessage(), Retryable: status.GetRetryable() || isTransient(code)}
 }
 
-// passes reports whether the cause of an error with this code goes away with time.
-func passes(code string) bool {
+// isTransient reports whether an error with this code may go away with time.
+func isTransient(code string) bool {
 	switch code {
 	case Conflict, Connection, NoSpace, SecretUnknown, Timeout, TooMany, Uncertain:
 		return true
@@ -129,7 +129,7 @@ func Reason(text string) string {
 	return text[:end] + "…"
 }
 
-// ReasonOf is the Reason of an error of user code. It is never empty. It survives a panic in Error, as of a nil pointer.
+// ReasonOf is the Reason of an error from user code. It is never empty, even if the Error method panics.
 func ReasonOf(err error) string {
 	if text := fmt.Sprint(err); text != "" {
 		return Reason(text)

@@ -1,4 +1,4 @@
-// Package hash computes what all SDKs must compute alike. docs/protocol.md defines it over UTF-16.
+// Package hash has the hashes and the order that must be equal in all SDKs. docs/protocol.md defines them over UTF-16.
 package hash
 
 import (
@@ -41,7 +41,7 @@ func Mix(h uint32) uint32 {
 	return h ^ h>>16
 }
 
-// Slot returns the slot of a key among so many.
+// Slot returns the slot of a key, from 0 to slots-1.
 func Slot(key string, slots uint32) int {
 	return int(uint64(Mix(Text(key)^0x5bd1e995)) * uint64(slots) >> 32)
 }

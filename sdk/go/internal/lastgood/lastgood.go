@@ -39,7 +39,7 @@ type State struct {
 	Roles     map[string]*List  `json:"roles"`
 }
 
-// Policy is what the keepers last said of the role. A time of 0 is not known.
+// Policy is the role's last policy from the keepers. A time of 0 is unknown.
 type Policy struct {
 	HasSlots       bool   `json:"hasSlots"`
 	KeepWhenCutOff bool   `json:"keepWhenCutOff"`
@@ -48,7 +48,7 @@ type Policy struct {
 	StopMs         uint32 `json:"stopMs"`
 }
 
-// Value is one value of a config, with its place in the order of values.
+// Value is one value of a config, with its position in the cluster's history.
 type Value struct {
 	Bytes      []byte `json:"bytes"`
 	Hash       string `json:"hash"`
@@ -104,7 +104,7 @@ type Store struct {
 
 	mu     sync.Mutex
 	state  State
-	lists  map[string]func() *List // of the roles that are newer than in state
+	lists  map[string]func() *List // the lists that are newer than those in state
 	timer  *time.Timer
 	due    time.Time // zero while the file is current
 	frozen bool
@@ -133,7 +133,7 @@ func Open(s *settings.Settings) *Store {
 	return store
 }
 
-// fileName is readable for people. The hash keeps names apart that read alike.
+// fileName returns a readable name. The hash distinguishes identities whose readable parts are equal.
 func fileName(s *settings.Settings) string {
 	namespace, id := s.Namespace, s.Identity
 	if namespace == "" {
@@ -173,12 +173,12 @@ func (s *Store) read() error {
 	return json.Unmarshal(body[sha256.Size:], &s.state)
 }
 
-// Read shows the state to look, which must not keep its maps.
-func (s *Store) Read(look func(*State)) {
+// Read calls visit with the state. visit must not keep the state's maps.
+func (s *Store) Read(visit func(*State)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.takeLists()
-	look(&s.state)
+	visit(&s.state)
 }
 
 // Change edits the state, and has it written after delay at the latest.
@@ -290,7 +290,7 @@ func (s *Store) write(data []byte) error {
 	if err := os.Rename(draft, s.path); err != nil {
 		return err
 	}
-	// Not every system can sync a folder. The worst case without it is the file before.
+	// Not every system can sync a folder. Without it, a crash at worst brings the previous file back.
 	if parent, err := os.Open(folder); err == nil {
 		_ = parent.Sync()
 		_ = parent.Close()

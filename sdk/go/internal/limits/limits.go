@@ -26,10 +26,10 @@ const (
 	WelcomeWait   = 2 * time.Second
 	WelcomeSingle = 5 * time.Second // with one endpoint
 	WelcomeMax    = 20 * time.Second
-	BacklogAfter  = time.Second      // an attempt without an answer counts as a place in a queue from this age
-	BacklogMax    = 30 * time.Second // and up to this one
-	HandshakeMax  = 2 * time.Minute  // or up to this one, if a host took the connection: a slow keeper needs a minute for 10,000
-	BusyStretch   = 4                // a busy process waits at most so many times as long for an answer
+	BacklogAfter  = time.Second      // an unanswered attempt counts as waiting in a queue from this age
+	BacklogMax    = 30 * time.Second // until this age
+	HandshakeMax  = 2 * time.Minute  // or this one, if TCP is up: a slow keeper needs a minute for 10,000 handshakes
+	BusyStretch   = 4                // the most by which a busy process multiplies a timeout
 	StayAwayMax   = time.Minute
 
 	// The means of the waits between two rounds over the endpoints.
@@ -43,11 +43,11 @@ const (
 const (
 	BeatMin          = 100 * time.Millisecond
 	BeatWaiting      = 250 * time.Millisecond // while a caller waits
-	BeatSteps        = 20                     // heartbeats go out at so many instants of an interval
+	BeatSteps        = 20                     // heartbeats are aligned to this many instants of an interval
 	BeatsRemembered  = 256
-	OwnPause         = 50 * time.Millisecond // a later timer means that the process did not run
+	OwnPause         = 50 * time.Millisecond // a timer that is later than this means that the process was paused
 	SilenceDoublings = 4
-	BusyAfterQueue   = 10 * time.Second // so long after a wait in a queue, a waiting caller does not shorten the allowed silence
+	BusyAfterQueue   = 10 * time.Second // for this long after queueing, a pending call does not shorten the timeout
 	SilenceForgotten = time.Minute
 	Leaderless       = 5 * time.Second
 	LeaderlessUrgent = 1250 * time.Millisecond
@@ -66,7 +66,7 @@ const (
 	WatchBytes    = 32 << 20    // the same in bytes
 	LockNameBytes = 512
 	LockRetry     = 100 * time.Millisecond
-	ReleaseWait   = 2 * time.Second // WithLock waits so long for its release to be confirmed
+	ReleaseWait   = 2 * time.Second // how long WithLock waits for its release to be confirmed
 )
 
 // Configs.
@@ -83,9 +83,9 @@ const (
 	StateFile       = 512 << 20
 )
 
-// Life.
+// Lifecycle.
 const (
-	Start        = time.Minute // these three hold until the keepers name the role's own
+	Start        = time.Minute // these three are defaults until the keepers send the role's own
 	Drain        = 30 * time.Second
 	Stop         = 15 * time.Second
 	Hidden       = time.Second
@@ -116,11 +116,11 @@ const (
 	SampleEvery    = 10 * time.Second
 	SampleStep     = 250 * time.Millisecond // the step of heartbeats at the default interval
 	ShareEvery     = time.Second            // load and errors
-	Reader         = time.Second            // for a metric to give its figure
+	Reader         = time.Second            // the timeout for reading a metric
 	Metrics        = 16
 	Buckets        = 256
 	ProfileSeconds = 60
 	ProfileBytes   = 2 << 20
 	ProfilePart    = 48 << 10
-	MutexFraction  = 10 // one of so many contentions is sampled
+	MutexFraction  = 10 // one in this many contentions is sampled
 )

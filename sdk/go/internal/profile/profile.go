@@ -95,7 +95,7 @@ func (p *Profiler) answer(ctx context.Context, command *pb.Command) {
 	send(&pb.ProfilePart{Data: data, Last: true})
 }
 
-// share waits for the running capture, and begins one if there is none. The capture ends when nobody waits for it.
+// share waits for the running capture, and starts one if there is none. It is cancelled when its last waiter leaves.
 func (p *Profiler) share(ctx context.Context, order *pb.ProfileOrder) (*capture, error) {
 	if !p.Allowed {
 		return nil, errors.New("this process forbids profiles (keeper.WithoutProfiles or KEEPER_PROFILING=off)")

@@ -31,7 +31,7 @@ func (s *Session) greet(st *Stream, limit time.Duration) error {
 	sent, answered := clock.Now(), s.awaitAnswer()
 	stop := st.dropAfter(limit)
 	defer func() { stop() }()
-	// The receive says why a send failed.
+	// If the send fails, the next receive returns the reason.
 	_ = st.call.SendMsg(&pb.ClientFrame{Kind: &pb.ClientFrame_Hello{Hello: hello}})
 	frame, err := st.receive()
 	for ; frame.GetQueued() != nil; frame, err = st.receive() {
@@ -61,7 +61,7 @@ func (s *Session) refuseOld(st *Stream, welcome *pb.Welcome) error {
 	s.mu.Lock()
 	s.learn(welcome.Endpoints)
 	s.mu.Unlock()
-	// A leave would free what a resumed session holds, while its work goes on.
+	// Only a new session leaves. For a resumed one that would free its slot and locks while the work continues.
 	if !welcome.Resumed {
 		s.id, s.secret = 0, nil
 		_ = st.call.SendMsg(leaveFrame("the keeper is too old for this SDK"))
@@ -152,16 +152,16 @@ func (s *Session) take(frame *pb.ServerFrame) error {
 
 // goodbye returns why the stream ends.
 func (s *Session) goodbye(goodbye *pb.Goodbye) error {
-	said := goodbye.Status
-	if said.GetCode() == "" {
-		said = &pb.Status{Code: fault.Connection, Message: "the keeper said goodbye"}
+	reported := goodbye.Status
+	if reported.GetCode() == "" {
+		reported = &pb.Status{Code: fault.Connection, Message: "the keeper said goodbye"}
 	}
-	err := fault.Of(said)
-	s.stayAway = min(clock.Millis(goodbye.ReconnectAfterMs), limits.StayAwayMax)
-	if said.Code == fault.SessionUnknown || said.Code == fault.Unauthenticated {
+	err := fault.Of(reported)
+	s.requestedDelay = min(clock.Millis(goodbye.ReconnectAfterMs), limits.StayAwayMax)
+	if reported.Code == fault.SessionUnknown || reported.Code == fault.Unauthenticated {
 		s.id, s.secret = 0, nil
 	}
-	isFinal := said.Code == fault.Fenced && !said.StreamReplaced
+	isFinal := reported.Code == fault.Fenced && !reported.StreamReplaced
 	if isFinal {
 		s.handler.Fenced(err)
 		s.end(err)

@@ -52,7 +52,7 @@ func (st *Stream) Send(frame *pb.ClientFrame) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	if frame.GetHeartbeat() != nil {
-		// A heartbeat overtakes all but its own kind, so that large requests do not delay it.
+		// A heartbeat goes before all other frames, so that large requests do not delay it.
 		at := 0
 		for at < len(st.queue) && st.queue[at].GetHeartbeat() != nil {
 			at++
@@ -66,7 +66,7 @@ func (st *Stream) Send(frame *pb.ClientFrame) {
 	st.queued.Fire()
 }
 
-// Drop gives the stream up. The session connects again.
+// Drop closes the stream. The session then reconnects.
 func (st *Stream) Drop(why error) {
 	if st != nil {
 		st.drop(why)
@@ -114,8 +114,8 @@ func (st *Stream) receive() (*pb.ServerFrame, error) {
 		return frame, nil
 	}
 	for _, trailer := range st.call.Trailer().Get("keeper-error-bin") {
-		if said := new(pb.Status); proto.Unmarshal([]byte(trailer), said) == nil {
-			return &pb.ServerFrame{Kind: &pb.ServerFrame_Goodbye{Goodbye: &pb.Goodbye{Status: said}}}, nil
+		if reported := new(pb.Status); proto.Unmarshal([]byte(trailer), reported) == nil {
+			return &pb.ServerFrame{Kind: &pb.ServerFrame_Goodbye{Goodbye: &pb.Goodbye{Status: reported}}}, nil
 		}
 	}
 	return nil, fault.New(fault.Connection, "the stream to %s ended: %s", st.endpoint, status.Convert(err).Message())
@@ -158,7 +158,7 @@ func (s *Session) open(st *Stream) error {
 		grpc.WithIdleTimeout(0),
 		grpc.WithReadBufferSize(limits.SocketBuffer),
 		grpc.WithWriteBufferSize(limits.SocketBuffer),
-		// A fixed window spares the ping with which gRPC would follow each heartbeat's reply.
+		// A fixed window avoids the BDP ping that gRPC would send after each heartbeat's reply.
 		grpc.WithStaticStreamWindowSize(limits.FrameIn),
 		grpc.WithStaticConnWindowSize(limits.FrameIn),
 		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(limits.FrameIn), grpc.ForceCodec(sortedCodec{})))
@@ -214,7 +214,7 @@ func (s *Session) connect(st *Stream, host string) (net.Conn, error) {
 	return secured, nil
 }
 
-// established stands for a socket that has done its TLS handshake, if it needs one.
+// established is gRPC's credentials for a socket that has already done its TLS handshake, if it needs one.
 type established struct {
 	credentials.TransportCredentials
 	secure bool
@@ -233,7 +233,7 @@ func isLoopback(host string) bool {
 	return strings.EqualFold(host, "localhost") || err == nil && address.IsLoopback()
 }
 
-// sortedCodec writes maps in the order of their keys. Choices depend on the first address, so it must not change at a restart.
+// sortedCodec writes maps in key order. Picks depend on the first address, so it must not change at a restart.
 type sortedCodec struct{}
 
 func (sortedCodec) Name() string { return "proto" }

@@ -50,7 +50,7 @@ func (s *Session) BoundedOutsideQueue(ctx context.Context, limit time.Duration) 
 	}
 }
 
-// expiring ends as a context with a deadline does.
+// expiring makes a cancelled context report DeadlineExceeded when that is its cause.
 type expiring struct{ context.Context }
 
 func (e expiring) Err() error {
@@ -60,7 +60,7 @@ func (e expiring) Err() error {
 	return e.Context.Err()
 }
 
-// await returns the live stream, with the mutex held unless it fails. A stream of nil means that ctx or expired came first.
+// await waits for a live stream, and returns it with the mutex held. If ctx or expired comes first, it returns nil.
 func (s *Session) await(ctx context.Context, expired <-chan time.Time) (*Stream, error) {
 	for ctx.Err() == nil {
 		s.mu.Lock()
@@ -100,7 +100,7 @@ func (s *Session) gaveUp(ctx context.Context, sent bool, last error) error {
 	return fault.New(fault.Timeout, "%s", message)
 }
 
-// checkSize refuses what would end every stream that it is sent on.
+// checkSize refuses a message that would break every stream that it is sent on.
 func checkSize(message proto.Message) (int, error) {
 	data, err := proto.Marshal(message)
 	if err != nil {
@@ -112,7 +112,7 @@ func checkSize(message proto.Message) (int, error) {
 	return len(data), nil
 }
 
-// Request has a key/value request executed once.
+// Request sends a key/value request, with retries. The keepers execute it once.
 func (s *Session) Request(ctx context.Context, request *pb.Request) (*pb.Reply, error) {
 	size, err := checkSize(request)
 	if err != nil {
@@ -120,7 +120,7 @@ func (s *Session) Request(ctx context.Context, request *pb.Request) (*pb.Reply, 
 	}
 	ctx, cancel := Bounded(ctx, limits.Timeout)
 	defer cancel()
-	// The least weight limits the number of open requests.
+	// The minimum weight also limits the number of requests in flight.
 	weight := int64(max(size, limits.RequestBytes/limits.Requests))
 	if s.inFlight.Acquire(ctx, weight) != nil {
 		return nil, fault.Ended(ctx, "the time was over before the request could be sent")
@@ -188,13 +188,13 @@ func (s *Session) replies(replies []*pb.Reply) (err error) {
 		case s.exchange.requests[reply.Sequence] <- reply:
 		default:
 		}
-		err = s.judge(reply.Error)
+		err = s.checkFailing(reply.Error)
 	}
 	return err
 }
 
-// judge returns an error when the keeper has given only retryable errors for too long, and there is another one.
-func (s *Session) judge(status *pb.Status) error {
+// checkFailing returns an error, to switch keepers, when this one has given only retryable errors for too long.
+func (s *Session) checkFailing(status *pb.Status) error {
 	e, now := &s.exchange, clock.Now()
 	switch {
 	case !status.GetRetryable():
@@ -215,9 +215,9 @@ type Call struct {
 	Sent func()
 	// Part takes each result with more. It runs in the reading goroutine, so it must not block.
 	Part func(*pb.Result)
-	// A Standing call stays open by design, and is no reason to suspect the keeper.
+	// A Standing call stays open by design, so a missing answer is no sign of a hung keeper.
 	Standing bool
-	// An Insistent call is repeated after more kinds of errors.
+	// An Insistent call is also retried after the errors in insisted.
 	Insistent bool
 	// Receipt, if set, bounds each wait for a first part.
 	Receipt time.Duration
@@ -262,7 +262,7 @@ func (s *Session) Call(ctx context.Context, call Call) (*pb.Result, error) {
 	if !call.Standing {
 		defer s.Waiting()()
 	}
-	var due time.Time // of the receipt; zero while there is one
+	var due time.Time // the deadline for the receipt; zero once it has arrived
 	var last error
 	for tries, sent := 0, false; ; sent = true {
 		if call.Receipt > 0 && due.IsZero() {
@@ -359,7 +359,7 @@ func (s *Session) results(results []*pb.Result) (err error) {
 	for _, result := range results {
 		s.mu.Lock()
 		open := s.exchange.calls[result.Id]
-		err = s.judge(result.Error)
+		err = s.checkFailing(result.Error)
 		s.mu.Unlock()
 		switch {
 		case open == nil:

@@ -12,7 +12,7 @@ import (
 	"example.com/keeper/internal/work"
 )
 
-// Lease says for how long the keepers vouch for the process.
+// Lease is the state of the session's lease, from which the deadlines of slots and locks follow.
 type Lease struct {
 	// Session counts the sessions of this process, from 1 on.
 	Session int
@@ -21,13 +21,13 @@ type Lease struct {
 	TTL       time.Duration
 }
 
-// Alive is when locks end.
+// Alive is the time until which the session certainly lives. Locks end then.
 func (l Lease) Alive() clock.Time { return l.Confirmed + l.TTL*90/100 }
 
 // StopEnds is when the work in a slot must have stopped.
 func (l Lease) StopEnds() clock.Time { return l.Confirmed + l.TTL*95/100 }
 
-// SlotEnds is when a slot ends, in a role with this time to stop.
+// SlotEnds is the time at which the holder gives up its slot, in a role with this stop timeout.
 func (l Lease) SlotEnds(stop time.Duration, keepWhenCutOff bool) clock.Time {
 	if stop <= l.TTL/4 && !keepWhenCutOff {
 		return min(l.Alive(), l.StopEnds()-stop)
@@ -47,13 +47,13 @@ type beat struct {
 	sent     clock.Time
 }
 
-// pulse is the state of heartbeats. One timer serves the next heartbeat and the end of the allowed silence.
+// pulse is the state of heartbeats. One timer serves both the next heartbeat and the timeout for its response.
 type pulse struct {
-	interval, reconnect, silence time.Duration // as the keeper names them
+	interval, reconnect, silence time.Duration // as the keeper sets them
 
 	timer      *time.Timer
-	due        clock.Time // of the timer
-	began      clock.Time // of the stream
+	due        clock.Time // when the timer fires
+	began      clock.Time // when the stream began
 	last       clock.Time // when the last heartbeat was sent
 	lastWall   time.Time  // the same by the wall clock
 	unanswered clock.Time // since when the keeper has been silent after a heartbeat; 0 if it has not
@@ -61,7 +61,7 @@ type pulse struct {
 	beats      []beat // not yet confirmed
 	slowest    time.Duration
 	silences   int
-	lag        time.Duration // of the timer, since the last heartbeat
+	lag        time.Duration // the timer's longest delay since the last heartbeat
 
 	holders, waiters int
 	waitingSince     clock.Time
@@ -93,7 +93,7 @@ func (s *Session) Waiting() (done func()) {
 	}
 }
 
-// isUrgent reports whether a caller waits, or a hold can still be saved.
+// isUrgent reports whether a caller waits, or a slot or lock can still be renewed in time.
 func (s *Session) isUrgent() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -135,7 +135,7 @@ func (p *pulse) adopt(intervalMs, reconnectMs uint32) {
 }
 
 func (s *Session) tick() {
-	// An answer that has come is read first.
+	// Yields first, so that a response that has already arrived is read.
 	runtime.Gosched()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -229,9 +229,9 @@ func (s *Session) allowedSilence() time.Duration {
 	return allowed
 }
 
-// wasQueuedLately reports whether the keepers are busy with a crowd. A process that left its keeper would queue again.
+// wasQueuedLately reports whether the keepers were admitting a burst. A process that left would have to queue again.
 func (s *Session) wasQueuedLately() bool {
-	last := s.place.last()
+	last := s.queueWait.last()
 	return last != 0 && clock.Now()-last < limits.BusyAfterQueue
 }
 
@@ -254,13 +254,13 @@ func (s *Session) heartbeatReply(reply *pb.HeartbeatReply) error {
 		s.lease.Confirmed = max(s.lease.Confirmed, p.beats[at].sent)
 		p.beats = slices.Delete(p.beats, 0, at+1)
 	}
-	patience := limits.Leaderless
+	leaderlessLimit := limits.Leaderless
 	if p.waiters > 0 || p.holders > 0 {
-		patience = limits.LeaderlessUrgent
+		leaderlessLimit = limits.LeaderlessUrgent
 	}
 	// Without a leader anywhere, the process must not hop from keeper to keeper at each heartbeat.
 	leaderless := min(clock.Millis(reply.LeaderlessMs), clock.Now()-p.began+limits.LeaderlessUrgent/2)
-	moves, lease := leaderless >= patience && s.hasOthers(), s.lease
+	moves, lease := leaderless >= leaderlessLimit && s.hasOthers(), s.lease
 	s.schedule()
 	s.mu.Unlock()
 	if at >= 0 {

@@ -9,7 +9,7 @@ import (
 
 func TestAPlaceBeforeTheHandshakeOutlastsASilentHost(t *testing.T) {
 	now := clock.Now()
-	p := place{from: 1, progress: now - time.Minute}
+	p := queueWait{from: 1, progress: now - time.Minute}
 	if p.last() >= now {
 		t.Error("a silent host gives a place after a minute")
 	}

@@ -22,8 +22,8 @@ type outcome struct {
 	err    error
 }
 
-// racing is the state of one race. A keeper that has not accepted a connection may hang or be busy.
-// So the connection keeps its place, and other endpoints are dialled beside it.
+// racing is the state of one race of dials. A keeper that has not accepted a connection may be hung or just busy.
+// So that connection stays open, and other endpoints are dialled in parallel.
 type racing struct {
 	*Session
 	limit    time.Duration
@@ -46,7 +46,7 @@ func (s *Session) race(endpoints []string, limit time.Duration) (winner *Stream,
 		case one := <-r.outcomes:
 			r.pending = slices.DeleteFunc(r.pending, func(st *Stream) bool { return st == one.stream })
 			if one.err == nil {
-				// The keeper waits for the hello, so the other streams end meanwhile.
+				// The other streams are closed in the background, because the keeper waits for the hello.
 				s.closing.Go(r.closeOthers)
 				return one.stream, r.untried
 			}
@@ -82,7 +82,7 @@ func (r *racing) dialNext() {
 	}()
 }
 
-// tick dials beside the pending streams. A busy process waits longer, because an answer may lie unread in a socket.
+// tick dials one more endpoint if it is time. A busy process waits longer, as an answer may lie unread in a socket.
 func (r *racing) tick(isBusy bool) {
 	now, newest := clock.Now(), r.pending[len(r.pending)-1]
 	limit := work.Doubled(r.limit, 2*(len(r.pending)-1), limits.WelcomeMax)
@@ -100,7 +100,7 @@ func (r *racing) tick(isBusy bool) {
 			r.untried = r.freeEndpoints()
 		}
 		r.dialNext()
-	// A crowd that joins must not dial every busy keeper at once.
+	// Many processes that join at once must not each dial every busy keeper.
 	case r.isUrgent() && (r.hadSession || newest.tcp.isUnanswered()):
 		r.dialNext()
 	}
@@ -122,5 +122,5 @@ func noAnswer(endpoint string, limit time.Duration) error {
 }
 
 func (st *Stream) dropAfter(limit time.Duration) (stop func()) {
-	return work.AfterPatiently(limit, func() { st.drop(noAnswer(st.endpoint, limit)) })
+	return work.AfterResponsive(limit, func() { st.drop(noAnswer(st.endpoint, limit)) })
 }

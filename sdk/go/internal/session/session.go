@@ -34,7 +34,7 @@ const (
 
 // Handler is the rest of the SDK. Its methods must not block.
 type Handler interface {
-	// Hello adds the configs.
+	// Hello adds the subscriptions and held configs to a hello.
 	Hello(*pb.Hello)
 	// Welcome restates everything on a new stream. Calls and requests follow when it returns.
 	Welcome(*Stream, *pb.Welcome)
@@ -50,7 +50,7 @@ type Handler interface {
 	Fenced(error)
 }
 
-// Options say who attaches, and where.
+// Options are the identity of the process and the keepers to attach to.
 type Options struct {
 	*settings.Settings
 	SDK string
@@ -61,14 +61,14 @@ type Options struct {
 // Status is the state of the connection.
 type Status struct {
 	Live bool
-	// Of the last welcome.
+	// These fields come from the last welcome.
 	Endpoint, Member, ClusterID string
 	StoreEpoch                  uint64
 	// Err is the last failure while the session is not live.
 	Err error
 	// Ended is set when the session is fenced or has left.
 	Ended error
-	// Refusal is set when a keeper refused a process that has never joined, for a reason that does not pass.
+	// Refusal is set when a keeper has permanently refused a process that has never joined.
 	Refusal error
 	// Unreachable says that every endpoint has failed since the last welcome.
 	Unreachable bool
@@ -87,24 +87,24 @@ type Session struct {
 	tokenWarning sync.Once
 
 	// Only the connecting goroutine uses these.
-	id, attempt uint64
-	secret      []byte
-	hadSession  bool
-	stayAway    time.Duration
-	broken      string           // the endpoint whose stream ended last
-	failures    map[string]error // of this round
-	timedOut    bool             // an endpoint of this round did not answer
+	id, attempt    uint64
+	secret         []byte
+	hadSession     bool
+	requestedDelay time.Duration
+	broken         string           // the endpoint whose stream ended last
+	failures       map[string]error // of this round
+	timedOut       bool             // an endpoint of this round did not answer
 
-	mu       sync.Mutex
-	status   Status
-	changed  work.Signal
-	live     *Stream
-	leaving  bool
-	learned  []string
-	place    place
-	lease    Lease
-	pulse    pulse
-	exchange exchange
+	mu        sync.Mutex
+	status    Status
+	changed   work.Signal
+	live      *Stream
+	leaving   bool
+	learned   []string
+	queueWait queueWait
+	lease     Lease
+	pulse     pulse
+	exchange  exchange
 }
 
 // New returns a session that does nothing until Start.
@@ -113,7 +113,7 @@ func New(options Options, handler Handler) *Session {
 	s.ctx, s.end = context.WithCancelCause(context.Background())
 	s.inFlight = semaphore.NewWeighted(limits.RequestBytes)
 	s.status.ClusterID, s.status.Endpoint = options.ClusterID, options.LastEndpoint
-	s.pulse.reconnect, s.place.progress = limits.ReconnectFirst, clock.Now()
+	s.pulse.reconnect, s.queueWait.progress = limits.ReconnectFirst, clock.Now()
 	s.exchange.requests, s.exchange.calls = map[uint64]chan *pb.Reply{}, map[uint64]*openCall{}
 	return s
 }
@@ -128,7 +128,7 @@ func (s *Session) Status() (Status, <-chan struct{}) {
 	return s.status, s.changed.Next()
 }
 
-// Close ends the session with why. With leave it tells the keeper, which then frees the slot and the locks at once.
+// Close ends the session with why. With leave it notifies the keeper, which frees the slot and the locks at once.
 func (s *Session) Close(why error, leave bool) {
 	s.mu.Lock()
 	st := s.live
@@ -170,14 +170,14 @@ func (s *Session) run() {
 
 // pause waits before the next round. A caller that begins to wait shortens a long wait.
 func (s *Session) pause(rounds int) {
-	if stayAway := s.stayAway; stayAway > 0 {
-		s.stayAway = 0
-		work.Sleep(s.ctx, stayAway)
+	if requestedDelay := s.requestedDelay; requestedDelay > 0 {
+		s.requestedDelay = 0
+		work.Sleep(s.ctx, requestedDelay)
 		return
 	}
 	s.mu.Lock()
 	first, hurry, longest := s.pulse.reconnect, s.pulse.hurry.Next(), limits.ReconnectMax
-	// Keepers that come back give a session its TTL, so a short TTL shortens the waits.
+	// A short TTL shortens the waits, because restarted keepers give a session only one TTL to return.
 	if ttl := s.lease.TTL; ttl > 0 {
 		longest = max(limits.ReconnectUrgent, min(longest, ttl/8))
 	}
@@ -266,9 +266,9 @@ func (s *Session) failed(endpoint string, err error) {
 	s.log.Debug("no session with a keeper", "endpoint", endpoint, "error", err)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	// What a keeper said tells more than that another one is down.
-	told := func(err error) bool { return err != nil && fault.Code(err) != fault.Connection }
-	if told(err) || !told(s.status.Err) || len(s.failures) == 1 {
+	// An error from a keeper is more useful than a connection error, so it is kept.
+	isFromKeeper := func(err error) bool { return err != nil && fault.Code(err) != fault.Connection }
+	if isFromKeeper(err) || !isFromKeeper(s.status.Err) || len(s.failures) == 1 {
 		s.status.Err = err
 	}
 	switch fault.Code(err) {

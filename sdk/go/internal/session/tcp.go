@@ -10,8 +10,8 @@ import (
 	"example.com/keeper/internal/limits"
 )
 
-// tcpDial is one dial, whose state other goroutines can ask for.
-// A busy process learns late that its dial has succeeded, so the answers come from the kernel.
+// tcpDial is one dial whose state other goroutines can query.
+// It asks the kernel, because a busy process learns late that its dial has succeeded.
 type tcpDial struct {
 	mu        sync.Mutex
 	hasBegun  bool

@@ -96,7 +96,7 @@ func checkToken(source, token string) error {
 }
 
 // TLS returns the configuration for a connection to host, or nil without TLS.
-// A keeper that another keeper named may show its own host in place of the server name.
+// With learned, the endpoint came from another keeper, and its certificate may name host in place of the server name.
 func (c *Credentials) TLS(host string, learned bool) *tls.Config {
 	if !c.secure {
 		return nil
@@ -112,7 +112,7 @@ func (c *Credentials) TLS(host string, learned bool) *tls.Config {
 		RootCAs:    roots,
 		NextProtos: []string{"h2"},
 		MinVersion: tls.VersionTLS12,
-		// Go would keep back a certificate whose CA the keeper does not list. The keeper's refusal says more.
+		// Go would withhold a certificate whose CA the keeper does not list. Sending it gives a clearer error.
 		GetClientCertificate: func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return own, nil },
 	}
 	if learned && c.serverName != "" {

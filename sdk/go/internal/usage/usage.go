@@ -30,7 +30,7 @@ func (m *Meter) Sample() *pb.Sample {
 		{Name: "/cpu/classes/idle:cpu-seconds"},
 	}
 	metrics.Read(read)
-	// The runtime updates its CPU figures only at a collection, and knows no memory outside Go. So the system's come first.
+	// The OS's figures come first, because the runtime updates its CPU time only at a GC and ignores non-Go memory.
 	now, cpu := time.Now(), processCPU()
 	if cpu == 0 {
 		cpu = time.Duration((read[4].Value.Float64() - read[5].Value.Float64()) * float64(time.Second))

@@ -11,15 +11,15 @@ import (
 const slices = 4
 
 // Lateness returns how long after due the caller gets a processor.
-// Go runs timers before goroutines that read sockets, so the caller first lets those have their turn.
+// It yields first, because Go runs timers before the goroutines that read sockets.
 func Lateness(due time.Time) time.Duration {
 	runtime.Gosched()
 	return time.Since(due)
 }
 
-// AfterPatiently calls fire when wait has passed in which this process could have heard something.
-// A part of the wait that ends late does not count, so that a busy process does not take its keeper for dead.
-func AfterPatiently(wait time.Duration, fire func()) (stop func()) {
+// AfterResponsive calls fire after wait, counting only time in which this process was responsive.
+// A slice of the wait that ends late does not count, so that a busy process does not take its keeper for dead.
+func AfterResponsive(wait time.Duration, fire func()) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	began, slice := time.Now(), wait/slices
 	timer := time.AfterFunc(slice, func() {

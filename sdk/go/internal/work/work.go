@@ -48,7 +48,7 @@ func Start(fn func() error) <-chan error {
 	return result
 }
 
-// Within runs user code, and gives it up after limit or when ctx ends.
+// Within runs user code, and stops waiting for it after limit or when ctx ends.
 // After an error fn may still run, so the caller must not read what fn writes.
 func Within(ctx context.Context, limit time.Duration, fn func() error) error {
 	timer := time.NewTimer(limit)
@@ -79,7 +79,7 @@ func (g *Group) Add(delta int) {
 	}
 }
 
-// Go runs fn in a goroutine that counts.
+// Go runs fn in a goroutine that the group counts.
 func (g *Group) Go(fn func()) {
 	g.Add(1)
 	go func() {
@@ -88,7 +88,7 @@ func (g *Group) Go(fn func()) {
 	}()
 }
 
-// Guard is the package's Guard with a goroutine that counts.
+// Guard is the package's Guard, with a goroutine that the group counts.
 func (g *Group) Guard(fn func() error, done func(error)) {
 	g.Add(1)
 	Guard(fn, func(err error) {
@@ -113,7 +113,7 @@ func (g *Group) Wait(ctx context.Context) bool {
 	}
 }
 
-// Signal wakes all who wait for a change. Its owner's mutex guards it.
+// Signal broadcasts a change to all waiters. Its owner's mutex guards it.
 type Signal struct{ next chan struct{} }
 
 // Next returns a channel that the next Fire closes.
@@ -124,7 +124,7 @@ func (s *Signal) Next() <-chan struct{} {
 	return s.next
 }
 
-// Fire wakes all who wait.
+// Fire wakes all waiters.
 func (s *Signal) Fire() {
 	if s.next != nil {
 		close(s.next)
@@ -147,7 +147,7 @@ func Sleep(ctx context.Context, duration time.Duration) bool {
 // Jitter returns a random time from 0 to twice the mean.
 func Jitter(mean time.Duration) time.Duration { return rand.N(2*mean + 1) }
 
-// Doubled returns first, doubled so many times, and at most limit.
+// Doubled returns first × 2^times, at most limit.
 func Doubled(first time.Duration, times int, limit time.Duration) time.Duration {
 	return min(first<<min(times, 16), limit)
 }

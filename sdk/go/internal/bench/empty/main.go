@@ -1,4 +1,4 @@
-// Empty is what `npm run bench -- go` compares a service at rest with.
+// Empty is the baseline that `npm run bench -- go` compares an idle service with.
 package main
 
 import (

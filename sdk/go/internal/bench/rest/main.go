@@ -1,4 +1,4 @@
-// Rest is the service at rest of `npm run bench -- go`. It has a config and a list of peers, reports its load, and is active.
+// Rest is the idle service of `npm run bench -- go`. It is active, has a config and a peer list, and reports its load.
 package main
 
 import (
